@@ -70,6 +70,7 @@ export interface SubscriptionStats {
   readonly lastConsumedTimestamp?: number;
   /** True while the broker stops delivery because the subscription has too many unacknowledged messages. */
   readonly blockedSubscriptionOnUnackedMsgs?: boolean;
+  readonly subscriptionProperties?: Readonly<Record<string, string>>;
   /** The consumer that receives the messages of an Exclusive or Failover subscription. */
   readonly activeConsumerName?: string;
   /** The subscription type, such as `Shared`. */

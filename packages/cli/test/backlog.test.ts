@@ -1,19 +1,19 @@
+import { MessageId } from "@pulsewire/client";
 import { expect, it } from "vitest";
-import { lastUnacknowledged } from "../src/messages/backlog.ts";
+import { Cursor } from "../src/messages/backlog.ts";
 
-const ledgers = [3, 5, 8].map((ledgerId) => ({ ledgerId, entries: ledgerId === 8 ? 0 : 10, size: 0 }));
+const cursor = new Cursor({
+  markDeletePosition: "3:1",
+  individuallyDeletedMessages: "[(3:5..3:9],(5:-1..5:2],(5:4..8:2]]",
+});
 
-it.each([
-  ["8:2", "3:1", "[]", "8:2:-1"],
-  ["8:2", "8:2", "[]", undefined],
-  ["8:-1", "5:9", "[]", undefined],
-  ["8:-1", "3:1", "[]", "5:9:-1"],
-  ["8:2", "3:1", "[(3:5..3:9],(5:-1..5:9],(8:-1..8:2]]", "3:5:-1"],
-  ["8:2", "3:1", "[(5:4..8:2]]", "5:4:-1"],
-])(
-  "finds the end of a backlog up to %s, after %s and without %s",
-  (lastConfirmedEntry, markDeletePosition, ranges, end) => {
-    const cursor = { markDeletePosition, individuallyDeletedMessages: ranges };
-    expect(lastUnacknowledged({ lastConfirmedEntry, ledgers }, cursor)?.toString()).toBe(end);
+it.each(["2:7", "3:1", "3:6", "3:9", "5:0:-1:4", "5:5", "6:0", "8:2", "3:9:-1;3:11:-1"])(
+  "finds %s acknowledged",
+  (id) => {
+    expect(cursor.hasAcknowledged(MessageId.parse(id))).toBe(true);
   },
 );
+
+it.each(["3:2", "3:5", "3:10", "5:3", "5:4", "8:3", "3:2:-1;3:4:-1"])("finds %s unacknowledged", (id) => {
+  expect(cursor.hasAcknowledged(MessageId.parse(id))).toBe(false);
+});

@@ -1,46 +1,97 @@
-import type { CursorStats, PersistentTopicInternalStats } from "@pulsewire/admin";
+import type { CursorStats } from "@pulsewire/admin";
 import { type Consumer, type Message, MessageId } from "@pulsewire/client";
 import type { Context } from "../context.ts";
-import { compareEntries, receiveGroup } from "./receiving.ts";
+import type { Codec } from "./codec.ts";
+import { storedMessages } from "./reading.ts";
+import { compareEntries, unlessMissing } from "./receiving.ts";
 
-/** Yields the messages that are unacknowledged now, to an Exclusive consumer of one partition. */
-export async function* backlogOf<T>(context: Context, consumer: Consumer<T>): AsyncGenerator<Message<T>[]> {
-  const { admin, signal, settings } = context;
-  const stats = await admin.topics.getInternalStats(consumer.topic, { signal });
-  // The names of cursors are form-encoded.
-  const isOurs = (name: string): boolean =>
-    name === consumer.subscription || new URLSearchParams(`name=${name}`).get("name") === consumer.subscription;
-  const cursor = Object.entries(stats.cursors).find(([name]) => isOurs(name))?.[1];
-  const end = lastUnacknowledged(stats, cursor);
-  if (end === undefined) return;
-  const receive = () => consumer.receive({ signal, timeoutMs: settings.timeoutMs });
-  for (let isDone = false; !isDone; ) {
-    const messages = await receiveGroup(consumer, receive, Number.POSITIVE_INFINITY);
-    const order = compareEntries(messages.at(-1)?.messageId ?? end, end);
-    // The messages of a batch share an entry, and are queued together.
-    isDone = order > 0 || (order === 0 && consumer.queuedMessages === 0);
-    yield messages.filter(({ messageId }) => compareEntries(messageId, end) <= 0);
+/** The entries that a subscription has acknowledged on one partition. */
+export class Cursor {
+  /** Every entry up to this one is acknowledged. */
+  readonly markDelete: MessageId;
+  /** In ascending order. */
+  readonly #ranges: readonly { readonly after: MessageId; readonly last: MessageId }[];
+
+  /** A subscription or partition that does not exist has acknowledged nothing. */
+  static async fetch({ admin, signal }: Context, partition: string, subscription: string | undefined): Promise<Cursor> {
+    if (subscription === undefined) return new Cursor(undefined);
+    const stats = await unlessMissing(admin.topics.getInternalStats(partition, { signal }));
+    // The names of cursors are form-encoded.
+    const isOurs = (name: string): boolean =>
+      name === subscription || new URLSearchParams(`name=${name}`).get("name") === subscription;
+    return new Cursor(Object.entries(stats?.cursors ?? {}).find(([name]) => isOurs(name))?.[1]);
+  }
+
+  constructor(stats: Pick<CursorStats, "markDeletePosition" | "individuallyDeletedMessages"> | undefined) {
+    this.markDelete = MessageId.parse(stats?.markDeletePosition ?? "-1:-1");
+    const ranges = stats?.individuallyDeletedMessages.matchAll(/\(([-\d:]+)\.\.([-\d:]+)\]/g) ?? [];
+    this.#ranges = [...ranges].map(([, after = "", last = ""]) => ({
+      after: MessageId.parse(after),
+      last: MessageId.parse(last),
+    }));
+  }
+
+  /** A chunked message cannot be delivered once its first chunk is acknowledged. */
+  hasAcknowledged(id: MessageId): boolean {
+    if (compareEntries(id, this.markDelete) <= 0) return true;
+    if (id.firstChunkMessageId !== undefined && this.hasAcknowledged(id.firstChunkMessageId)) return true;
+    for (let low = 0, high = this.#ranges.length; low < high; ) {
+      const middle = (low + high) >> 1;
+      const { after = id, last = id } = this.#ranges[middle] ?? {};
+      if (compareEntries(id, after) <= 0) high = middle;
+      else if (compareEntries(id, last) > 0) low = middle + 1;
+      else return true;
+    }
+    return false;
   }
 }
 
-/** A consumer cannot tell where its backlog ends, because the topic's last entries may be acknowledged already. */
-export function lastUnacknowledged(
-  { lastConfirmedEntry, ledgers }: Pick<PersistentTopicInternalStats, "lastConfirmedEntry" | "ledgers">,
-  cursor: Pick<CursorStats, "markDeletePosition" | "individuallyDeletedMessages"> | undefined,
-): MessageId | undefined {
-  // Each acknowledged range is "(after..last]".
-  const ranges = cursor?.individuallyDeletedMessages.matchAll(/\(([-\d:]+)\.\.([-\d:]+)\]/g) ?? [];
-  const beforeRange = new Map([...ranges].map(([, after = "", last]) => [last, MessageId.parse(after)]));
-  const acknowledged = MessageId.parse(cursor?.markDeletePosition ?? "-1:-1");
-  let end: MessageId | undefined = MessageId.parse(lastConfirmedEntry);
-  while (end !== undefined && compareEntries(end, acknowledged) > 0) {
-    const ledgerId: bigint = end.ledgerId;
-    const entryId: bigint = end.entryId;
-    if (entryId < 0n) {
-      const previous = ledgers.findLast((ledger) => ledger.ledgerId < ledgerId);
-      end = previous && MessageId.of({ ledgerId: previous.ledgerId, entryId: previous.entries - 1 });
-    } else if (beforeRange.has(`${ledgerId}:${entryId}`)) end = beforeRange.get(`${ledgerId}:${entryId}`);
-    else return end;
+/**
+ * Yields the messages that are unacknowledged now. A reader finds them, because a consumer cannot tell where its backlog
+ * ends. But only a consumer learns which messages of a batch are acknowledged, so its copies are yielded if there is one.
+ *
+ * @param consumerFor may return an Exclusive consumer of the subscription, and must then always return that one
+ */
+export async function* backlogOf(
+  context: Context,
+  partition: string,
+  cursor: Cursor,
+  consumerFor: (messages: readonly Message<Codec>[]) => Promise<Consumer<Codec> | undefined>,
+): AsyncGenerator<Message<Codec>[]> {
+  let receiveUpTo: ReturnType<typeof receiverOf> | undefined;
+  let done = cursor.markDelete;
+  for await (const stored of storedMessages(context, partition, { startMessageId: cursor.markDelete })) {
+    const messages = stored.filter(({ messageId }) => !cursor.hasAcknowledged(messageId));
+    const end = messages.at(-1)?.messageId;
+    if (end === undefined) continue;
+    const consumer = await consumerFor(messages);
+    if (consumer !== undefined) receiveUpTo ??= receiverOf(context, consumer, done);
+    yield (await receiveUpTo?.(end)) ?? messages;
+    done = end;
   }
-  return undefined;
+}
+
+/** Returns a function that receives whole entries up to a given one. It returns each message after `start` once. */
+function receiverOf(
+  { signal, settings }: Context,
+  consumer: Consumer<Codec>,
+  start: MessageId,
+): (end: MessageId) => Promise<Message<Codec>[]> {
+  let last = start;
+  let ahead: Message<Codec> | undefined;
+  return async (end) => {
+    const messages: Message<Codec>[] = [];
+    // The messages of a batch share an entry, and are queued together.
+    while (ahead !== undefined || compareEntries(last, end) < 0 || consumer.queuedMessages > 0) {
+      ahead ??= await consumer.receive({ signal, timeoutMs: settings.timeoutMs });
+      if (compareEntries(ahead.messageId, end) > 0) break;
+      // A reconnect redelivers what was left unacknowledged.
+      if (compareEntries(ahead.messageId, start) > 0 && ahead.messageId.isAfter(last)) {
+        messages.push(ahead);
+        last = ahead.messageId;
+      }
+      ahead = undefined;
+    }
+    return messages;
+  };
 }

@@ -3,14 +3,16 @@ import { TopicName } from "@pulsewire/protocol";
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf, messageOf } from "../errors.ts";
-import { existingPartitions, fullName } from "./receiving.ts";
+import { existingPartitions, fullName, unlessMissing } from "./receiving.ts";
 
 /** Keeps only the latest message of each key. */
-const COMPACTION = "__compaction";
+export const COMPACTION = "__compaction";
 const OR_FORCE = "or pass --force";
 
+type Connections = Pick<Context, "admin" | "client" | "settings" | "signal">;
+
 /** Rejects unless a durable subscription or a retention policy keeps what is published. Does not create the topic. */
-export async function requireRetained(context: Context, topic: string): Promise<void> {
+export async function requireRetained(context: Connections, topic: string): Promise<void> {
   if (!isScalable(topic) && !TopicName.parse(topic).isPersistent) {
     const problem = `${topic} is non-persistent, so it would not retain the messages`;
     throw new CommandError(`${problem}; choose another topic, ${OR_FORCE}`, EXIT.usage);
@@ -27,8 +29,10 @@ export async function requireRetained(context: Context, topic: string): Promise<
   }
 }
 
-async function isRetaining({ admin, signal }: Context, topic: string): Promise<boolean> {
-  const { subscriptions } = await (isScalable(topic) ? admin.scalableTopics : admin.topics).getStats(topic, { signal });
+async function isRetaining({ admin, signal }: Connections, topic: string): Promise<boolean> {
+  const { subscriptions = {} } = isScalable(topic)
+    ? await admin.scalableTopics.getStats(topic, { signal })
+    : ((await unlessMissing(admin.topics.getStats(topic, { signal }))) ?? {});
   if (Object.entries(subscriptions).some(([name, { isDurable }]) => name !== COMPACTION && isDurable !== false)) {
     return true;
   }

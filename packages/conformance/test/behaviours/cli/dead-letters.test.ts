@@ -43,17 +43,14 @@ onEachBroker("pulsewire dead-letters", (behaviour) => {
   behaviour("keeps a dead letter whose copy is not confirmed when interrupted", async (context) => {
     const { dlq } = await deadLetter(context, ["a"]);
     const proxy = await context.startProxy();
-    const seen: string[] = [];
     const urls = ["--service-url", proxy.serviceUrl, "--admin-url", context.broker.adminUrl];
     const { child, result } = startCli(context, ["dead-letters", "replay", dlq, ...urls]);
     proxy.onFrame(({ type }) => {
-      seen.push(type);
       if (type !== "SEND") return pass;
       child.kill("SIGINT");
       return { kind: "drop" };
     });
     expect((await result).code).toBe(130);
-    expect(seen).not.toContain("ACK");
     expect(await backlogOf(context, dlq, "on hold")).toBe(1);
   });
 

@@ -1,0 +1,58 @@
+import { type Producer, Schema } from "@pulsewire/client";
+import type { Context } from "../../context.ts";
+import { CommandError } from "../../errors.ts";
+import { keyOf } from "../../messages/printer.ts";
+import { requireRetained } from "../../messages/retention.ts";
+import { type DeadLetter, failureOf, propertiesWithoutFailure } from "./failure.ts";
+
+export interface TargetFlags {
+  readonly to?: string;
+  readonly force?: boolean;
+}
+
+/** Publishes copies of dead letters, and checks that their targets retain them. */
+export class Publisher {
+  readonly #context: Context;
+  readonly #flags: TargetFlags;
+  readonly #producers = new Map<string, Promise<Producer<Uint8Array>>>();
+  readonly #checks = new Map<string, Promise<void>>();
+
+  constructor(context: Context, flags: TargetFlags) {
+    this.#context = context;
+    this.#flags = flags;
+  }
+
+  targetOf(message: DeadLetter): string {
+    const target = this.#flags.to ?? failureOf(message).origin;
+    if (target === null) throw new CommandError("it does not name its origin; pass --to");
+    return target;
+  }
+
+  /** Rejects unless the topic retains messages. Remembers the result until {@link forgetChecks}. */
+  async check(target: string, signal: AbortSignal): Promise<void> {
+    if (this.#flags.force) return;
+    const { admin, client, settings } = this.#context;
+    const check = this.#checks.get(target) ?? requireRetained({ admin, client, settings, signal }, target);
+    this.#checks.set(target, check);
+    await check;
+  }
+
+  forgetChecks(): void {
+    this.#checks.clear();
+  }
+
+  async publish(message: DeadLetter): Promise<void> {
+    const { client, signal } = this.#context;
+    const topic = this.targetOf(message);
+    const { data, isNull, schemaVersion, orderingKey, eventTime, encryptionContext } = message;
+    // Without a version, the codec is only a guess from the topic's latest schema.
+    const schema = (schemaVersion?.length && encryptionContext === undefined && message.value?.schema) || Schema.bytes;
+    const options = { topic, schema, batchingEnabled: false, chunkingEnabled: true, blockIfQueueFull: true };
+    const producer = this.#producers.get(topic) ?? client.createProducer(options, { signal });
+    this.#producers.set(topic, producer);
+    const value = isNull ? null : data;
+    const properties = propertiesWithoutFailure(message);
+    const key = keyOf(message);
+    await (await producer).send({ value, key, orderingKey, eventTime, properties, encryptionContext, schema });
+  }
+}

@@ -1,0 +1,131 @@
+import type { Context } from "../../context.ts";
+import { CommandError, EXIT, exitCodeOf, messageOf } from "../../errors.ts";
+import { counted } from "../../terminal/text.ts";
+import type { DeadLetter } from "./failure.ts";
+import { Filter, type FilterFlags } from "./filter.ts";
+import { browse, type Claim, claim, REPLAY_SUBSCRIPTION, requireIdle } from "./pending.ts";
+import { Publisher, type TargetFlags } from "./publisher.ts";
+import { chooseTopics, type DeadLetterTopic, type TopicFlags } from "./topics.ts";
+
+type Flags = TopicFlags & FilterFlags & TargetFlags & { readonly dryRun?: boolean };
+
+const MAX_REPORTED_FAILURES = 10;
+
+export async function replay(context: Context, name: string | undefined, flags: Flags): Promise<void> {
+  const { terminal } = context;
+  const run = new Replay(context, flags);
+  const topics = await chooseTopics(context, name, flags);
+  await run.checkStart(topics);
+  const progress = (): string => `${counted(run.replayed, "message")} ${flags.dryRun ? "would be " : ""}replayed`;
+  terminal.showProgress(progress);
+  const results = [];
+  try {
+    for (const topic of topics) {
+      const before = run.replayed;
+      await (flags.dryRun ? run.count(topic) : run.replay(topic));
+      results.push({ ...topic, count: run.replayed - before });
+    }
+    run.finish();
+  } catch (error) {
+    const rest = `the rest stay in ${name ?? "the dead letter topics"}`;
+    throw new CommandError(`${messageOf(error)} (${progress()} on ${context.cluster}; ${rest})`, exitCodeOf(error));
+  }
+  for (const { topic, subscription = REPLAY_SUBSCRIPTION, count } of results) {
+    const what = `${counted(count, "message")} from subscription "${subscription}" of ${topic}`;
+    if (flags.dryRun)
+      await context.reportChange(
+        { topic, subscription, dryRun: true, replayed: count },
+        `Dry run: would replay ${what}`,
+      );
+    else await context.reportChange({ topic, subscription, replayed: count }, `Replayed ${what}`);
+  }
+}
+
+/** Takes dead letters through the steps of a replay, and counts the results. */
+class Replay {
+  replayed = 0;
+  readonly #context: Context;
+  readonly #to: string | undefined;
+  readonly #filter: Filter;
+  readonly #publisher: Publisher;
+  #failed = 0;
+  /** A failure that ends the command once the current group is settled. */
+  #outage: { readonly error: unknown } | undefined;
+
+  constructor(context: Context, flags: Flags) {
+    this.#context = context;
+    this.#to = flags.to;
+    this.#filter = new Filter(flags);
+    this.#publisher = new Publisher(context, flags);
+  }
+
+  async checkStart(topics: readonly DeadLetterTopic[]): Promise<void> {
+    if (this.#to !== undefined) await this.#publisher.check(this.#to, this.#context.signal);
+    topics.forEach(requireIdle);
+  }
+
+  async count(topic: DeadLetterTopic): Promise<void> {
+    for await (const messages of browse(this.#context, topic, this.#filter)) {
+      this.replayed += (await this.#retained(messages, this.#context.signal)).length;
+      this.#throwIfStopped();
+    }
+  }
+
+  async replay(topic: DeadLetterTopic): Promise<void> {
+    for await (const claimed of claim(this.#context, topic, this.#filter)) {
+      await this.#replayGroup(claimed);
+      this.#throwIfStopped();
+    }
+  }
+
+  finish(): void {
+    this.#filter.warnOfUnseenIds(this.#context.terminal);
+    if (this.#failed > 0) throw new CommandError(`${counted(this.#failed, "dead letter")} could not be replayed`);
+  }
+
+  async #replayGroup(claimed: Claim): Promise<void> {
+    const planned = await this.#retained(claimed.messages, this.#context.signal);
+    await claimed.prepare(planned);
+    this.#throwIfStopped();
+    const published = await this.#passing(planned, (message) => this.#publisher.publish(message));
+    // A producer recreates a topic that is deleted meanwhile, so each target is checked again.
+    this.#publisher.forgetChecks();
+    // Ctrl-C must not cancel the rest, or the next run would publish these again.
+    const stored = await this.#retained(published, new AbortController().signal);
+    try {
+      await claimed.settle(stored);
+    } catch (error) {
+      const problem = `published ${counted(stored.length, "message")} that another replay may publish again`;
+      throw new CommandError(`${problem}: ${messageOf(error)}`, exitCodeOf(error));
+    }
+    this.replayed += stored.length;
+  }
+
+  #retained(messages: readonly DeadLetter[], signal: AbortSignal): Promise<DeadLetter[]> {
+    return this.#passing(
+      messages,
+      async (message) => await this.#publisher.check(this.#publisher.targetOf(message), signal),
+    );
+  }
+
+  /** Runs a step for all messages at once. Returns those for which it succeeds, and reports the others. */
+  async #passing(messages: readonly DeadLetter[], step: (message: DeadLetter) => Promise<void>): Promise<DeadLetter[]> {
+    const { signal, terminal } = this.#context;
+    const results = await Promise.allSettled(messages.map(step));
+    return messages.filter(({ messageId }, at) => {
+      const result = results[at];
+      if (result?.status !== "rejected") return true;
+      // One bad origin must not hold up the rest, but a broker that is down would time out for each group.
+      if (exitCodeOf(result.reason) === EXIT.unreachable) this.#outage ??= { error: result.reason };
+      else if (!signal.aborted && ++this.#failed <= MAX_REPORTED_FAILURES) {
+        terminal.note(`cannot replay ${messageId.toString()}: ${messageOf(result.reason)}`);
+      }
+      return false;
+    });
+  }
+
+  #throwIfStopped(): void {
+    this.#context.signal.throwIfAborted();
+    if (this.#outage !== undefined) throw this.#outage.error;
+  }
+}

@@ -1,0 +1,96 @@
+// @module-tag slow
+import { expect } from "vitest";
+import { type CliContext, cliJson, runCli, startCli } from "../../../src/cli/run-cli.ts";
+import { pass } from "../../../src/fault-proxy/frame-hook.ts";
+import { backlogOf } from "../../../src/suite/backlog.ts";
+import { type DeclareBehaviour, onEachBroker, onOwnBroker } from "../../../src/suite/on-each-broker.ts";
+
+/** Stores one batch of dead letters, each with its value as the key. The last has no origin. */
+async function storeBatch({ admin, connect, newTopic, topic }: CliContext, values: readonly string[]) {
+  const origin = newTopic();
+  await admin.topics.createSubscription(origin, "s", "earliest");
+  await admin.topics.createSubscription(topic, "on hold", "earliest");
+  const client = connect();
+  const producer = await client.createProducer({
+    topic,
+    batchingMaxMessages: values.length,
+    batchingMaxPublishDelayMs: 60_000,
+  });
+  const ids = values.map((key) => {
+    const properties: Record<string, string> = key === values.at(-1) ? {} : { REAL_TOPIC: origin };
+    return producer.send({ key, value: Buffer.from(key), properties });
+  });
+  const copies = async (): Promise<unknown[]> => {
+    const reader = await client.createReader({ topic: origin, startMessageId: "earliest" });
+    const keys = [];
+    while (await reader.hasMessageAvailable()) keys.push((await reader.readNext()).key);
+    return keys;
+  };
+  return { origin, ids: (await Promise.all(ids)).map(String), copies };
+}
+
+function replaysEachOnce(behaviour: DeclareBehaviour<CliContext["broker"]>): void {
+  behaviour("replays each message of a batch once, whatever each run leaves", async (context) => {
+    const { admin, topic } = context;
+    const { origin, ids, copies } = await storeBatch(context, ["a", "b", "c", "d", "e"]);
+    const replay = ["dead-letters", "replay", topic];
+    await cliJson(context, ...replay, "--key", "c");
+    await cliJson(context, ...replay, "--count", "1");
+    await admin.topics.unload(topic);
+    await cliJson(context, ...replay, "--id", ids[0] ?? "", "--id", ids[3] ?? "");
+    expect(await cliJson(context, "dead-letters", "list", topic)).toMatchObject([{ key: "b" }, { key: "e" }]);
+    expect(await runCli(context, replay)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("1 message replayed"),
+    });
+    await cliJson(context, ...replay, "--to", origin);
+    expect(await copies()).toEqual(["c", "a", "d", "b", "e"]);
+    const { msgBacklog, subscriptionProperties } = (await admin.topics.getStats(topic)).subscriptions["on hold"] ?? {};
+    expect([msgBacklog, subscriptionProperties]).toEqual([0, {}]);
+  });
+}
+
+// The default of Apache Pulsar 4.0.
+const config = { acknowledgmentAtBatchIndexLevelEnabled: false };
+onOwnBroker("pulsewire dead-letters without acknowledgements inside a batch", { config }, replaysEachOnce);
+
+onEachBroker("pulsewire dead-letters in batches", (behaviour) => {
+  replaysEachOnce(behaviour);
+
+  behaviour("leaves out the part of a batch that another consumer acknowledged", async (context) => {
+    const { connect, topic } = context;
+    const { origin, copies } = await storeBatch(context, ["a", "b"]);
+    const consumer = await connect().subscribe({ topic, subscription: "on hold", ackReceiptEnabled: true });
+    await consumer.acknowledge(await consumer.receive());
+    await consumer.close();
+    expect(await cliJson(context, "dead-letters", "list", topic)).toMatchObject([{ key: "b" }]);
+    await cliJson(context, "dead-letters", "replay", topic, "--to", origin);
+    expect(await copies()).toEqual(["b"]);
+  });
+
+  behaviour("acknowledges what it has published when it is interrupted", async (context) => {
+    const { broker, topic } = context;
+    const { origin } = await storeBatch(context, ["a", "b"]);
+    const proxy = await context.startProxy();
+    const urls = ["--service-url", proxy.serviceUrl, "--admin-url", broker.adminUrl];
+    const { child, result } = startCli(context, ["dead-letters", "replay", topic, "--to", origin, ...urls]);
+    const stop = proxy.onFrame(({ type }) => {
+      if (type === "SEND" && child.kill("SIGINT")) stop();
+      return pass;
+    });
+    expect(await result).toMatchObject({ code: 130, stderr: expect.stringContaining("2 messages replayed") });
+    expect(await backlogOf(context, topic, "on hold")).toBe(0);
+  });
+
+  behaviour("fails if the broker does not confirm the acknowledgements", async (context) => {
+    const { broker, topic } = context;
+    const { origin } = await storeBatch(context, ["a", "b"]);
+    const proxy = await context.startProxy();
+    proxy.onFrame(({ type }) => (type === "ACK" ? { kind: "drop" } : pass));
+    const urls = ["--service-url", proxy.serviceUrl, "--admin-url", broker.adminUrl, "--timeout", "2s"];
+    expect(await runCli(context, ["dead-letters", "replay", topic, "--to", origin, ...urls])).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining("published 2 messages that another replay may publish again"),
+    });
+  });
+});
