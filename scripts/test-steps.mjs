@@ -60,6 +60,7 @@ const nodeSelection = [
       // The commands, and `require` of ES modules such as NestJS 12
       "packages/broker/test/cli/command.test.ts",
       "packages/cli/test/command.test.ts",
+      "packages/client/test/schema/loading-after-stat.test.ts",
       "tools/compatibility/test/api.test.ts",
     ],
   },

@@ -8,13 +8,18 @@ exports.net = () => withRequire(() => require("node:net"));
 exports.tls = () => withRequire(() => require("node:tls"));
 exports.util = () => withRequire(() => require("node:util"));
 exports.workerThreads = () => withRequire(() => require("node:worker_threads"));
-exports.socks = () => withRequire(() => require("socks"));
+exports.socks = () =>
+  withRequire(() => {
+    resetLastStat();
+    return require("socks");
+  });
 
 // No other way to find the worker thread's file works in both of the package's formats.
 exports.directory = () => __dirname;
 
 exports.avsc = () =>
   withRequire(() => {
+    resetLastStat();
     // Bundlers accept a missing package only directly inside a try block.
     try {
       return require("avsc");
@@ -22,6 +27,21 @@ exports.avsc = () =>
       throw new Error("cannot load avsc", { cause });
     }
   });
+
+exports.resetLastStat = resetLastStat;
+
+/**
+ * If the process last called `stat` on a pipe or socket, the `realpath` of Node 20 and 22 stops following symbolic
+ * links. A package from pnpm then loads a second time, and without its dependencies.
+ */
+function resetLastStat() {
+  try {
+    // Deno would ask for permission.
+    if (process.versions.deno === undefined) withRequire(() => require("node:fs").statSync(process.execPath));
+  } catch {
+    // A sandbox may deny it.
+  }
+}
 
 /**
  * In an ES module bundle from esbuild, CommonJS code can require Node's own modules only through a global `require`.

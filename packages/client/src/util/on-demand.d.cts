@@ -9,5 +9,7 @@ export function workerThreads(): typeof import("node:worker_threads");
 export function socks(): typeof import("socks");
 /** Throws if this optional peer is not installed. */
 export function avsc(): typeof import("avsc");
+/** Call right before importing a package. */
+export function resetLastStat(): void;
 /** Returns this file's directory. In a bundle, it returns another directory or throws. */
 export function directory(): string;

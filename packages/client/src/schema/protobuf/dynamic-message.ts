@@ -1,4 +1,5 @@
 import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
+import { resetLastStat } from "../../util/on-demand.cjs";
 import { checkDescriptorSet } from "./descriptor-limits.ts";
 import { type DescriptorFile, distinctFiles } from "./distinct-files.ts";
 import { nativeDefinitionOf } from "./file-descriptor-set.ts";
@@ -12,8 +13,10 @@ export async function dynamicDecoder(
   info: SchemaInfo,
 ): Promise<{ readonly decoder: SchemaDecoder<unknown>; readonly fields: readonly string[] }> {
   const { fileDescriptorSet, messageType } = nativeDefinitionOf(info);
-  const { FileDescriptorSet } = exportsOf(await import("protobufjs/ext/descriptor.js"));
-  const { Reader, Root } = exportsOf(await import("protobufjs"));
+  resetLastStat();
+  const [descriptors, library] = await Promise.all([import("protobufjs/ext/descriptor.js"), import("protobufjs")]);
+  const { FileDescriptorSet } = exportsOf(descriptors);
+  const { Reader, Root } = exportsOf(library);
   FileDescriptorSet.root.resolveAll();
   createProtobufScanner(FileDescriptorSet)(Reader.create(fileDescriptorSet));
   const set = { file: distinctFiles(FileDescriptorSet.decode(fileDescriptorSet)["file"] as DescriptorFile[]) };
