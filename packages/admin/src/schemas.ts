@@ -1,6 +1,8 @@
-import type { CallOptions, Schema, SchemaInfo } from "@pulsewire/client";
+import { isUtf8 } from "node:buffer";
+import { type CallOptions, InvalidConfigurationError, type Schema, type SchemaInfo } from "@pulsewire/client";
 import { topicSchemaOfJson } from "@pulsewire/client/internal";
-import { unpackKeyValue } from "@pulsewire/protocol";
+import { isSchemaType, unpackKeyValueSchema } from "@pulsewire/protocol";
+import { parseLenientJson, reasonOf } from "@pulsewire/protocol/internal";
 import type { DeleteOptions } from "./options.ts";
 import { checkInteger, invalidArgument, namespaceSegments, parseAnyTopic, segment } from "./paths.ts";
 import type { Long } from "./policies.ts";
@@ -60,7 +62,7 @@ export class Schemas {
     const info = "info" in schema ? schema.info : schema;
     if (info?.schemaData === undefined)
       throw invalidArgument("schema", info, "a SchemaInfo, or a Schema that declares one");
-    const body = { type: info.type, schema: definitionOf(info), properties: info.properties };
+    const body = bodyOf(info);
     await this.#service.send("POST", `${schemasPath(topic)}/schema`, options, { body });
   }
 
@@ -77,10 +79,42 @@ function schemasPath(topic: string): string {
   return `/admin/v2/schemas/${namespaceSegments(namespace.toString())}/${name}`;
 }
 
-function definitionOf({ type, schemaData }: Omit<SchemaInfo, "name">): string {
-  const text = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString("utf8");
-  if (type !== "KEY_VALUE") return text(schemaData);
-  // Each half is nested JSON, or an empty string if it has no definition.
-  const { key, value } = unpackKeyValue(schemaData);
-  return `{"key":${text(key) || '""'},"value":${text(value) || '""'}}`;
+function bodyOf({ type, schemaData, properties }: Omit<SchemaInfo, "name">): object {
+  if (!isSchemaType(type) || type === "AUTO_CONSUME")
+    throw invalidArgument("schema.type", type, 'a type such as "AVRO"');
+  // A Map would be sent as an empty object, and Apache Pulsar fails on null.
+  const isScalar = (value: unknown): boolean => typeof value !== "object";
+  if (properties instanceof Map || !Object.values(properties ?? {}).every(isScalar)) {
+    throw invalidArgument("schema.properties", properties, "an object of strings");
+  }
+  const schema = type === "KEY_VALUE" ? pairText({ name: "", type, schemaData, properties }) : textOf(schemaData);
+  return { type, schema, properties };
+}
+
+/** Each half is nested JSON, or an empty string if it has no definition. */
+function pairText(info: SchemaInfo): string {
+  try {
+    const { key, value } = unpackKeyValueSchema({ ...info, properties: { ...info.properties } });
+    return `{"key":${halfText("key", key)},"value":${halfText("value", value)}}`;
+  } catch (error) {
+    const problem = { option: "schema", given: `an invalid one (${reasonOf(error)})`, expected: "a KEY_VALUE schema" };
+    throw new InvalidConfigurationError("argument", [problem]);
+  }
+}
+
+function halfText(half: string, { type, schemaData }: SchemaInfo): string {
+  if (type === "KEY_VALUE") throw new Error("the admin API cannot carry a nested pair");
+  const text = textOf(schemaData);
+  if (text === "") return '""';
+  // Apache Pulsar would accept it, and treat that half as raw bytes.
+  if (type === "NONE") throw new Error(`the ${half} has a definition, but no property "${half}.schema.type" for it`);
+  parseLenientJson(text);
+  return text;
+}
+
+/** The request is JSON, which would replace invalid UTF-8. */
+function textOf(schemaData: Uint8Array): string {
+  const bytes = Buffer.from(schemaData);
+  if (isUtf8(bytes)) return bytes.toString();
+  throw invalidArgument("schema.schemaData", schemaData, "UTF-8 text");
 }

@@ -101,6 +101,29 @@ it.each<[RegExp, (admin: PulsarAdmin) => Promise<unknown>]>([
   [/size must be a finite/, (admin) => admin.request("POST", "/", { query: { size: 1 / 0 } })],
   [/enabled must be/, ({ namespaces }) => namespaces.setDeduplicationStatus("t/ns", undefined as never)],
   [/schema must be/, ({ schemas }) => schemas.createSchema("t", Schema.bytes)],
+  [/schema.type must be/, ({ schemas }) => schemas.createSchema("t", Schema.autoConsume)],
+  [
+    /must be UTF-8/,
+    ({ schemas }) => schemas.createSchema("t", { type: "AVRO", schemaData: Buffer.of(0xe9), properties: {} }),
+  ],
+  [
+    /schema.properties must be/,
+    ({ schemas }) =>
+      schemas.createSchema("t", { type: "STRING", schemaData: Buffer.of(), properties: new Map() as never }),
+  ],
+  [
+    /no property "value.schema.type"/,
+    ({ schemas }) =>
+      schemas.createSchema("t", {
+        ...Schema.keyValue(Schema.string, Schema.avro('"int"')).info,
+        properties: {},
+      } as never),
+  ],
+  [
+    /nested pair/,
+    ({ schemas }) =>
+      schemas.createSchema("t", Schema.keyValue(Schema.string, Schema.keyValue(Schema.int8, Schema.int8))),
+  ],
   [/is a scalable topic; use admin.scalableTopics/, ({ topics }) => topics.getStats("topic://t/ns/x")],
   [/must be persistent/, ({ scalableTopics }) => scalableTopics.migrateToScalable("non-persistent://t/ns/x")],
   [/named with ASCII letters/, ({ scalableTopics }) => scalableTopics.createScalableTopic("a b", 1)],

@@ -26,7 +26,7 @@ function definitionOf(bytes: Uint8Array | null): JsonValue {
 
 function bytesOf(definition: JsonValue | undefined): Uint8Array {
   if (definition === undefined) throw httpError(422, "A key-value schema must have key and value");
-  return Buffer.from(typeof definition === "string" ? definition : JSON.stringify(definition), "utf8");
+  return Buffer.from(definition === "" ? definition : JSON.stringify(definition), "utf8");
 }
 
 function parse(text: string): JsonValue | undefined {

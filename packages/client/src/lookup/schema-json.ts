@@ -21,5 +21,5 @@ function pairOf(data: string): Uint8Array {
 }
 
 function definitionOf(half: unknown): Uint8Array {
-  return Buffer.from(typeof half === "string" ? half : formatJson(half), "utf8");
+  return Buffer.from(half === "" ? half : formatJson(half), "utf8");
 }
