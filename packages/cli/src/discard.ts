@@ -66,7 +66,7 @@ export function refuse({ terminal }: Context, { dryRun }: DiscardFlags, problem:
   terminal.note(`warning: ${problem}`);
 }
 
-function describeLoss({ count, unit, bound }: Loss): string {
+export function describeLoss({ count, unit, bound }: Loss): string {
   if (bound === "at least" && count === 0) return "an unknown number of messages";
   const amount = unit === "messages" ? counted(count, "message") : counted(count, "entry", "entries");
   return bound === undefined ? amount : `${bound} ${amount}`;

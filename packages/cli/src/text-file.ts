@@ -1,3 +1,12 @@
+import { readFile } from "node:fs/promises";
+import { addAbortSignal } from "node:stream";
+import { buffer } from "node:stream/consumers";
+
+/** Reads all of a file, or of standard input for "-". */
+export function readInput(file: string, signal: AbortSignal): Promise<Buffer> {
+  return file === "-" ? buffer(addAbortSignal(signal, process.stdin)) : readFile(file, { signal });
+}
+
 /** Returns the encoding that a byte order mark announces. Windows PowerShell writes UTF-16. */
 export function encodingOf(start: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
   if (start[0] === 0xff && start[1] === 0xfe) return "utf-16le";

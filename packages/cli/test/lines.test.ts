@@ -1,5 +1,5 @@
 import { Readable } from "node:stream";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { linesOf } from "../src/messages/lines.ts";
 
 const TEXT = "\ufeffé\r\n\n😀 two\nlast";
@@ -11,9 +11,25 @@ it.each([
 ])("splits %s into the same lines wherever a chunk ends", async (_name, bytes) => {
   for (let cut = 1; cut < bytes.length; cut++) {
     const lines: string[] = [];
-    for await (const group of linesOf(Readable.from([bytes.subarray(0, cut), bytes.subarray(cut)]))) {
+    for await (const group of linesOf(
+      Readable.from([bytes.subarray(0, cut), bytes.subarray(cut)]),
+      expect.unreachable,
+    )) {
       lines.push(...group.map(String));
     }
     expect(lines).toEqual(["é", "", "😀 two", "last"]);
   }
+});
+
+it.each([
+  ["one\rtwo\r\rthree\r", ["one", "two", "", "three"], 1],
+  ["one\r", ["one"], 0],
+  ["one\rtwo\nthree\rfour", ["one\rtwo", "three\rfour"], 0],
+  ["\0binary\rdata", ["\0binary\rdata"], 0],
+])("ends lines at CR only in text without LF: %j", async (text, expected, warnings) => {
+  const warn = vi.fn<(cause: string) => void>();
+  const lines: string[] = [];
+  for await (const group of linesOf([Buffer.from(text)], warn)) lines.push(...group.map(String));
+  expect(lines).toEqual(expected);
+  expect(warn).toHaveBeenCalledTimes(warnings);
 });

@@ -2,7 +2,8 @@ import { Schema } from "@pulsewire/client";
 import { formatJson } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { createCodec, RAW } from "../src/messages/codec.ts";
-import { Parser } from "../src/messages/parser.ts";
+import { isPrintedMessage, Parser } from "../src/messages/parser.ts";
+import { IGNORE, oncePerCause } from "../src/messages/warnings.ts";
 
 const record = (type: unknown): string => JSON.stringify({ type: "record", name: "R", fields: [{ name: "f", type }] });
 const avro = (type: unknown) => Schema.avro<unknown>(record(type));
@@ -22,11 +23,11 @@ it.each<[Schema<unknown>, unknown, string]>([
   const payload = Buffer.from(schema.encode(value));
   const codec = await createCodec(schema.info);
   expect(formatJson(codec.decode(payload, undefined))).toBe(text);
-  expect((await new Parser(codec).fromJson(Buffer.from(`{"value":${text}}`))).value).toEqual(payload);
+  expect((await new Parser(codec, IGNORE).fromJson(Buffer.from(`{"value":${text}}`))).value).toEqual(payload);
 });
 
 it("publishes the original bytes only while the value is unchanged", async () => {
-  const parser = new Parser(await createCodec(json.info));
+  const parser = new Parser(await createCodec(json.info), IGNORE);
   const payloadOf = async (f: number): Promise<string> => {
     const line = JSON.stringify({ value: { f }, valueBase64: btoa('{"f": 1.0}') });
     return Buffer.from((await parser.fromJson(Buffer.from(line))).value ?? []).toString();
@@ -35,7 +36,7 @@ it("publishes the original bytes only while the value is unchanged", async () =>
 });
 
 it("checks a value against a JSON schema", async () => {
-  const parser = new Parser(await createCodec(json.info));
+  const parser = new Parser(await createCodec(json.info), IGNORE);
   expect(() => parser.fromValue(Buffer.from('{"f":"1"}'))).toThrow("f must be");
 });
 
@@ -50,13 +51,13 @@ it.each([
   ['{"valueBase64":"AA==","encrypted":true}', "encrypted"],
   ['{"value":"\xe9"}', "not valid UTF-8"],
 ])("rejects the line %s", async (line, message) => {
-  await expect(new Parser(RAW).fromJson(Buffer.from(line, "latin1"))).rejects.toThrow(message);
+  await expect(new Parser(RAW, IGNORE).fromJson(Buffer.from(line, "latin1"))).rejects.toThrow(message);
 });
 
 it("publishes a record that was printed without a schema as its original bytes", async () => {
   const payloadOf = async ({ info }: Schema<unknown>, value: string): Promise<string> => {
     const line = Buffer.from(JSON.stringify({ messageId: "1:0:-1", value }));
-    return Buffer.from((await new Parser(await createCodec(info)).fromJson(line)).value ?? []).toString();
+    return Buffer.from((await new Parser(await createCodec(info), IGNORE).fromJson(line)).value ?? []).toString();
   };
   expect(await payloadOf(json, '{"f": 1.0}')).toBe('{"f": 1.0}');
   expect(await payloadOf(Schema.json(), '{"f":1}')).toBe('{"f":1}');
@@ -64,4 +65,116 @@ it("publishes a record that was printed without a schema as its original bytes",
   await expect(payloadOf(json, '{"f":"1"}')).rejects.toThrow("f must be");
   await expect(payloadOf(avro("string"), "test")).rejects.toThrow("must be");
   await expect(payloadOf(Schema.int32, "test")).rejects.toThrow();
+});
+
+/** Publishes lines to a topic with the schema, and returns the last payload and all warnings. */
+async function publish({ info }: Pick<Schema<unknown>, "info">, ...lines: (string | object)[]) {
+  const warnings: string[] = [];
+  const codec = await createCodec(info);
+  const parser = new Parser(
+    codec,
+    oncePerCause((cause) => warnings.push(cause)),
+  );
+  let payload = Buffer.alloc(0);
+  for (const line of lines) {
+    const message =
+      typeof line === "string"
+        ? parser.fromValue(Buffer.from(line))
+        : await parser.fromJson(Buffer.from(formatJson(line)));
+    payload = Buffer.from(message.value ?? []);
+  }
+  return { payload, decode: () => codec.decode(payload, undefined), warnings };
+}
+
+const INNER = { type: "record", name: "I", fields: [{ name: "a", type: "int", default: 0, aliases: ["old"] }] };
+
+it.each<[Schema<unknown>, string, string]>([
+  [avro("int"), '{"f":1,"g":2}', 'field "g" is dropped'],
+  [avro(["null", INNER]), '{"f":{"b":1}}', 'field "f.b" is dropped'],
+  [avro([INNER, { type: "map", values: "int" }]), '{"f":{"I":{"b":1}}}', 'field "f.b" is dropped'],
+  [avro({ type: "array", items: INNER }), '{"f":[{"b":1},{"b":2}]}', 'field "f[].b" is dropped'],
+  [avro({ type: "map", values: INNER }), '{"f":{"x":{"b":1},"y":{"b":2}}}', 'field "f[].b" is dropped'],
+  [Schema.keyValue(Schema.string, avro("int")), '{"key":"k","value":{"f":1,"g":2}}', 'field "value.g" is dropped'],
+  [avro("float"), '{"f":16777217}', 'field "f" is rounded'],
+  [avro("float"), '{"f":1e39}', 'field "f" is rounded'],
+  [Schema.double, "9007199254740993", "the value is rounded"],
+  [Schema.timestamp, "2025-03-01T09:30:00.0001Z", "cut to whole milliseconds"],
+  [avro("string"), '{"f":"\\ud800"}', "surrogate"],
+])("warns once about data that the schema changes: %#", async (schema, line, warning) => {
+  expect((await publish(schema, line, line)).warnings).toEqual([expect.stringContaining(warning)]);
+});
+
+it.each<[Schema<unknown>, string, unknown]>([
+  [avro(["null", INNER]), '{"f":{"I":{"a":1}}}', { f: { a: 1 } }],
+  [avro(["null", { type: "map", values: "int" }]), '{"f":{"map":1}}', { f: { map: 1 } }],
+  [avro(INNER), '{"f":{"old":1}}', { f: { a: 1 } }],
+  [avro(["double", "string"]), '{"f":"NaN"}', { f: "NaN" }],
+  [avro("float"), '{"f":0.1}', { f: Math.fround(0.1) }],
+  [Schema.float, "-Infinity", "-Infinity"],
+  [{ ...Schema.string, info: { ...Schema.string.info, properties: { __charset: "UTF-16" } } } as never, "é€", "é€"],
+  [{ ...Schema.string, info: { ...Schema.string.info, properties: { __charset: "ISO-8859-1" } } } as never, "é", "é"],
+])("keeps a value without a warning: %#", async (schema, line, value) => {
+  const { decode, warnings } = await publish(schema, line);
+  expect([decode(), warnings]).toEqual([value, []]);
+});
+
+it.each<[unknown, string]>([
+  [{ type: "string", "java-class": "java.math.BigDecimal" }, "1.50"],
+  [{ type: "string", "java-class": "java.math.BigInteger" }, "123456789012345678901234567890"],
+  [{ type: "record", name: "Date", namespace: "java.util", fields: [] }, "5"],
+  [{ type: "record", name: "Object", namespace: "java.lang", fields: [] }, "[1]"],
+  [{ type: "long", logicalType: "timestamp-micros" }, "1.500000000"],
+  [{ type: "int", logicalType: "date" }, "[2025,3,1]"],
+  [{ type: "int", "java-class": "java.lang.Character" }, '"x"'],
+  [{ type: "array", items: { ...INNER, name: "org.apache.avro.reflect.PairIntegerString" } }, '{"2":"a","1":"b"}'],
+  ["double", '"NaN"'],
+])("publishes the JSON that Java writes for %j", async (type, text) => {
+  const parser = new Parser(
+    await createCodec(Schema.json({ definition: record(["null", type]) }).info),
+    expect.unreachable,
+  );
+  const payload = Buffer.from(`{"f":${text}}`);
+  expect(parser.fromValue(payload).value).toEqual(payload);
+  expect((await parser.fromJson(Buffer.from(`{"value": {"f": ${text}}, "key": "k"}`))).value).toEqual(payload);
+});
+
+it("keeps the digits of a JSON value on a topic without a schema", async () => {
+  const line = Buffer.from('{"value":[0.12345678901234567890, -0, 1e400, "\\u00e9,"]}');
+  const { value } = await new Parser(RAW, expect.unreachable).fromJson(line);
+  expect(value).toEqual(Buffer.from('[0.12345678901234567890,-0,1e400,"é,"]'));
+});
+
+it("warns about what a copy to another schema changes", async () => {
+  const printed = (type: string, fields: object) => ({ schema: { type: "AVRO", definition: record(type) }, ...fields });
+  const warningsOf = async (type: unknown, line: object) => (await publish(avro(type), line)).warnings.join();
+  expect(await warningsOf("string", printed("bytes", { value: { f: "AA==" } }))).toContain("stored as base64");
+  const minusZero = { value: { f: 0 }, valueBase64: "AAAAAAAAAIA=" };
+  expect(await warningsOf(["null", "double"], printed("double", minusZero))).toContain("lacks some detail");
+  expect(await warningsOf("double", { valueBase64: "AA==" })).toContain("does not match");
+});
+
+it("copies a Protobuf payload to a topic with another version, and warns", async () => {
+  const field = (number: number, bytes: Uint8Array): Buffer => Buffer.from([number * 8 + 2, bytes.length, ...bytes]);
+  const nameOf = (name: string): Buffer => field(1, Buffer.from(name));
+  const native = (...names: string[]) => {
+    const int32s = names.map((name, at) => field(2, Buffer.from([...nameOf(name), 24, at + 1, 32, 1, 40, 5])));
+    const file = Buffer.concat([nameOf("m.proto"), field(4, Buffer.concat([nameOf("M"), ...int32s]))]);
+    const { info } = Schema.protobufNative(Schema.bytes, { fileDescriptorSet: field(1, file), messageType: "M" });
+    return { info, schema: { type: "PROTOBUF_NATIVE", definition: Buffer.from(info?.schemaData ?? []).toString() } };
+  };
+  const line = { value: { a: 1, b: 2 }, valueBase64: "CAEQAg==", schema: native("a", "b").schema };
+  expect(await publish(native("a"), line)).toMatchObject({
+    payload: Buffer.of(8, 1, 16, 2),
+    warnings: [expect.stringContaining("reads other fields")],
+  });
+  await expect(publish(native("a"), { ...line, value: { a: 3 } })).rejects.toThrow("cannot encode");
+});
+
+it.each([
+  ['{"messageId":"1:0:-1","topic":"segment://public/default/t/0000-ffff-0","value":"a"}', true],
+  ['{"key": "k", "messageId": "1:0:-1", "publishTime": 1, "topic": "persistent://a/b/c", "value": "a"}', true],
+  ['{"messageId": "1:0:-1", "publishTime": 1, "topic": "persistent://a/b/c", "level": "info"}', false],
+  ['{"messageId":"7","topic":"news"}', false],
+])("recognises a printed message: %s", (line, isPrinted) => {
+  expect(isPrintedMessage(Buffer.from(line))).toBe(isPrinted);
 });

@@ -1,18 +1,22 @@
 import { addAbortSignal } from "node:stream";
-import { type ProducerMessage, Schema, type SendManyError } from "@pulsewire/client";
+import { Schema, type SendManyError } from "@pulsewire/client";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Properties } from "../arguments.ts";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf, messageOf } from "../errors.ts";
 import { createCodec, RAW } from "../messages/codec.ts";
-import { linesOf } from "../messages/lines.ts";
-import { isPrintedMessage, Parser } from "../messages/parser.ts";
+import { CR, isBlank, linesOf } from "../messages/lines.ts";
+import { isPrintedMessage, type Outgoing, Parser } from "../messages/parser.ts";
+import { existingPartitions } from "../messages/receiving.ts";
+import { oncePerCause } from "../messages/warnings.ts";
 import { counted } from "../terminal/text.ts";
+import { readInput } from "../text-file.ts";
 
 interface Flags {
   readonly key?: string;
   readonly property?: Properties;
   readonly batch?: boolean;
+  readonly file?: string;
 }
 
 /** A line of at least this size may be too big to publish. It is sent alone, so that its rejection stops the later lines. */
@@ -20,6 +24,10 @@ const LARGE_LINE_BYTES = 16 * 1024;
 
 export async function produce(context: Context, topic: string, values: readonly string[], flags: Flags): Promise<void> {
   const { terminal } = context;
+  const { file } = flags;
+  // Comes first, so that a mistake creates no topic.
+  const payload = file === undefined ? undefined : await readPayload(context, file, values);
+  const isNew = await isMissing(context, topic);
   let codec = RAW;
   const producer = await context.client.createProducer(
     {
@@ -39,17 +47,21 @@ export async function produce(context: Context, topic: string, values: readonly 
     },
     { signal: context.signal },
   );
-  const parser = new Parser(codec);
+  if (isNew) terminal.note(`Created topic ${producer.topic} on ${context.cluster}`);
   const failed = new AbortController();
   const signal = anySignal(context.signal, failed.signal);
-  const unit = values.length > 0 ? "value" : "line";
-  const input =
-    values.length > 0 ? [values.map((value) => Buffer.from(value))] : linesOf(addAbortSignal(signal, process.stdin));
-  let isJson = context.flags.json;
+  const given = payload === undefined ? values.map((value) => Buffer.from(value)) : [payload];
+  const isLines = given.length === 0;
   let number = 1;
+  const place = (at = number): string =>
+    file === undefined ? `${isLines ? "line" : "value"} ${at}` : `--file ${file}`;
+  const warn = oncePerCause((cause) => terminal.note(`warning: ${place()}: ${cause}`));
+  const parser = new Parser(codec, warn);
+  const input = isLines ? linesOf(addAbortSignal(signal, process.stdin), warn) : [given];
+  let isJson = context.flags.json;
   let stored = 0;
   let pending: Promise<void>[] = [];
-  let unsent: { readonly message: ProducerMessage<Uint8Array>; readonly at: number }[] = [];
+  let unsent: { readonly message: Outgoing; readonly at: number }[] = [];
 
   const send = (): void => {
     const lines = unsent;
@@ -61,15 +73,22 @@ export async function produce(context: Context, topic: string, values: readonly 
     const onFailed = ({ results, cause }: SendManyError): void => {
       stored += results.filter(({ status }) => status === "fulfilled").length;
       const at = lines[results.findIndex(({ status }) => status === "rejected")]?.at;
-      failed.abort(new CommandError(`${unit} ${at}: ${messageOf(cause)}`, exitCodeOf(cause)));
+      failed.abort(new CommandError(`${place(at)}: ${messageOf(cause)}`, exitCodeOf(cause)));
     };
     const sending = producer.sendMany(lines.map(({ message }) => message));
     pending.push(sending.then(onStored, onFailed));
   };
 
-  const add = async (line: Buffer, at: number): Promise<void> => {
+  const parse = (line: Buffer): Outgoing | Promise<Outgoing> => {
+    if (payload !== undefined) return parser.fromPayload(payload);
     isJson ??= isPrintedMessage(line);
-    const message = isJson ? await parser.fromJson(line) : parser.fromValue(line);
+    if (isJson) return parser.fromJson(line);
+    if (isLines && line.includes(CR)) warn("a CR without LF does not end a line, and stays in the message");
+    return parser.fromValue(line);
+  };
+
+  const add = async (line: Buffer, at: number): Promise<void> => {
+    const message = await parse(line);
     const properties = flags.property === undefined ? message.properties : { ...flags.property, ...message.properties };
     const isLarge = line.length >= LARGE_LINE_BYTES;
     if (isLarge) send();
@@ -77,7 +96,7 @@ export async function produce(context: Context, topic: string, values: readonly 
     if (isLarge) send();
   };
 
-  if (values.length === 0 && process.stdin.isTTY) terminal.hint("Type one message per line. Press Ctrl-D to finish.");
+  if (isLines && process.stdin.isTTY) terminal.hint("Type one message per line. Press Ctrl-D to finish.");
   else terminal.showProgress(() => `${counted(stored, "message")} stored`);
   let failure: unknown;
   try {
@@ -88,7 +107,7 @@ export async function produce(context: Context, topic: string, values: readonly 
       try {
         for (const line of lines) {
           signal.throwIfAborted();
-          if (values.length > 0 || !isBlank(line)) await add(line, number);
+          if (!isLines || !isBlank(line)) await add(line, number);
           number++;
         }
       } finally {
@@ -97,16 +116,34 @@ export async function produce(context: Context, topic: string, values: readonly 
       }
     }
   } catch (error) {
-    failure = signal.aborted ? signal.reason : new CommandError(`${unit} ${number}: ${messageOf(error)}`, EXIT.usage);
+    failure = signal.aborted ? signal.reason : new CommandError(`${place()}: ${messageOf(error)}`, EXIT.usage);
   }
   await Promise.all(pending);
   failure = failed.signal.reason ?? failure;
   if (failure !== undefined) {
     throw new CommandError(`${messageOf(failure)} (${counted(stored, "message")} stored)`, exitCodeOf(failure));
   }
-  await terminal.result({ topic: producer.topic, stored }, `Stored ${counted(stored, "message")} in ${producer.topic}`);
+  await context.reportChange(
+    { topic: producer.topic, stored },
+    `Stored ${counted(stored, "message")} in ${producer.topic}`,
+  );
 }
 
-function isBlank(line: Buffer): boolean {
-  return line.every((byte) => byte === 0x20 || byte === 0x09);
+async function readPayload({ signal }: Context, file: string, values: readonly string[]): Promise<Buffer> {
+  if (values.length > 0) throw new CommandError("pass either values or --file", EXIT.usage);
+  return await readInput(file, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    throw new CommandError(`--file ${file}: ${messageOf(error)}`, EXIT.usage);
+  });
+}
+
+/** Leaves other problems to the producer, but does not wait twice for a broker that is unreachable. */
+async function isMissing(context: Context, topic: string): Promise<boolean> {
+  try {
+    await existingPartitions(context, topic);
+    return false;
+  } catch (error) {
+    if (exitCodeOf(error) === EXIT.unreachable) throw error;
+    return exitCodeOf(error) === EXIT.notFound;
+  }
 }

@@ -1,15 +1,20 @@
-import { readFile } from "node:fs/promises";
-import { addAbortSignal } from "node:stream";
-import { buffer } from "node:stream/consumers";
-import { isSchemaType, type SchemaInfo } from "@pulsewire/protocol";
-import { parseAvroSchema, parseJson } from "@pulsewire/protocol/internal";
+import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
+import { isScalable, parseAvroSchema } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
+import { type DiscardFlags, describeLoss, type Loss } from "../discard.ts";
 import { CommandError, codeOf, EXIT, messageOf } from "../errors.ts";
-import { isPrimitive } from "../messages/codec.ts";
+import { isPrimitive, parseDefinition } from "../messages/codec.ts";
 import { fullName } from "../messages/receiving.ts";
-import { schemaFromJson, schemaToJson } from "../messages/schema-json.ts";
-import { aligned } from "../terminal/text.ts";
-import { decodeTextFile } from "../text-file.ts";
+import { schemasOfFile } from "../messages/schema-file.ts";
+import { schemaToJson } from "../messages/schema-json.ts";
+import { oncePerCause } from "../messages/warnings.ts";
+import { unless } from "../requests.ts";
+import { aligned, counted } from "../terminal/text.ts";
+import { decodeTextFile, readInput } from "../text-file.ts";
+import { inspectTopic } from "../topic-stats.ts";
+import { storedEntries } from "./topics.ts";
+
+const NO_ENTRIES: Loss = { count: 0, unit: "entries" };
 
 export async function list(context: Context, topic: string): Promise<void> {
   const { admin, signal, terminal } = context;
@@ -17,9 +22,12 @@ export async function list(context: Context, topic: string): Promise<void> {
   // After a deletion, version numbers continue, so count back from the latest.
   const latest = all.length === 0 ? 0n : (await admin.schemas.getSchemaInfoWithVersion(topic, { signal })).version;
   const rows = all.map((info, at) => {
-    const { type, definition: text } = schemaToJson(info);
+    const { type, definition: text, definitionBase64, properties } = schemaToJson(info);
     const definition = (terminal.isJson ? text : text?.replace(/\s+/g, " ").trim()) || null;
-    return { version: latest - BigInt(all.length - 1 - at), type, definition };
+    const row = { version: latest - BigInt(all.length - 1 - at), type, definition };
+    // With these, `schemas create` can copy every version.
+    const hasProperties = Object.keys(properties).length > 0;
+    return terminal.isJson ? { ...row, definitionBase64, properties: hasProperties ? properties : undefined } : row;
   });
   await terminal.list(rows, `${topic} has no schema.`);
 }
@@ -48,49 +56,81 @@ export async function show({ admin, signal, terminal }: Context, topic: string, 
 
 export async function create(
   context: Context,
-  topic: string,
+  name: string,
   file: string | undefined,
   flags: { readonly type?: string },
 ): Promise<void> {
-  const { admin, signal, terminal } = context;
-  const info = await readSchema(file, flags.type, signal).catch((error: unknown) => {
+  const { admin, signal } = context;
+  const topic = ownerOf(name);
+  const versions = await readSchemas(context, file, flags.type).catch((error: unknown) => {
     signal.throwIfAborted();
     throw new CommandError(`invalid schema: ${messageOf(error)}`, EXIT.usage);
   });
-  await admin.schemas.createSchema(topic, info, { signal });
-  await terminal.result(
-    { topic: fullName(topic), type: info.type },
-    `Registered the ${info.type} schema of ${fullName(topic)}`,
-  );
+  for (const info of versions) {
+    await admin.schemas.createSchema(topic, info, { signal });
+    await context.reportChange({ topic, type: info.type }, `Registered the ${info.type} schema of ${topic}`);
+  }
 }
 
-export async function remove(context: Context, topic: string): Promise<void> {
-  await context.confirm(`Delete every schema version of ${fullName(topic)}`);
-  await context.admin.schemas.deleteSchema(topic, { signal: context.signal });
-  await context.terminal.result({ topic: fullName(topic), deleted: true }, `Deleted the schema of ${fullName(topic)}`);
+/** Deletes no message, but consumers need a message's schema version to decode it. */
+export async function remove(context: Context, name: string, { dryRun }: DiscardFlags): Promise<void> {
+  const { admin, signal } = context;
+  const topic = ownerOf(name);
+  // A schema or a topic that the broker cannot read must not prevent the deletion.
+  const versions = (await unless(admin.schemas.getAllSchemas(topic, { signal }), "SERVER_ERROR", "LOOKUP"))?.length;
+  const unreadable = versions === 0 ? NO_ENTRIES : await entriesOf(context, topic);
+  const target = { topic, versions: versions ?? null, unreadable };
+  const what = `${versions === undefined ? "every schema version" : counted(versions, "schema version")} of ${topic}`;
+  const effect = `${describeLoss(unreadable)} undecodable`;
+  if (dryRun)
+    return await context.reportChange({ ...target, dryRun }, `Dry run: delete ${what} (would leave ${effect})`);
+  await context.confirm(`Delete ${what} (leaves ${effect})`);
+  if (versions === 0) return await context.reportChange({ ...target, deleted: false }, `${topic} has no schema`);
+  await admin.schemas.deleteSchema(topic, { signal });
+  await context.reportChange({ ...target, deleted: true }, `Deleted ${what} (left ${effect})`);
 }
 
-async function readSchema(
+async function entriesOf(context: Context, topic: string): Promise<Loss> {
+  try {
+    const loss = await storedEntries(context, await inspectTopic(context, topic));
+    // Some may have been published without a schema.
+    return loss.count > 0 ? { ...loss, bound: loss.bound ?? "up to" } : loss;
+  } catch (error) {
+    context.signal.throwIfAborted();
+    return codeOf(error) === "NOT_FOUND" ? NO_ENTRIES : { ...NO_ENTRIES, bound: "at least" };
+  }
+}
+
+/** Partitions share their topic's schema, so a change through one of them affects all. */
+function ownerOf(topic: string): string {
+  return isScalable(topic) ? topic : TopicName.parse(topic).partitionedTopic.toString();
+}
+
+async function readSchemas(
+  { signal, terminal }: Context,
   file: string | undefined,
   given: string | undefined,
-  signal: AbortSignal,
-): Promise<SchemaInfo> {
+): Promise<SchemaInfo[]> {
   const type = given?.toUpperCase().replaceAll("-", "_");
   const isDefined = type === "AVRO" || type === "JSON";
   if (type !== undefined && !isDefined) {
-    if (isSchemaType(type) && isPrimitive(type))
-      return { name: "", type, schemaData: new Uint8Array(), properties: {} };
+    if (isSchemaType(type) && isPrimitive(type)) {
+      if (file !== undefined) terminal.note(`warning: ${file} is ignored, because ${type} has no definition`);
+      return [{ name: "", type, schemaData: new Uint8Array(), properties: {} }];
+    }
     throw new Error(`--type must be avro, json or a primitive type such as string or int64, got "${given}"`);
   }
   if (file === undefined && process.stdin.isTTY) throw new Error("pass a file with the definition");
-  const isStdin = file === undefined || file === "-";
-  const text = decodeTextFile(await (isStdin ? buffer(addAbortSignal(signal, process.stdin)) : readFile(file)));
+  const text = decodeTextFile(await readInput(file ?? "-", signal));
+  // Apache Pulsar would report a mistake in a definition as an internal error.
   if (isDefined) {
-    // Apache Pulsar would report a mistake as an internal error.
     parseAvroSchema(text);
-    return { name: "", type, schemaData: Buffer.from(text), properties: {} };
+    return [{ name: "", type, schemaData: Buffer.from(text), properties: {} }];
   }
-  const info = schemaFromJson(parseJson(text));
-  if (info === undefined) throw new Error("for an Avro definition, add --type avro or --type json");
-  return info;
+  const versions = schemasOfFile(
+    text,
+    oncePerCause((cause) => terminal.note(`warning: ${cause}`)),
+  );
+  for (const info of versions) if (info.type === "AVRO") parseDefinition(info);
+  return versions;
 }

@@ -181,7 +181,10 @@ export async function remove(
 }
 
 /** Includes acknowledged entries, which a reader or a seek can still reach. */
-async function storedEntries({ admin, signal }: Context, { topic, stats, partitions }: TopicState): Promise<Loss> {
+export async function storedEntries(
+  { admin, signal }: Context,
+  { topic, stats, partitions }: TopicState,
+): Promise<Loss> {
   if (isScalable(topic)) {
     // Brokers do not report the entries of a segment.
     const backlogs = Object.values<AnySubscriptionStats>(stats.subscriptions).map(({ msgBacklog }) => msgBacklog);

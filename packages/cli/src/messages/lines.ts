@@ -1,13 +1,21 @@
 import { encodingOf } from "../text-file.ts";
+import type { Warn } from "./warnings.ts";
 
+type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>;
+
+const TAB = 0x09;
 const LF = 0x0a;
-const CR = 0x0d;
+export const CR = 0x0d;
 const UTF8_BOM = Buffer.from("\ufeff");
 const MAX_GROUP_LINES = 1000;
 const MAX_LINE_BYTES = 256 * 1024 * 1024;
 
-/** Splits input into lines without their LF or CRLF, and drops a byte order mark. Yields groups of lines. */
-export async function* linesOf(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer[]> {
+/**
+ * Splits input into lines without their LF or CRLF, and drops a byte order mark. In text without any LF, CR ends a line.
+ * Yields groups of lines.
+ */
+export async function* linesOf(input: Chunks, warn: Warn): AsyncGenerator<Buffer[]> {
+  let hasLineFeed = false;
   let parts: Buffer[] = [];
   let partsBytes = 0;
   const finish = (last: Buffer): Buffer => {
@@ -15,8 +23,7 @@ export async function* linesOf(input: AsyncIterable<Buffer>): AsyncGenerator<Buf
     parts = [];
     partsBytes = 0;
     // Files joined with cat have a mark on later lines too.
-    const start = line[0] === UTF8_BOM[0] && UTF8_BOM.equals(line.subarray(0, 3)) ? 3 : 0;
-    return line.subarray(start, line.at(-1) === CR ? -1 : undefined);
+    return line.subarray(hasUtf8Mark(line) ? 3 : 0, line.at(-1) === CR ? -1 : undefined);
   };
   for await (const chunk of toUtf8(input)) {
     const lines: Buffer[] = [];
@@ -24,15 +31,40 @@ export async function* linesOf(input: AsyncIterable<Buffer>): AsyncGenerator<Buf
     for (let end = chunk.indexOf(LF); end >= 0; start = end + 1, end = chunk.indexOf(LF, start)) {
       if (lines.push(finish(chunk.subarray(start, end))) === MAX_GROUP_LINES) yield lines.splice(0);
     }
+    hasLineFeed ||= start > 0;
     if (lines.length > 0) yield lines;
     if (start < chunk.length) parts.push(chunk.subarray(start));
     partsBytes += chunk.length - start;
     if (partsBytes > MAX_LINE_BYTES) throw new RangeError("the line is longer than 256 MiB");
   }
-  if (parts.length > 0) yield [finish(Buffer.alloc(0))];
+  if (parts.length === 0) return;
+  const last = finish(Buffer.alloc(0));
+  if (hasLineFeed || !last.includes(CR) || last.some(isBinary)) yield [last];
+  else {
+    warn("the input has no LF, so each CR ends a message; to publish it as one message, use --file");
+    yield* linesOf([Buffer.from(last.map((byte) => (byte === CR ? LF : byte)))], warn);
+  }
 }
 
-async function* toUtf8(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+function isBinary(byte: number): boolean {
+  return byte < 0x20 && byte !== CR && byte !== TAB;
+}
+
+export function isBlank(line: Buffer): boolean {
+  return line.every((byte) => byte === 0x20 || byte === TAB);
+}
+
+/** Whether `produce` reads these bytes as one line, unchanged. */
+export function isOneLine(bytes: Buffer): boolean {
+  const hasMark = encodingOf(bytes) !== "utf-8" || hasUtf8Mark(bytes);
+  return !(hasMark || isBlank(bytes) || bytes.includes(LF) || bytes.at(-1) === CR);
+}
+
+function hasUtf8Mark(line: Buffer): boolean {
+  return line[0] === UTF8_BOM[0] && UTF8_BOM.equals(line.subarray(0, 3));
+}
+
+async function* toUtf8(input: Chunks): AsyncGenerator<Buffer> {
   let convert: ((chunk: Buffer) => Buffer) | undefined;
   let start = Buffer.alloc(0);
   for await (const chunk of input) {

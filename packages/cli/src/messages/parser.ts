@@ -1,49 +1,62 @@
-import { isUtf8 } from "node:buffer";
 import type { ProducerMessage } from "@pulsewire/client";
-import { formatJson, isRecord, parseJson } from "@pulsewire/protocol/internal";
+import { formatJson, isRecord } from "@pulsewire/protocol/internal";
 import { type Properties, parseTime } from "../arguments.ts";
+import { messageOf } from "../errors.ts";
 import { textOf } from "../terminal/text.ts";
+import { textPaths } from "./avro-json.ts";
 import { fromBase64 } from "./base64.ts";
-import { type Codec, createCodec, RAW } from "./codec.ts";
+import { type Codec, createCodec, type Encoded, parseDefinition, RAW, utf8 } from "./codec.ts";
+import { memberText, parseLine } from "./json-text.ts";
 import { schemaFromJson } from "./schema-json.ts";
+import type { Warn } from "./warnings.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
-type Outgoing = ProducerMessage<Uint8Array>;
+export type Outgoing = ProducerMessage<Uint8Array>;
 
 const INPUT_FIELDS = ["value", "valueBase64", "key", "keyBase64", "properties", "eventTime", "orderingKeyBase64"];
 const FIELDS = new Set([...INPUT_FIELDS, "messageId", "topic", "publishTime", "schema", "encrypted", "deadLetter"]);
-const PRINTED_MESSAGE = /^\{"messageId":"[-\d:;]+","topic":"(non-)?persistent:/;
+const PRINTED_START = /^\{"messageId":"[^"]+","topic":"(?:(?:non-)?persistent|segment|topic):\/\//;
+const TOPIC_NAME = /^(?:(?:non-)?persistent|segment|topic):\/\//;
 
 /** Whether a line was printed by `read`, `consume` or `dead-letters list`. */
 export function isPrintedMessage(line: Buffer): boolean {
-  return PRINTED_MESSAGE.test(line.toString("latin1", 0, 200));
+  if (PRINTED_START.test(line.toString("latin1", 0, 200))) return true;
+  // A program in between may have added spaces or sorted the fields.
+  const fields = line.includes('"messageId"') ? attempt(() => parseLine(line.toString())) : undefined;
+  if (!isRecord(fields) || !Object.keys(fields).every((name) => FIELDS.has(name))) return false;
+  return "messageId" in fields && "publishTime" in fields && TOPIC_NAME.test(String(fields["topic"]));
 }
 
-/** Turns input lines into messages for one topic. Its methods throw for an invalid line. */
+/** Turns input into messages for one topic. Its methods throw for invalid input, and warn if they change data. */
 export class Parser {
   readonly #topicCodec: Codec;
+  readonly #warn: Warn;
   /** The schemas that the input has defined, by type and version. */
   readonly #inputCodecs = new Map<string, Codec>();
 
-  constructor(topicCodec: Codec) {
+  constructor(topicCodec: Codec, warn: Warn) {
     this.#topicCodec = topicCodec;
+    this.#warn = warn;
   }
 
   /** Reads a line that holds only a value. */
   fromValue(line: Buffer): Outgoing {
-    const codec = this.#topicCodec;
-    if (codec === RAW) return { value: line };
-    const type = codec.schema.info?.type ?? "";
-    const text = utf8(line);
-    const isText = /STRING|DATE|TIME/.test(type);
-    const value = codec.encode(isText ? text : jsonOf(text));
-    // Keeps the digits and spacing of JSON that has passed validation.
-    return { value: type === "JSON" ? line : value };
+    return this.#topicCodec.fromLine(line, this.#warn);
+  }
+
+  /** Checks an encoded payload against the topic's schema. */
+  fromPayload(payload: Buffer): Outgoing {
+    const problem = mismatchOf(payload, this.#topicCodec);
+    if (problem !== undefined) throw new TypeError(problem);
+    const { canDecode, schema } = this.#topicCodec;
+    if (!canDecode) this.#warn(`cannot check the payload against the topic's ${schema.info?.type} schema`);
+    return { value: payload };
   }
 
   /** Reads a line that holds a JSON object with the value, key and properties. */
   async fromJson(line: Buffer): Promise<Outgoing> {
-    const fields = jsonOf(utf8(line));
+    const text = utf8(line);
+    const fields = parseLine(text);
     if (!isRecord(fields)) throw new TypeError('expected an object such as {"key":"a","value":"b"}');
     const unknown = Object.keys(fields).find((name) => !FIELDS.has(name));
     if (unknown !== undefined) {
@@ -51,77 +64,125 @@ export class Parser {
     }
     if (fields["encrypted"] === true) throw new TypeError("an encrypted message cannot be published from JSON");
     const key = bytesOf(fields, "keyBase64") ?? scalarOf("key", fields["key"]);
-    const codec = this.#topicCodec === RAW ? await this.#inputCodec(fields["schema"]) : this.#topicCodec;
+    const writer = await this.#writerCodec(fields["schema"]);
+    const codec = this.#topicCodec === RAW ? writer : this.#topicCodec;
+    if (codec === undefined) {
+      throw new TypeError(
+        "the topic has no schema, and no earlier line defines this line's schema; " +
+          'copy it first with "pulsewire schemas show SOURCE | pulsewire schemas create TARGET"',
+      );
+    }
+    const encoded =
+      versionlessRecordOf(fields, codec) ??
+      this.#encode(fields, text, key === undefined ? undefined : Buffer.from(key), codec, writer);
+    if (key !== undefined && encoded.key !== undefined && !Buffer.from(key).equals(encoded.key)) {
+      this.#warn("the line's key is replaced, because the topic's schema takes it from value.key");
+    }
     return {
-      value: versionlessRecordOf(fields, codec) ?? payloadOf(fields, key, codec),
+      value: encoded.value,
       schema: codec === this.#topicCodec ? undefined : codec.schema,
-      key,
+      key: encoded.key ?? key,
       orderingKey: bytesOf(fields, "orderingKeyBase64"),
       properties: propertiesOf(fields["properties"]),
       eventTime: eventTimeOf(fields["eventTime"]),
     };
   }
 
-  async #inputCodec(schema: unknown): Promise<Codec> {
+  /** Returns undefined if no line has defined the schema. */
+  async #writerCodec(schema: unknown): Promise<Codec | undefined> {
     if (schema === undefined || schema === null) return RAW;
     const { type, version } = isRecord(schema) ? schema : ({} as Fields);
     const id = formatJson([type, version]);
     const info = schemaFromJson(schema);
-    if (info !== undefined) this.#inputCodecs.set(id, await createCodec(info));
-    const codec = this.#inputCodecs.get(id);
-    if (codec !== undefined) return codec;
-    throw new TypeError(
-      "the topic has no schema, and no earlier line defines this line's schema; " +
-        'copy it first with "pulsewire schemas show SOURCE | pulsewire schemas create TARGET"',
+    if (info !== undefined) {
+      const codec = await createCodec(info);
+      this.#inputCodecs.set(id, codec);
+      this.#compareTextFields(codec);
+    }
+    return this.#inputCodecs.get(id);
+  }
+
+  /** Avro lets a field change between string and bytes, but JSON has base64 for one of them. */
+  #compareTextFields(writer: Codec): void {
+    const [from, to] = [writer, this.#topicCodec].map(({ schema: { info }, canDecode }) =>
+      info?.type === "AVRO" && canDecode ? textPaths(parseDefinition(info)) : undefined,
     );
+    for (const [path, type] of from ?? []) {
+      if ((to?.get(path) ?? type) === type) continue;
+      const change = type === "bytes" ? "its bytes are stored as base64 text" : "its text is read as base64";
+      this.#warn(`field "${path}" has another type in the topic's schema, so ${change}`);
+    }
+  }
+
+  #encode(fields: Fields, line: string, key: Buffer | undefined, codec: Codec, writer: Codec | undefined): Encoded {
+    const { value } = fields;
+    const bytes = bytesOf(fields, "valueBase64");
+    if (value === undefined) {
+      if (bytes === undefined) throw new TypeError('"value" is missing; use null for a message without a value');
+      // A copy that brings its own schema is as valid as its source.
+      const isForeign = codec !== writer && mismatchOf(bytes, codec) !== undefined;
+      if (isForeign) this.#warn("valueBase64 does not match the topic's schema, so consumers may fail to decode it");
+      return { value: bytes };
+    }
+    if (bytes !== undefined) {
+      const readsTheSame = (reader: Codec | undefined): boolean =>
+        attempt(() => formatJson(reader?.decode(bytes, key))) === formatJson(value);
+      // The original bytes only apply if the value was not edited, and means the same in this schema.
+      if (readsTheSame(codec)) return { value: bytes };
+      if (readsTheSame(writer)) {
+        const isOtherVersion = writer?.schema.info?.type === codec.schema.info?.type;
+        if (isOtherVersion && !codec.canEncode && mismatchOf(bytes, codec) === undefined) {
+          this.#warn("the payload is copied unchanged, but the topic's schema reads other fields from it");
+          return { value: bytes };
+        }
+        if (writer?.canEncode && !isRestored(writer, value, bytes)) {
+          this.#warn("the value is encoded again for the topic's schema, and its JSON form lacks some detail");
+        }
+      }
+    }
+    return value === null
+      ? { value }
+      : codec.encode(value, { warn: this.#warn, text: () => memberText(line, "value") });
+  }
+}
+
+function isRestored(codec: Codec, value: unknown, payload: Buffer): boolean {
+  const restored = attempt(() => codec.encode(value).value);
+  return restored instanceof Uint8Array && payload.equals(restored);
+}
+
+/** Returns why a payload does not match a schema, as far as that can be checked. */
+function mismatchOf(payload: Buffer, codec: Codec): string | undefined {
+  const { info } = codec.schema;
+  if (info === undefined || !codec.canDecode) return undefined;
+  try {
+    const value = codec.decode(payload, undefined);
+    // Decoding does not check JSON against its definition, and replaces invalid UTF-8.
+    if (info.type === "JSON") codec.encode(value);
+    if (info.type === "JSON" || (info.type === "STRING" && String(value).includes("\ufffd"))) utf8(payload);
+    return undefined;
+  } catch (error) {
+    return `not a payload of the topic's ${info.type} schema: ${messageOf(error)}`;
   }
 }
 
 /** A message without a schema version is printed as text, even if its producer encoded a record of the topic's schema. */
-function versionlessRecordOf({ messageId, schema, value }: Fields, codec: Codec): Buffer | undefined {
+function versionlessRecordOf({ messageId, schema, value }: Fields, codec: Codec): Encoded | undefined {
   if (codec === RAW || messageId === undefined || schema !== undefined || typeof value !== "string") return undefined;
   const bytes = Buffer.from(value);
-  let record: unknown;
-  try {
-    record = codec.decode(bytes, undefined);
-  } catch {
-    // Encoding reports what is wrong.
-  }
+  const record = attempt(() => codec.decode(bytes, undefined));
   if (typeof record !== "object" || record === null) return undefined;
   // Decoding JSON does not check it against the definition.
   if (codec.schema.info?.type === "JSON") codec.encode(record);
-  return bytes;
+  return { value: bytes };
 }
 
-function payloadOf(fields: Fields, key: string | Buffer | undefined, codec: Codec): Uint8Array | null {
-  const { value } = fields;
-  const bytes = bytesOf(fields, "valueBase64");
-  if (value === undefined) {
-    if (bytes === undefined) throw new TypeError('"value" is missing; use null for a message without a value');
-    return bytes;
-  }
+/** Returns undefined instead of throwing, where a later step reports what is wrong. */
+function attempt<T>(work: () => T): T | undefined {
   try {
-    // The original bytes only apply if the value was not edited, and means the same in this schema.
-    const keyBytes = key === undefined ? undefined : Buffer.from(key);
-    if (bytes !== undefined && formatJson(codec.decode(bytes, keyBytes)) === formatJson(value)) return bytes;
+    return work();
   } catch {
-    // Encoding reports what is wrong.
-  }
-  return value === null ? null : codec.encode(value);
-}
-
-function utf8(line: Buffer): string {
-  if (!isUtf8(line)) throw new TypeError("not valid UTF-8; convert the input, for example with iconv");
-  return line.toString();
-}
-
-function jsonOf(text: string): unknown {
-  try {
-    return parseJson(text, "unsafe");
-  } catch (error) {
-    if (/^\s*[{[]\s*$/.test(text)) throw new SyntaxError("expected one JSON value per line, as from jq -c");
-    // The caller reports the line number in the whole input.
-    throw new SyntaxError((error as Error).message.replace(/line 1, /, ""));
+    return undefined;
   }
 }
 

@@ -1,11 +1,13 @@
 import { fstatSync } from "node:fs";
-import type { Message } from "@pulsewire/client";
+import { isDeepStrictEqual } from "node:util";
+import type { Message, SchemaInfo } from "@pulsewire/client";
 import { schemaVersionFromBytes } from "@pulsewire/protocol";
 import { formatJson } from "@pulsewire/protocol/internal";
 import { messageOf } from "../errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { counted, textOf } from "../terminal/text.ts";
-import { type Codec, RAW } from "./codec.ts";
+import { type Codec, type Encoded, RAW } from "./codec.ts";
+import { isOneLine } from "./lines.ts";
 import { schemaToJson } from "./schema-json.ts";
 
 const NEWLINE = Buffer.from("\n");
@@ -26,15 +28,18 @@ export function keyOf({ key, keyBytes }: Message<unknown>): string | Buffer | un
 export class Printer {
   readonly #terminal: Terminal;
   readonly #isRaw: boolean;
-  readonly #described = new Set<string>();
+  /** The last schema that was printed in full, by type and version. */
+  readonly #described = new Map<string, SchemaInfo>();
   readonly #warned = new WeakSet<Codec>();
+  #isRawExact = true;
   #count = 0;
 
   constructor(terminal: Terminal, isRaw = false) {
     this.#terminal = terminal;
     this.#isRaw = isRaw;
     // In a pipeline, progress would mix with the output of the next program.
-    if (fstatSync(process.stdout.fd).isFile())
+    // Without `bigint`, Node 20 and 22 would reuse this result when they resolve the next module's symbolic links.
+    if (fstatSync(process.stdout.fd, { bigint: true }).isFile())
       terminal.showProgress(() => `${counted(this.#count, "message")} written`);
   }
 
@@ -69,7 +74,7 @@ export class Printer {
 
   valueText(message: Message<Codec>): string {
     const { value, valueBase64 } = this.#valueOf(message);
-    if (value !== undefined) return value === null ? "(null)" : textOf(value);
+    if (value !== undefined) return value === null ? "(null)" : lineOf(message, value);
     return message.encryptionContext === undefined ? `(base64) ${valueBase64}` : "(encrypted)";
   }
 
@@ -82,25 +87,37 @@ export class Printer {
   }
 
   #bare(message: Message<Codec>): Buffer {
-    const { value } = codecOf(message) === RAW ? {} : this.#valueOf(message);
-    return value === undefined ? message.data : Buffer.from(textOf(value));
+    const codec = codecOf(message);
+    const value = message.isNull ? null : this.#decode(message);
+    const line = codec === RAW || value === undefined ? message.data : Buffer.from(lineOf(message, value));
+    if (this.#isRawExact && codec.canEncode && !isRestoredBy(line, message)) {
+      this.#isRawExact = false;
+      const problem = `--raw cannot print message ${message.messageId.toString()} as a line that "produce" would restore`;
+      this.#terminal.note(`warning: ${problem}; omit --raw for an exact copy`);
+    }
+    return line;
   }
 
   #valueOf(message: Message<Codec>): Value {
     if (message.isNull) return { value: null };
-    const { data, keyBytes, messageId } = message;
+    const { data } = message;
+    const value = this.#decode(message);
+    return reproduces(codecOf(message), value, data) ? { value } : { value, valueBase64: data.toString("base64") };
+  }
+
+  #decode(message: Message<Codec>): unknown {
+    if (message.encryptionContext !== undefined) return undefined;
     const codec = codecOf(message);
-    let value: unknown;
     try {
-      if (message.encryptionContext === undefined) value = codec.decode(data, keyBytes);
-      if (value !== undefined && value !== null && data.equals(codec.encode(value))) return { value };
+      // Reading the value throws if the writer's schema is gone.
+      return (message.value ?? RAW).decode(message.data, message.keyBytes);
     } catch (error) {
-      if (value === undefined && !this.#warned.has(codec)) {
+      if (!this.#warned.has(codec)) {
         this.#warned.add(codec);
-        this.#terminal.note(`warning: cannot decode message ${messageId.toString()}: ${messageOf(error)}`);
+        this.#terminal.note(`warning: cannot decode message ${message.messageId.toString()}: ${messageOf(error)}`);
       }
+      return codec === RAW ? RAW.decode(message.data, undefined) : undefined;
     }
-    return { value, valueBase64: data.toString("base64") };
   }
 
   /** Includes the definition only for the first message of each version. */
@@ -109,10 +126,47 @@ export class Printer {
     if (info === undefined) return undefined;
     const { type } = info;
     const version = message.schemaVersion && schemaVersionFromBytes(message.schemaVersion);
-    if (this.#described.has(`${type} ${version}`)) return { type, version };
-    this.#described.add(`${type} ${version}`);
-    return { ...schemaToJson(info), version };
+    const last = this.#described.get(`${type} ${version}`);
+    this.#described.set(`${type} ${version}`, info);
+    // Two topics may use the same number for different schemas.
+    const isKnown = last === info || (last !== undefined && isDeepStrictEqual(schemaToJson(last), schemaToJson(info)));
+    return isKnown ? { type, version } : { ...schemaToJson(info), version };
   }
+}
+
+/** Prints a JSON payload itself, because parsing rounds its decimals. */
+function lineOf(message: Message<Codec>, value: unknown): string {
+  if (message.isNull || codecOf(message).schema.info?.type !== "JSON") return textOf(value);
+  return message.data.toString().replace(/[\r\n][ \t]*/g, "");
+}
+
+/** Whether encoding the printed value gives the same payload. */
+function reproduces(codec: Codec, value: unknown, payload: Buffer): boolean {
+  // The payload of a pair is always printed, because scripts read it.
+  if (value === undefined || value === null || !codec.canEncode || codec.schema.info?.type === "KEY_VALUE")
+    return false;
+  try {
+    return !hasMinusZero(value) && isPayload(codec.encode(value), payload);
+  } catch {
+    return false;
+  }
+}
+
+function isRestoredBy(line: Buffer, message: Message<Codec>): boolean {
+  try {
+    return !message.isNull && isOneLine(line) && isPayload(codecOf(message).fromLine(line), message.data);
+  } catch {
+    return false;
+  }
+}
+
+function isPayload({ value }: Encoded, payload: Buffer): boolean {
+  return value !== null && payload.equals(value);
+}
+
+/** JSON prints -0 as 0. */
+function hasMinusZero(value: unknown): boolean {
+  return typeof value === "object" && value !== null ? Object.values(value).some(hasMinusZero) : Object.is(value, -0);
 }
 
 /** If the writer's schema cannot be fetched, the payload is still worth printing. */

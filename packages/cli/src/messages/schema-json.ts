@@ -18,7 +18,7 @@ export function schemaToJson({ type, schemaData, properties }: SchemaInfo): Sche
   return { type, definitionBase64: data.toString("base64"), properties };
 }
 
-/** Also reads the files of `pulsar-admin schemas upload`. Returns undefined without a type and a definition. */
+/** Reverses {@link schemaToJson}. Returns undefined without a type and a definition. */
 export function schemaFromJson(json: unknown): SchemaInfo | undefined {
   if (!isRecord(json)) return undefined;
   const { type, schema, definition = schema, definitionBase64, properties } = json;

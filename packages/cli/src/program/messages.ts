@@ -3,17 +3,19 @@ import { oneOf, position, positiveInteger, property } from "../arguments.ts";
 import { define, POSITION, SUBSCRIPTION_TYPE } from "./define.ts";
 
 export function addMessageCommands(program: Command): void {
-  define(program, "produce <topic> [values...]", "publish arguments, or lines of standard input", {
+  define(program, "produce <topic> [values...]", "publish arguments, lines of standard input, or a file", {
     run: async () => (await import("../commands/produce.ts")).produce,
     examples: [
       "produce orders hello world",
       "produce orders --key eu --property source=import < lines.txt",
       `produce orders --json '{"key":"eu","properties":{"a":"b"},"value":"hello"}'`,
       "read orders --json | pulsewire produce orders-copy --json",
+      "produce invoices --file invoice.pdf",
     ],
   })
     .option("-k, --key <key>", "the key of messages that have none")
     .option("-p, --property <name=value>", "add a property; may be repeated", property)
+    .option("--file <path>", "publish a file as one message, byte for byte; - is standard input")
     .option("--batch", "batch messages: faster, but unsuitable for Key_Shared");
 
   define(program, "read <topic>", "print messages without a subscription", {

@@ -18,11 +18,12 @@ export function addSchemaCommands(program: Command): void {
     examples: [
       "schemas create orders order.avsc --type avro",
       "schemas create notes --type string",
-      "schemas show orders | pulsewire schemas create orders-copy",
+      "schemas create orders printed-by-pulsar-admin.json",
+      "schemas list orders | pulsewire schemas create orders-copy",
     ],
   }).option("-t, --type <type>", "avro or json for an Avro definition, or a primitive type such as string");
   define(schemas, "delete <topic>", "delete a topic's schema", {
     run: async () => (await loadSchemas()).remove,
-    examples: ["schemas delete orders"],
-  });
+    examples: ["schemas delete orders --dry-run", "schemas delete orders"],
+  }).option("--dry-run", "only report what it would make unreadable");
 }

@@ -17,6 +17,8 @@ export { ServiceHosts } from "../lookup/service-hosts.ts";
 export { OptionReader } from "../options/option-reader.ts";
 export { BY_FIRST_MESSAGE } from "../producer/producer-options.ts";
 export { QUEUE_MEMBER } from "../scalable/segment-set.ts";
+export { branchName, isWrapped } from "../schema/avro/avro-values.ts";
+export { checkValue } from "../schema/avro/check-value.ts";
 export type { HttpResponse } from "../security/http-exchange.ts";
 export { workOf } from "../transaction/transaction-work.ts";
 export type { RateLimiter } from "../util/rate-limiter.ts";

@@ -15,9 +15,12 @@ import { defaultValue } from "./default-value.ts";
 
 const MAX_ISSUES = 20;
 
+/** Whether to accept a value whatever its type. */
+type Exemption = (schema: AvroSchema, value: unknown) => boolean;
+
 /** @throws InvalidValueError that names the fields that do not match the definition */
-export function checkValue(schema: AvroSchema, value: unknown, encoding: Encoding): void {
-  const checker = new Checker(encoding);
+export function checkValue(schema: AvroSchema, value: unknown, encoding: Encoding, isExempt?: Exemption): void {
+  const checker = new Checker(encoding, isExempt);
   try {
     checker.check(schema, value);
   } catch (error) {
@@ -41,16 +44,19 @@ interface Mismatch extends Pick<ValueIssue, "path"> {
 class Checker {
   readonly mismatches: Mismatch[] = [];
   readonly #encoding: Encoding;
+  readonly #isExempt: Exemption | undefined;
   readonly #path: (string | number)[] = [];
   /** Trying the records of nested unions can take exponential time. */
   readonly #budget = new StepBudget();
   #steps = 0;
 
-  constructor(encoding: Encoding) {
+  constructor(encoding: Encoding, isExempt: Exemption | undefined) {
     this.#encoding = encoding;
+    this.#isExempt = isExempt;
   }
 
   check(schema: AvroSchema, value: unknown): void {
+    if (this.#isExempt?.(schema, value)) return;
     if (schema.type === "union") this.#union(schema, value);
     else if (!hasType(schema, value, this.#encoding)) this.#reject(schema, value);
     else if (schema.type === "record") this.#record(schema, value as Fields);

@@ -1,4 +1,5 @@
 // @module-tag slow
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { type Message, Schema } from "@pulsewire/client";
 import { expect } from "vitest";
@@ -49,12 +50,38 @@ onEachBroker("pulsewire produce", (behaviour) => {
     await keepMessages(connect(), topic);
     await runCli(context, ["produce", topic, "one", "--key", "k", "-p", "a=b=c"]);
     const { stdout } = await runCli(context, ["produce", topic], { input: "\ufefftwo\r\n\r\n \n three" });
-    expect(jsonLines(stdout)).toEqual([{ topic, stored: 2 }]);
+    expect(jsonLines(stdout)).toEqual([{ topic, stored: 2, cluster: context.broker.serviceUrl }]);
     expect(await contents(context, topic)).toMatchObject([
       { data: "one", key: "k", properties: { a: "b=c" } },
       { data: "two", key: undefined },
       { data: " three" },
     ]);
+  });
+
+  behaviour("says that it created the topic, and splits lines that end with CR", async (context) => {
+    const { stdout, stderr } = await runCli(context, ["produce", context.topic], { input: "one\rtwo\r" });
+    expect(jsonLines(stdout)).toMatchObject([{ stored: 2 }]);
+    expect(stderr).toContain(`Created topic ${context.topic} on ${context.broker.serviceUrl}\nwarning: line 1: `);
+  });
+
+  behaviour("publishes a file in chunks to a partitioned topic", async (context) => {
+    const { connect, topic } = context;
+    await context.admin.topics.createPartitionedTopic(topic, 2);
+    const consumer = await connect().subscribe({ topic, subscription: "s" });
+    const input = Buffer.concat([Buffer.from("\ufeff\r\n"), randomBytes(6 * 1024 * 1024), Buffer.from("\n")]);
+    const result = await runCli(context, ["produce", topic, "--file", "-", "--key", "k"], { input });
+    expect(result).toMatchObject({ code: 0, stderr: "" });
+    const { data, key } = await consumer.receive();
+    expect([key, data.equals(input)]).toEqual(["k", true]);
+  });
+
+  behaviour("publishes a file only if it is a payload of the topic's schema", async (context) => {
+    const { connect, topic } = context;
+    const consumer = await connect().subscribe({ topic, subscription: "s", schema: Schema.int16 });
+    const send = (input: string) => runCli(context, ["produce", topic, "--file", "-"], { input });
+    expect(await send("258")).toMatchObject({ code: 2, stderr: expect.stringContaining("the topic's INT16 schema") });
+    await send("\u0001\u0002");
+    expect((await consumer.receive()).value).toBe(258);
   });
 
   behaviour("stops at a line that is too big", async (context) => {
