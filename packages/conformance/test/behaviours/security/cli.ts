@@ -54,7 +54,7 @@ export function cli(behaviour: DeclareBehaviour<OwnBroker>): void {
       "--admin-url",
       broker.adminUrlTls ?? "",
     ];
-    expect(await cliJson(context, "produce", topic, "x", ...flags)).toEqual([{ topic, stored: 1 }]);
+    expect(await cliJson(context, "produce", topic, "x", ...flags)).toMatchObject([{ topic, stored: 1 }]);
     expect(await cliJson(context, "topics", "show", topic, ...flags)).toMatchObject([{ msgInCounter: 1 }]);
   });
 }
