@@ -10,6 +10,7 @@ import { decodeParams } from "./topic-target.ts";
 
 /** Maximum length of the path and query string. */
 const MAX_TARGET_LENGTH = 8192;
+const MAX_HEADER_LENGTH = 500;
 
 /** Handles admin REST, lookup and metrics requests. */
 export class AdminApi {
@@ -45,11 +46,15 @@ export class AdminApi {
     const adminRequest = new AdminRequest(request, role, decodeParams(this.#core, route.pattern, params), queryText);
     checkAccess(this.#core, route.access, adminRequest);
     const response = await route.handle(adminRequest);
-    if (route.method !== "GET") {
-      const source = `${route.method} ${route.pattern.replace(/:domain\((.*?)\)/, "$1")}`;
-      warnIgnored(this.#core.logger, source, adminRequest.ignoredSettings());
-    }
-    return response;
+    const ignored = route.method === "GET" ? [] : adminRequest.ignoredSettings();
+    if (ignored.length === 0) return response;
+    warnIgnored(this.#core.logger, `${route.method} ${route.pattern.replace(/:domain\((.*?)\)/, "$1")}`, ignored);
+    // The caller may not see the broker's log.
+    const names = ignored
+      .join(", ")
+      .replaceAll(/[^ -~]/g, "?")
+      .slice(0, MAX_HEADER_LENGTH);
+    return { ...response, headers: { ...response.headers, "x-pulsewire-ignored": names } };
   }
 }
 

@@ -9,39 +9,15 @@ import { NAMESPACE_POLICY_FIELDS, type PolicyField, policyToJson } from "./polic
 import { quotaMapToJson, readActions, readQuota, readQuotaType, withQuota } from "./policy-values.ts";
 import type { Route } from "./router.ts";
 import { existingNamespace, namespaceOf } from "./topic-target.ts";
+import { unenforcedPolicies } from "./unenforced-policies.ts";
 
 const PATTERN = "/admin/v2/namespaces/:tenant/:namespace";
-
-/** Unsupported policies, with the values Pulsar reports when they are unset. */
-const UNSET_POLICIES: Readonly<Record<string, JsonValue | undefined>> = {
-  persistence: undefined,
-  dispatchRate: undefined,
-  subscriptionDispatchRate: undefined,
-  subscribeRate: undefined,
-  maxSubscriptionsPerTopic: undefined,
-  deduplicationSnapshotInterval: undefined,
-  offloadPolicies: undefined,
-  resourcegroup: undefined,
-  entryFilters: undefined,
-  offloadThreshold: -1,
-  maxTopicsPerNamespace: 0,
-  subscriptionTypesEnabled: [],
-  properties: {},
-};
 
 export function namespacePolicyRoutes(core: BrokerCore): Route[] {
   return [
     ...NAMESPACE_POLICY_FIELDS.flatMap((field) => fieldRoutes(core, field)),
-    ...Object.entries(UNSET_POLICIES).map(
-      ([path, value]): Route => ({
-        method: "GET",
-        pattern: `${PATTERN}/${path}`,
-        access: "tenant-admin",
-        handle: (request) => {
-          existingNamespace(core, request);
-          return value === undefined ? EMPTY_OK : json(value);
-        },
-      }),
+    ...unenforcedPolicies("namespace", (request) => existingNamespace(core, request)).map(
+      ({ method, path, handle }): Route => ({ method, pattern: `${PATTERN}/${path}`, access: "tenant-admin", handle }),
     ),
     {
       method: "GET",

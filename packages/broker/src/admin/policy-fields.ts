@@ -44,9 +44,20 @@ const count = (
 export const MESSAGE_SIZE_REASON =
   "topic-level maxMessageSize must be greater than or equal to 0 and must be smaller than that in the broker-level";
 
+/** The policies whose routes are the same for namespaces and topics. */
+const SHARED_FIELDS: readonly PolicyField[] = [
+  field("retention", "retentionPolicies", readRetention),
+  field("autoSubscriptionCreation", "autoSubscriptionCreation", readAutoSubscriptionCreation),
+  field("delayedDelivery", "delayedDelivery", readDelayedDelivery),
+  field("inactiveTopicPolicies", "inactiveTopicPolicies", readInactiveTopicPolicies),
+  count("subscriptionExpirationTime", "subscriptionExpirationTimeMinutes", {
+    reason: "Invalid value for subscription expiration time",
+  }),
+];
+
 /** Paths are relative to the namespace. */
 export const NAMESPACE_POLICY_FIELDS: readonly PolicyField[] = [
-  field("retention", "retentionPolicies", readRetention),
+  ...SHARED_FIELDS,
   count("messageTTL", "messageTtlInSeconds", { reason: "Invalid value for message TTL, message TTL must >= 0" }),
   field("deduplication", "deduplicationEnabled", readBoolean("deduplicationEnabled")),
   field("schemaCompatibilityStrategy", "schemaCompatibilityStrategy", readSchemaStrategy, {
@@ -71,26 +82,18 @@ export const NAMESPACE_POLICY_FIELDS: readonly PolicyField[] = [
     unset: "None",
   }),
   field("autoTopicCreation", "autoTopicCreation", readAutoTopicCreation),
-  field("autoSubscriptionCreation", "autoSubscriptionCreation", readAutoSubscriptionCreation),
   count("maxProducersPerTopic", "maxProducersPerTopic"),
   count("maxConsumersPerTopic", "maxConsumersPerTopic"),
   count("maxConsumersPerSubscription", "maxConsumersPerSubscription"),
   count("maxUnackedMessagesPerConsumer", "maxUnackedMessagesPerConsumer"),
   count("maxUnackedMessagesPerSubscription", "maxUnackedMessagesPerSubscription"),
-  field("delayedDelivery", "delayedDelivery", readDelayedDelivery),
-  field("inactiveTopicPolicies", "inactiveTopicPolicies", readInactiveTopicPolicies),
-  field(
-    "subscriptionExpirationTime",
-    "subscriptionExpirationTimeMinutes",
-    readCount("subscriptionExpirationTimeMinutes", "Invalid value for subscription expiration time"),
-  ),
   count("compactionThreshold", "compactionThreshold", { setMethod: "PUT" }),
   field("publishRate", "publishMaxMessageRate", readPublishRate),
 ];
 
 /** Paths are relative to the topic. */
 export const TOPIC_POLICY_FIELDS: readonly PolicyField[] = [
-  field("retention", "retentionPolicies", readRetention),
+  ...SHARED_FIELDS,
   count("messageTTL", "messageTtlInSeconds", { reason: "Invalid value for message TTL" }),
   field("deduplicationEnabled", "deduplicationEnabled", readBoolean("deduplicationEnabled")),
   count("maxProducers", "maxProducersPerTopic"),
@@ -106,13 +109,10 @@ export const TOPIC_POLICY_FIELDS: readonly PolicyField[] = [
   count("maxMessageSize", "maxMessageSize", { emptyStatus: 204, reason: MESSAGE_SIZE_REASON }),
   count("compactionThreshold", "compactionThreshold", { reason: "Invalid value for compactionThreshold" }),
   field("publishRate", "publishMaxMessageRate", readPublishRate, { emptyStatus: 204 }),
-  field("delayedDelivery", "delayedDelivery", readDelayedDelivery),
-  field("inactiveTopicPolicies", "inactiveTopicPolicies", readInactiveTopicPolicies),
   field("schemaCompatibilityStrategy", "schemaCompatibilityStrategy", readSchemaStrategy, { setMethod: "PUT" }),
   field("schemaValidationEnforced", "schemaValidationEnforced", readBoolean("schemaValidationEnforced"), {
     unset: false,
   }),
-  field("autoSubscriptionCreation", "autoSubscriptionCreation", readAutoSubscriptionCreation),
 ];
 
 export function policyToJson(key: keyof Policies, policies: Policies): JsonValue | undefined {

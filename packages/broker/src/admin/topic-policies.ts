@@ -12,35 +12,18 @@ import { quotaMapToJson, readQuota, readQuotaType, withQuota } from "./policy-va
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { topicOf } from "./topic-target.ts";
+import { unenforcedPolicies } from "./unenforced-policies.ts";
 
 /** With `applied=true`, a route returns the effective policy, including namespace and broker defaults. */
 export function topicPolicyRoutes(core: BrokerCore): Route[] {
   return [
     ...TOPIC_POLICY_FIELDS.flatMap((field) => fieldRoutes(core, field)),
     ...quotaRoutes(core),
-    ...Object.entries(UNSET_POLICIES).flatMap(([path, empty]) =>
-      topicRoute("GET", `/${path}`, "tenant-admin", (request) => {
-        topicWithPolicies(core, request);
-        return empty;
-      }),
+    ...unenforcedPolicies("topic", (request) => topicWithPolicies(core, request)).flatMap(({ method, path, handle }) =>
+      topicRoute(method, `/${path}`, "tenant-admin", handle),
     ),
   ];
 }
-
-/** Unsupported policies, with Pulsar's response when they are unset. */
-const UNSET_POLICIES: Readonly<Record<string, HttpResponse>> = {
-  persistence: EMPTY_OK,
-  dispatchRate: EMPTY_OK,
-  subscribeRate: EMPTY_OK,
-  subscriptionDispatchRate: EMPTY_OK,
-  deduplicationSnapshotInterval: EMPTY_OK,
-  entryFilters: EMPTY_OK,
-  replication: EMPTY_OK,
-  offloadPolicies: EMPTY_OK,
-  shadowTopics: EMPTY_OK,
-  maxSubscriptionsPerTopic: NO_CONTENT,
-  subscriptionTypesEnabled: NO_CONTENT,
-};
 
 function fieldRoutes(core: BrokerCore, field: PolicyField): Route[] {
   const show = (request: AdminRequest): HttpResponse => {
@@ -100,9 +83,13 @@ function change(core: BrokerCore, request: AdminRequest, policies: Partial<Polic
   return NO_CONTENT;
 }
 
-/** @throws ServerFailure 404 if no topic or partitioned topic has this name */
+/** @throws ServerFailure 404 if no topic or partitioned topic has this name, or 412 for a change to a partition */
 function topicWithPolicies({ catalog, topics }: BrokerCore, request: AdminRequest): TopicName {
   const topic = topicOf(request);
+  // The change would apply to every partition.
+  if (topic.isPartition && request.http.method !== "GET") {
+    throw httpError(412, "Not allowed to set/get topic policy for a partition");
+  }
   if (!topics.has(topic) && catalog.partitions(topic) === undefined) throw topicNotFound(topic);
   return topic;
 }
@@ -116,6 +103,7 @@ function brokerDefault(key: keyof Policies, config: BrokerConfig): JsonValue | u
     case "maxConsumersPerTopic":
     case "maxConsumersPerSubscription":
     case "compactionThreshold":
+    case "subscriptionExpirationTimeMinutes":
       return 0;
     case "deduplicationEnabled":
       return config.deduplicationEnabled;
@@ -145,7 +133,6 @@ function brokerDefault(key: keyof Policies, config: BrokerConfig): JsonValue | u
     case "maxMessageSize":
     case "publishMaxMessageRate":
     case "subscriptionAuthMode":
-    case "subscriptionExpirationTimeMinutes":
       return undefined;
   }
 }
