@@ -9,6 +9,7 @@ import { invalidArgument } from "./paths.ts";
 import { ScalableTopics } from "./scalable-topics.ts";
 import { Schemas } from "./schemas.ts";
 import { Tenants } from "./tenants.ts";
+import { createTopicPolicies, type TopicPolicies } from "./topic-policies.ts";
 import { Topics } from "./topics.ts";
 import { type HttpMethod, WebService } from "./web-service.ts";
 
@@ -27,6 +28,8 @@ export class PulsarAdmin {
   readonly namespaces: Namespaces;
   /** Manages topics, partitions and subscriptions. */
   readonly topics: Topics;
+  /** Manages the policies of single topics. */
+  readonly topicPolicies: TopicPolicies;
   /** Manages `topic://` topics, their segments and their subscriptions. Needs Pulsar 5. */
   readonly scalableTopics: ScalableTopics;
   /** Manages the schemas of topics. */
@@ -46,6 +49,7 @@ export class PulsarAdmin {
     this.tenants = new Tenants(service);
     this.namespaces = new Namespaces(service);
     this.topics = new Topics(service);
+    this.topicPolicies = createTopicPolicies(service);
     this.scalableTopics = new ScalableTopics(service);
     this.schemas = new Schemas(service);
     this.brokers = new Brokers(service);

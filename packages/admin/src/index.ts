@@ -5,19 +5,30 @@ export type { DeclareTopicsOptions, TopicChange } from "./declare/changes.ts";
 export { topicCommands } from "./declare/topic-commands.ts";
 export { workerTopics } from "./declare/worker-topics.ts";
 export { PulsarAdminError, type PulsarAdminErrorCode } from "./errors.ts";
-export type { BacklogQuotaOptions, CreateNamespaceOptions, Namespaces } from "./namespaces.ts";
+export type { CreateNamespaceOptions, Namespaces } from "./namespaces.ts";
 export type { DeleteOptions, PulsarAdminOptions, RequestOptions } from "./options.ts";
 export { namespacePath, topicPath } from "./paths.ts";
 export type { PeekedMessage } from "./peek.ts";
 export type {
   AuthAction,
+  AutoSubscriptionCreationOverride,
+  AutoTopicCreationOverride,
   BacklogQuota,
   BacklogQuotaMap,
+  BacklogQuotaOptions,
   BacklogQuotaType,
+  DelayedDeliveryPolicies,
+  DispatchRate,
+  GetPolicyOptions,
+  InactiveTopicPolicies,
   Long,
   Permissions,
   Policies,
+  PublishRate,
   RetentionPolicies,
+  SchemaCompatibilityStrategy,
+  SubscribeRate,
+  SubscriptionAuthMode,
 } from "./policies.ts";
 export type {
   AutoScalePolicy,
@@ -41,5 +52,6 @@ export type {
   TopicStats,
 } from "./stats.ts";
 export type { TenantInfo, Tenants } from "./tenants.ts";
+export type { TopicPolicies } from "./topic-policies.ts";
 export type { GetStatsOptions, ListTopicsOptions, Position, Topics } from "./topics.ts";
 export type { HttpMethod } from "./web-service.ts";

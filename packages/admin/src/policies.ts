@@ -1,3 +1,5 @@
+import type { CallOptions } from "@pulsewire/client";
+
 /** A 64-bit integer: a number up to 2^53 - 1, and a bigint beyond that. */
 export type Long = number | bigint;
 
@@ -23,6 +25,88 @@ export interface BacklogQuota {
 
 /** The backlog quotas that are set, by type. */
 export type BacklogQuotaMap = { readonly [Type in BacklogQuotaType]?: BacklogQuota };
+
+/** Options for setting or removing a backlog quota. */
+export interface BacklogQuotaOptions extends CallOptions {
+  /** Default `destination_storage`. */
+  readonly type?: BacklogQuotaType | undefined;
+}
+
+/** Options for reading a topic's policy. */
+export interface GetPolicyOptions extends CallOptions {
+  /** Falls back to the namespace's policy, then to the broker's default where that can be read. Default false. */
+  readonly applied?: boolean | undefined;
+}
+
+/** When the broker deletes a topic that has no producers or consumers. */
+export interface InactiveTopicPolicies {
+  readonly deleteWhileInactive: boolean;
+  /** Required with `deleteWhileInactive`. */
+  readonly maxInactiveDurationSeconds?: number | undefined;
+  /** Required with `deleteWhileInactive`. */
+  readonly inactiveTopicDeleteMode?: "delete_when_no_subscriptions" | "delete_when_subscriptions_caught_up" | undefined;
+}
+
+/** Whether the broker holds back delayed messages. */
+export interface DelayedDeliveryPolicies {
+  readonly active: boolean;
+  /** The precision, in milliseconds. Default 1,000. */
+  readonly tickTime?: Long | undefined;
+  /** The broker rejects a longer delay. Default 0, which means unlimited. */
+  readonly maxDeliveryDelayInMillis?: Long | undefined;
+}
+
+/** Whether clients create missing topics, and of which kind. */
+export interface AutoTopicCreationOverride {
+  readonly allowAutoTopicCreation: boolean;
+  /** Required with `allowAutoTopicCreation`. */
+  readonly topicType?: "non-partitioned" | "partitioned" | undefined;
+  /** Required for the type `partitioned`. */
+  readonly defaultNumPartitions?: number | undefined;
+}
+
+/** Whether consumers create missing subscriptions. */
+export interface AutoSubscriptionCreationOverride {
+  readonly allowAutoSubscriptionCreation: boolean;
+}
+
+/** Which earlier schemas a new one must be compatible with. `UNDEFINED` means that the policy is not set. */
+export type SchemaCompatibilityStrategy =
+  | "ALWAYS_COMPATIBLE"
+  | "ALWAYS_INCOMPATIBLE"
+  | "BACKWARD"
+  | "BACKWARD_TRANSITIVE"
+  | "FORWARD"
+  | "FORWARD_TRANSITIVE"
+  | "FULL"
+  | "FULL_TRANSITIVE"
+  | "UNDEFINED";
+
+/** With `Prefix`, a subscription's name must start with the role that uses it. */
+export type SubscriptionAuthMode = "None" | "Prefix";
+
+/** What a topic or partition accepts per second. A missing limit, 0 and -1 mean unlimited. */
+export interface PublishRate {
+  readonly publishThrottlingRateInMsg?: number | undefined;
+  readonly publishThrottlingRateInByte?: Long | undefined;
+}
+
+/** What a topic or partition delivers per period. A missing limit, 0 and -1 mean unlimited. */
+export interface DispatchRate {
+  readonly dispatchThrottlingRateInMsg?: number | undefined;
+  readonly dispatchThrottlingRateInByte?: Long | undefined;
+  /** Default 1. */
+  readonly ratePeriodInSecond?: number | undefined;
+  /** Adds the current publish rate to the limits. Default false. */
+  readonly relativeToPublishRate?: boolean | undefined;
+}
+
+/** How often a consumer may subscribe per period. 0 and -1 mean unlimited. */
+export interface SubscribeRate {
+  readonly subscribeThrottlingRatePerConsumer: number;
+  /** Default 30. */
+  readonly ratePeriodInSecond?: number | undefined;
+}
 
 /** An action that a role can be permitted. */
 export type AuthAction = "produce" | "consume" | "functions" | "sources" | "sinks" | "packages";

@@ -82,7 +82,10 @@ it.each<[RegExp, (admin: PulsarAdmin) => Promise<unknown>]>([
   [/limitSize must be/, ({ namespaces }) => namespaces.setBacklogQuota("t/ns", { policy, limitSize: 0.5 })],
   [/limitSize must be/, ({ namespaces }) => namespaces.setBacklogQuota("t/ns", { policy, limitSize: 2n ** 63n })],
   [/limitSize must be/, ({ namespaces }) => namespaces.setBacklogQuota("t/ns", { policy, limitSize: "" as never })],
-  [/limitTime must be/, ({ namespaces }) => namespaces.setBacklogQuota("t/ns", { policy, limitTime: 2 ** 31 })],
+  [
+    /limitTime must be/,
+    ({ namespaces }) => namespaces.setBacklogQuota("t/ns", { policy, limitTime: 2 ** 31 }, { type: "message_age" }),
+  ],
   [/InMinutes must be/, ({ namespaces }) => namespaces.setRetention("t/ns", {} as never)],
   [
     /InMB must be/,
@@ -169,7 +172,7 @@ it("sends -1, a bigint, a large size with a fraction, and a property named like 
   await admin.scalableTopics.createScalableTopic("t", 1, { properties: { limitTime: "5m" } });
   expect(bodiesOf(requests)).toEqual([
     { retentionTimeInMinutes: -1, retentionSizeInMB: 5 },
-    { policy, limitSize: 107374182.4, limitTime: -1 },
+    { policy, limitSize: 107374182, limitTime: -1 },
     { limitTime: "5m" },
   ]);
 });

@@ -1,0 +1,135 @@
+// Rejects what a broker would misread. It ignores an unknown field, reads a missing one as 0 or false, truncates a
+// fraction, and takes an unknown constant for "not set".
+import { InvalidConfigurationError } from "@pulsewire/client";
+import { unknownOption } from "@pulsewire/protocol/internal";
+import { checkField } from "../numbers.ts";
+import { checkInteger, invalidArgument } from "../paths.ts";
+import type { BacklogQuota, Policies } from "../policies.ts";
+import { POLICIES, type Policy } from "./table.ts";
+import { type Field, type ScalarType, VALUE_TYPES, type ValueType } from "./values.ts";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export function valueTypeOf(policy: Policy): ValueType {
+  return VALUE_TYPES[policy.value] as ValueType;
+}
+
+/** Returns the value as the broker will store it. @throws InvalidConfigurationError */
+export function checkPolicy(policy: Policy, value: unknown): unknown {
+  const type = valueTypeOf(policy);
+  if (type.kind !== "object") return checkScalar(type.label, type, value);
+  if (!isObject(value))
+    throw invalidArgument(policy.name, value, `an object with ${Object.keys(type.fields).join(", ")}`);
+  if (policy.quotaType === undefined) return checkFields(type.fields, value);
+  const { limitSize, limitTime } = value as Partial<BacklogQuota>;
+  const [own, other] = policy.quotaType === "message_age" ? [limitTime, limitSize] : [limitSize, limitTime];
+  if (Number(other) > 0 && !(Number(own) > 0)) {
+    const [limit, expected] =
+      "limitSize" in type.fields ? ["limitTime", "message_age"] : ["limitSize", "destination_storage"];
+    // The broker would replace the quota of this type, and ignore the limit.
+    throw invalidArgument("type", policy.quotaType, `"${expected}" for a quota with only ${limit}`);
+  }
+  // `limit` is the broker's old name for `limitSize`, and comes with every quota that it reports.
+  const { limit: _limit, limitSize: _size, limitTime: _time, ...rest } = value;
+  const checked = checkFields(type.fields, { ...rest, ["limitSize" in type.fields ? "limitSize" : "limitTime"]: own });
+  return { limitSize: limitSize ?? -1, limitTime: limitTime ?? -1, ...checked };
+}
+
+/** Checks the policies of a new namespace, and returns them as they are sent. */
+export function checkPolicies(policies: Policies): Policies {
+  if (!isObject(policies)) throw invalidArgument("policies", policies, "an object");
+  const checked: Record<string, unknown> = { ...policies };
+  for (const [name, value] of Object.entries(policies)) {
+    if (value === undefined || value === null) continue;
+    const policy = POLICIES.find(({ namespace }) => namespace?.field === name);
+    if (policy === undefined) rejectMisspelled(name);
+    else if (policy.quotaType !== undefined) checked[name] = mapValues(name, value, (type) => quotaPolicy(type));
+    else if (policy.namespace?.isPerCluster) checked[name] = mapValues(name, value, () => policy);
+    // Here a broker also accepts negative limits and an empty list of clusters.
+    else if (/object|choice/.test(valueTypeOf(policy).kind)) checked[name] = checkPolicy(policy, value);
+  }
+  return checked;
+}
+
+export function quotaPolicy(type: unknown = "destination_storage"): Policy {
+  const policy = POLICIES.find(({ quotaType }) => quotaType === type);
+  if (policy === undefined) throw invalidArgument("type", type, '"destination_storage" or "message_age"');
+  return policy;
+}
+
+function mapValues(name: string, values: unknown, policyOf: (key: string) => Policy): Fields {
+  if (!isObject(values)) throw invalidArgument(name, values, "an object");
+  const entries = Object.entries(values).filter(([, value]) => value !== undefined);
+  return Object.fromEntries(entries.map(([key, value]) => [key, checkPolicy(policyOf(key), value)]));
+}
+
+/** Other unknown names pass, because Pulsar has more policies than the table. */
+function rejectMisspelled(name: string): void {
+  const plain = (text: string): string => text.replaceAll(/[-_]/g, "").toLowerCase();
+  for (const { namespace } of POLICIES) {
+    if (namespace === undefined) continue;
+    const problem = unknownOption("policies.", name, [namespace.field]);
+    const isNear =
+      problem.suggestion !== undefined && Math.abs(plain(name).length - plain(namespace.field).length) <= 2;
+    if (isNear || [namespace.field, namespace.path].map(plain).includes(plain(name))) {
+      throw new InvalidConfigurationError("argument", [{ ...problem, suggestion: `policies.${namespace.field}` }]);
+    }
+  }
+}
+
+function checkFields(fields: Readonly<Record<string, Field>>, given: Fields): Fields {
+  const names = Object.keys(fields);
+  const unknown = Object.keys(given).find((name) => !names.includes(name) && given[name] !== undefined);
+  // Beside a complete value, an unknown field is no misspelling, and a newer broker may know it.
+  if (unknown !== undefined && names.some((name) => given[name] === undefined)) {
+    throw new InvalidConfigurationError("argument", [unknownOption("", unknown, names)]);
+  }
+  const checked: Record<string, unknown> = { ...given };
+  for (const [name, field] of Object.entries(fields)) {
+    const value = given[name] === undefined ? field.default : given[name];
+    if ((value === undefined || value === null) && isOptional(field, checked)) delete checked[name];
+    else checked[name] = checkScalar(name, field, fromText(name, field, value));
+  }
+  return checked;
+}
+
+export function isOptional({ optional }: Field, value: Fields): boolean {
+  return optional === true || (optional !== undefined && value[optional.unless] === false);
+}
+
+/** Converts the forms of a field that a broker reads correctly, such as a number from an environment variable. */
+function fromText(name: string, field: Field, value: unknown): unknown {
+  if (field.kind === "integer") {
+    checkField(name, value);
+    const integer = BigInt(typeof value === "number" ? Math.trunc(value) : (value as string));
+    return Number.isSafeInteger(Number(integer)) ? Number(integer) : integer;
+  }
+  if (typeof value !== "string") return value;
+  if (field.kind === "boolean" && /^(true|false)$/.test(value)) return value === "true";
+  return field.kind === "choice" && field.ignoresCase ? value.toLowerCase() : value;
+}
+
+function checkScalar(name: string, type: ScalarType, value: unknown): unknown {
+  switch (type.kind) {
+    case "boolean":
+      if (typeof value === "boolean") return value;
+      throw invalidArgument(name, value, "a boolean");
+    case "choice":
+      if (type.choices.includes(value as string)) return value;
+      throw invalidArgument(name, value, `one of ${type.choices.join(", ")}`);
+    case "names":
+      if (Array.isArray(value) && value.length > 0 && value.every((each) => typeof each === "string" && each !== "")) {
+        return [...new Set(value)];
+      }
+      throw invalidArgument(name, value, "a non-empty array of names");
+    case "integer":
+      if (type.isPositive && Number(value) <= 0) throw invalidArgument(name, value, "a positive integer");
+      if (type.unlimited?.endsWith("negative") && Number(value) < 0 && Number(value) >= -(2 ** (type.bits - 1)))
+        return value;
+      return checkInteger(name, value as number, type.bits);
+  }
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
