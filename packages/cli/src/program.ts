@@ -7,6 +7,8 @@ import { addDeadLetterCommands } from "./program/dead-letters.ts";
 import { examples } from "./program/define.ts";
 import { addMessageCommands } from "./program/messages.ts";
 import { addNamespaceCommands } from "./program/namespaces.ts";
+import { addPermissionCommands } from "./program/permissions.ts";
+import { addPolicyCommands } from "./program/policies.ts";
 import { addSchemaCommands } from "./program/schemas.ts";
 import { addStatusCommand } from "./program/status.ts";
 import { addSubscriptionCommands } from "./program/subscriptions.ts";
@@ -46,6 +48,8 @@ export function createProgram(version: string): Command {
   addTopicCommands(program);
   addSubscriptionCommands(program);
   addNamespaceCommands(program);
+  addPolicyCommands(program);
+  addPermissionCommands(program);
   addSchemaCommands(program);
   addStatusCommand(program.commandsGroup("Tools:"));
   addContextCommands(program.commandsGroup("Tools:"));

@@ -14,13 +14,13 @@ export async function show({ admin, signal, terminal }: Context, namespace: stri
   await terminal.result(policies, ...aligned(set));
 }
 
-export async function create({ admin, signal, terminal }: Context, namespace: string): Promise<void> {
-  await admin.namespaces.createNamespace(namespace, { signal });
-  await terminal.result({ namespace }, `Created namespace ${namespace}`);
+export async function create(context: Context, namespace: string): Promise<void> {
+  await context.admin.namespaces.createNamespace(namespace, { signal: context.signal });
+  await context.reportChange({ namespace }, `Created namespace ${namespace}`);
 }
 
 export async function remove(context: Context, namespace: string): Promise<void> {
   await context.confirm(`Delete namespace ${namespace}`);
   await context.admin.namespaces.deleteNamespace(namespace, { signal: context.signal });
-  await context.terminal.result({ namespace, deleted: true }, `Deleted namespace ${namespace}`);
+  await context.reportChange({ namespace, deleted: true }, `Deleted namespace ${namespace}`);
 }

@@ -1,0 +1,33 @@
+import type { Command } from "commander";
+import { oneOf } from "../arguments.ts";
+import { define, group } from "./define.ts";
+import { TARGET } from "./policies.ts";
+
+const ACTIONS = ["produce", "consume", "functions", "sources", "sinks", "packages"];
+
+function actions(text: string, previous: readonly string[] = []): readonly string[] {
+  return [...new Set([...previous, ...text.split(",").map(oneOf(...ACTIONS))])];
+}
+
+export function addPermissionCommands(program: Command): void {
+  const permissions = group(program, "permissions", "list, grant and revoke the permissions of roles");
+  const load = () => import("../commands/permissions.ts");
+  define(permissions, "list", "list the grants on a topic, or in a namespace", {
+    run: async () => (await load()).list,
+    examples: ["permissions list public/default", "permissions list orders"],
+  }).argument("<target>", TARGET);
+  define(permissions, "grant", "add actions to those that a role has", {
+    run: async () => (await load()).grant,
+    examples: ["permissions grant orders billing consume", "permissions grant public/default shop produce consume"],
+  })
+    .argument("<target>", TARGET)
+    .argument("<role>", "the role, such as a token's subject")
+    .argument("<actions...>", ACTIONS.join(", "), actions);
+  define(permissions, "revoke", "take actions away from a role", {
+    run: async () => (await load()).revoke,
+    examples: ["permissions revoke orders billing", "permissions revoke public/default shop produce"],
+  })
+    .argument("<target>", TARGET)
+    .argument("<role>", "the role, such as a token's subject")
+    .argument("[actions...]", `${ACTIONS.join(", ")} (default: all)`, actions);
+}
