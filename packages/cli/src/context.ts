@@ -9,6 +9,7 @@ import {
   contextOf,
   credentialsWarning,
   type GlobalFlags,
+  ignoredContextNote,
   isEvidentPair,
   optionsFor,
   resolveSettings,
@@ -58,6 +59,7 @@ export class Context {
     if (this.#settings === undefined) {
       this.#settings = resolveSettings(this.flags, process.env);
       for (const warning of this.#settings.warnings) this.#warnOnce(warning);
+      if (process.stderr.isTTY) this.#warnOnce(ignoredContextNote(this.flags, process.env));
     }
     return this.#settings;
   }

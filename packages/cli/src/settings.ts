@@ -158,6 +158,16 @@ export function overridingVariable(env: Values): string | undefined {
   return name ?? (installedConf(env) === undefined ? undefined : "PULSAR_HOME");
 }
 
+/** Returns a note if a variable, which may have been left in the shell, replaces the selected context. */
+export function ignoredContextNote(flags: GlobalFlags, environment: Values): string | undefined {
+  if ((flags.context ?? flags.serviceUrl ?? flags.adminUrl ?? flags.config) !== undefined) return undefined;
+  const env = withoutBlanks(environment);
+  const variable = overridingVariable(env);
+  if (variable === undefined || variable === "PULSEWIRE_CONTEXT") return undefined;
+  const selected = new NamedContexts(env).selected();
+  return selected && `${variable} overrides the selected context "${selected}"`;
+}
+
 function fileOf(flags: GlobalFlags, env: Values): SettingsFile | undefined {
   const contexts = new NamedContexts(env);
   const context = contextNameOf(flags, env, contexts);
@@ -194,10 +204,10 @@ function credentialsMissingFrom(conf: Values, env: Values): Values {
 
 function warningsOf(flags: GlobalFlags, env: Values, { label, conf }: SettingsFile): string[] {
   const warnings: string[] = [];
-  const { serviceUrl, adminUrl } = urlsOfVariables(env);
-  const url = (flags.serviceUrl ?? flags.adminUrl) === undefined ? (serviceUrl ?? adminUrl) : undefined;
-  if (flags.config !== undefined && url !== undefined && isForeign(url, conf)) {
-    const variable = serviceUrl === undefined ? "PULSAR_ADMIN_URL" : "PULSAR_SERVICE_URL";
+  const name = env["PULSAR_SERVICE_URL"] === undefined ? "adminUrl" : "serviceUrl";
+  const url = (flags.serviceUrl ?? flags.adminUrl) === undefined ? urlsOfVariables(env)[name] : undefined;
+  if (flags.config !== undefined && url !== undefined && urlsOfConf(conf)[name] !== undefined && isForeign(url, conf)) {
+    const variable = name === "adminUrl" ? "PULSAR_ADMIN_URL" : "PULSAR_SERVICE_URL";
     warnings.push(`${variable} (${addressOf(url)}) overrides ${addressIn(conf)} in ${label}`);
   }
   const [proxy, named] = [socks5Of(flags, env, conf).socks5ProxyAddress, conf["socks5ProxyAddress"]];

@@ -53,3 +53,13 @@ it.each([
   expect(run("add a --config client.conf").stderr).toBe("");
   expect(contexts.load("a")).toMatchObject({ tlsTrustCertsFilePath: join(cwd, "ca.pem"), authParams: expected(cwd) });
 });
+
+it.each(["--token t", "--admin-url pulsar://a", "--service-url pulsar://a --socks5-proxy user:secret@b:1"])(
+  "saves no context with %s",
+  { timeout: 30_000 },
+  (flags) => {
+    const { run, contexts } = setUp();
+    const { status, stderr } = run(`add a ${flags}`);
+    expect([status, contexts.names(), stderr.includes("secret")]).toEqual([2, [], false]);
+  },
+);

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { NamedContexts } from "../src/named-contexts.ts";
-import { contextOf, credentialsWarning, resolveSettings } from "../src/settings.ts";
+import { contextOf, credentialsWarning, ignoredContextNote, resolveSettings } from "../src/settings.ts";
 
 const home = mkdtempSync(join(tmpdir(), "pulsewire-settings-"));
 mkdirSync(join(home, "conf"));
@@ -168,4 +168,10 @@ it.each([
   [{}, { ...PRODUCTION, PULSEWIRE_CONTEXT: "open" }, "both PULSEWIRE_CONTEXT and PULSAR_SERVICE_URL"],
 ])("rejects the context of %o and %o", (flags, env, message) => {
   expect(() => resolveSettings(flags, { ...FOLDER, ...env })).toThrow(message);
+});
+
+it("notes when a variable overrides the selected context, but not when a flag does", () => {
+  const env = { ...FOLDER, ...PRODUCTION };
+  expect(ignoredContextNote({}, env)).toBe('PULSAR_SERVICE_URL overrides the selected context "open"');
+  expect(ignoredContextNote({ serviceUrl: "pulsar://own" }, env)).toBeUndefined();
 });

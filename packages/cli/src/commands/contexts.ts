@@ -1,13 +1,14 @@
 import { existsSync } from "node:fs";
 import { isAbsolute, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { parseServiceUrl } from "@pulsewire/protocol";
+import { PulsarAdmin } from "@pulsewire/admin";
+import { PulsarClient } from "@pulsewire/client";
 import { formatJson, parseJson } from "@pulsewire/protocol/internal";
 import { readClientConf, type Values, withoutBlanks } from "../client-conf.ts";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT, messageOf } from "../errors.ts";
 import { NamedContexts } from "../named-contexts.ts";
-import { credentialsWarning, overridingVariable, resolveSettings } from "../settings.ts";
+import { clientOptionsFor, credentialsWarning, optionsFor, overridingVariable, resolveSettings } from "../settings.ts";
 import { aligned } from "../terminal/text.ts";
 
 /** The authentication parameters that hold paths, in Java's spelling or in snake case. */
@@ -30,7 +31,10 @@ export async function add({ flags, terminal }: Context, name: string, own: { rep
   const settings = resolveSettings(flags, {});
   if (settings.unconfirmed !== undefined) throw new CommandError("pass both --service-url and --admin-url", EXIT.usage);
   const { serviceUrl, adminUrl, tls, socks5 } = settings;
-  for (const url of [serviceUrl, adminUrl, settings.proxyUrl]) if (url !== undefined) parseServiceUrl(url);
+  // The constructors check the settings without connecting.
+  await new PulsarClient(clientOptionsFor(serviceUrl, settings)).close();
+  if (adminUrl !== undefined) await new PulsarAdmin(optionsFor(adminUrl, settings)).close();
+  if (flags.token?.trim() === "") throw new CommandError("--token is empty", EXIT.usage);
   const warning = credentialsWarning(settings, serviceUrl) ?? credentialsWarning(settings, adminUrl ?? serviceUrl);
   if (warning !== undefined) terminal.note(`warning: ${warning}`);
   const authParams = flags.token ?? flags.authParams ?? conf["authParams"];

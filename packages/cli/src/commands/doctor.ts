@@ -16,6 +16,7 @@ const CREDENTIALS = "Pass valid credentials with --token, or with --auth-plugin 
 // Without a grant on the namespace, a missing topic looks the same as a missing grant.
 const GRANT_ADVICE =
   "Check the topic's name. If it is right, ask an administrator to grant your role produce or consume on it.";
+const MISSING_ADVICE = "Create them, unless the broker creates topics on first use.";
 const DEFAULT_ADVICE = {
   TLS: "Use a host name that the broker's certificate lists, and check that no certificate has expired.",
   CONNECT: "Check that this is a Pulsar port, and read the broker's log.",
@@ -175,6 +176,10 @@ class Checks {
     signal.throwIfAborted();
     const failure = errors.find((error) => exitCodeOf(error) === EXIT.unreachable);
     if (failure !== undefined) return this.#fail("permission", messageOf(failure), "Read the broker's log.");
+    // Some brokers report a missing partition before they check the permission.
+    if (missing.length === partitions.length) {
+      return this.#print("warn", "permission", `may look up ${topic}, but its partitions do not exist`, MISSING_ADVICE);
+    }
     if (produce === false && consume === false) {
       return this.#fail("permission", `may not produce or consume on ${topic}`, GRANT_ADVICE, EXIT.denied);
     }
@@ -189,8 +194,7 @@ class Checks {
     }
     if (missing.length === 0) return this.#print("ok", "permission", detail);
     const names = missing.map((name) => TopicName.parse(name).localName).join(", ");
-    const advice = "Create them, unless the broker creates topics on first use.";
-    return this.#print("warn", "permission", `${detail}; missing partitions: ${names}`, advice);
+    return this.#print("warn", "permission", `${detail}; missing partitions: ${names}`, MISSING_ADVICE);
   }
 
   /** A missing admin API is only a warning, because messaging works without it. */

@@ -29,7 +29,15 @@ onEachBroker("pulsewire with two clusters", (behaviour) => {
     const other = await otherCluster(context);
     const urls = ["--service-url", other.serviceUrl, "--admin-url", other.webServiceUrl];
     await cliJson(context, "context", "add", "staging", ...urls, "--token", "secret");
-    const { stdout, stderr } = await runCli(context, ["perf", "produce", topic, "--count", "1", "--context", "staging"]);
+    const { stdout, stderr } = await runCli(context, [
+      "perf",
+      "produce",
+      topic,
+      "--count",
+      "1",
+      "--context",
+      "staging",
+    ]);
     expect([jsonLines(stdout), stderr]).toMatchObject([[{ cluster: `staging (${other.serviceUrl})` }], ""]);
     const redirected = ["topics", "show", topic, "--context", "staging", "--admin-url", broker.adminUrl];
     expect(await runCli(context, redirected)).toMatchObject({

@@ -84,6 +84,15 @@ onEachBroker("pulsewire doctor", (behaviour) => {
     await eventually(async () => expect(await admin.topics.getSubscriptions(`${topic}-partition-1`)).toEqual([]));
   });
 
+  behaviour("claims no permission on a topic whose partitions are all missing", async (context) => {
+    const { admin, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 1);
+    await admin.topics.delete(`${topic}-partition-0`);
+    expect(await cliJson(context, "doctor", topic)).toContainEqual(
+      expect.objectContaining({ status: "warn", detail: `may look up ${topic}, but its partitions do not exist` }),
+    );
+  });
+
   behaviour("names the right scheme for the port", async (context) => {
     const url = context.broker.adminUrl.replace("http", "pulsar");
     const { code, stdout } = await runCli(context, ["doctor", "--service-url", url]);

@@ -1,6 +1,7 @@
 import { Controller } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";
 import { namespacePath } from "@pulsewire/admin";
+import { Schema } from "@pulsewire/client";
 import { temporarySubscription } from "@pulsewire/client/internal";
 import { PulsarEvent } from "@pulsewire/nestjs";
 import { Deferred } from "@pulsewire/protocol/internal";
@@ -80,6 +81,9 @@ export function subscriptionPrefix(behaviour: DeclareBehaviour<OwnBroker>): void
       const scene = new Scene(context, await Scene.createNamespace(context));
       const topic = scene.topic("orders");
       await scene.create({ topic, partitions, grants: [action] });
+      // A refusal for the schema is not a missing grant.
+      await context.admin.schemas.createSchema(topic, Schema.string);
+      await context.admin.request("POST", `${namespacePath(scene.namespace)}/schemaValidationEnforced`, { body: true });
       // URLs from two sources must be compared, and the role has no grant in public/default.
       const flags = ["--service-url", context.broker.serviceUrl, "--token", context.broker.token(scene.role)];
       const { code, stdout } = await runCli(context, ["doctor", topic, ...flags], { env: { PULSAR_SERVICE_URL: "" } });
