@@ -1,6 +1,6 @@
 import { PulsarAdmin, type PulsarAdminOptions, type TopicDeclaration } from "@pulsewire/admin";
 import { BasicAuthentication, TlsAuthentication, TokenAuthentication } from "@pulsewire/client";
-import { expect } from "vitest";
+import { expect, vi } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
@@ -45,6 +45,22 @@ export function adminClient(behaviour: DeclareBehaviour<OwnBroker>): void {
     expect(await declareAs("declaring-producer", [{ topic, partitions: 2 }])).toEqual([]);
     const growing = declareAs("declaring-consumer", [{ topic, partitions: 3 }]);
     await expect(growing).rejects.toMatchObject({ code: "AUTHORIZATION" });
+  });
+
+  behaviour("lets a consumer manage its subscription with the admin client", async ({ broker, admin, topic }) => {
+    await admin.declareTopics([{ topic, partitions: 2, subscriptions: ["s"] }]);
+    await admin.topics.grantPermission(topic, "managing-consumer", ["consume"]);
+    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+    const authentication = new TokenAuthentication(broker.token("managing-consumer"));
+    const tls = { ca: broker.tls?.caFile };
+    await using own = new PulsarAdmin({ serviceUrl: broker.adminUrlTls ?? "", tls, authentication, logger });
+    const partition = `${topic}-partition-0`;
+    await own.topics.resetCursor(partition, "s", await own.topics.getLastMessageId(partition));
+    expect(await own.topics.peekMessages(partition, "s", 1)).toEqual([]);
+    await own.topics.resetCursor(topic, "s", "earliest");
+    await own.topics.skipAllMessages(topic, "s");
+    await own.topics.deleteSubscription(topic, "s");
+    expect(logger.warn).not.toHaveBeenCalled();
   });
 
   behaviour("returns a TLS address to the admin client over HTTPS", async ({ broker, topic }) => {
