@@ -6,7 +6,7 @@ import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf, messageOf } from "../errors.ts";
 import { createCodec, RAW } from "../messages/codec.ts";
 import { CR, isBlank, linesOf } from "../messages/lines.ts";
-import { isPrintedMessage, type Outgoing, Parser } from "../messages/parser.ts";
+import { isPrintedMessage, type Outgoing, Parser, startsAsPrinted } from "../messages/parser.ts";
 import { existingPartitions } from "../messages/receiving.ts";
 import { oncePerCause } from "../messages/warnings.ts";
 import { counted } from "../terminal/text.ts";
@@ -83,6 +83,9 @@ export async function produce(context: Context, topic: string, values: readonly 
     if (payload !== undefined) return parser.fromPayload(payload);
     isJson ??= isPrintedMessage(line);
     if (isJson) return parser.fromJson(line);
+    if (context.flags.json === undefined && startsAsPrinted(line)) {
+      warn("a printed message is stored as a value, because the first line is not one; pass --json or --no-json");
+    }
     if (isLines && line.includes(CR)) warn("a CR without LF does not end a line, and stays in the message");
     return parser.fromValue(line);
   };

@@ -20,11 +20,16 @@ const TOPIC_NAME = /^(?:(?:non-)?persistent|segment|topic):\/\//;
 
 /** Whether a line was printed by `read`, `consume` or `dead-letters list`. */
 export function isPrintedMessage(line: Buffer): boolean {
-  if (PRINTED_START.test(line.toString("latin1", 0, 200))) return true;
+  if (startsAsPrinted(line)) return true;
   // A program in between may have added spaces or sorted the fields.
   const fields = line.includes('"messageId"') ? attempt(() => parseLine(line.toString())) : undefined;
   if (!isRecord(fields) || !Object.keys(fields).every((name) => FIELDS.has(name))) return false;
   return "messageId" in fields && "publishTime" in fields && TOPIC_NAME.test(String(fields["topic"]));
+}
+
+/** A check that is cheap enough for every line. */
+export function startsAsPrinted(line: Buffer): boolean {
+  return line[0] === 0x7b && PRINTED_START.test(line.toString("latin1", 0, 200));
 }
 
 /** Turns input into messages for one topic. Its methods throw for invalid input, and warn if they change data. */

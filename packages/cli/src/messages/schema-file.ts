@@ -49,7 +49,7 @@ function isPrinted(fields: Fields): boolean {
   return "name" in fields && "schema" in fields;
 }
 
-/** pulsar-admin omits every member that is null. Without its default, an optional field would break compatibility. */
+/** The pulsar-admin of 4.0 omits every null. Without its default, an optional field would break compatibility. */
 function withNullDefaults(definition: unknown, warn: Warn): unknown {
   if (!isRecord(definition) || formatJson(definition).includes('"default":null')) return definition;
   const restore = (type: unknown): unknown => {
@@ -64,7 +64,7 @@ function withNullDefaults(definition: unknown, warn: Warn): unknown {
     const restored = { ...field, type: restore(field["type"]) };
     if ("default" in field || [field["type"]].flat()[0] !== "null") return restored;
     warn(
-      'pulsar-admin omits "default": null, so each field whose first type is null gets it back; ' +
+      'older versions of pulsar-admin omit "default": null, so each field whose first type is null gets it back; ' +
         "get --all-version prints the exact definition",
     );
     return { ...restored, default: null };

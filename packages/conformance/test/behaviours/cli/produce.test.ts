@@ -58,10 +58,14 @@ onEachBroker("pulsewire produce", (behaviour) => {
     ]);
   });
 
-  behaviour("says that it created the topic, and splits lines that end with CR", async (context) => {
-    const { stdout, stderr } = await runCli(context, ["produce", context.topic], { input: "one\rtwo\r" });
+  behaviour("says that it created the topic, and warns about input that it may misread", async (context) => {
+    const input = `# exported\r{"messageId":"1:0:-1","topic":"${context.topic}","value":"a"}\r`;
+    const { stdout, stderr } = await runCli(context, ["produce", context.topic], { input });
     expect(jsonLines(stdout)).toMatchObject([{ stored: 2 }]);
-    expect(stderr).toContain(`Created topic ${context.topic} on ${context.broker.serviceUrl}\nwarning: line 1: `);
+    expect(stderr).toContain(`Created topic ${context.topic} on ${context.broker.serviceUrl}\n`);
+    expect(stderr).toMatch(
+      /line 1: .*each CR ends a message.*\nwarning: line 2: a printed message is stored as a value/,
+    );
   });
 
   behaviour("publishes a file in chunks to a partitioned topic", async (context) => {
