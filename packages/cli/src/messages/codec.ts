@@ -18,7 +18,7 @@ import {
 import { IGNORE, type Warn } from "./warnings.ts";
 
 /** Where a JSON value comes from. */
-export interface Input {
+interface Input {
   readonly warn: Warn;
   /** Returns the value as it was written. */
   readonly text?: (() => string) | undefined;
@@ -167,29 +167,27 @@ async function partsEncoderOf(info: SchemaInfo): Promise<((json: unknown, input:
 
 /** @param path names the half of a pair in warnings */
 async function encoderOf(info: SchemaInfo, path = ""): Promise<Encode | undefined> {
-  switch (info.type) {
-    case "NONE":
-      return (json) => {
-        const bytes = fromBase64(json);
-        if (bytes === undefined) throw new TypeError(`${path} must be base64`);
-        return bytes;
-      };
-    case "STRING":
-      return await stringEncoder(info);
-    case "JSON":
-      return jsonEncoder(info);
-    case "AVRO": {
-      const [schema, parsed] = [Schema.avro<unknown>(Buffer.from(info.schemaData).toString()), parseDefinition(info)];
-      // The client reads some definitions that it refuses to write with.
-      const isLoaded = await schema.load().then(
-        () => true,
-        () => false,
-      );
-      return isLoaded ? encoder(schema, (json, warn) => avroFromJson(parsed, json, warn, path)) : undefined;
-    }
-    default:
-      return FIXED_SIZE[info.type];
+  const { type } = info;
+  if (type === "STRING") return await stringEncoder(info);
+  if (type === "JSON") return jsonEncoder(info);
+  if (type === "AVRO") return await avroEncoder(info, path);
+  if (type !== "NONE") return FIXED_SIZE[type];
+  return (json) => {
+    const bytes = fromBase64(json);
+    if (bytes === undefined) throw new TypeError(`${path} must be base64`);
+    return bytes;
+  };
+}
+
+async function avroEncoder(info: SchemaInfo, path: string): Promise<Encode | undefined> {
+  const [schema, parsed] = [Schema.avro<unknown>(Buffer.from(info.schemaData).toString()), parseDefinition(info)];
+  try {
+    await schema.load();
+  } catch {
+    // The client reads some definitions that it refuses to write with.
+    return undefined;
   }
+  return encoder(schema, (json, warn) => avroFromJson(parsed, json, warn, path));
 }
 
 /** Java's `new StringSchema(charset)` registers its character set. */

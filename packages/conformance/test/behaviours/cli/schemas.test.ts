@@ -46,7 +46,7 @@ onEachBroker("pulsewire schemas", (behaviour) => {
     const consumer = await connect().subscribe({ topic: copy, subscription: "s", schema: Schema.autoConsume });
     const { stderr } = await runCli(context, ["produce", copy, '{"key":"eu","value":{"id":"1","note":"a"}}']);
     expect(stderr).toMatch(/^warning: value 1: field "value.note" is dropped.*\n$/);
-    expect((await consumer.receive()).value.value).toEqual({ key: "eu", value: { id: "1" } });
+    expect((await consumer.receive()).value?.value).toEqual({ key: "eu", value: { id: "1" } });
   });
 
   behaviour("says what a deletion leaves undecodable", async (context) => {
