@@ -3,6 +3,7 @@ import { namespacePath, type TopicStats } from "@pulsewire/admin";
 import { classicNameOf, parentTopicOf, partitionOf, restPathOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { codeOf } from "../errors.ts";
+import { unless } from "../requests.ts";
 
 /** A partition, a segment or a whole topic. */
 export interface Part {
@@ -22,13 +23,10 @@ export interface Snapshot {
 /** Starts all requests at once. The admin client queues them, so a broker that hangs costs one timeout in all. */
 export async function collect(context: Context, namespace: string): Promise<Snapshot> {
   const { admin, signal } = context;
-  const [classic, scalable] = await Promise.all([
+  const [classic, scalable = []] = await Promise.all([
     // Non-persistent topics have no backlog, and listing them needs every broker.
     admin.request<string[]>("GET", `${namespacePath(namespace)}/topics`, { query: { mode: "PERSISTENT" }, signal }),
-    admin.scalableTopics.listScalableTopics(namespace, { signal }).catch((error: unknown): string[] => {
-      if (codeOf(error) !== "NOT_SUPPORTED") throw error;
-      return [];
-    }),
+    unless(admin.scalableTopics.listScalableTopics(namespace, { signal }), "NOT_SUPPORTED"),
   ]);
   const failures = new Map<string, unknown>();
   const attempt = (name: string, read: Promise<Part[]>): Promise<Part[]> =>
@@ -66,13 +64,9 @@ async function segmentsOf({ admin, signal }: Context, name: string): Promise<Par
   const { segments } = await admin.scalableTopics.getMetadata(name, { signal });
   const path = `/admin/v2/scalable${restPathOf(name).replace(/^\w+/, "")}/segments`;
   const parts = Object.values(segments).map(async ({ segmentId: index }) => {
-    try {
-      return [{ name, index, stats: await admin.request<TopicStats>("GET", `${path}/${index}/stats`, { signal }) }];
-    } catch (error) {
-      // The broker deletes a sealed segment once it is consumed.
-      if (codeOf(error) !== "NOT_FOUND") throw error;
-      return [];
-    }
+    // The broker deletes a sealed segment once it is consumed.
+    const stats = await unless(admin.request<TopicStats>("GET", `${path}/${index}/stats`, { signal }), "NOT_FOUND");
+    return stats === undefined ? [] : [{ name, index, stats }];
   });
   return (await Promise.all(parts)).flat();
 }

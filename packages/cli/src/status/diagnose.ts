@@ -1,6 +1,7 @@
 // Decides what state a subscription is in, from its statistics on each partition.
 import type { ConsumerStats, SubscriptionStats } from "@pulsewire/admin";
 import { isScalable } from "@pulsewire/protocol/internal";
+import { mergeSubscription, subscriptionIn } from "../topic-stats.ts";
 import type { Part } from "./collect.ts";
 
 /** Worst first. */
@@ -34,12 +35,12 @@ export function isStuck(state: State): boolean {
 }
 
 export function diagnose(parts: readonly Part[], subscription: string, nowMs: number): Diagnosis {
-  const own = parts.flatMap(({ index, stats: { subscriptions, msgRateIn } }) => {
-    const stats = Object.hasOwn(subscriptions, subscription) ? subscriptions[subscription] : undefined;
-    return stats === undefined ? [] : [{ index, stats, msgRateIn, state: stateOf(stats, nowMs) }];
+  const own = parts.flatMap((part) => {
+    const stats = subscriptionIn(part.stats, subscription);
+    return stats === undefined ? [] : [{ ...part, stats, rateIn: part.stats.msgRateIn, state: stateOf(stats, nowMs) }];
   });
-  const sum = (get: (part: (typeof own)[number]) => number): number => own.reduce((n, part) => n + get(part), 0);
-  const consumers = own.flatMap(({ stats }) => stats.consumers);
+  const total = mergeSubscription(own.map(({ stats }) => stats));
+  const { consumers } = total;
   // A segment gets a consumer only after its parents are consumed.
   if (consumers.length > 0 && isScalable(parts[0]?.name ?? "")) {
     for (const part of own) if (part.state === "no consumers") part.state = "consuming";
@@ -47,16 +48,16 @@ export function diagnose(parts: readonly Part[], subscription: string, nowMs: nu
   const state = STATES.find((each) => own.some((part) => part.state === each)) ?? "caught up";
   const affected = own.filter((part) => part.state === state);
   const isPartial = isStuck(state) && affected.length < own.length && consumers.length > 0;
-  const oldestMs = own.reduce((time, { stats }) => Math.min(time, oldestOf(stats, nowMs) ?? time), Infinity);
+  const oldestMs = oldestOf(total, nowMs);
   return {
     state,
     partitions: isPartial ? affected.map(({ index }) => index) : [],
-    backlog: sum(({ stats }) => stats.msgBacklog),
-    delayed: sum(({ stats }) => delayedOf(stats)),
-    oldestAgeMs: oldestMs === Infinity ? null : Math.max(0, nowMs - oldestMs),
-    rateIn: sum(({ msgRateIn }) => msgRateIn),
-    rateOut: sum(({ stats }) => stats.msgRateOut),
-    consumers: mergeConsumers(consumers, nowMs),
+    backlog: total.msgBacklog,
+    delayed: delayedOf(total),
+    oldestAgeMs: oldestMs === undefined ? null : Math.max(0, nowMs - oldestMs),
+    rateIn: own.reduce((sum, { rateIn }) => sum + rateIn, 0),
+    rateOut: total.msgRateOut,
+    consumers: consumers.toSorted(bySuspicion).map((stats) => consumerStatus(stats, nowMs)),
   };
 }
 
@@ -64,7 +65,7 @@ function stateOf(stats: SubscriptionStats, nowMs: number): State {
   const { msgBacklog, consumers } = stats;
   if (msgBacklog === 0) return "caught up";
   if (consumers.length === 0) return "no consumers";
-  if (stats["blockedSubscriptionOnUnackedMsgs"] || consumers.some((each) => each["blockedConsumerOnUnackedMsgs"])) {
+  if (stats.blockedSubscriptionOnUnackedMsgs || consumers.some((each) => each.blockedConsumerOnUnackedMsgs)) {
     return "blocked";
   }
   if (msgBacklog <= delayedOf(stats)) return "delayed";
@@ -81,7 +82,7 @@ function delayedOf({ msgDelayed }: Partial<SubscriptionStats>): number {
 /** Returns the publish time of the oldest unacknowledged message, if the broker knows it. */
 function oldestOf(stats: SubscriptionStats, nowMs: number): number | undefined {
   if (stats.msgBacklog === 0) return undefined;
-  const publishedMs = Number(stats["earliestMsgPublishTimeInBacklog"]);
+  const publishedMs = Number(stats.earliestMsgPublishTimeInBacklog);
   if (publishedMs > 0) return publishedMs;
   const ageSeconds = Number(stats["oldestBacklogMessageAgeSeconds"]);
   return ageSeconds >= 0 ? nowMs - ageSeconds * 1000 : undefined;
@@ -92,19 +93,16 @@ function timeOf(stats: SubscriptionStats | ConsumerStats, event: "lastAcked" | "
   return Number(stats[`${event}Timestamp`]) || Date.parse(String(stats[`${event}Time`])) || 0;
 }
 
-/** A consumer has its own statistics on each partition, and another port on each broker. */
-function mergeConsumers(all: readonly ConsumerStats[], nowMs: number): ConsumerStatus[] {
-  const merged = new Map<string, { name: string; host: string | null; unacknowledged: number; ackedMs: number }>();
-  for (const stats of all) {
-    const name = stats.consumerName ?? "";
-    const host = stats.address?.replace(/^.*\/|:\d+$/g, "") ?? null;
-    const key = `${host} ${name}`;
-    const consumer = merged.get(key) ?? { name, host, unacknowledged: 0, ackedMs: 0 };
-    consumer.unacknowledged += stats.unackedMessages;
-    consumer.ackedMs = Math.max(consumer.ackedMs, timeOf(stats, "lastAcked"));
-    merged.set(key, consumer);
-  }
-  return [...merged.values()]
-    .sort((a, b) => Math.sign(b.unacknowledged) - Math.sign(a.unacknowledged) || a.ackedMs - b.ackedMs)
-    .map(({ ackedMs, ...rest }) => ({ ...rest, lastAckAgeMs: ackedMs > 0 ? Math.max(0, nowMs - ackedMs) : null }));
+function bySuspicion(a: ConsumerStats, b: ConsumerStats): number {
+  return Math.sign(b.unackedMessages) - Math.sign(a.unackedMessages) || timeOf(a, "lastAcked") - timeOf(b, "lastAcked");
+}
+
+function consumerStatus(stats: ConsumerStats, nowMs: number): ConsumerStatus {
+  const ackedMs = timeOf(stats, "lastAcked");
+  return {
+    name: stats.consumerName ?? "",
+    host: stats.address?.replace(/^.*\/|:\d+$/g, "") ?? null,
+    unacknowledged: stats.unackedMessages,
+    lastAckAgeMs: ackedMs > 0 ? Math.max(0, nowMs - ackedMs) : null,
+  };
 }

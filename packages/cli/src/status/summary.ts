@@ -1,6 +1,7 @@
 // Picks the subscriptions that need a look, adds their dead letters, and puts the worst first.
 import { classicNameOf } from "@pulsewire/protocol/internal";
 import { deadLetterTopicsAmong } from "../messages/dead-letter-topics.ts";
+import { COMPACTION } from "../messages/retention.ts";
 import type { Part, Snapshot } from "./collect.ts";
 import { type Diagnosis, diagnose, isStuck, STATES } from "./diagnose.ts";
 
@@ -56,7 +57,7 @@ function rankOf({ state, deadLetters }: SubscriptionStatus): number {
 /** The broker's compaction subscription has a backlog between any two compactions. */
 function subscriptionsOf(parts: readonly Part[]): string[] {
   const names = new Set(parts.flatMap(({ stats }) => Object.keys(stats.subscriptions)));
-  return [...names].filter((name) => name !== "__compaction").sort();
+  return [...names].filter((name) => name !== COMPACTION).sort();
 }
 
 /** Returns the dead letter topic's subscription with the source's name, or else the one with the largest backlog. */
