@@ -11,6 +11,7 @@ import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import {
   existingPersistentTopic,
+  requireEveryPartition,
   requireNonPartitioned,
   subscriptionNameOf,
   subscriptionsOf,
@@ -45,16 +46,24 @@ function skip(core: BrokerCore, request: AdminRequest): HttpResponse {
 }
 
 function skipAll(core: BrokerCore, request: AdminRequest): HttpResponse {
-  const found = subscriptionsOf(core, topicOf(request), subscriptionNameOf(core, request));
-  for (const { subscription } of found) subscription.clearBacklog();
+  return onEveryPartition(core, request, (subscription) => subscription.clearBacklog());
+}
+
+function onEveryPartition(
+  core: BrokerCore,
+  request: AdminRequest,
+  move: (subscription: Subscription) => void,
+): HttpResponse {
+  const name = subscriptionNameOf(core, request);
+  const found = subscriptionsOf(core, topicOf(request), name);
+  for (const { subscription } of found) move(subscription);
+  requireEveryPartition(core, topicOf(request), name, found.length);
   return NO_CONTENT;
 }
 
 function resetToTime(core: BrokerCore, request: AdminRequest): HttpResponse {
   const publishTimeMs = request.integerParam("timestamp");
-  const found = subscriptionsOf(core, topicOf(request), subscriptionNameOf(core, request));
-  for (const { subscription } of found) subscription.reset({ publishTimeMs });
-  return NO_CONTENT;
+  return onEveryPartition(core, request, (subscription) => subscription.reset({ publishTimeMs }));
 }
 
 function resetToPosition(core: BrokerCore, request: AdminRequest): HttpResponse {

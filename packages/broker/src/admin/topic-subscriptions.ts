@@ -6,7 +6,14 @@ import { type HttpResponse, isObject, json, NO_CONTENT } from "./http-exchange.t
 import { positionFromJson } from "./position-json.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
-import { partitionNames, subscriptionNameOf, subscriptionsOf, topicOf, topicOrPartitions } from "./topic-target.ts";
+import {
+  partitionNames,
+  requireEveryPartition,
+  subscriptionNameOf,
+  subscriptionsOf,
+  topicOf,
+  topicOrPartitions,
+} from "./topic-target.ts";
 
 export function topicSubscriptionRoutes(core: BrokerCore): Route[] {
   const one = "/subscription/:subscription";
@@ -52,7 +59,7 @@ function topicsToSubscribe(core: BrokerCore, request: AdminRequest): PersistentT
   }
   const count = core.topics.partitionsOrCreate(name, true);
   const names = count > 0 ? partitionNames(name, count) : [name];
-  return names.map((one) => core.topics.getOrCreate(one, true)).filter(isPersistent);
+  return names.map((each) => core.topics.getOrCreate(each, true)).filter(isPersistent);
 }
 
 function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
@@ -69,6 +76,7 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
   const isBusy = topics.some((topic) => (topic.subscriptions.get(subscription)?.consumers.length ?? 0) > 0);
   if (isBusy && !force) throw httpError(412, "Subscription has active connected consumers");
   for (const topic of topics) topic.deleteSubscription(subscription, force);
+  if (name.isPersistent) requireEveryPartition(core, name, subscription, topics.length);
   return NO_CONTENT;
 }
 

@@ -105,3 +105,17 @@ export function subscriptionsOf(
   if (found.length === 0) throw subscriptionNotFound(subscription, name);
   return found;
 }
+
+/**
+ * Call after changing a subscription on `changed` partitions. Like Pulsar, it fails only then.
+ *
+ * @throws ServerFailure 404 if a partition is missing or lacks the subscription
+ */
+export function requireEveryPartition(
+  core: Pick<BrokerCore, "catalog">,
+  name: TopicName,
+  subscription: string,
+  changed: number,
+): void {
+  if (changed < (core.catalog.partitions(name) ?? 0)) throw subscriptionNotFound(subscription, name);
+}

@@ -176,7 +176,7 @@ export class Catalog {
     if (!topic.isPersistent) return;
     const names = Array.from({ length: partitions }, (_, index) => topic.partition(index));
     topics.store(names);
-    if (first !== undefined) subscribeAddedPartitions(topics, first, names.slice(present));
+    if (first !== undefined) copySubscriptions(topics, first, names);
   }
 
   /** Deletes a partitioned topic's metadata and policies. Delete its partitions first. */
@@ -246,15 +246,15 @@ function notifyPoliciesChanged({ topics, logger }: CatalogCore, isAffected: (top
 }
 
 /**
- * Copies the first partition's durable subscriptions to new partitions, so that messages published before consumers
- * discover those partitions are not lost.
+ * Copies the first partition's durable subscriptions to all partitions, as Pulsar does, so that messages published
+ * before consumers discover the new ones are not lost.
  */
-function subscribeAddedPartitions(topics: Pick<TopicRegistry, "get">, first: Topic, added: readonly TopicName[]): void {
+function copySubscriptions(topics: Pick<TopicRegistry, "get">, first: Topic, all: readonly TopicName[]): void {
   for (const { name, isDurable, properties } of first.subscriptions.values()) {
     if (!isDurable) continue;
-    for (const partition of added) {
+    for (const partition of all) {
       const topic = topics.get(partition);
-      if (topic?.subscriptions.has(name) === false) topic.createSubscription(name, "latest", properties);
+      if (topic?.subscriptions.has(name) === false) topic.createSubscription(name, "earliest", properties);
     }
   }
 }

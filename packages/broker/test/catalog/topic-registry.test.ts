@@ -220,8 +220,8 @@ describe("topic registry", () => {
     const calls = opened.map(({ name, calls: own }) => [name.partitionIndex, own]);
     expect(calls).toEqual([
       [0, []],
-      [1, ["subscribe s latest"]],
-      [2, ["subscribe s latest"]],
+      [1, ["subscribe s earliest"]],
+      [2, ["subscribe s earliest"]],
     ]);
   });
 

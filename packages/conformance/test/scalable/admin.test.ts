@@ -90,6 +90,27 @@ onEachBroker(
       });
     });
 
+    behaviour("counts on the command line what a migration, a seek and a deletion discard", async (context) => {
+      const { admin, connect, topic: classic } = context;
+      const topic = scalable(classic);
+      await admin.topics.createNonPartitionedTopic(classic);
+      for (const name of ["kept", "left/behind"]) await admin.topics.createSubscription(classic, name, "earliest");
+      const producer = await connect().createProducer({ topic: classic, batchingEnabled: false });
+      for (const value of [1, 2]) await producer.send({ value: Buffer.of(value) });
+      await producer.close();
+      const loss = async (...args: string[]) => (await cliJson(context, ...args))[0]?.["discarded"];
+      const exact = { count: 2, unit: "entries" };
+      const upTo = { ...exact, bound: "up to" };
+
+      expect(await loss("topics", "migrate", classic, "--force", "--dry-run")).toEqual(upTo);
+      await expect(admin.scalableTopics.getMetadata(topic)).rejects.toMatchObject({ code: "NOT_FOUND" });
+      expect(await loss("topics", "migrate", classic, "--force", "--yes")).toEqual(upTo);
+      expect(await loss("subscriptions", "seek", topic, "kept", "1h", "--dry-run")).toEqual(upTo);
+      expect(await loss("topics", "delete", topic, "--dry-run")).toEqual({ ...exact, bound: "at least" });
+      expect(await runCli(context, ["subscriptions", "skip", topic, "kept", "1", "--yes"])).toMatchObject({ code: 2 });
+      expect(await loss("subscriptions", "seek", topic, "kept", "latest")).toEqual(exact);
+    });
+
     behaviour("creates, splits, merges, migrates and deletes topics on the command line", async (context) => {
       const namespace = `public/cli-${randomBytes(6).toString("hex")}`;
       await context.admin.namespaces.createNamespace(namespace);

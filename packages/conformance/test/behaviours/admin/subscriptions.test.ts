@@ -20,6 +20,36 @@ onEachBroker("admin REST: subscriptions", (behaviour, { adminUrl }) => {
     expect((await ask("GET", topic, "/subscriptions")).body).toEqual(["a"]);
   });
 
+  behaviour("changes the other partitions and returns 404 if one lacks the subscription", async (context) => {
+    const { topic, admin, connectRaw } = context;
+    const first = `${topic}-partition-0`;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.createSubscription(first, "a", "earliest");
+    const producer = await createProducer(await connectRaw(), first);
+    for (const route of ["skip_all", `resetcursor/${Date.now() + 3_600_000}`]) {
+      await producer.sendAll(["a"]);
+      expect(await status("POST", topic, `/subscription/a/${route}`)).toBe(404);
+      await eventually(async () => {
+        const { subscriptions } = await admin.topics.getStats(first, { getPreciseBacklog: true });
+        expect(subscriptions["a"]?.msgBacklog).toBe(0);
+      });
+    }
+    expect(await status("DELETE", topic, "/subscription/a")).toBe(404);
+    await eventually(async () => expect(await admin.topics.getSubscriptions(first)).toEqual([]));
+  });
+
+  behaviour("creates a missing partition with a subscription, and when partitions are added", async (context) => {
+    const { topic, admin } = context;
+    const second = `${topic}-partition-1`;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.delete(second);
+    await admin.topics.createSubscription(topic, "a", "latest");
+    expect(await admin.topics.getSubscriptions(second)).toEqual(["a"]);
+    await admin.topics.delete(second);
+    await admin.topics.updatePartitionedTopic(topic, 3);
+    expect(await admin.topics.getSubscriptions(second)).toEqual(["a"]);
+  });
+
   behaviour("returns 404 for a missing topic", async ({ topic }) => {
     expect(await status("GET", topic, "/subscriptions")).toBe(404);
   });
