@@ -2,6 +2,7 @@ import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { StatsOptions } from "../subscription/subscription.ts";
+import { EMPTY_TOPIC_STATS } from "../topic/topic-stats.ts";
 import type { AdminRequest } from "./admin-request.ts";
 import { brokerName } from "./brokers.ts";
 import { httpError } from "./http-errors.ts";
@@ -10,6 +11,22 @@ import type { Route } from "./router.ts";
 import { mergeTopicStats } from "./stats-merge.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { existingTopic, topicOf, topicOrPartitions } from "./topic-target.ts";
+
+/** The totals of a partitioned topic while none of its partitions exists. */
+const NO_PARTITIONS: JsonObject = {
+  ...EMPTY_TOPIC_STATS,
+  msgRateIn: 0,
+  msgRateOut: 0,
+  msgThroughputIn: 0,
+  msgThroughputOut: 0,
+  msgInCounter: 0,
+  msgOutCounter: 0,
+  bytesInCounter: 0,
+  bytesOutCounter: 0,
+  averageMsgSize: 0,
+  publishers: [],
+  subscriptions: {},
+};
 
 export function topicStatsRoutes(core: BrokerCore): Route[] {
   const stats = (request: AdminRequest): HttpResponse => {
@@ -29,7 +46,7 @@ export function topicStatsRoutes(core: BrokerCore): Route[] {
     if (request.flag("perPartition", true)) {
       for (const one of each) partitions[one.name.toString()] = withOwner(core, request, one.name, one.stats);
     }
-    return json({ ...mergeTopicStats(each.map((one) => one.stats)), metadata, partitions });
+    return json({ ...NO_PARTITIONS, ...mergeTopicStats(each.map((one) => one.stats)), metadata, partitions });
   };
   const partitionedInternalStats = (request: AdminRequest): HttpResponse => {
     const name = topicOf(request);

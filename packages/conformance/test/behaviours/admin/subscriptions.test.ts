@@ -50,6 +50,13 @@ onEachBroker("admin REST: subscriptions", (behaviour, { adminUrl }) => {
     expect(await admin.topics.getSubscriptions(second)).toEqual(["a"]);
   });
 
+  behaviour("reports empty totals for a partitioned topic without partitions", async ({ topic, admin }) => {
+    await admin.topics.createPartitionedTopic(topic, 1);
+    await admin.topics.delete(`${topic}-partition-0`);
+    const empty = { msgRateIn: 0, storageSize: 0, publishers: [], subscriptions: {} };
+    expect(await admin.topics.getPartitionedStats(topic)).toMatchObject(empty);
+  });
+
   behaviour("returns 404 for a missing topic", async ({ topic }) => {
     expect(await status("GET", topic, "/subscriptions")).toBe(404);
   });
