@@ -48,11 +48,6 @@ export async function inspectTopic({ admin, signal }: Context, name: string): Pr
   return { topic, isPartitioned: true, stats, partitions };
 }
 
-/** Returns the statistics of any topic, summed over its partitions or segments. */
-export async function statsOf(context: Context, topic: string): Promise<TopicStats | ScalableTopicStats> {
-  return (await inspectTopic(context, topic)).stats;
-}
-
 /** Returns the names of a topic's partitions, or its own name if it has none. */
 export function partitionNames(topic: string, count: number): string[] {
   return count === 0 ? [topic] : Array.from({ length: count }, (_, index) => partitionNameOf(topic, index));

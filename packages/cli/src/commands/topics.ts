@@ -6,11 +6,9 @@ import { fullName } from "../messages/receiving.ts";
 import { describePartitions, missingPartitions, partitionsWithout } from "../partitions.ts";
 import { mapLimited, unless } from "../requests.ts";
 import { aligned, counted, table } from "../terminal/text.ts";
-import { type AnySubscriptionStats, inspectTopic, partitionNames, statsOf, type TopicState } from "../topic-stats.ts";
+import { type AnySubscriptionStats, inspectTopic, partitionNames, type TopicState } from "../topic-stats.ts";
 import * as scalable from "./scalable-topics.ts";
 import { createOn, rowsOf } from "./subscriptions.ts";
-
-export { statsOf };
 
 export async function list({ admin, signal, terminal }: Context, namespace = "public/default"): Promise<void> {
   const [partitioned, names, scalableTopics = []] = await Promise.all([
