@@ -15,7 +15,7 @@ type Action = "produce" | "consume";
 /** The subscriptions and grants that a role needs on one topic. */
 interface TopicNeeds {
   readonly topic: string;
-  readonly partitions?: number;
+  readonly partitions?: number | undefined;
   readonly subscription?: string;
   readonly grants?: readonly Action[];
   /** Gets the grants. Default: the scene's role. */
