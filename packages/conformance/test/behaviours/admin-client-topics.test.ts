@@ -34,7 +34,7 @@ async function withGaps(context: Context): Promise<[string, string]> {
   return [first, last];
 }
 
-function watchedAdmin({ broker }: Context, warnings: string[]): PulsarAdmin {
+function watchedAdmin({ broker }: { readonly broker: { readonly adminUrl: string } }, warnings: string[]): PulsarAdmin {
   const ignore = (): void => {};
   const logger = { debug: ignore, info: ignore, error: ignore, warn: (text: string) => void warnings.push(text) };
   return new PulsarAdmin({ serviceUrl: broker.adminUrl, logger });
