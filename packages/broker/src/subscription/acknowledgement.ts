@@ -40,12 +40,12 @@ function applyIndividual(target: AcknowledgementTarget, consumer: Consumer, id: 
   if (ackSet === undefined || ackSet.length === 0) {
     cursor.acknowledge(ledgerId, entryId);
     dispatcher?.onAcknowledged(consumer, ledgerId, entryId, 0, true);
-    consumer.acked.add(1);
+    consumer.acked.add(1, consumer.lastAckedMs);
     return;
   }
   const acked = cursor.acknowledgeBatch(ledgerId, entryId, ackSet);
   if (acked === 0) return;
-  consumer.acked.add(acked);
+  consumer.acked.add(acked, consumer.lastAckedMs);
   dispatcher?.onAcknowledged(consumer, ledgerId, entryId, acked, cursor.isAcknowledged(ledgerId, entryId));
 }
 

@@ -102,7 +102,7 @@ export class NonPersistentSubscription implements ConsumerOwner {
     if (this.#consumers.length === 0) return;
     const messages = Math.max(1, entry.messageCount);
     const consumer = this.#targetOf(entry);
-    if (consumer === undefined) this.#dropped.add(messages);
+    if (consumer === undefined) this.#dropped.add(messages, this.#core.clock.now());
     else consumer.send(entry, messages, undefined, 0, this.#core.clock.now());
   }
 

@@ -129,9 +129,9 @@ export class Consumer implements AttachedConsumer {
     this.msgOutCounter += messages;
     this.entriesOutCounter++;
     this.bytesOutCounter += bytes;
-    this.msgOut.add(messages);
-    this.bytesOut.add(bytes);
-    if (redeliveryCount > 0) this.redelivered.add(messages);
+    this.msgOut.add(messages, nowMs);
+    this.bytesOut.add(bytes, nowMs);
+    if (redeliveryCount > 0) this.redelivered.add(messages, nowMs);
   }
 
   flow(permits: number): void {

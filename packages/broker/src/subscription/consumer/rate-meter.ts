@@ -10,14 +10,15 @@ export class RateMeter {
     this.#windowStartMs = nowMs;
   }
 
-  add(count: number): void {
+  add(count: number, nowMs: number): void {
+    this.perSecond(nowMs);
     this.#count += count;
   }
 
   perSecond(nowMs: number): number {
     const elapsedMs = nowMs - this.#windowStartMs;
     if (elapsedMs < 0 || elapsedMs >= WINDOW_MS) {
-      this.#perSecond = elapsedMs < 0 ? 0 : (this.#count * 1000) / elapsedMs;
+      this.#perSecond = elapsedMs < 0 || elapsedMs >= 2 * WINDOW_MS ? 0 : (this.#count * 1000) / WINDOW_MS;
       this.#count = 0;
       this.#windowStartMs = nowMs;
     }
