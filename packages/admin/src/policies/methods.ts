@@ -4,10 +4,8 @@ import { invalidArgument } from "../paths.ts";
 import type { BacklogQuota, BacklogQuotaMap, BacklogQuotaOptions, GetPolicyOptions } from "../policies.ts";
 import { quotaPolicy } from "./check.ts";
 import type { PolicyClient } from "./policy-client.ts";
-import { type Level, POLICIES, type TABLE } from "./table.ts";
+import { type Level, POLICIES, type Row } from "./table.ts";
 import type { PolicyValues } from "./values.ts";
-
-type Row = (typeof TABLE)[number];
 
 /** The table's routes at one level, each with the type of its value. */
 type Routes<L extends Level, R extends Row = Row> =

@@ -40,7 +40,7 @@ export interface Policy {
   readonly discards?: { readonly from: "backlog" | "storage"; readonly effect: string };
 }
 
-export const TABLE = [
+const TABLE = [
   {
     name: "retention",
     description: "how long acknowledged messages are kept",
@@ -340,5 +340,8 @@ export const TABLE = [
     topic: { path: "maxMessageSize", method: "MaxMessageSize" },
   },
 ] as const;
+
+/** A policy with its literal types. */
+export type Row = (typeof TABLE)[number];
 
 export const POLICIES: readonly Policy[] = TABLE;

@@ -1,4 +1,4 @@
-import { type PulsarAdmin, PulsarAdminError, type RetentionPolicies, topicPath } from "@pulsewire/admin";
+import { type PulsarAdmin, PulsarAdminError, type RetentionPolicies } from "@pulsewire/admin";
 import { TopicName } from "@pulsewire/protocol";
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
@@ -46,8 +46,7 @@ async function retentionOf(
   signal: AbortSignal,
 ): Promise<RetentionPolicies | undefined> {
   try {
-    const path = `${topicPath(partitionedTopic.toString())}/retention`;
-    return await admin.request("GET", path, { query: { applied: true }, signal });
+    return await admin.topicPolicies.getRetention(partitionedTopic.toString(), { applied: true, signal });
   } catch (error) {
     // Brokers without topic-level policies have only the namespace's.
     if (!(error instanceof PulsarAdminError) || ![404, 405, 501].includes(error.status)) throw error;
