@@ -12,7 +12,7 @@ const PARTS = [
 const COMMENT = /^\s*(?:\/\/|\/?\*)/;
 
 /** Help texts with example names, and the name of a producer. */
-const EXCEPTIONS = /cli\/src\/program\.ts:|dead-letters\.ts:\d+: +name: /;
+const EXCEPTIONS = /cli\/src\/program(?:\/[\w-]+)?\.ts:|dead-letters\.ts:\d+: +name: /;
 
 const copies = publishedPackages().flatMap(({ folder }) =>
   readdirSync(join(folder, "src"), { recursive: true, encoding: "utf8" })
