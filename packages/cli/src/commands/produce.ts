@@ -1,6 +1,6 @@
 import { addAbortSignal } from "node:stream";
 import { Schema, type SendManyError } from "@pulsewire/client";
-import { anySignal } from "@pulsewire/protocol/internal";
+import { anySignal, isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Properties } from "../arguments.ts";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf, messageOf } from "../errors.ts";
@@ -41,7 +41,8 @@ export async function produce(context: Context, topic: string, values: readonly 
       },
       // By default, Apache Pulsar dispatches and acknowledges a batch as a whole.
       batchingEnabled: flags.batch ?? false,
-      chunkingEnabled: true,
+      // On a non-persistent topic, Apache Pulsar drops the chunks that arrive while it still writes an earlier one.
+      chunkingEnabled: !isNonPersistent(topic),
       blockIfQueueFull: true,
       sendTimeoutMs: context.settings.timeoutMs,
     },

@@ -79,6 +79,12 @@ onEachBroker("pulsewire produce", (behaviour) => {
     expect([key, data.equals(input)]).toEqual(["k", true]);
   });
 
+  behaviour("rejects a file that would need chunks on a non-persistent topic", async (context) => {
+    const topic = `non-${context.topic}`;
+    const result = await runCli(context, ["produce", topic, "--file", "-"], { input: Buffer.alloc(6 * 1024 * 1024) });
+    expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(/exceeds .*\(0 messages stored\)/) });
+  });
+
   behaviour("publishes a file only if it is a payload of the topic's schema", async (context) => {
     const { connect, topic } = context;
     const consumer = await connect().subscribe({ topic, subscription: "s", schema: Schema.int16 });
