@@ -41,6 +41,17 @@ it.each<[string, object[], SchemaInfo[], boolean]>([
   expect(warn).toHaveBeenCalledTimes(warns ? 1 : 0);
 });
 
+const DECIMALS = '{"type":"record","name":"R","doc":"1.0","fields":[{"name":"f","type":"double","default":-1.0E1}]}';
+
+it.each([
+  `{"version":0,"schemaInfo":{"name":"t","type":"AVRO","schema":${DECIMALS}}}`,
+  `{"name":"t","type":"KEY_VALUE","schema":{"key":"","value":{"name":"t","schema":${DECIMALS}}}}`,
+  JSON.stringify({ type: "KEY_VALUE", schema: `{"key":"","value":${DECIMALS}}` }),
+])("keeps the digits of a default in %s", (text) => {
+  const [info] = schemasOfFile(text, expect.unreachable);
+  expect(Buffer.from(info?.schemaData ?? []).toString()).toContain(DECIMALS);
+});
+
 it.each([
   [" \n", "empty"],
   [JSON.stringify(ORDER), "add --type avro"],

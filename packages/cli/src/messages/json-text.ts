@@ -1,6 +1,9 @@
 // Works on JSON as it was written, because parsing rounds decimals and reorders integer keys.
 import { endOfJsonString } from "@pulsewire/protocol";
-import { parseJson } from "@pulsewire/protocol/internal";
+import { formatJson, parseJson } from "@pulsewire/protocol/internal";
+
+const DECIMAL_MARK = "pulsewire:decimal:";
+const MARKED_DECIMAL = new RegExp(`"${DECIMAL_MARK}([^"]+)"`, "g");
 
 /** Parses one line of input. */
 export function parseLine(text: string): unknown {
@@ -27,6 +30,18 @@ export function memberText(object: string, name: string): string {
     }
   }
   return found;
+}
+
+/** Parses decimals as marked strings, which {@link formatWithDecimals} prints with their own digits. */
+export function parseWithDecimals(text: string): unknown {
+  // Reports a syntax error at its own position.
+  parseJson(text);
+  const marked = Array.from(tokensOf(text), ({ token }) => token.replace(/^-?\d+[.eE].*/, `"${DECIMAL_MARK}$&"`));
+  return parseJson(marked.join(""));
+}
+
+export function formatWithDecimals(json: unknown): string {
+  return formatJson(json).replace(MARKED_DECIMAL, "$1");
 }
 
 /** Splits objects that follow each other. Leading spaces keep the line and column of a syntax error. */

@@ -1,7 +1,7 @@
 // Reads schema files: those of `schemas show` and `list`, of `pulsar-admin schemas upload` and `get`, and of the REST API.
 import { isSchemaType, packKeyValue, type SchemaInfo } from "@pulsewire/protocol";
 import { formatJson, isRecord, parseJson } from "@pulsewire/protocol/internal";
-import { splitObjects } from "./json-text.ts";
+import { formatWithDecimals, parseWithDecimals, splitObjects } from "./json-text.ts";
 import { schemaFromJson } from "./schema-json.ts";
 import type { Warn } from "./warnings.ts";
 
@@ -11,13 +11,18 @@ type Fields = Readonly<Record<string, unknown>>;
 export function schemasOfFile(text: string, warn: Warn): SchemaInfo[] {
   if (text.trim() === "") throw new Error("the input is empty");
   return splitObjects(text).map((object) => {
-    const json = parseJson(object);
-    const fields = isRecord(json) && isRecord(json["schemaInfo"]) ? json["schemaInfo"] : json;
-    if (isRecord(fields) && fields["type"] === "BYTES") throw new Error("BYTES is the default, and is not registered");
-    const info = isRecord(fields) ? schemaFromJson({ ...fields, ...definitionIn(fields, warn) }) : undefined;
+    const fields = fieldsOf(parseJson(object));
+    if (fields["type"] === "BYTES") throw new Error("BYTES is the default, and is not registered");
+    // For Apache Pulsar, a default of 0 instead of 0.0 makes another schema.
+    const info = schemaFromJson({ ...fields, ...definitionIn(fieldsOf(parseWithDecimals(object)), warn) });
     if (info === undefined) throw new Error("for an Avro definition, add --type avro or --type json");
     return info;
   });
+}
+
+function fieldsOf(json: unknown): Fields {
+  if (!isRecord(json)) return {};
+  return isRecord(json["schemaInfo"]) ? json["schemaInfo"] : json;
 }
 
 /** Returns the definition as `schemas show` prints it. */
@@ -28,8 +33,11 @@ function definitionIn(fields: Fields, warn: Warn): Fields {
   const exact = "schemaDefinition" in fields ? schema : definitionBase64;
   if (exact !== undefined) return { schema: undefined, definition: definition ?? undefined, definitionBase64: exact };
   const given = definition ?? schema ?? data ?? "";
-  if (type !== "KEY_VALUE") return { definition: isPrinted(fields) ? withNullDefaults(given, warn) : given };
-  const pair = typeof given === "string" ? parseJson(given || "{}") : given;
+  if (type !== "KEY_VALUE") {
+    if (typeof given === "string") return { definition: given };
+    return { definition: formatWithDecimals(isPrinted(fields) ? withNullDefaults(given, warn) : given) };
+  }
+  const pair = typeof given === "string" ? parseWithDecimals(given || "{}") : given;
   if (!isRecord(pair) || !("key" in pair && "value" in pair)) {
     throw new Error('a KEY_VALUE definition must be {"key":…,"value":…}, with "" for a primitive type');
   }
@@ -41,7 +49,7 @@ function halfOf(half: unknown, warn: Warn): Buffer {
   const definition = isRecord(half) && isPrinted(half) ? withNullDefaults(half["schema"], warn) : half;
   // Any other string is the name of an Avro type.
   const isText = typeof definition === "string" && /^\s*(?:[{["]|$)/.test(definition);
-  return Buffer.from(isText ? definition : formatJson(definition));
+  return Buffer.from(isText ? definition : formatWithDecimals(definition));
 }
 
 /** Whether `pulsar-admin schemas get` printed this. A file for `upload` cannot have a name. */
