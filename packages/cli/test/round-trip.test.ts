@@ -55,6 +55,7 @@ const EXACT: Example[] = [
   [Schema.localTime, day.map((iso) => iso.slice(11, -1))],
   [Schema.localDateTime, day.map((iso) => iso.slice(0, -1))],
   [anyJson, number],
+  [Schema.json({ definition: { type: "record", name: "R", fields: [{ name: "f", type: "int" }] } }), fc.constant({})],
   field(["null", "long", "string"], fc.oneof(fc.constant(null), long, text)),
   field(["null", { type: "map", values: "bytes" }], fc.dictionary(text, bytes)),
   field({ type: "long", logicalType: "timestamp-millis" }, date),
@@ -97,7 +98,7 @@ async function copy(fields: Partial<Message<Codec>>, codec: Codec, target: Codec
   const message = { messageId: "1:0:-1", topic: "t", publishTime: 0, properties: {}, value: codec, ...fields };
   await new Printer(terminal as unknown as Terminal, isRaw).print([message as unknown as Message<Codec>]);
   if (isRaw && notes.length > 0) return undefined;
-  const parser = new Parser(target, (cause) => expect(cause).toContain("valueBase64 does not match"));
+  const parser = new Parser(target, (cause) => expect(cause).toMatch(isRaw ? /is missing/ : /valueBase64 does not/));
   const messages: Outgoing[] = [];
   for await (const lines of linesOf(output, expect.unreachable)) {
     for (const line of lines.filter((each) => !isBlank(each))) {

@@ -138,6 +138,14 @@ it.each<[unknown, string]>([
   expect((await parser.fromJson(Buffer.from(`{"value": {"f": ${text}}, "key": "k"}`))).value).toEqual(payload);
 });
 
+it("publishes JSON without a private primitive field of Java, and warns", async () => {
+  const { payload, warnings } = await publish(json, '{"g":1}', { value: { g: 2 } });
+  expect([payload.toString(), warnings]).toEqual(['{"g":2}', [expect.stringContaining('field "f" is missing')]]);
+  await expect(publish(json, '{"f":null}')).rejects.toThrow("f must be");
+  await expect(publish(Schema.json({ definition: record("string") }), "{}")).rejects.toThrow("f must be");
+  await expect(publish(avro("int"), "{}")).rejects.toThrow("f must be");
+});
+
 it("keeps the digits of a JSON value on a topic without a schema", async () => {
   const line = Buffer.from('{"value":[0.12345678901234567890, -0, 1e400, "\\u00e9,"]}');
   const { value } = await new Parser(RAW, expect.unreachable).fromJson(line);

@@ -1,11 +1,10 @@
 import { isUtf8 } from "node:buffer";
 import { type GenericRecord, Schema, type SchemaDecoder, type SchemaInfo, type SchemaType } from "@pulsewire/client";
-import { checkValue } from "@pulsewire/client/internal";
 import { packKeyValue, unpackKeyValueSchema } from "@pulsewire/protocol";
 import { type AvroSchema, formatJson, isRecord, parseAvroSchema } from "@pulsewire/protocol/internal";
 import { avroFromJson } from "./avro-json.ts";
 import { fromBase64 } from "./base64.ts";
-import { isJavaJson } from "./java-json.ts";
+import { checkJson } from "./java-json.ts";
 import { memberText, parseLine } from "./json-text.ts";
 import {
   dateFromJson,
@@ -212,7 +211,7 @@ function jsonEncoder(info: SchemaInfo): Encode {
     // Old clients register a JSON Schema instead of an Avro definition.
   }
   return (json, input) => {
-    if (definition !== undefined) checkValue(definition, json, "json", isJavaJson);
+    if (definition !== undefined) checkJson(definition, json, input.warn);
     return Buffer.from(jsonText(json, input));
   };
 }

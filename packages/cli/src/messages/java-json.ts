@@ -1,11 +1,27 @@
+import { checkValue } from "@pulsewire/client/internal";
 import { type AvroSchema, isRecord } from "@pulsewire/protocol/internal";
 import { isNonFinite } from "./scalar-json.ts";
+import type { Warn } from "./warnings.ts";
+
+const JAVA_PRIMITIVES = new Set(["boolean", "int", "long", "float", "double"]);
+
+/** Checks a value against a JSON schema's definition, and accepts what the Java client writes. */
+export function checkJson(definition: AvroSchema, json: unknown, warn: Warn): void {
+  const missing: unknown[] = [];
+  checkValue(definition, json, "json", (schema, value, path) => {
+    // Java's definition requires a private primitive field, but its JSON has it only if there is a getter.
+    const isOmitted = value === undefined && JAVA_PRIMITIVES.has(schema.type);
+    if (isOmitted) missing.push(path.at(-1));
+    return isOmitted || isJavaJson(schema, value);
+  });
+  for (const name of missing) warn(`field "${String(name)}" is missing, although the topic's schema requires it`);
+}
 
 /**
  * Whether the Java client may write this JSON for a type, although the definition says otherwise. It derives the
  * definition with Avro, but writes values with Jackson.
  */
-export function isJavaJson(schema: AvroSchema, json: unknown): boolean {
+function isJavaJson(schema: AvroSchema, json: unknown): boolean {
   if (json === undefined || json === null) return false;
   if (schema.type === "union") return schema.types.some((branch) => isJavaJson(branch, json));
   // Such as Date, Object, Duration, JsonNode and every interface.

@@ -8,7 +8,7 @@ import { fromBase64 } from "./base64.ts";
 import { type Codec, createCodec, type Encoded, parseDefinition, RAW, utf8 } from "./codec.ts";
 import { memberText, parseLine } from "./json-text.ts";
 import { schemaFromJson } from "./schema-json.ts";
-import type { Warn } from "./warnings.ts";
+import { IGNORE, type Warn } from "./warnings.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 export type Outgoing = ProducerMessage<Uint8Array>;
@@ -51,7 +51,7 @@ export class Parser {
 
   /** Checks an encoded payload against the topic's schema. */
   fromPayload(payload: Buffer): Outgoing {
-    const problem = mismatchOf(payload, this.#topicCodec);
+    const problem = mismatchOf(payload, this.#topicCodec, this.#warn);
     if (problem !== undefined) throw new TypeError(problem);
     const { canDecode, schema } = this.#topicCodec;
     if (!canDecode) this.#warn(`cannot check the payload against the topic's ${schema.info?.type} schema`);
@@ -78,7 +78,7 @@ export class Parser {
       );
     }
     const encoded =
-      versionlessRecordOf(fields, codec) ??
+      versionlessRecordOf(fields, codec, this.#warn) ??
       this.#encode(fields, text, key === undefined ? undefined : Buffer.from(key), codec, writer);
     if (key !== undefined && encoded.key !== undefined && !Buffer.from(key).equals(encoded.key)) {
       this.#warn("the line's key is replaced, because the topic's schema takes it from value.key");
@@ -125,7 +125,7 @@ export class Parser {
     if (value === undefined) {
       if (bytes === undefined) throw new TypeError('"value" is missing; use null for a message without a value');
       // A copy that brings its own schema is as valid as its source.
-      const isForeign = codec !== writer && mismatchOf(bytes, codec) !== undefined;
+      const isForeign = codec !== writer && mismatchOf(bytes, codec, this.#warn) !== undefined;
       if (isForeign) this.#warn("valueBase64 does not match the topic's schema, so consumers may fail to decode it");
       return { value: bytes };
     }
@@ -157,13 +157,13 @@ function isRestored(codec: Codec, value: unknown, payload: Buffer): boolean {
 }
 
 /** Returns why a payload does not match a schema, as far as that can be checked. */
-function mismatchOf(payload: Buffer, codec: Codec): string | undefined {
+function mismatchOf(payload: Buffer, codec: Codec, warn = IGNORE): string | undefined {
   const { info } = codec.schema;
   if (info === undefined || !codec.canDecode) return undefined;
   try {
     const value = codec.decode(payload, undefined);
     // Decoding does not check JSON against its definition, and replaces invalid UTF-8.
-    if (info.type === "JSON") codec.encode(value);
+    if (info.type === "JSON") codec.encode(value, { warn });
     if (info.type === "JSON" || (info.type === "STRING" && String(value).includes("\ufffd"))) utf8(payload);
     return undefined;
   } catch (error) {
@@ -172,13 +172,13 @@ function mismatchOf(payload: Buffer, codec: Codec): string | undefined {
 }
 
 /** A message without a schema version is printed as text, even if its producer encoded a record of the topic's schema. */
-function versionlessRecordOf({ messageId, schema, value }: Fields, codec: Codec): Encoded | undefined {
+function versionlessRecordOf({ messageId, schema, value }: Fields, codec: Codec, warn: Warn): Encoded | undefined {
   if (codec === RAW || messageId === undefined || schema !== undefined || typeof value !== "string") return undefined;
   const bytes = Buffer.from(value);
   const record = attempt(() => codec.decode(bytes, undefined));
   if (typeof record !== "object" || record === null) return undefined;
   // Decoding JSON does not check it against the definition.
-  if (codec.schema.info?.type === "JSON") codec.encode(record);
+  if (codec.schema.info?.type === "JSON") codec.encode(record, { warn });
   return { value: bytes };
 }
 

@@ -140,13 +140,17 @@ function lineOf(message: Message<Codec>, value: unknown): string {
   return message.data.toString().replace(/[\r\n][ \t]*/g, "");
 }
 
-/** Whether encoding the printed value gives the same payload. */
+/** Whether encoding the printed value gives the same payload, without a warning. */
 function reproduces(codec: Codec, value: unknown, payload: Buffer): boolean {
   // The payload of a pair is always printed, because scripts read it.
   if (value === undefined || value === null || !codec.canEncode || codec.schema.info?.type === "KEY_VALUE")
     return false;
+  let isQuiet = true;
+  const warn = (): void => {
+    isQuiet = false;
+  };
   try {
-    return !hasMinusZero(value) && isPayload(codec.encode(value), payload);
+    return !hasMinusZero(value) && isPayload(codec.encode(value, { warn }), payload) && isQuiet;
   } catch {
     return false;
   }

@@ -16,7 +16,7 @@ import { defaultValue } from "./default-value.ts";
 const MAX_ISSUES = 20;
 
 /** Whether to accept a value whatever its type. */
-type Exemption = (schema: AvroSchema, value: unknown) => boolean;
+type Exemption = (schema: AvroSchema, value: unknown, path: readonly (string | number)[]) => boolean;
 
 /** @throws InvalidValueError that names the fields that do not match the definition */
 export function checkValue(schema: AvroSchema, value: unknown, encoding: Encoding, isExempt?: Exemption): void {
@@ -56,7 +56,7 @@ class Checker {
   }
 
   check(schema: AvroSchema, value: unknown): void {
-    if (this.#isExempt?.(schema, value)) return;
+    if (this.#isExempt?.(schema, value, this.#path)) return;
     if (schema.type === "union") this.#union(schema, value);
     else if (!hasType(schema, value, this.#encoding)) this.#reject(schema, value);
     else if (schema.type === "record") this.#record(schema, value as Fields);
