@@ -6,11 +6,10 @@ import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
 import type { Codec } from "../messages/codec.ts";
 import { Printer } from "../messages/printer.ts";
-import { openReader, storedMessages } from "../messages/reading.ts";
+import { messagesWithId, openReader, storedMessages } from "../messages/reading.ts";
 import {
   existingPartitions,
   fullName,
-  isIdOf,
   parseId,
   partitionOf,
   receiveGroup,
@@ -70,15 +69,11 @@ async function printStored(context: Context, { topic, only, settings, count, pri
   if (printer.count === 0) context.terminal.hint("No messages. Add --follow to wait for new ones.");
 }
 
-/** A reader starts at the next message if the id does not exist, so each message is checked. */
 async function printById(context: Context, plan: Plan, id: MessageId): Promise<void> {
   const { topic, only = topic, settings, count, printer } = plan;
-  for await (const messages of storedMessages(context, only, { ...settings, receiverQueueSize: 10 })) {
-    await printer.print(messages.filter((message) => isIdOf(id, message)).slice(0, count - printer.count));
-    // Other messages can lie between the chunks of one, whose id ends with its last chunk.
-    if (messages.some((message) => message.messageId.isAfter(id) && !isIdOf(id, message))) break;
-  }
-  if (printer.count === 0) throw new CommandError(`${only} has no message ${id.toString()}`, EXIT.notFound);
+  const messages = await messagesWithId(context, only, id, settings.readCompacted);
+  if (messages.length === 0) throw new CommandError(`${only} has no message ${id.toString()}`, EXIT.notFound);
+  await printer.print(messages.slice(0, count));
 }
 
 /** Follows each partition with its own reader, because one reader for all would need every partition to exist. */

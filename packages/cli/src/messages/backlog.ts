@@ -47,27 +47,27 @@ export class Cursor {
 }
 
 /**
- * Yields the messages that are unacknowledged now. A reader finds them, because a consumer cannot tell where its backlog
- * ends. But only a consumer learns which messages of a batch are acknowledged, so its copies are yielded if there is one.
+ * Yields a partition's unacknowledged messages up to `end`. A reader finds them, because a consumer cannot tell where its
+ * backlog ends. But only a consumer learns which messages of a batch are acknowledged, so its copies are preferred.
  *
  * @param consumerFor may return an Exclusive consumer of the subscription, and must then always return that one
  */
 export async function* backlogOf(
   context: Context,
-  partition: string,
+  { name, end }: { readonly name: string; readonly end: MessageId },
   cursor: Cursor,
   consumerFor: (messages: readonly Message<Codec>[]) => Promise<Consumer<Codec> | undefined>,
 ): AsyncGenerator<Message<Codec>[]> {
   let receiveUpTo: ReturnType<typeof receiverOf> | undefined;
   let done = cursor.markDelete;
-  for await (const stored of storedMessages(context, partition, { startMessageId: cursor.markDelete })) {
-    const messages = stored.filter(({ messageId }) => !cursor.hasAcknowledged(messageId));
-    const end = messages.at(-1)?.messageId;
-    if (end === undefined) continue;
+  for await (const stored of storedMessages(context, name, { startMessageId: cursor.markDelete })) {
+    const messages = stored.filter(({ messageId: id }) => compareEntries(id, end) <= 0 && !cursor.hasAcknowledged(id));
+    const last = messages.at(-1)?.messageId;
+    if (last === undefined) continue;
     const consumer = await consumerFor(messages);
     if (consumer !== undefined) receiveUpTo ??= receiverOf(context, consumer, done);
-    yield (await receiveUpTo?.(end)) ?? messages;
-    done = end;
+    yield (await receiveUpTo?.(last)) ?? messages;
+    done = last;
   }
 }
 

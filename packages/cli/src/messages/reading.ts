@@ -1,8 +1,8 @@
 // Owns how commands look at a topic: they create nothing, and stop at its current end.
-import type { Message, Reader, ReaderSettings } from "@pulsewire/client";
+import type { Message, MessageId, Reader, ReaderSettings } from "@pulsewire/client";
 import type { Context } from "../context.ts";
 import { type Codec, WRITER_CODECS } from "./codec.ts";
-import { compareEntries, receiveGroup, unlessMissing } from "./receiving.ts";
+import { compareEntries, isIdOf, receiveGroup, unlessMissing } from "./receiving.ts";
 
 /** Resolves with undefined if the topic or partition does not exist. */
 export function openReader(
@@ -12,6 +12,23 @@ export function openReader(
 ): Promise<Reader<Codec> | undefined> {
   const fixed = { schema: WRITER_CODECS, cryptoFailureAction: "CONSUME", forceTopicCreation: false } as const;
   return unlessMissing(client.createReader({ topic, ...settings, ...fixed }, { signal }));
+}
+
+/** Returns the messages of a partition that an id names. A reader starts at the next message if there are none. */
+export async function messagesWithId(
+  context: Context,
+  partition: string,
+  id: MessageId,
+  readCompacted?: boolean,
+): Promise<Message<Codec>[]> {
+  const settings = { startMessageId: id, startMessageIdInclusive: true, readCompacted, receiverQueueSize: 10 };
+  const found: Message<Codec>[] = [];
+  for await (const messages of storedMessages(context, partition, settings)) {
+    found.push(...messages.filter((message) => isIdOf(id, message)));
+    // Other messages can lie between the chunks of one, whose id ends with its last chunk.
+    if (messages.some((message) => message.messageId.isAfter(id) && !isIdOf(id, message))) break;
+  }
+  return found;
 }
 
 /** Yields the messages of a partition or scalable topic up to its current end, so that reading a busy topic finishes. */

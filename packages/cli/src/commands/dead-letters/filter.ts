@@ -3,7 +3,6 @@ import { TopicName } from "@pulsewire/protocol";
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { Properties } from "../../arguments.ts";
 import { fullName, isIdOf, parseId } from "../../messages/receiving.ts";
-import type { Terminal } from "../../terminal/terminal.ts";
 import { type DeadLetter, failureOf } from "./failure.ts";
 import type { DeadLetterTopic } from "./topics.ts";
 
@@ -21,14 +20,14 @@ export class Filter {
   readonly #flags: FilterFlags;
   readonly #origin: string | undefined;
   readonly #ids: readonly MessageId[] | undefined;
-  readonly #unseenIds: Set<MessageId>;
+  /** For each id of `--id` that has been seen, whether the other filters let it pass. */
+  readonly #seenIds = new Map<MessageId, boolean>();
   #remaining: number;
 
   constructor(flags: FilterFlags) {
     this.#flags = flags;
     this.#origin = flags.origin === undefined ? undefined : fullName(flags.origin);
     this.#ids = flags.id?.map(parseId);
-    this.#unseenIds = new Set(this.#ids);
     this.#remaining = flags.count ?? Number.POSITIVE_INFINITY;
   }
 
@@ -39,14 +38,17 @@ export class Filter {
   take(messages: readonly DeadLetter[], { onlyFrom }: DeadLetterTopic): DeadLetter[] {
     const taken = messages.filter((message) => this.#matches(message, onlyFrom)).slice(0, this.#remaining);
     this.#remaining -= taken.length;
-    for (const id of this.#unseenIds) if (taken.some((message) => isIdOf(id, message))) this.#unseenIds.delete(id);
+    for (const id of this.#ids ?? []) {
+      const isNamed = (message: DeadLetter): boolean => isIdOf(id, message);
+      if (!this.#seenIds.get(id) && messages.some(isNamed)) this.#seenIds.set(id, taken.some(isNamed));
+    }
     return taken;
   }
 
-  /** An id that is missing is not an error, because an earlier run may have replayed it. */
-  warnOfUnseenIds(terminal: Terminal): void {
-    if (this.isDone) return;
-    for (const id of this.#unseenIds) terminal.note(`warning: no matching dead letter has the id ${id.toString()}`);
+  /** Returns the ids of `--id` that matched nothing, unless `--count` ended the search. */
+  unmatchedIds(): { readonly id: MessageId; readonly isExcluded: boolean }[] {
+    const ids = this.isDone ? [] : (this.#ids ?? []);
+    return ids.filter((id) => !this.#seenIds.get(id)).map((id) => ({ id, isExcluded: this.#seenIds.has(id) }));
   }
 
   #matches(message: DeadLetter, onlyFrom: string | undefined): boolean {

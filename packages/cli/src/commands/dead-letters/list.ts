@@ -22,7 +22,9 @@ export async function list(context: Context, name: string | undefined, flags: To
     }
   }
   await terminal.list(rows, "No dead letters.");
-  filter.warnOfUnseenIds(terminal);
+  for (const { id } of filter.unmatchedIds()) {
+    terminal.note(`warning: no matching dead letter has the id ${id.toString()}`);
+  }
 }
 
 function rowOf(message: DeadLetter, printer: Printer): Row {

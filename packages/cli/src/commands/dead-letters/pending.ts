@@ -1,9 +1,10 @@
 // Reads the dead letters that are neither acknowledged nor replayed.
-import type { Consumer } from "@pulsewire/client";
+import type { Consumer, MessageId } from "@pulsewire/client";
 import type { Context } from "../../context.ts";
 import { CommandError, codeOf } from "../../errors.ts";
 import { backlogOf, Cursor } from "../../messages/backlog.ts";
 import { type Codec, WRITER_CODECS } from "../../messages/codec.ts";
+import { messagesWithId } from "../../messages/reading.ts";
 import type { DeadLetter } from "./failure.ts";
 import type { Filter } from "./filter.ts";
 import { ReplayedParts } from "./replayed-parts.ts";
@@ -24,7 +25,7 @@ export interface Claim {
 /** Yields the matching dead letters and changes nothing. The subscription may have consumers. */
 export async function* browse(context: Context, topic: DeadLetterTopic, filter: Filter): AsyncGenerator<DeadLetter[]> {
   const { subscription = REPLAY_SUBSCRIPTION } = topic;
-  for (const { name, subscriptions } of topic.partitions) {
+  for (const { name, subscriptions, end } of topic.partitions) {
     if (filter.isDone) return;
     const cursor = await Cursor.fetch(context, name, topic.subscription);
     const parts = await ReplayedParts.fetch(context, name, subscription, cursor);
@@ -36,7 +37,7 @@ export async function* browse(context: Context, topic: DeadLetterTopic, filter: 
         consumer ??= attach(context, name, subscription);
       return await consumer;
     };
-    for await (const group of backlogOf(context, name, cursor, consumerFor)) {
+    for await (const group of backlogOf(context, { name, end }, cursor, consumerFor)) {
       yield filter.take(
         group.filter((message) => !parts.has(message)),
         topic,
@@ -50,7 +51,7 @@ export async function* browse(context: Context, topic: DeadLetterTopic, filter: 
 /** Yields the matching dead letters as the subscription's only consumer. Creates it on a partition that lacks it. */
 export async function* claim(context: Context, topic: DeadLetterTopic, filter: Filter): AsyncGenerator<Claim> {
   const { subscription = REPLAY_SUBSCRIPTION } = topic;
-  for (const { name, subscriptions } of topic.partitions) {
+  for (const { name, subscriptions, end } of topic.partitions) {
     if (filter.isDone) return;
     const consumer = await attach(context, name, subscription);
     if (consumer === undefined) throw busyError(name, subscription);
@@ -60,7 +61,7 @@ export async function* claim(context: Context, topic: DeadLetterTopic, filter: F
     // Fetched after attaching, when no other replay can change them.
     const cursor = await Cursor.fetch(context, name, subscription);
     const parts = await ReplayedParts.fetch(context, name, subscription, cursor);
-    for await (const group of backlogOf(context, name, cursor, async () => consumer)) {
+    for await (const group of backlogOf(context, { name, end }, cursor, async () => consumer)) {
       // A batch only leaves the backlog once one consumer has acknowledged all of it.
       const earlier = group.filter((message) => parts.has(message));
       yield {
@@ -78,6 +79,13 @@ export async function* claim(context: Context, topic: DeadLetterTopic, filter: F
     }
     await consumer.close();
   }
+}
+
+/** Whether one of the topics still stores a message, acknowledged or not. */
+export async function isStored(context: Context, topics: readonly DeadLetterTopic[], id: MessageId): Promise<boolean> {
+  // No two partitions share a ledger.
+  const partition = topics.flatMap((each) => each.partitions).find((each) => each.ledgerIds.includes(id.ledgerId));
+  return partition !== undefined && (await messagesWithId(context, partition.name, id)).length > 0;
 }
 
 /** Rejects if {@link claim} would stop at a partition because of another consumer. */

@@ -3,7 +3,7 @@ import { CommandError, EXIT, exitCodeOf, messageOf } from "../../errors.ts";
 import { counted } from "../../terminal/text.ts";
 import type { DeadLetter } from "./failure.ts";
 import { Filter, type FilterFlags } from "./filter.ts";
-import { browse, type Claim, claim, REPLAY_SUBSCRIPTION, requireIdle } from "./pending.ts";
+import { browse, type Claim, claim, isStored, REPLAY_SUBSCRIPTION, requireIdle } from "./pending.ts";
 import { Publisher, type TargetFlags } from "./publisher.ts";
 import { chooseTopics, type DeadLetterTopic, type TopicFlags } from "./topics.ts";
 
@@ -25,7 +25,7 @@ export async function replay(context: Context, name: string | undefined, flags: 
       await (flags.dryRun ? run.count(topic) : run.replay(topic));
       results.push({ ...topic, count: run.replayed - before });
     }
-    run.finish();
+    await run.finish(topics);
   } catch (error) {
     const rest = `the rest stay in ${name ?? "the dead letter topics"}`;
     throw new CommandError(`${messageOf(error)} (${progress()} on ${context.cluster}; ${rest})`, exitCodeOf(error));
@@ -78,9 +78,18 @@ class Replay {
     }
   }
 
-  finish(): void {
-    this.#filter.warnOfUnseenIds(this.#context.terminal);
-    if (this.#failed > 0) throw new CommandError(`${counted(this.#failed, "dead letter")} could not be replayed`);
+  /** Rejects if a dead letter could not be replayed, or if an id names none and was not replayed earlier. */
+  async finish(topics: readonly DeadLetterTopic[]): Promise<void> {
+    const unknown: string[] = [];
+    for (const { id, isExcluded } of this.#filter.unmatchedIds()) {
+      if (isExcluded || !(await isStored(this.#context, topics, id))) unknown.push(id.toString());
+      else this.#context.terminal.note(`${id.toString()} was already replayed or acknowledged`);
+    }
+    const problems = [
+      ...(this.#failed > 0 ? [`${counted(this.#failed, "dead letter")} could not be replayed`] : []),
+      ...(unknown.length > 0 ? [`no matching dead letter has the id ${unknown.join(" or ")}`] : []),
+    ];
+    if (problems.length > 0) throw new CommandError(problems.join("; "), this.#failed > 0 ? undefined : EXIT.notFound);
   }
 
   async #replayGroup(claimed: Claim): Promise<void> {

@@ -1,5 +1,6 @@
 // Chooses the dead letter topics of a command, and the subscription that holds the dead letters of each.
 import type { SubscriptionStats } from "@pulsewire/admin";
+import { MessageId } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
 import {
   isNonPersistent,
@@ -13,6 +14,7 @@ import { CommandError, EXIT } from "../../errors.ts";
 import { deadLetterTopicsAmong } from "../../messages/dead-letter-topics.ts";
 import { existingPartitions, fullName, unlessMissing } from "../../messages/receiving.ts";
 import { COMPACTION } from "../../messages/retention.ts";
+import { mapLimited } from "../../requests.ts";
 
 export interface TopicFlags {
   readonly subscription?: string;
@@ -30,10 +32,13 @@ export interface DeadLetterTopic {
   readonly onlyFrom?: string | undefined;
 }
 
-interface Partition {
+export interface Partition {
   readonly name: string;
   /** The durable ones. */
   readonly subscriptions: ReadonlyMap<string, SubscriptionStats>;
+  /** The last entry when the command started. A replayed message may fail again and return after it. */
+  readonly end: MessageId;
+  readonly ledgerIds: readonly bigint[];
 }
 
 const BY_SOURCE = "--source-topic and --source-subscription";
@@ -112,17 +117,18 @@ async function topicsBeside({ admin, signal }: Context, topic: string): Promise<
 }
 
 async function partitionsOf(context: Context, topic: string): Promise<Partition[]> {
-  const { admin, signal } = context;
   const names = await unlessMissing(existingPartitions(context, topic));
   if (names === undefined) throw await missingTopicError(context, topic);
-  const partitions = names.map(async (name) => {
-    const stats = await unlessMissing(admin.topics.getStats(name, { signal }));
-    const durable = Object.entries(stats?.subscriptions ?? {}).filter(
-      ([each, { isDurable }]) => isDurable && each !== COMPACTION,
-    );
-    return stats === undefined ? [] : [{ name, subscriptions: new Map(durable) }];
-  });
-  return (await Promise.all(partitions)).flat();
+  const partitions = await mapLimited(names, (name) => unlessMissing(inspectPartition(context, name)));
+  return partitions.filter((partition) => partition !== undefined);
+}
+
+async function inspectPartition({ admin, signal }: Context, name: string): Promise<Partition> {
+  const { subscriptions } = await admin.topics.getStats(name, { signal });
+  const { lastConfirmedEntry, ledgers } = await admin.topics.getInternalStats(name, { signal });
+  const durable = Object.entries(subscriptions).filter(([each, { isDurable }]) => isDurable && each !== COMPACTION);
+  const ledgerIds = ledgers.map(({ ledgerId }) => BigInt(ledgerId));
+  return { name, subscriptions: new Map(durable), end: MessageId.parse(lastConfirmedEntry), ledgerIds };
 }
 
 async function missingTopicError(context: Context, topic: string): Promise<CommandError> {

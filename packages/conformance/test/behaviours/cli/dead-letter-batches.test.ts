@@ -35,9 +35,13 @@ function replaysEachOnce(behaviour: DeclareBehaviour<CliContext["broker"]>): voi
     const { origin, ids, copies } = await storeBatch(context, ["a", "b", "c", "d", "e"]);
     const replay = ["dead-letters", "replay", topic];
     await cliJson(context, ...replay, "--key", "c");
-    await cliJson(context, ...replay, "--count", "1");
     await admin.topics.unload(topic);
-    await cliJson(context, ...replay, "--id", ids[0] ?? "", "--id", ids[3] ?? "");
+    const [a = "", , c = "", d = ""] = ids;
+    const mistyped = d.replace(/3$/, "33");
+    const { code, stderr } = await runCli(context, [...replay, ...[a, c, d, mistyped].flatMap((id) => ["--id", id])]);
+    expect(code).toBe(4);
+    expect(stderr).toContain(`${c} was already replayed`);
+    expect(stderr).toContain(`no matching dead letter has the id ${mistyped} (2 messages replayed`);
     expect(await cliJson(context, "dead-letters", "list", topic)).toMatchObject([{ key: "b" }, { key: "e" }]);
     expect(await runCli(context, replay)).toMatchObject({
       code: 1,

@@ -3,6 +3,7 @@ import { topicPath } from "@pulsewire/admin";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { type CliContext, cliJson, runCli } from "../../../src/cli/run-cli.ts";
+import { pass } from "../../../src/fault-proxy/frame-hook.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
 import { backlogOf } from "../../../src/suite/backlog.ts";
 import { eventually } from "../../../src/suite/eventually.ts";
@@ -72,6 +73,31 @@ onEachBroker("pulsewire dead-letters finds dead letters", (behaviour, { name: br
     expect(await admin.topics.getList("public/default")).not.toContain(`${topic}-partition-0`);
   });
 
+  behaviour("that exist when a replay starts, and not those that fail again during it", async (context) => {
+    const { admin, broker, newTopic, topic } = context;
+    const origin = newTopic();
+    await admin.topics.createSubscription(origin, "s", "earliest");
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.createSubscription(topic, "hold", "earliest");
+    await store(context, `${topic}-partition-0`, "a", origin);
+    const proxy = await context.startProxy();
+    const urls = ["--service-url", proxy.serviceUrl, "--admin-url", broker.adminUrl];
+    const results = cliJson(context, "dead-letters", "replay", topic, ...urls);
+    // The replay cannot reach the second partition until it has reconnected and sent the copy again.
+    await new Promise<void>((resolve) => {
+      const stop = proxy.onFrame(({ type }) => {
+        if (type !== "SEND") return pass;
+        stop();
+        resolve();
+        return { kind: "drop" };
+      });
+    });
+    await store(context, `${topic}-partition-1`, "a", origin);
+    proxy.cutAll();
+    expect(await results).toMatchObject([{ replayed: 1 }]);
+    expect(await backlogOf(context, `${topic}-partition-1`, "hold")).toBe(1);
+  });
+
   behaviour("beside another consumer, which only stops a replay", async (context) => {
     const { connect, topic } = context;
     const consumer = await connect().subscribe({ topic, subscription: "hold", ackReceiptEnabled: true });
@@ -106,9 +132,8 @@ onEachBroker("pulsewire dead-letters finds dead letters", (behaviour, { name: br
     await (await createProducer(await connectRaw(), `${topic}-partition-2`)).send("h", { metadata });
     await (await producerOf(3)).send({ ...message("delayed"), deliverAfterMs: 3_600_000 });
 
-    expect(await listed(context, topic)).toEqual(["committed", "whole", "delayed"]);
     expect(await cliJson(context, "dead-letters", "replay", topic)).toMatchObject([{ replayed: 3 }]);
-    expect(await cliJson(context, "dead-letters", "replay", topic)).toMatchObject([{ replayed: 0 }]);
+    expect(await listed(context, topic)).toEqual([]);
   });
 
   // The embedded broker has no route that trims a topic.
