@@ -14,7 +14,6 @@ import { CommandError, EXIT } from "../../errors.ts";
 import { deadLetterTopicsAmong } from "../../messages/dead-letter-topics.ts";
 import { existingPartitions, fullName, unlessMissing } from "../../messages/receiving.ts";
 import { COMPACTION } from "../../messages/retention.ts";
-import { mapLimited } from "../../requests.ts";
 
 export interface TopicFlags {
   readonly subscription?: string;
@@ -119,7 +118,7 @@ async function topicsBeside({ admin, signal }: Context, topic: string): Promise<
 async function partitionsOf(context: Context, topic: string): Promise<Partition[]> {
   const names = await unlessMissing(existingPartitions(context, topic));
   if (names === undefined) throw await missingTopicError(context, topic);
-  const partitions = await mapLimited(names, (name) => unlessMissing(inspectPartition(context, name)));
+  const partitions = await Promise.all(names.map((name) => unlessMissing(inspectPartition(context, name))));
   return partitions.filter((partition) => partition !== undefined);
 }
 
