@@ -1,6 +1,6 @@
 import type { CallOptions } from "@pulsewire/client";
 import { OptionReader } from "@pulsewire/client/internal";
-import { isText } from "@pulsewire/protocol/internal";
+import { isRecord } from "@pulsewire/protocol/internal";
 import type { DeleteOptions } from "./options.ts";
 import { invalidArgument, segment } from "./paths.ts";
 import { forced, type WebService } from "./web-service.ts";
@@ -55,12 +55,20 @@ export class Tenants {
   }
 }
 
-/** The broker ignores an unknown field, and empties a missing one. */
+/** The broker ignores a misspelled field, and empties a missing one. */
 function readInfo(info: TenantInfo): TenantInfo {
-  const read = new OptionReader("tenant settings", info);
-  const isNames = (value: unknown): value is string[] => Array.isArray(value) && [...value].every(isText);
-  const allowedClusters = read.required("allowedClusters", [], isNames, "an array of non-empty strings");
-  const adminRoles = read.value("adminRoles", undefined, isNames, "an array of non-empty strings");
+  // A caller's own object may have unrelated fields, such as the tenant's name.
+  const related = isRecord(info) ? Object.entries(info).filter(([name]) => /role|cluster|admin/i.test(name)) : [];
+  const given = {
+    ...Object.fromEntries(related),
+    allowedClusters: info?.allowedClusters,
+    adminRoles: info?.adminRoles,
+  };
+  const read = new OptionReader("tenant settings", given);
+  const isNames = (value: unknown): value is string[] =>
+    Array.isArray(value) && [...value].every((name) => typeof name === "string");
+  const allowedClusters = read.required("allowedClusters", [], isNames, "an array of strings");
+  const adminRoles = read.value("adminRoles", undefined, isNames, "an array of strings");
   read.finish();
   return adminRoles === undefined ? { allowedClusters } : { allowedClusters, adminRoles };
 }

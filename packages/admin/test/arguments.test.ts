@@ -205,3 +205,10 @@ it("positions a subscription at the first chunk of a chunked message", async () 
   await adminOf(url).topics.resetCursor("t", "s", id);
   expect(JSON.parse(requests.at(-1)?.body ?? "")).toMatchObject({ ledgerId: 3, entryId: 5 });
 });
+
+it("accepts a tenant's settings in an object that also has unrelated fields", async () => {
+  const { url, requests } = await serve();
+  const tenant = { name: "shop", allowedClusters: ["c"], adminRoles: [""] };
+  await adminOf(url).tenants.createTenant(tenant.name, tenant);
+  expect(JSON.parse(requests[0]?.body ?? "")).toEqual({ allowedClusters: ["c"], adminRoles: [""] });
+});
