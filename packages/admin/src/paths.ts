@@ -1,7 +1,7 @@
 // Turns names and numbers into path segments, so that no argument can select another route.
 import { InvalidConfigurationError, InvalidTopicNameError } from "@pulsewire/client";
 import { NamespaceName, ProtocolError, TopicName } from "@pulsewire/protocol";
-import { classicNameOf, invalidOption, isScalable, partitionNameOf } from "@pulsewire/protocol/internal";
+import { classicNameOf, invalidOption, isScalable, partitionNameOf, partitionOf } from "@pulsewire/protocol/internal";
 
 /**
  * Returns a topic's escaped REST path, such as `/admin/v2/persistent/public/default/orders`. Accepts short names.
@@ -55,6 +55,11 @@ export function parseAnyTopic(topic: string): TopicName {
 /** Returns the names of a topic's partitions, or its own name if it has none. */
 export function partitionsOf(topic: string, count: number): string[] {
   return count === 0 ? [topic] : Array.from({ length: count }, (_, index) => partitionNameOf(topic, index));
+}
+
+/** Returns "partition 1", "partitions 0, 2" and so on. */
+export function describePartitions(names: readonly string[]): string {
+  return `partition${names.length === 1 ? "" : "s"} ${names.map(partitionOf).join(", ")}`;
 }
 
 /** URL parsers and proxies resolve "." and ".." even when they are percent-encoded. */

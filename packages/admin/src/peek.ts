@@ -5,6 +5,7 @@ import { BatchReader, MessageId } from "@pulsewire/protocol";
 import type { ClassicCall } from "./classic-call.ts";
 import { PulsarAdminError } from "./errors.ts";
 import { checkInteger, invalidArgument, parseTopic, subscriptionPath, topicPath } from "./paths.ts";
+import { ifPermitted } from "./requests.ts";
 import { checkPartition } from "./subscriptions.ts";
 
 /** A stored message. `data` is decompressed, but neither decrypted nor decoded. */
@@ -29,7 +30,10 @@ export async function peekMessages(topic: ClassicCall, subscription: string, cou
   checkInteger("count", count);
   // A replicator is not listed. The broker would create any other subscription that is missing.
   const isReplicator = subscription.startsWith("pulsar.repl.");
-  if (!isReplicator && !(await topic.get<string[]>("/subscriptions")).includes(subscription)) {
+  const listed = isReplicator
+    ? undefined
+    : await ifPermitted(topic.service, topic.name, topic.get<string[]>("/subscriptions"));
+  if (listed?.includes(subscription) === false) {
     topic.service.warn(`${topic.name} has no subscription "${subscription}"; peeking from the start of the topic`);
     path = `${topicPath(topic.name)}/examinemessage?initialPosition=earliest&messagePosition=`;
   }

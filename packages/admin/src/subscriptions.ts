@@ -2,15 +2,12 @@
 import { MessageId, type MessageIdFields } from "@pulsewire/protocol";
 import type { ClassicCall } from "./classic-call.ts";
 import { PulsarAdminError } from "./errors.ts";
-import { checkTime, invalidArgument, subscriptionPath } from "./paths.ts";
+import { checkTime, describePartitions, invalidArgument, partitionsOf, subscriptionPath } from "./paths.ts";
 import { mapLimited } from "./requests.ts";
-import type { PersistentTopicInternalStats } from "./stats.ts";
+import type { PersistentTopicInternalStats, SubscriptionStats, TopicStats } from "./stats.ts";
 
 /** A position in a topic. A subscription at a message id receives that message next. */
 export type Position = MessageId | "earliest" | "latest";
-
-/** Compaction and deduplication create their own cursors. */
-const INTERNAL = /^(__compaction$|pulsar\.)/;
 
 export async function createSubscription(topic: ClassicCall, name: string, position: Position): Promise<void> {
   subscriptionPath(topic.name, name);
@@ -27,8 +24,7 @@ export async function deleteSubscription(topic: ClassicCall, name: string, force
   const partitions = await topic.partitions();
   // The broker would refuse only after it has deleted the backlog of the partitions that have no consumer.
   if (partitions.length > 0 && force !== true && topic.name.startsWith("persistent:")) {
-    const all = [...(await topic.partitionStats()).values()];
-    if (all.some(({ subscriptions }) => subscriptions[name]?.consumers?.length)) {
+    if (await topic.isAnyPartition(({ subscriptions }) => Boolean(subscriptions[name]?.consumers?.length))) {
       throw topic.error(`deleting subscription "${name}" of`, 412, "Subscription has active connected consumers");
     }
   }
@@ -37,7 +33,7 @@ export async function deleteSubscription(topic: ClassicCall, name: string, force
 
 export async function skipAllMessages(topic: ClassicCall, name: string): Promise<void> {
   subscriptionPath(topic.name, name);
-  await topic.changeEach((one) => topic.send("POST", `${subscriptionPath(one, name)}/skip_all`));
+  await moveEach(topic, name, (one) => topic.send("POST", `${subscriptionPath(one, name)}/skip_all`));
 }
 
 export async function resetCursor(topic: ClassicCall, name: string, to: Position | Date | number): Promise<void> {
@@ -48,27 +44,43 @@ export async function resetCursor(topic: ClassicCall, name: string, to: Position
       ? topic.send("POST", `${subscriptionPath(one, name)}/resetcursor`, { body: positionJson(target) })
       : topic.send("POST", `${subscriptionPath(one, name)}/resetcursor/${target}`);
   if (typeof target === "object" && !isEnd(target)) return await reset(await ownerOf(topic, target));
-  const lacking = await topic.changeEach(reset);
-  const missing = await topic.missingOf(lacking);
-  // Otherwise a consumer would start these partitions at its own initial position.
-  await mapLimited(
-    lacking.filter((partition) => !missing.includes(partition)),
-    async (partition) => {
-      await addAtEarliest(topic, partition, name);
-      await reset(partition);
-    },
-  );
+  await moveEach(topic, name, reset);
 }
 
-/** Gives new partitions the subscriptions of all others. The broker only copies those of the first. */
-export async function copySubscriptions(topic: ClassicCall, added: readonly string[]): Promise<void> {
-  const stats = await topic.partitionStats();
-  const all = [...stats.values()].flatMap(({ subscriptions }) => Object.entries(subscriptions));
-  const names = new Set(all.filter(([name, { isDurable }]) => isDurable && !INTERNAL.test(name)).map(([name]) => name));
-  await mapLimited(added, async (partition) => {
-    const existing = stats.get(partition)?.subscriptions ?? {};
-    for (const name of names) if (!Object.hasOwn(existing, name)) await addAtEarliest(topic, partition, name);
+/** Returns the durable subscriptions of a partition, except the one that compaction creates for itself. */
+export function durableSubscriptions(stats: TopicStats | undefined): [string, SubscriptionStats][] {
+  const all = Object.entries(stats?.subscriptions ?? {});
+  return all.filter(([name, { isDurable }]) => isDurable !== false && name !== "__compaction");
+}
+
+/**
+ * Gives new partitions the subscriptions of all others. The broker only copies those of the first.
+ *
+ * @param restored older partitions that were missing
+ * @param added undefined if the count did not change. An earlier call may then have failed, so each subscription is
+ * copied to the partitions after the last one that has it.
+ */
+export async function copySubscriptions(
+  topic: ClassicCall,
+  count: number,
+  restored: readonly string[],
+  added: readonly string[] | undefined,
+): Promise<void> {
+  const report = await topic.optional(topic.partitionStats());
+  if (report === undefined) return;
+  const partitions = partitionsOf(topic.name, count);
+  const has = (partition: string, name: string): boolean =>
+    Object.hasOwn(report.readable.get(partition)?.subscriptions ?? {}, name);
+  const subscriptions = new Map([...report.readable.values()].flatMap(durableSubscriptions));
+  await mapLimited([...subscriptions], async ([name, stats]) => {
+    const last = partitions.findLastIndex((partition) => has(partition, name));
+    // In order, so that a failure leaves no gap before the last copy.
+    for (const partition of [...restored, ...(added ?? partitions.slice(last + 1))]) {
+      if (!has(partition, name)) await copyTo(topic, partition, name, stats);
+    }
   });
+  const [unreadable] = report.unreadable.values();
+  if (unreadable !== undefined) throw unreadable;
 }
 
 /** The broker would apply the id of another partition, which is an arbitrary position in this one. */
@@ -77,9 +89,18 @@ export function checkPartition({ name, partitionIndex }: ClassicCall, id: Messag
   throw invalidArgument("messageId", String(id), `an id of ${name}, not of partition ${id.partitionIndex}`);
 }
 
-async function addAtEarliest(topic: ClassicCall, partition: string, name: string): Promise<void> {
-  const body = positionJson(MessageId.earliest);
-  await topic.send("PUT", subscriptionPath(partition, name), { body }).catch((error: unknown) => {
+/** Moves a subscription on the partitions that have it. */
+async function moveEach(topic: ClassicCall, name: string, move: (partition: string) => Promise<void>): Promise<void> {
+  const lacking = await topic.changeEach(move);
+  if (lacking.length === 0) return;
+  const problem = `subscription "${name}" of ${topic.name} is missing on ${describePartitions(lacking)}`;
+  topic.service.warn(`${problem}, and retains no messages there; create it again to complete it`);
+}
+
+async function copyTo(topic: ClassicCall, partition: string, name: string, stats: SubscriptionStats): Promise<void> {
+  const body = { ...positionJson(MessageId.earliest), properties: stats.subscriptionProperties };
+  const query = { replicated: stats["isReplicated"] === true || undefined };
+  await topic.send("PUT", subscriptionPath(partition, name), { body, query }).catch((error: unknown) => {
     if (!(error instanceof PulsarAdminError && error.code === "CONFLICT")) throw error;
   });
 }
@@ -93,7 +114,7 @@ async function ownerOf(topic: ClassicCall, id: MessageId): Promise<string> {
     throw topic.error("positioning a subscription of", 405, reason);
   }
   const stats = await topic.find<PersistentTopicInternalStats>("/internalStats", owner);
-  const ledgers = stats?.ledgers.map(({ ledgerId }) => BigInt(ledgerId)) ?? [];
+  const ledgers = stats?.ledgers?.map(({ ledgerId }) => BigInt(ledgerId)) ?? [];
   // An older ledger may have been trimmed, and an empty one dropped. Any other would skip an arbitrary part of the topic.
   if (id.entryId >= 0n && !ledgers.includes(id.ledgerId) && ledgers.some((ledgerId) => ledgerId < id.ledgerId)) {
     throw invalidArgument("messageId", String(id), `an id of ${owner}, which has no ledger ${id.ledgerId}`);

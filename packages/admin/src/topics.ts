@@ -7,6 +7,7 @@ import type { DeleteOptions } from "./options.ts";
 import {
   checkInteger,
   checkTime,
+  describePartitions,
   namespacePath,
   namespaceSegments,
   parseAnyTopic,
@@ -96,14 +97,26 @@ export class Topics {
     await this.#create("PUT", topic, "/partitions", options, { body });
   }
 
-  /** Increases the number of partitions. The new ones get the topic's subscriptions. */
+  /**
+   * Increases the number of partitions. The new ones get the topic's subscriptions. After a failure, call it again with
+   * the same number to complete them.
+   */
   async updatePartitionedTopic(topic: string, partitions: number, options?: CallOptions): Promise<void> {
     const body = checkInteger("partitions", partitions, 32);
     const call = this.#call(topic, options);
-    const before = isNonPersistent(call.name) ? partitions : (await call.partitions()).length;
+    const before = isNonPersistent(call.name) ? [] : await call.partitions();
+    // The broker also creates these.
+    const restored = await call.missingOf(before);
     await this.#create("POST", topic, "/partitions", call.options, { body });
     // With one partition, the broker has copied every subscription.
-    if (before > 1 && before < partitions) await copySubscriptions(call, partitionsOf(call.name, body).slice(before));
+    if (before.length <= 1) return;
+    const added = before.length < body ? partitionsOf(call.name, body).slice(before.length) : undefined;
+    await copySubscriptions(call, body, restored, added).catch((error: unknown) => {
+      throw call.explain(
+        error,
+        `${call.name} has ${body} partitions, but some may lack subscriptions; repeat the change now`,
+      );
+    });
   }
 
   /** Creates the partitions that a partitioned topic lacks. */
@@ -125,11 +138,7 @@ export class Topics {
   async deletePartitionedTopic(topic: string, options?: DeleteOptions): Promise<void> {
     const call = this.#call(topic, options, ["force"]);
     // The broker would refuse only after it has deleted the topic's permissions and its idle partitions.
-    if (
-      options?.force !== true &&
-      call.partitionIndex < 0 &&
-      [...(await call.partitionStats()).values()].some(isInUse)
-    ) {
+    if (options?.force !== true && call.partitionIndex < 0 && (await call.isAnyPartition(isInUse))) {
       throw call.error("deleting", 412, "the topic has producers or consumers; stop them, or use force");
     }
     await call.send("DELETE", `${topicPath(topic)}/partitions`, forced(options));
@@ -174,9 +183,21 @@ export class Topics {
     return await this.#service.json("GET", `${topicPath(topic)}/stats`, options, statsContent(options));
   }
 
-  /** Returns the statistics of a partitioned topic, in total and per partition. The broker omits those it cannot read. */
+  /** Returns the statistics of a partitioned topic, in total and per partition. Warns if the broker cannot read one. */
   async getPartitionedStats(topic: string, options?: GetStatsOptions): Promise<PartitionedTopicStats> {
-    return await this.#service.json("GET", `${topicPath(topic)}/partitioned-stats`, options, statsContent(options));
+    const content = statsContent(options);
+    const call = this.#call(topic, options, content.takes);
+    const stats = await call.get<PartitionedTopicStats>("/partitioned-stats", topic, content);
+    const omitted = call.omittedFrom(stats);
+    const missing = await call.missingOf(omitted).catch((): string[] => []);
+    call.options.signal?.throwIfAborted();
+    const unread = omitted.filter((partition) => !missing.includes(partition));
+    if (unread.length > 0) {
+      this.#service.warn(
+        `the statistics of ${call.name} omit ${describePartitions(unread)}, which the broker could not read`,
+      );
+    }
+    return stats;
   }
 
   /** Returns the ledgers and cursors of a non-partitioned topic or a partition. */
@@ -218,14 +239,14 @@ export class Topics {
     await this.#service.send("POST", path, options);
   }
 
-  /** Clears the subscription's backlog. */
+  /** Clears the subscription's backlog. Warns if a partition lacks the subscription. */
   async skipAllMessages(topic: string, subscription: string, options?: CallOptions): Promise<void> {
     await skipAllMessages(this.#call(topic, options), subscription);
   }
 
   /**
    * Moves a subscription to a position, or to the first message published at or after a time (a Date, or milliseconds
-   * since the epoch). A message id needs its own topic or partition. Partitions that lack the subscription get it.
+   * since the epoch). A message id needs its own topic or partition. Warns if a partition lacks the subscription.
    */
   async resetCursor(
     topic: string,

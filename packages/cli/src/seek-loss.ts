@@ -1,7 +1,7 @@
 // Counts the entries that a seek discards. The change in the backlog would be wrong, because a seek also restores the
 // acknowledged entries after its target.
-import { type CursorStats, type PersistentTopicInternalStats, PulsarAdminError, topicPath } from "@pulsewire/admin";
-import { MessageId, type MessageIdFields } from "@pulsewire/protocol";
+import { type CursorStats, type PersistentTopicInternalStats, PulsarAdminError } from "@pulsewire/admin";
+import { MessageId } from "@pulsewire/protocol";
 import type { Context } from "./context.ts";
 import type { Loss } from "./discard.ts";
 import { compareEntries } from "./messages/receiving.ts";
@@ -20,9 +20,7 @@ export async function seekLoss(
   try {
     const next =
       typeof target === "number"
-        ? MessageId.of(
-            await admin.request<MessageIdFields>("GET", `${topicPath(partition)}/messageid/${target}`, { signal }),
-          )
+        ? await admin.topics.getMessageIdByTimestamp(partition, target, { signal })
         : (target.firstChunkMessageId ?? target);
     const stats = await admin.topics.getInternalStats(partition, { signal });
     // The names of cursors are form-encoded.

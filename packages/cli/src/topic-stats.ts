@@ -1,9 +1,9 @@
 // Reads a topic's statistics, and merges those of its partitions.
 import type { ScalableSubscriptionStats, ScalableTopicStats, SubscriptionStats, TopicStats } from "@pulsewire/admin";
-import { isScalable, partitionNameOf } from "@pulsewire/protocol/internal";
+import { partitionsOf, readPartitions } from "@pulsewire/admin/internal";
+import { isScalable } from "@pulsewire/protocol/internal";
 import type { Context } from "./context.ts";
 import { fullName } from "./messages/receiving.ts";
-import { mapLimited, unless } from "./requests.ts";
 import type { Row } from "./terminal/text.ts";
 
 export type AnySubscriptionStats = SubscriptionStats | ScalableSubscriptionStats;
@@ -32,25 +32,17 @@ export async function inspectTopic({ admin, signal }: Context, name: string): Pr
     const stats = await admin.scalableTopics.getStats(topic, { signal });
     return { topic, isPartitioned: false, stats, partitions: [] };
   }
-  const options = { getPreciseBacklog: true, signal };
   const { partitions: partitionCount } = await admin.topics.getPartitionedTopicMetadata(topic, { signal });
   if (partitionCount === 0) {
-    const stats = { partitionCount, ...(await admin.topics.getStats(topic, options)) };
+    const stats = { partitionCount, ...(await admin.topics.getStats(topic, { getPreciseBacklog: true, signal })) };
     return { topic, isPartitioned: false, stats, partitions: [{ name: topic, stats }] };
   }
-  const totals = await admin.topics.getPartitionedStats(topic, options);
-  const partitions = await mapLimited(partitionNames(topic, partitionCount), async (name) => ({
-    name,
-    // Apache Pulsar omits a partition that it cannot read, just like one that does not exist.
-    stats: totals.partitions[name] ?? (await unless(admin.topics.getStats(name, options), "NOT_FOUND")),
-  }));
+  const { totals, readable, unreadable } = await readPartitions(admin, topic, { signal });
+  const [failure] = unreadable.values();
+  if (failure !== undefined) throw failure;
+  const partitions = partitionsOf(topic, partitionCount).map((name) => ({ name, stats: readable.get(name) }));
   const stats = { partitionCount, ...totals, ...mergeStats(partitions.flatMap((each) => each.stats ?? [])) };
   return { topic, isPartitioned: true, stats, partitions };
-}
-
-/** Returns the names of a topic's partitions, or its own name if it has none. */
-export function partitionNames(topic: string, count: number): string[] {
-  return count === 0 ? [topic] : Array.from({ length: count }, (_, index) => partitionNameOf(topic, index));
 }
 
 /** Looks up a subscription, which may have a name such as "constructor". */

@@ -31,7 +31,8 @@ async function run(routes: Readonly<Record<string, unknown>>, ...args: readonly 
 
 function twoPartitions(...readable: readonly number[]) {
   const partitions = Object.fromEntries(readable.map((index) => [`${PREFIX}t-partition-${index}`, STATS]));
-  return { "/t/partitions GET": { partitions: 2 }, "/t/partitioned-stats GET": { partitions } };
+  const metadata = { partitions: 2 };
+  return { "/t/partitions GET": metadata, "/t/partitioned-stats GET": { metadata, partitions } };
 }
 
 it("leaves a topic out of the list if it is deleted meanwhile", async () => {
@@ -73,4 +74,9 @@ it("deletes a topic that the broker cannot load", async () => {
     code: 0,
     stdout: expect.stringContaining("discarded an unknown number of messages"),
   });
+}, 30_000);
+
+it("deletes a partitioned topic without --force if the broker cannot load a partition", async () => {
+  const routes = { ...twoPartitions(0), "/t-partition-1/stats GET": 500, "/t/partitions DELETE": 204 };
+  expect(await run(routes, "topics", "delete", "t", "--yes")).toMatchObject({ code: 0 });
 }, 30_000);

@@ -5,6 +5,7 @@ import { partitionsOf, subscriptionPath } from "../paths.ts";
 import { isDenied, mapLimited, unlessMissing } from "../requests.ts";
 import type { ScalableSubscriptionType, ScalableTopicMetadata } from "../scalable-metadata.ts";
 import type { TopicStats } from "../stats.ts";
+import { durableSubscriptions } from "../subscriptions.ts";
 import { createSubscription } from "./subscriptions.ts";
 import { isLegacy, type TopicCall } from "./topic-call.ts";
 
@@ -13,6 +14,12 @@ interface Subscription {
   readonly type: ScalableSubscriptionType;
   /** A partition that has it. */
   readonly partition: string;
+}
+
+export interface Stranded {
+  readonly name: string;
+  readonly status: number;
+  readonly problem: string;
 }
 
 /** Repeating the call completes a migration, for as long as one of the former partitions exists. */
@@ -47,25 +54,35 @@ export async function migrateTopic(topic: TopicCall, force: boolean | undefined)
 
 /** Rejects before anything is changed if a subscription would be left behind. */
 async function requireMovable(topic: TopicCall): Promise<void> {
-  await mapLimited(await subscriptionsOf(topic), async ({ name, partition }) => {
-    const refuse = (status: number, problem: string): Error =>
-      topic.error("migrating", status, `subscription "${name}" would miss later messages, because ${problem}`);
-    if (expectedStreamSubscription(name))
-      throw refuse(412, "a scalable topic cannot have that name; replace it, or use force");
-    // This needs the same permission as creating the subscription.
-    const properties = topic.service.send("GET", `${subscriptionPath(partition, name)}/properties`, topic.options);
-    await unlessMissing(properties).catch((error: unknown) => {
-      throw isDenied(error) ? refuse(403, "this role may not consume from it; use another role, or force") : error;
-    });
+  const [first] = await strandedSubscriptions(topic);
+  if (first === undefined) return;
+  const { name, status, problem } = first;
+  throw topic.error("migrating", status, `subscription "${name}" would miss later messages, because ${problem}`);
+}
+
+/** Returns the subscriptions that a migration would leave behind. */
+export async function strandedSubscriptions(topic: TopicCall): Promise<Stranded[]> {
+  const found = await mapLimited(await subscriptionsOf(topic), async ({ name, partition }): Promise<Stranded[]> => {
+    if (expectedStreamSubscription(name)) {
+      return [{ name, status: 412, problem: "a scalable topic cannot have that name; replace it, or use force" }];
+    }
+    try {
+      // This needs the same permission as creating the subscription.
+      await unlessMissing(topic.service.send("GET", `${subscriptionPath(partition, name)}/properties`, topic.options));
+      return [];
+    } catch (error) {
+      if (!isDenied(error)) throw error;
+      return [{ name, status: 403, problem: "this role may not consume from it; use another role, or force" }];
+    }
   });
+  return found.flat();
 }
 
 /** Returns the durable subscriptions that any partition of the classic topic has. */
 async function subscriptionsOf(topic: TopicCall): Promise<Subscription[]> {
   const found = new Map<string, Subscription>();
   for (const [partition, stats] of (await topic.ifPermitted(unlessMissing(partitionStats(topic)))) ?? []) {
-    for (const [name, { type, isDurable }] of Object.entries(stats?.subscriptions ?? {})) {
-      if (isDurable === false || name === "__compaction") continue;
+    for (const [name, { type }] of durableSubscriptions(stats)) {
       found.set(name, { name, partition, type: type === "Shared" ? "QUEUE" : "STREAM" });
     }
   }

@@ -1,12 +1,12 @@
-import { PulsarAdminError, type ScalableTopicMetadata, topicPath } from "@pulsewire/admin";
-import { classicNameOf, expectedStreamSubscription, withDomain } from "@pulsewire/protocol/internal";
+import type { ScalableTopicMetadata } from "@pulsewire/admin";
+import { findStranded } from "@pulsewire/admin/internal";
+import { classicNameOf, withDomain } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { type DiscardFlags, discard, type Loss } from "../discard.ts";
 import { fullName } from "../messages/receiving.ts";
-import { cursorsOf } from "../partitions.ts";
-import { mapLimited, unless } from "../requests.ts";
+import { unless } from "../requests.ts";
 import { counted, table } from "../terminal/text.ts";
-import { type AnySubscriptionStats, inspectTopic, type TopicState } from "../topic-stats.ts";
+import { inspectTopic } from "../topic-stats.ts";
 
 export async function split(context: Context, topic: string, segment: number): Promise<void> {
   await context.admin.scalableTopics.splitSegment(topic, segment, { signal: context.signal });
@@ -36,13 +36,13 @@ export async function migrate(
   );
   // Without force, the admin client refuses to leave a subscription behind.
   const stranded =
-    state === undefined || !(flags.force || flags.dryRun) ? [] : await strandedSubscriptions(context, state);
-  for (const [subscription] of stranded) {
+    state === undefined || !(flags.force || flags.dryRun) ? [] : await findStranded(admin, topic, { signal });
+  for (const subscription of stranded) {
     const problem = `subscription "${subscription}" cannot be migrated`;
     if (flags.force) context.terminal.note(`warning: ${problem}, and will miss all later messages`);
     else context.terminal.note(`warning: ${problem}, so the migration needs --force`);
   }
-  const count = stranded.reduce((sum, [, { msgBacklog }]) => sum + msgBacklog, 0);
+  const count = stranded.reduce((sum, each) => sum + (state?.stats.subscriptions[each]?.msgBacklog ?? 0), 0);
   // Its consumers can still drain the former topic, until the broker deletes it.
   const bound = count > 0 ? "up to" : undefined;
   const loss: Loss = {
@@ -57,31 +57,6 @@ export async function migrate(
     return { text: `Migrated to ${topic}`, json: layout };
   });
   if (layout !== undefined) await printSegments(context, layout);
-}
-
-/** Returns the subscriptions whose name a scalable topic does not allow, or that this role may not create. */
-async function strandedSubscriptions(
-  { admin, signal }: Context,
-  state: TopicState,
-): Promise<[string, AnySubscriptionStats][]> {
-  const all = Object.entries<AnySubscriptionStats>(state.stats.subscriptions).filter(
-    ([name, { isDurable }]) => isDurable && name !== "__compaction",
-  );
-  const isStranded = await mapLimited(all, async ([name]) => {
-    if (expectedStreamSubscription(name)) return true;
-    const partition = cursorsOf(state, name)[0]?.partition ?? state.topic;
-    // This needs the same permission as creating the subscription. Brokers decode the name twice.
-    const path = `${topicPath(partition)}/subscription/${encodeURIComponent(encodeURIComponent(name))}/properties`;
-    return await admin.request("GET", path, { signal }).then(
-      () => false,
-      (error: unknown) => {
-        if (!PulsarAdminError.isPulsarAdminError(error)) throw error;
-        // A name that `subscriptionAuthMode=Prefix` forbids is a server error.
-        return error.code !== "NOT_FOUND";
-      },
-    );
-  });
-  return all.filter((_, index) => isStranded[index]);
 }
 
 export async function create(context: Context, topic: string, segments: number): Promise<void> {

@@ -1,14 +1,15 @@
+import { describePartitions, mapLimited, partitionsOf } from "@pulsewire/admin/internal";
 import { isNonPersistent, isScalable, parentTopicOf, partitionOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { type DiscardFlags, discard, type Loss, refuse, totalLoss } from "../discard.ts";
-import { CommandError, codeOf, EXIT, exitCodeOf, messageOf } from "../errors.ts";
+import { CommandError, codeOf, EXIT } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
-import { describePartitions, missingPartitions, partitionsWithout } from "../partitions.ts";
-import { mapLimited, unless } from "../requests.ts";
+import { missingPartitions, partitionsWithout } from "../partitions.ts";
+import { unless } from "../requests.ts";
 import { aligned, counted, table } from "../terminal/text.ts";
-import { type AnySubscriptionStats, inspectTopic, partitionNames, type TopicState } from "../topic-stats.ts";
+import { type AnySubscriptionStats, inspectTopic, type TopicState } from "../topic-stats.ts";
 import * as scalable from "./scalable-topics.ts";
-import { createOn, rowsOf } from "./subscriptions.ts";
+import { rowsOf } from "./subscriptions/show.ts";
 
 export async function list({ admin, signal, terminal }: Context, namespace = "public/default"): Promise<void> {
   const [partitioned, names, scalableTopics = []] = await Promise.all([
@@ -98,37 +99,19 @@ export async function addPartitions(
   if (!before.isPartitioned) throw new CommandError(`${topic} is not a partitioned topic, and cannot become one`);
   const current = before.partitions.length;
   if (total < current) throw new CommandError(`${topic} has ${current} partitions, and none can be removed`);
-  const added = [...missingPartitions(before), ...partitionNames(topic, total).slice(current)];
+  const added = [...missingPartitions(before), ...partitionsOf(topic, total).slice(current)];
   if (total > current) {
     terminal.note("warning: most keys move to another partition, so new messages may overtake a key's backlog");
     await context.confirm(`Permanently grow ${topic} from ${current} to ${total} partitions`);
-    await admin.topics.updatePartitionedTopic(topic, total, { signal });
-  } else if (added.length > 0) await admin.topics.createMissedPartitions(topic, { signal });
-
-  // The broker copies only the subscriptions of the first partition.
-  const after = await inspectTopic(context, topic);
-  const failures: string[] = [];
-  let exitCode: number = EXIT.failed;
-  for (const [subscription, { isDurable }] of Object.entries<AnySubscriptionStats>(after.stats.subscriptions)) {
-    if (!isDurable || subscription === "__compaction") continue;
-    const missing = partitionsWithout(after, subscription).filter((partition) => added.includes(partition));
-    await createOn(context, missing, subscription, "earliest").catch((error: unknown) => {
-      signal.throwIfAborted();
-      failures.push(`"${subscription}" (${messageOf(error)})`);
-      exitCode = exitCodeOf(error);
-    });
   }
-  if (failures.length > 0) {
-    const advice = 'run "subscriptions create --from earliest" now for';
-    throw new CommandError(
-      `added the partitions without some subscriptions; ${advice} ${failures.join(", ")}`,
-      exitCode,
-    );
+  // With the current total, this creates missing partitions and completes an attempt that failed.
+  const isNeeded = added.length > 0 || (!isNonPersistent(topic) && cursorGaps(before) > 0);
+  if (isNeeded) await admin.topics.updatePartitionedTopic(topic, total, { signal });
+  let text = `Added ${describePartitions(added)} to ${topic}`;
+  if (added.length === 0) {
+    const hasCopied = isNeeded && cursorGaps(await inspectTopic(context, topic)) < cursorGaps(before);
+    text = `${topic} already has ${counted(total, "partition")}${hasCopied ? "; copied subscriptions to some" : ""}`;
   }
-  const text =
-    added.length === 0
-      ? `${topic} already has ${counted(total, "partition")}`
-      : `Added ${describePartitions(added)} to ${topic}`;
   await context.reportChange({ topic, partitions: total, addedPartitions: added.map(partitionOf) }, text);
 }
 
@@ -148,7 +131,7 @@ export async function remove(
       const state = await inspectTopic(context, topic);
       const subscriptions = Object.values<AnySubscriptionStats>(state.stats.subscriptions);
       const clients = subscriptions.reduce((sum, { consumers }) => sum + consumers.length, producerCount(state));
-      // Apache Pulsar would delete the idle partitions before it refuses to delete the others.
+      // The admin client refuses too, but only after the user has answered, and not in a dry run.
       if (clients > 0 && !force && (state.isPartitioned || flags.dryRun)) {
         refuse(context, flags, `${topic} has ${counted(clients, "connected client")}; stop them, or pass --force`);
       }
@@ -158,7 +141,7 @@ export async function remove(
       const isUnreadable = ["SERVER_ERROR", "SERVICE_NOT_READY", "TIMEOUT", "AUTHORIZATION"].includes(
         codeOf(error) ?? "",
       );
-      if (!isUnreadable || (partitions && !force)) throw error;
+      if (!isUnreadable) throw error;
       return { clients: 0, loss: { count: 0, unit: "entries", bound: "at least" } };
     }
   };
@@ -195,6 +178,11 @@ export async function storedEntries(
       return { count: numberOfEntries, unit: "entries" } as const;
     }),
   );
+}
+
+/** Counts the subscriptions that each partition lacks. */
+function cursorGaps(state: TopicState): number {
+  return Object.keys(state.stats.subscriptions).flatMap((name) => partitionsWithout(state, name)).length;
 }
 
 function producerCount({ stats }: TopicState): number {

@@ -4,17 +4,19 @@ import { define, group, POSITION, SUBSCRIPTION_TYPE } from "./define.ts";
 
 export function addSubscriptionCommands(program: Command): void {
   const subscriptions = group(program, "subscriptions", "manage subscriptions and their backlog");
-  const loadSubscriptions = () => import("../commands/subscriptions.ts");
+  const loadShow = () => import("../commands/subscriptions/show.ts");
+  const loadLifecycle = () => import("../commands/subscriptions/lifecycle.ts");
+  const loadMove = () => import("../commands/subscriptions/move.ts");
   define(subscriptions, "list <topic>", "list a topic's subscriptions", {
-    run: async () => (await loadSubscriptions()).list,
+    run: async () => (await loadShow()).list,
     examples: ["subscriptions list orders"],
   });
   define(subscriptions, "show <topic> <subscription>", "show a subscription's statistics and consumers", {
-    run: async () => (await loadSubscriptions()).show,
+    run: async () => (await loadShow()).show,
     examples: ["subscriptions show orders billing"],
   });
   define(subscriptions, "create <topic> <subscription>", "create a subscription, or add the partitions that it lacks", {
-    run: async () => (await loadSubscriptions()).create,
+    run: async () => (await loadLifecycle()).create,
     examples: ["subscriptions create orders billing --from earliest"],
   })
     .option("--from <end>", "earliest or latest (default)", oneOf("earliest", "latest"))
@@ -24,30 +26,30 @@ export function addSubscriptionCommands(program: Command): void {
       SUBSCRIPTION_TYPE,
     );
   define(subscriptions, "delete <topic> <subscription>", "delete a subscription with its backlog", {
-    run: async () => (await loadSubscriptions()).remove,
+    run: async () => (await loadLifecycle()).remove,
     examples: ["subscriptions delete orders billing"],
   })
     .option("--force", "disconnect its consumers; not possible on a scalable topic")
     .option(...DRY_RUN);
   define(subscriptions, "backlog <topic> [subscription]", "count unacknowledged entries; a batch is one entry", {
-    run: async () => (await loadSubscriptions()).backlog,
+    run: async () => (await loadShow()).backlog,
     examples: ["subscriptions backlog orders", "subscriptions backlog orders billing"],
   });
   define(subscriptions, "seek <topic> <subscription>", "move a subscription back or forward", {
-    run: async () => (await loadSubscriptions()).seek,
+    run: async () => (await loadMove()).seek,
     examples: ["subscriptions seek orders billing earliest", "subscriptions seek orders billing 2h"],
   })
     .argument("<position>", POSITION, position)
     .option(...DRY_RUN);
   define(subscriptions, "skip <topic> <subscription>", "acknowledge the oldest entries of a backlog", {
-    run: async () => (await loadSubscriptions()).skip,
+    run: async () => (await loadMove()).skip,
     examples: ["subscriptions skip orders billing 1", "subscriptions skip orders billing 10 --partition 2 --dry-run"],
   })
     .argument("<entries>", "how many; a batch is one entry, and so is each chunk", positiveInteger)
     .option("--partition <n>", "the partition, which a partitioned topic requires", wholeNumber)
     .option(...DRY_RUN);
   define(subscriptions, "clear <topic> <subscription>", "acknowledge a subscription's whole backlog", {
-    run: async () => (await loadSubscriptions()).clear,
+    run: async () => (await loadMove()).clear,
     examples: ["subscriptions clear orders billing"],
   }).option(...DRY_RUN);
 }

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { PulsarAdmin } from "@pulsewire/admin";
+import { PulsarAdmin, topicPath } from "@pulsewire/admin";
 import { MessageId, Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
@@ -142,9 +142,12 @@ onEachBroker("the admin client's topic methods", (behaviour) => {
   });
 
   behaviour("clear and delete a subscription that only some partitions have", async (context) => {
-    const { admin, topic } = context;
+    const { topic } = context;
+    const warnings: string[] = [];
+    await using admin = watchedAdmin(context, warnings);
     const [first, last] = await withGaps(context);
     await admin.topics.skipAllMessages(topic, "s");
+    expect(warnings).toEqual([expect.stringContaining("is missing on partitions 0, 1")]);
     expect([await backlogOf(context, first), await backlogOf(context, last)]).toEqual([undefined, 0]);
     await admin.topics.deleteSubscription(topic, "s");
     await expect(admin.topics.deleteSubscription(topic, "s")).rejects.toMatchObject(NOT_FOUND);
@@ -153,16 +156,16 @@ onEachBroker("the admin client's topic methods", (behaviour) => {
     expect(await admin.topics.getSubscriptions(topic)).toEqual(["retaining"]);
   });
 
-  behaviour("move a subscription on every partition, also on one that lacks it", async (context) => {
-    const { admin, topic } = context;
-    const partitions = await withGaps(context);
-    for (const [to, expected] of [
-      ["latest", 0],
-      [0, 3],
-    ] as const) {
-      await admin.topics.resetCursor(topic, "s", to);
-      for (const partition of partitions) expect(await backlogOf(context, partition)).toBe(expected);
-    }
+  behaviour("move a subscription where it exists, and warn about the other partitions", async (context) => {
+    const { topic } = context;
+    const warnings: string[] = [];
+    await using admin = watchedAdmin(context, warnings);
+    const [first, last] = await withGaps(context);
+    await admin.topics.resetCursor(topic, "s", "latest");
+    expect(warnings).toEqual([expect.stringContaining("is missing on partitions 0, 1")]);
+    expect(await backlogOf(context, last)).toBe(0);
+    await admin.topics.resetCursor(topic, "s", 0);
+    expect([await backlogOf(context, first), await backlogOf(context, last)]).toEqual([undefined, 3]);
     await expect(admin.topics.getStats(`${topic}-partition-1`)).rejects.toMatchObject(NOT_FOUND);
   });
 
@@ -188,6 +191,16 @@ onEachBroker("the admin client's topic methods", (behaviour) => {
     await withGaps(context);
     await admin.topics.updatePartitionedTopic(topic, 4);
     expect((await admin.topics.getSubscriptions(`${topic}-partition-3`)).sort()).toEqual(["retaining", "s"]);
+  });
+
+  behaviour("finish copying subscriptions when an update is repeated", async (context) => {
+    const { admin, topic } = context;
+    const [first] = await withGaps(context);
+    // Stands for an update that failed after its first request.
+    await admin.request("POST", `${topicPath(topic)}/partitions`, { body: 4 });
+    await publish(context, `${topic}-partition-3`);
+    await admin.topics.updatePartitionedTopic(topic, 4);
+    expect([await backlogOf(context, first), await backlogOf(context, `${topic}-partition-3`)]).toEqual([undefined, 3]);
   });
 
   behaviour("delete nothing of a topic or subscription while one partition is in use", async (context) => {

@@ -169,6 +169,11 @@ onEachBroker("pulsewire on partitioned topics", (behaviour) => {
     expect(await cliJson(context, ...add, "--yes")).toMatchObject([{ partitions: 5, addedPartitions: [1, 4] }]);
     expect(await backlogs(context, ...partitions, partitionNameOf(topic, 4))).toEqual([undefined, 0, 2, 3, 0]);
 
+    // Stands for an attempt that failed before it copied the subscription.
+    await admin.topics.deleteSubscription(partitionNameOf(topic, 4), "a b");
+    expect((await runCli(context, [...add, "--no-json"])).stdout).toContain("copied subscriptions");
+    expect(await backlogs(context, partitions[0], partitionNameOf(topic, 4))).toEqual([undefined, 0]);
+
     const plain = context.newTopic();
     await admin.topics.createNonPartitionedTopic(plain);
     expect(await runCli(context, ["topics", "add-partitions", plain, "--total", "2", "--yes"])).toMatchObject({

@@ -1,0 +1,35 @@
+import type { Context } from "../../context.ts";
+import type { Loss } from "../../discard.ts";
+import { CommandError, EXIT } from "../../errors.ts";
+import { fullName } from "../../messages/receiving.ts";
+import { type Cursor, cursorsOf, partitionsWithout } from "../../partitions.ts";
+import { type AnySubscriptionStats, inspectTopic, subscriptionIn, type TopicState } from "../../topic-stats.ts";
+
+/** A subscription that exists on at least one partition. */
+export interface Found {
+  readonly state: TopicState;
+  readonly stats: AnySubscriptionStats;
+  /** Empty on a scalable topic. */
+  readonly cursors: readonly Cursor[];
+  /** The partitions that lack it. */
+  readonly missing: readonly string[];
+}
+
+export async function find(context: Context, topic: string, subscription: string): Promise<Found> {
+  const state = await inspectTopic(context, topic);
+  const stats = subscriptionIn<AnySubscriptionStats>(state.stats, subscription);
+  if (stats === undefined) throw notFound(topic, subscription);
+  return { state, stats, cursors: cursorsOf(state, subscription), missing: partitionsWithout(state, subscription) };
+}
+
+export function backlogOf({ stats }: Found): Loss {
+  return { count: stats.msgBacklog, unit: "entries" };
+}
+
+export function notFound(topic: string, subscription: string): CommandError {
+  return new CommandError(`${describe(topic, subscription)} does not exist`, EXIT.notFound);
+}
+
+export function describe(topic: string, subscription: string): string {
+  return `subscription "${subscription}" of ${fullName(topic)}`;
+}
