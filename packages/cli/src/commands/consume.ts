@@ -1,8 +1,9 @@
 import type { MessageId, SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
-import { isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
+import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { messageOf } from "../errors.ts";
 import { WRITER_CODECS } from "../messages/codec.ts";
+import { subscriptionsOf } from "../messages/optional-admin.ts";
 import { Printer } from "../messages/printer.ts";
 import { existingPartitions, fullName, receiveGroup, unlessMissing } from "../messages/receiving.ts";
 
@@ -13,9 +14,6 @@ interface Flags {
   readonly count?: number;
   readonly raw?: boolean;
 }
-
-/** The command works without the admin API, so it does not wait long for one. */
-const ADMIN_TIMEOUT_MS = 5000;
 
 export async function consume(context: Context, topic: string, flags: Flags): Promise<void> {
   const { subscription, count = Number.POSITIVE_INFINITY } = flags;
@@ -61,7 +59,6 @@ async function describeCreations(context: Context, topic: string, flags: Flags, 
   const partitions = await unlessMissing(existingPartitions(context, topic));
   if (partitions === undefined) return [`Created ${topic} and its ${subscription} on ${cluster}`];
   try {
-    await context.confirmUrl("adminUrl");
     const found = await Promise.all(partitions.map((partition) => unlessMissing(subscriptionsOf(context, partition))));
     if (found.every((names) => names?.includes(flags.subscription) === false)) {
       return [`Created ${subscription} of ${topic} on ${cluster}, ${start}`];
@@ -78,10 +75,4 @@ async function describeCreations(context: Context, topic: string, flags: Flags, 
       `If ${subscription} did not exist, it was created on ${cluster}, ${start}; cannot check: ${messageOf(error)}`,
     ];
   }
-}
-
-async function subscriptionsOf({ admin, signal }: Context, topic: string): Promise<string[]> {
-  const options = { signal: AbortSignal.any([signal, AbortSignal.timeout(ADMIN_TIMEOUT_MS)]) };
-  if (!isScalable(topic)) return await admin.topics.getSubscriptions(topic, options);
-  return Object.keys((await admin.scalableTopics.getStats(topic, options)).subscriptions);
 }

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { MessageId, Reader, ReaderSettings } from "@pulsewire/client";
-import { Deferred, isScalable, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, isNonPersistent, isScalable, untilAborted } from "@pulsewire/protocol/internal";
 import type { Position } from "../arguments.ts";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
 import type { Codec } from "../messages/codec.ts";
+import { createsPartitions } from "../messages/optional-admin.ts";
 import { Printer } from "../messages/printer.ts";
 import { messagesWithId, openReader, storedMessages } from "../messages/reading.ts";
 import {
@@ -27,7 +28,7 @@ interface Flags {
 
 interface Plan {
   readonly topic: string;
-  /** The partition that a message id selects. */
+  /** The one partition or topic to read, such as the partition that a message id selects. */
   readonly only: string | undefined;
   readonly settings: ReaderSettings<Codec>;
   readonly count: number;
@@ -55,7 +56,8 @@ export async function read(context: Context, topic: string, flags: Flags): Promi
   };
   const plan = { topic: fullName(topic), only, settings, count, printer: new Printer(context.terminal, flags.raw) };
   if (id !== undefined) await printById(context, plan, parseId(id));
-  else if (flags.follow) await context.untilStopped(() => follow(context, plan));
+  else if (flags.follow)
+    await context.untilStopped(async () => await follow(context, await withLiveTopic(context, plan)));
   else await printStored(context, plan);
 }
 
@@ -74,6 +76,18 @@ async function printById(context: Context, plan: Plan, id: MessageId): Promise<v
   const messages = await messagesWithId(context, only, id, settings.readCompacted);
   if (messages.length === 0) throw new CommandError(`${only} has no message ${id.toString()}`, EXIT.notFound);
   await printer.print(messages.slice(0, count));
+}
+
+/**
+ * A non-persistent topic only delivers to readers that are attached, so waiting for it would miss messages. A reader
+ * may create it, unless the broker would store it as a partitioned topic.
+ */
+async function withLiveTopic(context: Context, plan: Plan): Promise<Plan> {
+  const { topic, only = topic, settings } = plan;
+  if (!isNonPersistent(topic)) return plan;
+  const isMissing = (await unlessMissing(existingPartitions(context, topic))) === undefined;
+  if (isMissing && (await createsPartitions(context, topic))) return plan;
+  return { ...plan, only, settings: { ...settings, forceTopicCreation: true } };
 }
 
 /** Follows each partition with its own reader, because one reader for all would need every partition to exist. */

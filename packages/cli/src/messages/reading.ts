@@ -1,4 +1,4 @@
-// Owns how commands look at a topic: they create nothing, and stop at its current end.
+// Owns how commands look at a topic: they create nothing durable, and stop at its current end.
 import type { Message, MessageId, Reader, ReaderSettings } from "@pulsewire/client";
 import type { Context } from "../context.ts";
 import { type Codec, WRITER_CODECS } from "./codec.ts";
@@ -10,8 +10,8 @@ export function openReader(
   topic: string,
   settings: ReaderSettings<Codec>,
 ): Promise<Reader<Codec> | undefined> {
-  const fixed = { schema: WRITER_CODECS, cryptoFailureAction: "CONSUME", forceTopicCreation: false } as const;
-  return unlessMissing(client.createReader({ topic, ...settings, ...fixed }, { signal }));
+  const fixed = { schema: WRITER_CODECS, cryptoFailureAction: "CONSUME" } as const;
+  return unlessMissing(client.createReader({ topic, forceTopicCreation: false, ...settings, ...fixed }, { signal }));
 }
 
 /** Returns the messages of a partition that an id names. A reader starts at the next message if there are none. */

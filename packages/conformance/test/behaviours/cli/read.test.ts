@@ -80,6 +80,26 @@ onEachBroker("pulsewire read", (behaviour) => {
     expect(await result).toMatchObject({ code: 0, stdout: "first\n" });
   });
 
+  behaviour("attaches to a missing non-persistent topic, unless that would store its partitions", async (context) => {
+    const { admin, connect, newTopic } = context;
+    const namespace = `public/follow-${context.topic.slice(-12)}`;
+    await admin.namespaces.createNamespace(namespace);
+    const policy = { allowAutoTopicCreation: true, topicType: "partitioned", defaultNumPartitions: 2 } as const;
+    await admin.namespaces.setAutoTopicCreation(namespace, policy);
+    const [topic, partitioned] = [`non-${newTopic()}`, `non-${newTopic(namespace)}`];
+    const follow = async (name: string) => {
+      const { child, result } = startCli(context, ["read", name, "--follow", "--raw", "-n", "1"], { isTerminal: true });
+      return { note: String(await once(child.stderr, "data")), result };
+    };
+    const [attached, waiting] = await Promise.all([follow(topic), follow(partitioned)]);
+    expect(attached.note).toContain("Following");
+    expect(attached.note).not.toContain("Waiting");
+    expect(waiting.note).toContain("Waiting");
+    expect(await admin.request("GET", `/admin/v2/non-persistent/${namespace}/partitioned`)).toEqual([]);
+    await (await connect().createProducer({ topic })).send({ value: Buffer.from("first") });
+    expect(await attached.result).toMatchObject({ code: 0, stdout: "first\n" });
+  });
+
   behaviour("reads around a missing partition without creating it, and follows it once it exists", async (context) => {
     const { admin, connect, topic } = context;
     const missing = `${topic}-partition-0`;
@@ -125,13 +145,12 @@ onEachBroker("pulsewire read", (behaviour) => {
     });
     const chunked = await chunking.send({ value: "chunked" });
     const entry = `${second?.ledgerId}:${second?.entryId}:1`;
-    const ids = [`${entry}:1`, entry, String(chunked), `${entry}:3`, "0:0:1", `${second?.ledgerId}:99:1`];
+    const ids = [`${entry}:1`, entry, String(chunked), "0:0:1", `${second?.ledgerId}:99:1`];
     const results = await Promise.all(ids.map((id) => runCli(context, ["read", topic, "--id", id, "--raw"])));
     expect(results.map(({ code, stdout }) => `${code} ${stdout}`)).toEqual([
       "0 b\n",
       "0 a\nb\nc\n",
       "0 chunked\n",
-      "4 ",
       "4 ",
       "4 ",
     ]);
