@@ -1,12 +1,12 @@
 import type { ProducerMessage } from "@pulsewire/client";
-import { formatJson, isRecord } from "@pulsewire/protocol/internal";
+import { formatJson, isRecord, memberText } from "@pulsewire/protocol/internal";
 import { type Properties, parseTime } from "../arguments.ts";
 import { messageOf } from "../errors.ts";
 import { textOf } from "../terminal/text.ts";
 import { textPaths } from "./avro-json.ts";
 import { fromBase64 } from "./base64.ts";
 import { type Codec, createCodec, type Encoded, parseDefinition, RAW, utf8 } from "./codec.ts";
-import { memberText, parseLine } from "./json-text.ts";
+import { parseLine } from "./json-text.ts";
 import { schemaFromJson } from "./schema-json.ts";
 import { IGNORE, type Warn } from "./warnings.ts";
 

@@ -1,5 +1,5 @@
 import { isSchemaType, packKeyValue, type SchemaInfo, schemaVersionToBytes } from "@pulsewire/protocol";
-import { formatJson, parseJson } from "@pulsewire/protocol/internal";
+import { memberText, parseJson } from "@pulsewire/protocol/internal";
 import { LookupError } from "../errors.ts";
 import type { TopicSchema } from "./lookup-service.ts";
 
@@ -16,10 +16,11 @@ export function topicSchemaOfJson(json: Readonly<Record<string, unknown>>, topic
 
 /** The key and value schemas are nested JSON, or an empty string if they have no definition. */
 function pairOf(data: string): Uint8Array {
-  const { key, value } = parseJson(data) as { readonly key: unknown; readonly value: unknown };
-  return packKeyValue({ key: definitionOf(key), value: definitionOf(value) });
+  parseJson(data);
+  // For Apache Pulsar, a default of 0 instead of 0.0 makes another schema, so the digits must stay.
+  return packKeyValue({ key: definitionOf(memberText(data, "key")), value: definitionOf(memberText(data, "value")) });
 }
 
-function definitionOf(half: unknown): Uint8Array {
-  return Buffer.from(half === "" ? half : formatJson(half), "utf8");
+function definitionOf(half: string): Uint8Array {
+  return Buffer.from(half === '""' ? "" : half, "utf8");
 }

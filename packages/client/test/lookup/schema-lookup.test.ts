@@ -45,9 +45,9 @@ it("parses admin REST API responses", () => {
     info: { name: TOPIC, type: "AVRO", schemaData: Buffer.from("{}"), properties: { a: "b" } },
     version: schemaVersionToBytes(2n),
   });
-  const pair = { type: "KEY_VALUE", data: '{"key":{"type":"int"},"value":""}', version: 0 };
+  const pair = { type: "KEY_VALUE", data: '{"key":{"type":"int","x":0.0},"value":""}', version: 0 };
   expect(Buffer.from(topicSchemaOfJson(pair, TOPIC).info.schemaData).toString("latin1")).toBe(
-    '\0\0\0\x0e{"type":"int"}\0\0\0\0',
+    '\0\0\0\x16{"type":"int","x":0.0}\0\0\0\0',
   );
   expect(() => topicSchemaOfJson({ type: "NEW", data: "" }, TOPIC)).toThrowError(
     expect.objectContaining({ code: "LOOKUP" }),

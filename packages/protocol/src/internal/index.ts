@@ -12,6 +12,7 @@ export * from "./corked-socket.ts";
 export * from "./deferred.ts";
 export * from "./is-promise.ts";
 export * from "./json.ts";
+export * from "./json-text.ts";
 export * from "./linked-queue.ts";
 export * from "./logger.ts";
 export * from "./manual-clock.ts";
