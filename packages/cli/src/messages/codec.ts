@@ -132,6 +132,16 @@ export async function createCodec(info: SchemaInfo | undefined): Promise<Codec> 
   }
 }
 
+/** Whether `encode` succeeds, and returns exactly this payload. */
+export function encodesTo(payload: Buffer, encode: () => Encoded): boolean {
+  try {
+    const { value } = encode();
+    return value !== null && payload.equals(value);
+  } catch {
+    return false;
+  }
+}
+
 export function utf8(line: Buffer): string {
   if (!isUtf8(line)) throw new TypeError("not valid UTF-8; convert the input, for example with iconv");
   return line.toString();

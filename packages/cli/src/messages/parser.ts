@@ -5,7 +5,7 @@ import { messageOf } from "../errors.ts";
 import { textOf } from "../terminal/text.ts";
 import { textPaths } from "./avro-json.ts";
 import { fromBase64 } from "./base64.ts";
-import { type Codec, createCodec, type Encoded, parseDefinition, RAW, utf8 } from "./codec.ts";
+import { type Codec, createCodec, type Encoded, encodesTo, parseDefinition, RAW, utf8 } from "./codec.ts";
 import { parseLine } from "./json-text.ts";
 import { schemaFromJson } from "./schema-json.ts";
 import { IGNORE, type Warn } from "./warnings.ts";
@@ -140,7 +140,7 @@ export class Parser {
           this.#warn("the payload is copied unchanged, but the topic's schema reads other fields from it");
           return { value: bytes };
         }
-        if (writer?.canEncode && !isRestored(writer, value, bytes)) {
+        if (writer?.canEncode && !encodesTo(bytes, () => writer.encode(value))) {
           this.#warn("the value is encoded again for the topic's schema, and its JSON form lacks some detail");
         }
       }
@@ -149,11 +149,6 @@ export class Parser {
       ? { value }
       : codec.encode(value, { warn: this.#warn, text: () => memberText(line, "value") });
   }
-}
-
-function isRestored(codec: Codec, value: unknown, payload: Buffer): boolean {
-  const restored = attempt(() => codec.encode(value).value);
-  return restored instanceof Uint8Array && payload.equals(restored);
 }
 
 /** Returns why a payload does not match a schema, as far as that can be checked. */

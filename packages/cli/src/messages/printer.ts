@@ -6,7 +6,7 @@ import { formatJson } from "@pulsewire/protocol/internal";
 import { messageOf } from "../errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { counted, textOf } from "../terminal/text.ts";
-import { type Codec, type Encoded, RAW } from "./codec.ts";
+import { type Codec, encodesTo, RAW } from "./codec.ts";
 import { isOneLine } from "./lines.ts";
 import { schemaToJson } from "./schema-json.ts";
 
@@ -149,23 +149,11 @@ function reproduces(codec: Codec, value: unknown, payload: Buffer): boolean {
   const warn = (): void => {
     isQuiet = false;
   };
-  try {
-    return !hasMinusZero(value) && isPayload(codec.encode(value, { warn }), payload) && isQuiet;
-  } catch {
-    return false;
-  }
+  return !hasMinusZero(value) && encodesTo(payload, () => codec.encode(value, { warn })) && isQuiet;
 }
 
 function isRestoredBy(line: Buffer, message: Message<Codec>): boolean {
-  try {
-    return !message.isNull && isOneLine(line) && isPayload(codecOf(message).fromLine(line), message.data);
-  } catch {
-    return false;
-  }
-}
-
-function isPayload({ value }: Encoded, payload: Buffer): boolean {
-  return value !== null && payload.equals(value);
+  return !message.isNull && isOneLine(line) && encodesTo(message.data, () => codecOf(message).fromLine(line));
 }
 
 /** JSON prints -0 as 0. */
