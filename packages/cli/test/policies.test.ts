@@ -65,6 +65,11 @@ it("keeps the fields that are left out, and drops an optional one on request", (
   });
 });
 
+it("does not keep the 0 that a broker reports for a policy that is off", () => {
+  const off = { deleteWhileInactive: false, maxInactiveDurationSeconds: 0 };
+  expect(() => parse("inactive-topics", "true mode=delete_when_no_subscriptions", off)).toThrow("also needs after=");
+});
+
 const EVICT = "action=consumer_backlog_eviction";
 const INACTIVE = "true after=1h mode=delete_when";
 

@@ -23,6 +23,8 @@ export function parseValue(policy: Policy, words: readonly string[], current: un
   if (type.kind !== "object") return parseScalar(policy.name, type, words.join(type.kind === "names" ? "," : " "));
   const fields = Object.entries(type.fields);
   const value: Record<string, unknown> = { ...(current as Fields | undefined) };
+  // A broker reports 0 for the fields of a policy that is off. Kept, that would delete inactive topics at once.
+  for (const [name, field] of fields) if (value[name] === 0 && field.default === undefined) delete value[name];
   const given = new Set<string>();
   for (const word of words) {
     // A lone `true` or `false` means the policy's switch.
