@@ -85,13 +85,16 @@ export type SchemaCompatibilityStrategy =
 /** With `Prefix`, a subscription's name must start with the role that uses it. */
 export type SubscriptionAuthMode = "None" | "Prefix";
 
-/** What a topic or partition accepts per second. A missing limit, 0 and -1 mean unlimited. */
+/**
+ * What a topic or partition accepts per second. A missing limit, 0 and -1 mean unlimited. A rate without any limit
+ * counts as unset, so it does not lift the namespace's or the broker's.
+ */
 export interface PublishRate {
   readonly publishThrottlingRateInMsg?: number | undefined;
   readonly publishThrottlingRateInByte?: Long | undefined;
 }
 
-/** What a topic or partition delivers per period. A missing limit, 0 and -1 mean unlimited. */
+/** What a topic or partition delivers per period. Missing limits work as in {@link PublishRate}. */
 export interface DispatchRate {
   readonly dispatchThrottlingRateInMsg?: number | undefined;
   readonly dispatchThrottlingRateInByte?: Long | undefined;
@@ -101,7 +104,7 @@ export interface DispatchRate {
   readonly relativeToPublishRate?: boolean | undefined;
 }
 
-/** How often a consumer may subscribe per period. 0 and -1 mean unlimited. */
+/** How often a consumer may subscribe per period. With 0 or -1, the rate counts as unset. */
 export interface SubscribeRate {
   readonly subscribeThrottlingRatePerConsumer: number;
   /** Default 30. */

@@ -1,7 +1,7 @@
 // Shared with the `pulsewire` command. Not part of the public API.
 
 export { describePartitions, partitionsOf } from "../paths.ts";
-export { checkPolicy, isOptional, valueTypeOf } from "../policies/check.ts";
+export { checkPolicy, isEmptyRate, isOptional, valueTypeOf } from "../policies/check.ts";
 export { policyClientOf } from "../policies/methods.ts";
 export { isSameValue } from "../policies/policy-client.ts";
 export { type Level, POLICIES, type Policy } from "../policies/table.ts";

@@ -14,6 +14,13 @@ export function valueTypeOf(policy: Policy): ValueType {
   return VALUE_TYPES[policy.value] as ValueType;
 }
 
+/** True for a rate without any limit. The broker stores it, but enforces the namespace's rate or its own default. */
+export function isEmptyRate(policy: Policy, value: unknown): boolean {
+  const type = valueTypeOf(policy);
+  if (!type.isRate || type.kind !== "object" || !isObject(value)) return false;
+  return !Object.entries(type.fields).some(([name, field]) => "unlimited" in field && Number(value[name]) > 0);
+}
+
 /** Returns the value as the broker will store it. @throws InvalidConfigurationError */
 export function checkPolicy(policy: Policy, value: unknown): unknown {
   const type = valueTypeOf(policy);

@@ -6,7 +6,7 @@ import { PulsarAdminError } from "../errors.ts";
 import { invalidArgument, namespacePath, parseAnyTopic, topicPath } from "../paths.ts";
 import type { BacklogQuotaMap } from "../policies.ts";
 import type { WebService } from "../web-service.ts";
-import { checkPolicy, valueTypeOf } from "./check.ts";
+import { checkPolicy, isEmptyRate, valueTypeOf } from "./check.ts";
 import type { Level, Policy, PolicyRoute } from "./table.ts";
 
 const READ_BACK_TIMEOUT_MS = 10_000;
@@ -37,12 +37,9 @@ export class PolicyClient {
   async getApplied(policy: Policy, topic: string, call: CallOptions): Promise<unknown> {
     // Asked for an applied quota, Pulsar writes its default quotas into the namespace's policies.
     const applied = await this.get(policy, topic, call, policy.quotaType === undefined ? "?applied=true" : "");
-    if (applied !== undefined || policy.namespace === undefined) return applied;
-    return await new PolicyClient(this.service, "namespace").get(
-      policy,
-      parseAnyTopic(topic).namespace.toString(),
-      call,
-    );
+    if ((applied !== undefined && !isEmptyRate(policy, applied)) || policy.namespace === undefined) return applied;
+    const namespace = parseAnyTopic(topic).namespace.toString();
+    return (await new PolicyClient(this.service, "namespace").get(policy, namespace, call)) ?? applied;
   }
 
   /** @param readsBack waits until the broker reports the change. It applies a topic's policies asynchronously. */

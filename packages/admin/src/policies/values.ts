@@ -65,6 +65,8 @@ export type ValueType<T = unknown> = (
 ) & {
   /** Measures how much a value keeps. A change can discard messages if it lowers a measure. */
   keeps?(value: T): Readonly<Record<string, number>>;
+  /** The broker treats a rate without any limit as unset. */
+  readonly isRate?: boolean;
 };
 
 type Fields<T> = unknown extends T ? Readonly<Record<string, Field>> : { readonly [Name in keyof T]-?: Field };
@@ -171,6 +173,7 @@ export const VALUE_TYPES: { readonly [Name in keyof PolicyValues]: ValueType<Pol
   autoSubscriptionCreation: { kind: "object", fields: { allowAutoSubscriptionCreation: ENABLED } },
   publishRate: {
     kind: "object",
+    isRate: true,
     fields: {
       publishThrottlingRateInMsg: { ...INT, ...RATE, label: "messages" },
       publishThrottlingRateInByte: { ...LONG, ...RATE, label: "bytes", unit: "B" },
@@ -178,6 +181,7 @@ export const VALUE_TYPES: { readonly [Name in keyof PolicyValues]: ValueType<Pol
   },
   dispatchRate: {
     kind: "object",
+    isRate: true,
     fields: {
       dispatchThrottlingRateInMsg: { ...INT, ...RATE, label: "messages" },
       dispatchThrottlingRateInByte: { ...LONG, ...RATE, label: "bytes", unit: "B" },
@@ -187,6 +191,7 @@ export const VALUE_TYPES: { readonly [Name in keyof PolicyValues]: ValueType<Pol
   },
   subscribeRate: {
     kind: "object",
+    isRate: true,
     fields: {
       subscribeThrottlingRatePerConsumer: { ...INT, label: "attempts", unlimited: "zero or negative" },
       ratePeriodInSecond: { ...PERIOD, default: 30 },

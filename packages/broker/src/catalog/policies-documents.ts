@@ -20,7 +20,10 @@ export function isEmptyPolicies(policies: Policies): boolean {
 export function mergePolicies(levels: readonly Policies[]): Policies {
   let merged: Policies = {};
   for (const level of levels.toReversed()) {
-    const defined = withoutUndefined(level) as Policies;
+    const rate = level.publishMaxMessageRate;
+    // Pulsar treats a rate without any limit as unset.
+    const isEmptyRate = rate !== undefined && Object.values(rate).every((limit) => limit <= 0);
+    const defined = withoutUndefined(isEmptyRate ? { ...level, publishMaxMessageRate: undefined } : level) as Policies;
     const quotas =
       defined.backlogQuotaMap === undefined
         ? merged.backlogQuotaMap

@@ -52,6 +52,14 @@ describe("catalog", () => {
     expect(catalog.policiesOf(TOPIC).messageTtlInSeconds).toBe(2);
   });
 
+  it("keeps the namespace's publish rate for a topic whose own has no limit", () => {
+    const { catalog } = catalogFixture().core;
+    const rate = { publishThrottlingRateInMsg: 2, publishThrottlingRateInByte: -1 };
+    catalog.setNamespacePolicies(PUBLIC_DEFAULT, { publishMaxMessageRate: rate });
+    catalog.setTopicPolicies(TOPIC, { publishMaxMessageRate: { ...rate, publishThrottlingRateInMsg: 0 } });
+    expect(catalog.policiesOf(TOPIC).publishMaxMessageRate).toEqual(rate);
+  });
+
   it("resolves each backlog quota type separately", () => {
     const { catalog } = catalogFixture().core;
     const quota = { limitSize: 1, limitTime: -1, policy: "producer_exception" } as const;

@@ -1,5 +1,6 @@
 import {
   checkPolicy,
+  isEmptyRate,
   isSameValue,
   type Level,
   mapLimited,
@@ -74,7 +75,8 @@ export async function set(
   const [target, policy] = [parseTarget(targetName), findPolicy(policyName)];
   requireLevel(policy, target);
   const before = await settingOf(context, policy, target);
-  const after = checkPolicy(policy, parseValue(policy, words, keptFields(before)));
+  const after = checkPolicy(policy, parseValue(policy, words, before.value));
+  if (isEmptyRate(policy, after)) await checkEmptyRate(context, policy, target);
   const subject = `${policy.name} of ${describeTarget(target)}`;
   const action = `Set ${subject} from ${textOf(policy, before.value)} to ${textOf(policy, after)}`;
   await change(context, flags, { target, policy, action, before: before.value, after }, async () => {
@@ -167,7 +169,7 @@ async function ownValue(context: Context, policy: Policy, level: Level, name: st
   const route = policy[level];
   if (route === undefined) return undefined;
   const value = await unlessUnsupported(clientAt(context, level).get(policy, name, { signal: context.signal }));
-  return value === route.unset ? undefined : value;
+  return value === route.unset || isEmptyRate(policy, value) ? undefined : value;
 }
 
 /** A broker may have topic policies disabled, or be too old for one. */
@@ -177,10 +179,12 @@ function unlessUnsupported(request: Promise<unknown>): Promise<unknown> {
   });
 }
 
-/** Returns the fields that a partial change keeps. A broker's default of 0 stands for "off", not for a choice. */
-function keptFields({ value, source }: Setting): unknown {
-  if (source !== "broker" || typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== 0));
+async function checkEmptyRate(context: Context, policy: Policy, { level, namespace }: Target): Promise<void> {
+  const limit = level === "topic" ? await ownValue(context, policy, "namespace", namespace) : undefined;
+  const rule = `the broker treats a ${policy.name} without any limit as unset`;
+  if (limit === undefined) return context.terminal.note(`warning: ${rule}, so its default applies`);
+  const advice = "set a high limit instead, such as 1000000000";
+  throw new CommandError(`${rule}, so the namespace's ${textOf(policy, limit)} would apply; ${advice}`, EXIT.usage);
 }
 
 function clientAt({ admin }: Context, level: Level): ReturnType<typeof policyClientOf> {

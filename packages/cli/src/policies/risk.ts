@@ -1,6 +1,6 @@
 // Decides whether a change of policy can discard messages, and counts them.
-import { mapLimited, type Policy, unlessMissing, valueTypeOf } from "@pulsewire/admin/internal";
-import { isSystemTopic, partitionNameOf } from "@pulsewire/protocol/internal";
+import { mapLimited, type Policy, partitionsOf, unlessMissing, valueTypeOf } from "@pulsewire/admin/internal";
+import { isSystemTopic } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import type { Loss } from "../discard.ts";
 import { codeOf } from "../errors.ts";
@@ -46,7 +46,7 @@ async function topicsOf({ admin, signal }: Context, { level, name }: Target): Pr
   if (level === "namespace")
     return (await admin.topics.getList(name, { signal })).filter((topic) => !isSystemTopic(topic));
   const { partitions } = await admin.topics.getPartitionedTopicMetadata(name, { signal });
-  return partitions === 0 ? [name] : Array.from({ length: partitions }, (_, index) => partitionNameOf(name, index));
+  return partitionsOf(name, partitions);
 }
 
 function scalableTopicsOf({ admin, signal }: Context, namespace: string): Promise<string[]> {

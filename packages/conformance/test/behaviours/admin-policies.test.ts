@@ -94,6 +94,8 @@ onEachBroker("admin client: policies", (behaviour, broker) => {
     await topicPolicies.setBacklogQuota(topic, byAge, { type: "message_age" });
     const applied = { applied: true };
     expect(await topicPolicies.getPublishRate(topic)).toBeUndefined();
+    // A rate without any limit counts as unset.
+    await topicPolicies.setPublishRate(topic, {});
     expect(await topicPolicies.getPublishRate(topic, applied)).toMatchObject({ publishThrottlingRateInMsg: 9 });
     expect(await topicPolicies.getReplicationClusters(topic, applied)).toEqual(["standalone"]);
     expect(await topicPolicies.getBacklogQuotaMap(topic, applied)).toMatchObject({

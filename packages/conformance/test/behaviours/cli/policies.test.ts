@@ -111,6 +111,15 @@ onEachBroker("pulsewire policies and permissions", (behaviour, broker) => {
     expect(await runCli(context, ["permissions", "revoke", namespace, "misspelled"])).toMatchObject({ code: 4 });
   });
 
+  behaviour("refuses to lift the namespace's rate with a topic's rate that has no limit", async (context) => {
+    const [namespace, topic] = await newTopic(context, 0);
+    await context.admin.namespaces.setPublishRate(namespace, { publishThrottlingRateInMsg: 2 });
+    expect(await runCli(context, ["policies", "set", topic, "publish-rate", "messages=unlimited"])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("the namespace's messages=2 bytes=unlimited would apply"),
+    });
+  });
+
   behaviour("refuses a missing topic and a topic:// name's policies", async (context) => {
     const scalable = context.topic.replace("persistent", "topic");
     expect(await runCli(context, ["permissions", "grant", context.topic, "app", "consume"])).toMatchObject({ code: 4 });
