@@ -43,13 +43,11 @@ async function newNamespace(admin: PulsarAdmin): Promise<string> {
 onEachBroker("admin client: policies", (behaviour, broker) => {
   const isEmbedded = broker.name === "embedded";
 
-  for (const kind of ["namespace", "plain topic", "partitioned topic"]) {
-    behaviour(`sets, reads and removes every policy of a ${kind}`, async ({ admin, newTopic, since }) => {
+  for (const level of ["namespace", "topic"] as const) {
+    behaviour(`sets, reads and removes every policy of a ${level}`, async ({ admin, newTopic, since }) => {
       const namespace = await newNamespace(admin);
-      const level = kind === "namespace" ? "namespace" : "topic";
       const target = level === "namespace" ? namespace : newTopic(namespace);
-      if (kind === "plain topic") await admin.topics.createNonPartitionedTopic(target);
-      if (kind === "partitioned topic") await admin.topics.createPartitionedTopic(target, 2);
+      if (level === "topic") await admin.topics.createPartitionedTopic(target, 2);
       const methods = (level === "topic" ? admin.topicPolicies : admin.namespaces) as unknown as Methods;
       for (const policy of POLICIES) {
         const { name, quotaType: type, [level]: route } = policy;

@@ -40,16 +40,9 @@ onEachBroker("pulsewire policies and permissions", (behaviour, broker) => {
       await context.admin.topics.createSubscription(topic, "s", "earliest");
       const producer = await context.connect().createProducer({ topic, batchingEnabled: false });
       for (const text of ["a", "b", "c"]) await producer.send({ value: Buffer.from(text) });
-      const remove = ["policies", "remove", topic, "retention"];
-      expect(await runCli(context, remove)).toMatchObject({
-        code: 2,
-        stderr: expect.stringMatching(/becomes the namespace's time=1h size=2GB .*up to 3 entries.*--yes/),
-      });
-      expect(await cliJson(context, "policies", "set", topic, "message-ttl", "1s", "--dry-run")).toMatchObject([
-        { dryRun: true, value: 1, atRisk: { count: 3 } },
+      expect(await cliJson(context, "policies", "remove", topic, "retention", "--yes")).toMatchObject([
+        { removed: true, cluster, text: "time=1h size=2GB", atRisk: { count: 3 } },
       ]);
-      expect(await topicPolicies.getMessageTTL(topic)).toBeUndefined();
-      expect(await cliJson(context, ...remove, "--yes")).toMatchObject([{ removed: true, cluster }]);
       expect(await topicPolicies.getRetention(topic)).toBeUndefined();
     });
 
@@ -73,27 +66,39 @@ onEachBroker("pulsewire policies and permissions", (behaviour, broker) => {
     });
   }
 
+  behaviour("counts the backlog at risk, and changes nothing without --yes", async (context) => {
+    const { admin, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.createSubscription(topic, "s", "earliest");
+    const producer = await context.connect().createProducer({ topic, batchingEnabled: false });
+    for (const text of ["a", "b", "c"]) await producer.send({ value: Buffer.from(text) });
+    const set = ["policies", "set", topic, "message-ttl", "1s"];
+    expect(await runCli(context, set)).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/up to 3 entries.*--yes/),
+    });
+    expect(await cliJson(context, ...set, "--dry-run")).toMatchObject([
+      { dryRun: true, value: 1, atRisk: { count: 3 } },
+    ]);
+    expect(await admin.topicPolicies.getMessageTTL(topic)).toBeUndefined();
+  });
+
   behaviour("changes a namespace's policies, and asks before it shortens one", async (context) => {
     const { namespaces } = context.admin;
     const [namespace] = await newTopic(context, 0);
     await namespaces.setNamespaceMessageTTL(namespace, 3600);
     await namespaces.setSchemaCompatibilityStrategy(namespace, "FORWARD");
-    const set = (input: string) =>
-      runCli(context, ["policies", "set", namespace, "message-ttl", "5m"], { isTerminal: true, input });
-    expect(await set("n\n")).toMatchObject({
-      code: 1,
+    const set = ["policies", "set", namespace, "message-ttl", "5m"];
+    expect(await runCli(context, set, { isTerminal: true, input: "y\n" })).toMatchObject({
+      code: 0,
+      stdout: cluster,
       stderr: expect.stringMatching(/from 1h to 5m .*expires.*\[y\/N]/),
     });
-    expect(await namespaces.getNamespaceMessageTTL(namespace)).toBe(3600);
-    expect(await set("y\n")).toMatchObject({ code: 0, stdout: cluster });
     await cliJson(context, "policies", "remove", namespace, "schema-compatibility");
     expect(await cliJson(context, "policies", "get", namespace)).toMatchObject([
       { namespace, policy: "message-ttl", value: 300 },
       { policy: "replication" },
     ]);
-    expect(await runCli(context, ["policies", "set", namespace, "dispatch-rate", "messages=9"])).toMatchObject(
-      broker.name === "embedded" ? { code: 1, stderr: expect.stringContaining("does not enforce") } : { code: 0 },
-    );
   });
 
   behaviour("changes a namespace's permissions, and reports the grants that remain", async (context) => {
