@@ -1,7 +1,5 @@
 import { codeOf } from "./errors.ts";
 
-export { mapLimited } from "@pulsewire/admin/internal";
-
 /** Returns undefined if the request fails with one of the error codes. */
 export function unless<T>(request: Promise<T>, ...codes: readonly string[]): Promise<T | undefined> {
   return request.catch((error: unknown) => {
