@@ -1,4 +1,4 @@
-import { topicPath } from "@pulsewire/admin";
+import { type SubscriptionStats, topicPath } from "@pulsewire/admin";
 import { MessageId } from "@pulsewire/client";
 import type { Context } from "../../context.ts";
 import { CommandError, messageOf } from "../../errors.ts";
@@ -38,13 +38,23 @@ export class ReplayedParts {
         ([name]) => name.startsWith(PREFIX) && !cursor.hasAcknowledged(MessageId.parse(name.slice(PREFIX.length))),
       )
       .map(([name, indexes]) => [name, new Set(indexes.split(",").map(Number))] as const);
-    const path = `${topicPath(partition)}/subscription/${encodeURIComponent(subscription)}/properties`;
-    return new ReplayedParts(context, path, new Map(parts));
+    return new ReplayedParts(context, partition, subscription, new Map(parts));
   }
 
-  private constructor(context: Context, path: string, parts: Parts) {
+  /** Call after a seek, which makes the broker forget its own acknowledgements too. */
+  static async clear(
+    context: Context,
+    partition: string,
+    subscription: string,
+    stats: SubscriptionStats,
+  ): Promise<void> {
+    if (!Object.keys(stats.subscriptionProperties ?? {}).some((name) => name.startsWith(PREFIX))) return;
+    await new ReplayedParts(context, partition, subscription, new Map()).#save(new Map());
+  }
+
+  private constructor(context: Context, partition: string, subscription: string, parts: Parts) {
     this.#context = context;
-    this.#path = path;
+    this.#path = `${topicPath(partition)}/subscription/${encodeURIComponent(subscription)}/properties`;
     this.#parts = parts;
   }
 

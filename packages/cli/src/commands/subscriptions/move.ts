@@ -8,6 +8,7 @@ import { CommandError, EXIT } from "../../errors.ts";
 import { parseId, partitionOf } from "../../messages/receiving.ts";
 import { seekLoss } from "../../seek-loss.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn } from "../../topic-stats.ts";
+import { ReplayedParts } from "../dead-letters/replayed-parts.ts";
 import * as scalable from "../scalable-subscriptions.ts";
 import { backlogOf, describe, type Found, find, notFound } from "./find.ts";
 
@@ -42,7 +43,12 @@ export async function seek(
       ...(typeof target === "object" && { select: (names) => partitionOf(target, names) }),
       count: async ({ cursors }) =>
         totalLoss(await mapLimited(cursors, (each) => seekLoss(context, each, subscription, target))),
-      move: (_, where) => admin.topics.resetCursor(where, subscription, target, { signal }),
+      move: async ({ cursors }, where) => {
+        await admin.topics.resetCursor(where, subscription, target, { signal });
+        await mapLimited(cursors, ({ partition, stats }) =>
+          ReplayedParts.clear(context, partition, subscription, stats),
+        );
+      },
     });
   }
   if (typeof target === "object") throw new CommandError("a scalable topic cannot seek to a message id", EXIT.usage);

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { type CliContext, cliJson, runCli, startCli } from "../../../src/cli/run-cli.ts";
 import { pass } from "../../../src/fault-proxy/frame-hook.ts";
 import { backlogOf } from "../../../src/suite/backlog.ts";
-import { type DeclareBehaviour, onEachBroker, onOwnBroker } from "../../../src/suite/on-each-broker.ts";
+import { onEachBroker, onOwnBroker } from "../../../src/suite/on-each-broker.ts";
 
 /** Stores one batch of dead letters, each with its value as the key. The last has no origin. */
 async function storeBatch({ admin, connect, newTopic, topic }: CliContext, values: readonly string[]) {
@@ -29,7 +29,10 @@ async function storeBatch({ admin, connect, newTopic, topic }: CliContext, value
   return { origin, ids: (await Promise.all(ids)).map(String), copies };
 }
 
-function replaysEachOnce(behaviour: DeclareBehaviour<CliContext["broker"]>): void {
+// The default of Apache Pulsar 4.0.
+const config = { acknowledgmentAtBatchIndexLevelEnabled: false };
+
+onOwnBroker("pulsewire dead-letters without acknowledgements inside a batch", { config }, (behaviour) => {
   behaviour("replays each message of a batch once, whatever each run leaves", async (context) => {
     const { admin, topic } = context;
     const { origin, ids, copies } = await storeBatch(context, ["a", "b", "c", "d", "e"]);
@@ -52,24 +55,21 @@ function replaysEachOnce(behaviour: DeclareBehaviour<CliContext["broker"]>): voi
     const { msgBacklog, subscriptionProperties } = (await admin.topics.getStats(topic)).subscriptions["on hold"] ?? {};
     expect([msgBacklog, subscriptionProperties]).toEqual([0, {}]);
   });
-}
-
-// The default of Apache Pulsar 4.0.
-const config = { acknowledgmentAtBatchIndexLevelEnabled: false };
-onOwnBroker("pulsewire dead-letters without acknowledgements inside a batch", { config }, replaysEachOnce);
+});
 
 onEachBroker("pulsewire dead-letters in batches", (behaviour) => {
-  replaysEachOnce(behaviour);
-
-  behaviour("leaves out the part of a batch that another consumer acknowledged", async (context) => {
+  behaviour("leaves out the acknowledged and the replayed part of a batch, until a seek", async (context) => {
     const { connect, topic } = context;
-    const { origin, copies } = await storeBatch(context, ["a", "b"]);
+    const { copies } = await storeBatch(context, ["a", "b", "c"]);
+    const listed = async () => (await cliJson(context, "dead-letters", "list", topic)).map(({ key }) => key);
     const consumer = await connect().subscribe({ topic, subscription: "on hold", ackReceiptEnabled: true });
     await consumer.acknowledge(await consumer.receive());
     await consumer.close();
-    expect(await cliJson(context, "dead-letters", "list", topic)).toMatchObject([{ key: "b" }]);
-    await cliJson(context, "dead-letters", "replay", topic, "--to", origin);
+    await cliJson(context, "dead-letters", "replay", topic, "--count", "1");
     expect(await copies()).toEqual(["b"]);
+    expect(await listed()).toEqual(["c"]);
+    await cliJson(context, "subscriptions", "seek", topic, "on hold", "earliest");
+    expect(await listed()).toEqual(["a", "b", "c"]);
   });
 
   behaviour("acknowledges what it has published when it is interrupted", async (context) => {
