@@ -73,6 +73,14 @@ it("sends the Java client's defaults for missing fields, and keeps the fields of
   ]);
 });
 
+it("creates a namespace from reported policies whose rate has no period", async () => {
+  const { url, requests } = await serve();
+  await create({ topicDispatchRate: { east: { dispatchThrottlingRateInMsg: 5, ratePeriodInSecond: 0 } } })(
+    adminOf(url),
+  );
+  expect(requests[0]?.body).toContain('"ratePeriodInSecond":1');
+});
+
 it("resolves a change to a topic only once the broker reports it", async () => {
   const reported = ["", "4", "5", "5", ""];
   const { url } = await serve((response) =>

@@ -70,6 +70,12 @@ it("does not keep the 0 that a broker reports for a policy that is off", () => {
   expect(() => parse("inactive-topics", "true mode=delete_when_no_subscriptions", off)).toThrow("also needs after=");
 });
 
+it("changes a policy that another client stored with unused fields", () => {
+  expect(parse("dispatch-rate", "messages=9", { ratePeriodInSecond: 0 })).toMatchObject({ ratePeriodInSecond: 1 });
+  const quota = { limitSize: 1000, limitTime: 60, policy: "producer_exception" };
+  expect(parse("backlog-age-quota", "limit=unlimited", quota)).toEqual({ ...quota, limitSize: -1, limitTime: -1 });
+});
+
 const EVICT = "action=consumer_backlog_eviction";
 const INACTIVE = "true after=1h mode=delete_when";
 

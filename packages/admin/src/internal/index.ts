@@ -5,6 +5,6 @@ export { checkPolicy, isEmptyRate, isOptional, valueTypeOf } from "../policies/c
 export { policyClientOf } from "../policies/methods.ts";
 export { isSameValue } from "../policies/policy-client.ts";
 export { type Level, POLICIES, type Policy } from "../policies/table.ts";
-export type { IntegerType, ScalarType } from "../policies/values.ts";
+export type { Field, IntegerType, ScalarType } from "../policies/values.ts";
 export { mapLimited, unlessMissing } from "../requests.ts";
 export { findStranded, readPartitions } from "./inspect.ts";

@@ -67,7 +67,12 @@ export function quotaPolicy(type: unknown = "destination_storage"): Policy {
 function mapValues(name: string, values: unknown, policyOf: (key: string) => Policy): Fields {
   if (!isObject(values)) throw invalidArgument(name, values, "an object");
   const entries = Object.entries(values).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(entries.map(([key, value]) => [key, checkPolicy(policyOf(key), value)]));
+  return Object.fromEntries(entries.map(([key, value]) => [key, checkPolicy(policyOf(key), withoutZeroPeriod(value))]));
+}
+
+/** Pulsar reports a period of 0 for a rate that was set without one, so a copy of a namespace's policies can have it. */
+function withoutZeroPeriod(value: unknown): unknown {
+  return isObject(value) && value["ratePeriodInSecond"] === 0 ? { ...value, ratePeriodInSecond: undefined } : value;
 }
 
 /** Other unknown names pass, because Pulsar has more policies than the table. */

@@ -1,5 +1,12 @@
 // Policy values as people write them: `7d`, `unlimited`, `time=7d size=10GB`.
-import { type IntegerType, isOptional, type Policy, type ScalarType, valueTypeOf } from "@pulsewire/admin/internal";
+import {
+  type Field,
+  type IntegerType,
+  isOptional,
+  type Policy,
+  type ScalarType,
+  valueTypeOf,
+} from "@pulsewire/admin/internal";
 import { CommandError, EXIT } from "../errors.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -22,9 +29,7 @@ export function parseValue(policy: Policy, words: readonly string[], current: un
   const type = valueTypeOf(policy);
   if (type.kind !== "object") return parseScalar(policy.name, type, words.join(type.kind === "names" ? "," : " "));
   const fields = Object.entries(type.fields);
-  const value: Record<string, unknown> = { ...(current as Fields | undefined) };
-  // A broker reports 0 for the fields of a policy that is off. Kept, that would delete inactive topics at once.
-  for (const [name, field] of fields) if (value[name] === 0 && field.default === undefined) delete value[name];
+  const value = keptFields(policy, type.fields, current);
   const given = new Set<string>();
   for (const word of words) {
     // A lone `true` or `false` means the policy's switch.
@@ -42,6 +47,21 @@ export function parseValue(policy: Policy, words: readonly string[], current: un
   );
   if (missing.length === 0) return value;
   throw usage(`${policy.name} also needs ${missing.map(([, field]) => `${field.label}=${hintOf(field)}`).join(" ")}`);
+}
+
+function keptFields(
+  policy: Policy,
+  fields: Readonly<Record<string, Field>>,
+  current: unknown,
+): Record<string, unknown> {
+  const kept = Object.entries(current ?? {}).filter(([name, value]) => {
+    const field = fields[name];
+    // A quota also reports the other type's limit, which the broker ignores.
+    if (field === undefined) return policy.quotaType === undefined;
+    // The broker reports 0 for a field that was never set. Kept, that would delete inactive topics at once.
+    return value !== 0 || (field.default !== undefined && !("isPositive" in field));
+  });
+  return Object.fromEntries(kept);
 }
 
 /** Returns a value in the form that {@link parseValue} reads. */
