@@ -54,6 +54,13 @@ it("does not take an unreadable partition for a missing one", async () => {
   expect(await run(routes, "subscriptions", "clear", "t", "s", "--yes")).toMatchObject({ code: 1, stdout: "" });
 }, 30_000);
 
+it("reports no success for a topic's policy if topic policies are disabled", async () => {
+  const routes = { "/t/retention GET": 405, "/default/retention GET": 204, "/t/stats GET": STATS };
+  const set = ["policies", "set", "t", "retention", "time=1h", "size=1GB", "--dry-run"];
+  expect(await run({ ...routes, "/t/partitions GET": { partitions: 0 } }, ...set)).toMatchObject({ code: 1 });
+  expect(await run(routes, "policies", "get", "t", "retention"), "a missing topic").toMatchObject({ code: 4 });
+}, 30_000);
+
 it("says which partitions it changed before it failed", async () => {
   const routes = { ...twoPartitions(0, 1), "0/subscription/s/skip_all POST": 500, "/skip_all POST": 204 };
   expect(await run(routes, "subscriptions", "clear", "t", "s", "--yes")).toMatchObject({

@@ -3,7 +3,7 @@ import { TopicName } from "@pulsewire/protocol";
 import { classicNameOf, isScalable } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT } from "../errors.ts";
-import { describeTarget, parseTarget, type Target } from "../policies/target.ts";
+import { describeTarget, parseTarget, requireTopic, type Target } from "../policies/target.ts";
 
 interface Grant {
   readonly role: string;
@@ -65,9 +65,9 @@ export async function revoke(
 }
 
 /** Returns the grants on the target, on its namespace, and on the topics or partitions in it. */
-async function grantsOf({ admin, signal }: Context, target: Target): Promise<Grant[]> {
-  // Rejects for a missing topic. The namespace's policies would just show no grants.
-  if (target.level === "topic") await requireTopic(admin, target.name, signal);
+async function grantsOf(context: Context, target: Target): Promise<Grant[]> {
+  const { admin, signal } = context;
+  await requireTopic(context, target);
   const policies = await admin.namespaces.getPolicies(target.namespace, { signal });
   const { namespace_auth = {}, destination_auth = {} } = (policies["auth_policies"] ?? {}) as AuthPolicies;
   const topics = Object.entries(destination_auth).filter(
@@ -80,11 +80,6 @@ async function grantsOf({ admin, signal }: Context, target: Target): Promise<Gra
     )
     .filter(({ actions }) => actions.length > 0)
     .sort((a, b) => a.role.localeCompare(b.role));
-}
-
-async function requireTopic(admin: Context["admin"], topic: string, signal: AbortSignal): Promise<void> {
-  if (isScalable(topic)) await admin.topics.getPermissions(topic, { signal });
-  else await admin.topics.getPartitionedTopicMetadata(topic, { signal });
 }
 
 function ownActions(grants: readonly Grant[], { level, name }: Target, role: string): AuthAction[] {

@@ -13,7 +13,7 @@ import type { Context } from "../context.ts";
 import type { DiscardFlags } from "../discard.ts";
 import { CommandError, codeOf, EXIT } from "../errors.ts";
 import { keepsLess, riskOf } from "../policies/risk.ts";
-import { describeTarget, parseTarget, type Target } from "../policies/target.ts";
+import { describeTarget, parseTarget, requireTopic, type Target } from "../policies/target.ts";
 import { formatValue, parseValue, syntaxOf } from "../policies/value-text.ts";
 import { table } from "../terminal/text.ts";
 
@@ -44,8 +44,9 @@ export async function get(context: Context, targetName: string, policyName: stri
   const appliesTo = (policy: Policy): boolean => (policy.namespace ?? policy[target.level]) !== undefined;
   const policies = policyName === undefined ? POLICIES.filter(appliesTo) : [findPolicy(policyName)];
   for (const policy of policies) if (!appliesTo(policy)) requireLevel(policy, target);
-  // Without this, a policy that only namespaces have would be reported for a missing topic.
+  // Refuses a partition or a scalable topic, also for a policy that only namespaces have.
   if (target.level === "topic") await ownValue(context, findPolicy("retention"), "topic", target.name);
+  await requireTopic(context, target);
   const found = await mapLimited(policies, async (policy) => ({
     policy,
     ...(await settingOf(context, policy, target)),
@@ -74,6 +75,8 @@ export async function set(
 ): Promise<void> {
   const [target, policy] = [parseTarget(targetName), findPolicy(policyName)];
   requireLevel(policy, target);
+  // A broker without this policy must fail before a question or a dry run.
+  await clientAt(context, target.level).get(policy, target.name, { signal: context.signal });
   const before = await settingOf(context, policy, target);
   const after = checkPolicy(policy, parseValue(policy, words, before.value));
   if (isEmptyRate(policy, after)) await checkEmptyRate(context, policy, target);
@@ -101,6 +104,7 @@ export async function remove(
   }
   const before = await settingOf(context, policy, target);
   if (before.source !== target.level) {
+    await requireTopic(context, target);
     const text = `Nothing to remove: ${subject} is ${inherited(policy, before)}`;
     return await context.reportChange({ ...fieldsOf(target, policy, before.value), removed: false }, text);
   }

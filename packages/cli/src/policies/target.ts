@@ -1,5 +1,6 @@
 import { TopicName } from "@pulsewire/protocol";
 import { classicNameOf, isScalable } from "@pulsewire/protocol/internal";
+import type { Context } from "../context.ts";
 import { fullName } from "../messages/receiving.ts";
 
 /** What a policy or a permission applies to. */
@@ -16,6 +17,13 @@ export function parseTarget(text: string): Target {
   const name = fullName(text);
   const { namespace } = TopicName.parse(isScalable(name) ? classicNameOf(name) : name);
   return { level: "topic", name, namespace: namespace.toString() };
+}
+
+/** Rejects if the target is a missing topic, which would otherwise seem to have its namespace's settings. */
+export async function requireTopic({ admin, signal }: Context, { level, name }: Target): Promise<void> {
+  if (level === "namespace") return;
+  if (isScalable(name)) await admin.topics.getPermissions(name, { signal });
+  else await admin.topics.getPartitionedTopicMetadata(name, { signal });
 }
 
 export function describeTarget({ level, name }: Target): string {
