@@ -4,14 +4,15 @@ import { type CursorStats, type PersistentTopicInternalStats, PulsarAdminError }
 import { MessageId } from "@pulsewire/protocol";
 import type { Context } from "./context.ts";
 import type { Loss } from "./discard.ts";
+import { Cursor, cursorStatsOf } from "./messages/cursor.ts";
 import { compareEntries } from "./messages/receiving.ts";
-import type { Cursor } from "./partitions.ts";
+import type { Cursor as PartitionCursor } from "./partitions.ts";
 
 export type SeekTarget = "earliest" | "latest" | number | MessageId;
 
 export async function seekLoss(
   { admin, signal }: Context,
-  { partition, stats: { msgBacklog } }: Cursor,
+  { partition, stats: { msgBacklog } }: PartitionCursor,
   subscription: string,
   target: SeekTarget,
 ): Promise<Loss> {
@@ -23,10 +24,7 @@ export async function seekLoss(
         ? await admin.topics.getMessageIdByTimestamp(partition, target, { signal })
         : (target.firstChunkMessageId ?? target);
     const stats = await admin.topics.getInternalStats(partition, { signal });
-    // The names of cursors are form-encoded.
-    const isOurs = (name: string) =>
-      name === subscription || new URLSearchParams(`a=${name}`).get("a") === subscription;
-    const cursor = Object.entries(stats.cursors).find(([name]) => isOurs(name))?.[1];
+    const cursor = cursorStatsOf(stats, subscription);
     if (cursor !== undefined) {
       const count = unacknowledgedBefore(stats, cursor, next);
       // Some brokers discard the start of the batch that holds the target.
@@ -59,12 +57,10 @@ export function unacknowledgedBefore(
     }
     return count;
   };
-  const entriesUpTo = (text: string): number => entriesBefore(entryAfter(MessageId.parse(text)));
-  let count = entriesBefore(position) - entriesUpTo(cursor.markDeletePosition);
-  // Each acknowledged range is "(after..last]".
-  for (const [, after = "", upTo = ""] of cursor.individuallyDeletedMessages.matchAll(/\(([-\d:]+)\.\.([-\d:]+)\]/g)) {
-    count -= entriesUpTo(upTo) - entriesUpTo(after);
-  }
+  const entriesUpTo = (id: MessageId): number => entriesBefore(entryAfter(id));
+  const { markDelete, ranges } = new Cursor(cursor);
+  let count = entriesBefore(position) - entriesUpTo(markDelete);
+  for (const range of ranges) count -= entriesUpTo(range.last) - entriesUpTo(range.after);
   return Math.max(0, count);
 }
 

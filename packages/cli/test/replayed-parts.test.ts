@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { DeadLetter } from "../src/commands/dead-letters/failure.ts";
 import { ReplayedParts } from "../src/commands/dead-letters/replayed-parts.ts";
 import type { Context } from "../src/context.ts";
-import { Cursor } from "../src/messages/backlog.ts";
+import { Cursor } from "../src/messages/cursor.ts";
 
 function batch(entryId: number): [DeadLetter, DeadLetter] {
   const at = (batchIndex: number) => ({ messageId: MessageId.of({ ledgerId: 3, entryId, batchIndex }) }) as DeadLetter;

@@ -1,50 +1,9 @@
-import type { CursorStats } from "@pulsewire/admin";
-import { type Consumer, type Message, MessageId } from "@pulsewire/client";
+import type { Consumer, Message, MessageId } from "@pulsewire/client";
 import type { Context } from "../context.ts";
 import type { Codec } from "./codec.ts";
+import type { Cursor } from "./cursor.ts";
 import { storedMessages } from "./reading.ts";
-import { compareEntries, unlessMissing } from "./receiving.ts";
-
-/** The entries that a subscription has acknowledged on one partition. */
-export class Cursor {
-  /** Every entry up to this one is acknowledged. */
-  readonly markDelete: MessageId;
-  /** In ascending order. */
-  readonly #ranges: readonly { readonly after: MessageId; readonly last: MessageId }[];
-
-  /** A subscription or partition that does not exist has acknowledged nothing. */
-  static async fetch({ admin, signal }: Context, partition: string, subscription: string | undefined): Promise<Cursor> {
-    if (subscription === undefined) return new Cursor(undefined);
-    const stats = await unlessMissing(admin.topics.getInternalStats(partition, { signal }));
-    // The names of cursors are form-encoded.
-    const isOurs = (name: string): boolean =>
-      name === subscription || new URLSearchParams(`name=${name}`).get("name") === subscription;
-    return new Cursor(Object.entries(stats?.cursors ?? {}).find(([name]) => isOurs(name))?.[1]);
-  }
-
-  constructor(stats: Pick<CursorStats, "markDeletePosition" | "individuallyDeletedMessages"> | undefined) {
-    this.markDelete = MessageId.parse(stats?.markDeletePosition ?? "-1:-1");
-    const ranges = stats?.individuallyDeletedMessages.matchAll(/\(([-\d:]+)\.\.([-\d:]+)\]/g) ?? [];
-    this.#ranges = [...ranges].map(([, after = "", last = ""]) => ({
-      after: MessageId.parse(after),
-      last: MessageId.parse(last),
-    }));
-  }
-
-  /** A chunked message cannot be delivered once its first chunk is acknowledged. */
-  hasAcknowledged(id: MessageId): boolean {
-    if (compareEntries(id, this.markDelete) <= 0) return true;
-    if (id.firstChunkMessageId !== undefined && this.hasAcknowledged(id.firstChunkMessageId)) return true;
-    for (let low = 0, high = this.#ranges.length; low < high; ) {
-      const middle = (low + high) >> 1;
-      const { after = id, last = id } = this.#ranges[middle] ?? {};
-      if (compareEntries(id, after) <= 0) high = middle;
-      else if (compareEntries(id, last) > 0) low = middle + 1;
-      else return true;
-    }
-    return false;
-  }
-}
+import { compareEntries } from "./receiving.ts";
 
 /**
  * Yields a partition's unacknowledged messages up to `end`. A reader finds them, because a consumer cannot tell where its

@@ -2,8 +2,9 @@
 import type { Consumer, MessageId } from "@pulsewire/client";
 import type { Context } from "../../context.ts";
 import { CommandError, codeOf } from "../../errors.ts";
-import { backlogOf, Cursor } from "../../messages/backlog.ts";
+import { backlogOf } from "../../messages/backlog.ts";
 import { type Codec, WRITER_CODECS } from "../../messages/codec.ts";
+import { Cursor } from "../../messages/cursor.ts";
 import { messagesWithId } from "../../messages/reading.ts";
 import type { DeadLetter } from "./failure.ts";
 import type { Filter } from "./filter.ts";

@@ -2,7 +2,7 @@ import { type SubscriptionStats, topicPath } from "@pulsewire/admin";
 import { MessageId } from "@pulsewire/client";
 import type { Context } from "../../context.ts";
 import { CommandError, messageOf } from "../../errors.ts";
-import type { Cursor } from "../../messages/backlog.ts";
+import type { Cursor } from "../../messages/cursor.ts";
 import { unlessMissing } from "../../messages/receiving.ts";
 import type { DeadLetter } from "./failure.ts";
 

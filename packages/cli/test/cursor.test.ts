@@ -1,6 +1,6 @@
 import { MessageId } from "@pulsewire/client";
 import { expect, it } from "vitest";
-import { Cursor } from "../src/messages/backlog.ts";
+import { Cursor } from "../src/messages/cursor.ts";
 
 const cursor = new Cursor({
   markDeletePosition: "3:1",
