@@ -1,5 +1,6 @@
 // Changes the subscriptions of classic topics.
 import { MessageId, type MessageIdFields } from "@pulsewire/protocol";
+import { partitionNameOf } from "@pulsewire/protocol/internal";
 import type { ClassicCall } from "./classic-call.ts";
 import { PulsarAdminError } from "./errors.ts";
 import { checkTime, describePartitions, invalidArgument, partitionsOf, subscriptionPath } from "./paths.ts";
@@ -110,7 +111,8 @@ async function ownerOf(topic: ClassicCall, id: MessageId): Promise<string> {
   checkPartition(topic, id);
   const [owner = topic.name, ...others] = await topic.partitions();
   if (others.length > 0) {
-    const reason = `a message id is a position in one partition; pass ${topic.name}-partition-${id.partitionIndex < 0 ? "N" : id.partitionIndex}`;
+    const partition = partitionNameOf(topic.name, Math.max(0, id.partitionIndex));
+    const reason = `a message id is a position in one partition; pass ${id.partitionIndex < 0 ? "one such as " : ""}${partition}`;
     throw topic.error("positioning a subscription of", 405, reason);
   }
   const stats = await topic.find<PersistentTopicInternalStats>("/internalStats", owner);

@@ -1,5 +1,5 @@
 import type { ProducerMessage } from "@pulsewire/client";
-import { formatJson, isRecord, memberText } from "@pulsewire/protocol/internal";
+import { domainOf, formatJson, isRecord, memberText } from "@pulsewire/protocol/internal";
 import { type Properties, parseTime } from "../arguments.ts";
 import { messageOf } from "../errors.ts";
 import { textOf } from "../terminal/text.ts";
@@ -15,8 +15,7 @@ export type Outgoing = ProducerMessage<Uint8Array>;
 
 const INPUT_FIELDS = ["value", "valueBase64", "key", "keyBase64", "properties", "eventTime", "orderingKeyBase64"];
 const FIELDS = new Set([...INPUT_FIELDS, "messageId", "topic", "publishTime", "schema", "encrypted", "deadLetter"]);
-const PRINTED_START = /^\{"messageId":"[^"]+","topic":"(?:(?:non-)?persistent|segment|topic):\/\//;
-const TOPIC_NAME = /^(?:(?:non-)?persistent|segment|topic):\/\//;
+const PRINTED_START = /^\{"messageId":"[^"]+","topic":"([^"]*)/;
 
 /** Whether a line was printed by `read`, `consume` or `dead-letters list`. */
 export function isPrintedMessage(line: Buffer): boolean {
@@ -24,12 +23,12 @@ export function isPrintedMessage(line: Buffer): boolean {
   // A program in between may have added spaces or sorted the fields.
   const fields = line.includes('"messageId"') ? attempt(() => parseLine(line.toString())) : undefined;
   if (!isRecord(fields) || !Object.keys(fields).every((name) => FIELDS.has(name))) return false;
-  return "messageId" in fields && "publishTime" in fields && TOPIC_NAME.test(String(fields["topic"]));
+  return "messageId" in fields && "publishTime" in fields && domainOf(String(fields["topic"])) !== undefined;
 }
 
 /** A check that is cheap enough for every line. */
 export function startsAsPrinted(line: Buffer): boolean {
-  return line[0] === 0x7b && PRINTED_START.test(line.toString("latin1", 0, 200));
+  return line[0] === 0x7b && domainOf(PRINTED_START.exec(line.toString("latin1", 0, 200))?.[1] ?? "") !== undefined;
 }
 
 /** Turns input into messages for one topic. Its methods throw for invalid input, and warn if they change data. */
