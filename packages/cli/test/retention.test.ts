@@ -14,7 +14,7 @@ function contextWith(topicPolicy: () => Promise<unknown>): Context {
     admin: {
       topics: { getStats: async () => ({ subscriptions: {} }) },
       namespaces: { getRetention: async (name: string) => (name === "shop/orders" ? FOREVER : undefined) },
-      request: topicPolicy,
+      topicPolicies: { getRetention: topicPolicy },
     },
   } as unknown as Context;
 }
