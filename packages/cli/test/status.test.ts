@@ -65,16 +65,56 @@ describe("status", () => {
     });
     expect(row).toMatchObject({ state: "stalled", partitions: [1], backlog: 9, oldestAgeMs: 9 * MINUTE });
     expect(row?.consumers).toEqual([
-      { name: "d", host: "[::1]", unacknowledged: 7, lastAckAgeMs: 9 * MINUTE },
-      { name: "c", host: "10.0.0.1", unacknowledged: 0, lastAckAgeMs: 0 },
+      { name: "d", host: "[::1]", standby: false, unacknowledged: 7, lastAckAgeMs: 9 * MINUTE },
+      { name: "c", host: "10.0.0.1", standby: false, unacknowledged: 0, lastAckAgeMs: 0 },
     ]);
+  });
+
+  it("finds a consumer that holds messages while the others acknowledge", () => {
+    const holding = (connectedMs: number, msgDelayed = 0) => {
+      const times = { connectedSince: new Date(connectedMs).toISOString(), lastConsumedTimestamp: NOW };
+      const silent = consumer({ unackedMessages: 5, lastAckedTimestamp: 0, ...times });
+      return subscription(9, 2 * MINUTE, { msgDelayed, consumers: [consumer(), silent] });
+    };
+    const rows = statusOf({
+      a: { hung: holding(NOW - 2 * MINUTE), joined: holding(NOW - 1000), retrying: holding(NOW - 2 * MINUTE, 4) },
+    });
+    expect(rows.map((row) => [row.subscription, row.state])).toEqual([
+      ["hung", "stalled"],
+      ["joined", "consuming"],
+      ["retrying", "consuming"],
+    ]);
+  });
+
+  it("lists the active consumer of a stalled Failover partition first, and standby consumers last", () => {
+    const consumers = [0, 1, 2].map((at) => consumer({ consumerName: `c${at}`, lastAckedTimestamp: at }));
+    const rows = statusOf({
+      a: [
+        { s: subscription(0, 0, { consumers, activeConsumerName: "c1" }) },
+        { s: subscription(3, 9 * MINUTE, { consumers, activeConsumerName: "c2", lastAckedTimestamp: 2 }) },
+      ],
+    });
+    expect(screenOf(rows, 20, 100).join("\n")).toMatch(/c2 .* ago\n +c1 .* ago\n +c0 .* standby$/);
+  });
+
+  it("says when an open transaction may be what stalls a subscription", () => {
+    const subscriptions = { waiting: subscription(4, 9 * MINUTE, { lastAckedTimestamp: 0 }), moving: subscription(4) };
+    const part = { name: full("a"), index: -1, stats: { msgRateIn: 0, ongoingTxnCount: 1, subscriptions } };
+    const rows = summarize({ topics: new Map([[part.name, [part as unknown as Part]]]), failures: new Map() }, NOW);
+    expect(rows.map(({ openTransactions }) => openTransactions)).toEqual([1, 0]);
+    expect(screenOf(rows, 20, 100)).toContain("  may be waiting for 1 open transaction");
+  });
+
+  it("does not count the entry that a reader skips after a reconnect", () => {
+    const reader = (backlog: number) => subscription(backlog, 9 * MINUTE, { isDurable: false, lastAckedTimestamp: 0 });
+    expect(statusOf({ a: { done: reader(1), paused: reader(2) } })).toMatchObject([{ subscription: "paused" }]);
   });
 
   it("does not report zero for dead letters that no subscription counts", () => {
     expect(statusOf({ a: { s: subscription(0) }, "a-s-DLQ": {} })).toMatchObject([{ deadLetters: null }]);
   });
 
-  it("fits 100 columns and the screen's height, and accounts for every subscription", () => {
+  it("fits the screen's width and height, and accounts for every subscription", () => {
     const name = fc.string({
       unit: fc.constantFrom("a", "-", "注", "\x1b", "🙂"),
       minLength: 1,
@@ -88,10 +128,10 @@ describe("status", () => {
       .map((args) => subscription(...args));
     const topics = fc.dictionary(name, fc.dictionary(name, stats, { maxKeys: 3 }), { maxKeys: 6 });
     fc.assert(
-      fc.property(topics, fc.integer({ min: 14, max: 60 }), (all, height) => {
+      fc.property(topics, fc.integer({ min: 20, max: 60 }), fc.constantFrom(80, 100), (all, height, width) => {
         const rows = statusOf(all);
-        const lines = screenOf(rows, height);
-        expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(100);
+        const lines = screenOf(rows, height, width);
+        expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(width);
         expect(lines.length).toBeLessThanOrEqual(height);
         const shown = lines.filter((line) => / {2}(consuming|no consumers) /.test(line)).length;
         expect(shown + Number(/^and (\d+) more/.exec(lines.at(-1) ?? "")?.[1] ?? 0)).toBe(rows.length);

@@ -3,9 +3,11 @@ import type { Context } from "../context.ts";
 import { CommandError, exitCodeOf, messageOf } from "../errors.ts";
 import { collect, type Snapshot } from "../status/collect.ts";
 import { isStuck } from "../status/diagnose.ts";
-import { COLUMNS, screenOf } from "../status/screen.ts";
+import { screenOf } from "../status/screen.ts";
 import { summarize } from "../status/summary.ts";
 import { counted, wrapped } from "../terminal/text.ts";
+
+const MAX_COLUMNS = 100;
 
 interface Flags {
   readonly watch?: boolean;
@@ -27,14 +29,15 @@ export async function status(context: Context, given: string | undefined, flags:
         "",
       );
     const stuck = rows.filter(({ state }) => isStuck(state)).length;
+    const width = Math.min(MAX_COLUMNS, process.stdout.columns || MAX_COLUMNS);
     const heading = [
       `${namespace} on ${context.cluster} at ${time.toTimeString().slice(0, 8)}`,
       `${counted(snapshot.topics.size, "topic")}, ${counted(rows.length, "subscription")} with a backlog or dead letters, ${stuck} stuck`,
       ...(problem === undefined ? [] : [`Warning: ${problem}`]),
-    ].flatMap((line) => wrapped(line, COLUMNS));
+    ].flatMap((line) => wrapped(line, width));
     // The last line is for the cursor.
     const height = flags.all ? Infinity : Math.max(2, (process.stdout.rows || Infinity) - heading.length - 2);
-    const body = rows.length === 0 ? [] : ["", ...screenOf(rows, height)];
+    const body = rows.length === 0 ? [] : ["", ...screenOf(rows, height, width)];
     if (flags.watch) await terminal.clearScreen();
     await terminal.lines([...heading, ...body]);
   };

@@ -10,7 +10,9 @@ export interface Part {
   readonly name: string;
   /** -1 for a non-partitioned topic. */
   readonly index: number;
-  readonly stats: Pick<TopicStats, "msgRateIn" | "storageSize" | "subscriptions">;
+  readonly stats: Pick<TopicStats, "msgRateIn" | "storageSize" | "subscriptions"> & {
+    readonly ongoingTxnCount?: unknown;
+  };
 }
 
 export interface Snapshot {

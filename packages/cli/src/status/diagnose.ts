@@ -13,6 +13,8 @@ const STALLED_MS = 60_000;
 export interface ConsumerStatus {
   readonly name: string;
   readonly host: string | null;
+  /** Whether it waits to take over a Failover subscription, on every partition. */
+  readonly standby: boolean;
   readonly unacknowledged: number;
   readonly lastAckAgeMs: number | null;
 }
@@ -26,7 +28,9 @@ export interface Diagnosis {
   readonly oldestAgeMs: number | null;
   readonly rateIn: number;
   readonly rateOut: number;
-  /** Those that hold messages and have been silent for longest come first. */
+  /** On the stalled partitions. The broker delivers nothing that was published after an open transaction's message. */
+  readonly openTransactions: number;
+  /** The likeliest cause of a backlog comes first. */
   readonly consumers: readonly ConsumerStatus[];
 }
 
@@ -36,8 +40,10 @@ export function isStuck(state: State): boolean {
 
 export function diagnose(parts: readonly Part[], subscription: string, nowMs: number): Diagnosis {
   const own = parts.flatMap((part) => {
-    const stats = subscriptionIn(part.stats, subscription);
-    return stats === undefined ? [] : [{ ...part, stats, rateIn: part.stats.msgRateIn, state: stateOf(stats, nowMs) }];
+    const found = subscriptionIn(part.stats, subscription);
+    if (found === undefined) return [];
+    const stats = withoutStartEntry(found);
+    return [{ index: part.index, topic: part.stats, stats, state: stateOf(stats, nowMs) }];
   });
   const total = mergeSubscription(own.map(({ stats }) => stats));
   const { consumers } = total;
@@ -49,16 +55,31 @@ export function diagnose(parts: readonly Part[], subscription: string, nowMs: nu
   const affected = own.filter((part) => part.state === state);
   const isPartial = isStuck(state) && affected.length < own.length && consumers.length > 0;
   const oldestMs = oldestOf(total, nowMs);
+  const stalled = own.filter((part) => part.state === "stalled");
+  // Exclusive and Failover subscriptions do not count what a consumer holds, but they name the active one.
+  const [active, suspects] = [activeNamesOf(own), activeNamesOf(affected)];
+  const suspicionOf = ({ name, standby, unacknowledged }: ConsumerStatus): number =>
+    standby ? -1 : Number(suspects.has(name) || unacknowledged > 0);
   return {
     state,
     partitions: isPartial ? affected.map(({ index }) => index) : [],
     backlog: total.msgBacklog,
     delayed: delayedOf(total),
     oldestAgeMs: oldestMs === undefined ? null : Math.max(0, nowMs - oldestMs),
-    rateIn: own.reduce((sum, { rateIn }) => sum + rateIn, 0),
+    rateIn: own.reduce((sum, { topic }) => sum + topic.msgRateIn, 0),
     rateOut: total.msgRateOut,
-    consumers: consumers.toSorted(bySuspicion).map((stats) => consumerStatus(stats, nowMs)),
+    openTransactions: stalled.reduce((sum, { topic }) => sum + (Number(topic.ongoingTxnCount) || 0), 0),
+    consumers: consumers
+      .toSorted((a, b) => timeOf(a, "lastAcked") - timeOf(b, "lastAcked"))
+      .map((stats) => consumerStatus(stats, active, nowMs))
+      .sort((a, b) => suspicionOf(b) - suspicionOf(a)),
   };
+}
+
+/** The broker redelivers the entry where a reader starts or reconnects. The reader drops it, and never acknowledges it. */
+function withoutStartEntry(stats: SubscriptionStats): SubscriptionStats {
+  const isOnlyStart = stats.isDurable === false && stats.msgBacklog === 1;
+  return isOnlyStart ? { ...stats, msgBacklog: 0, earliestMsgPublishTimeInBacklog: 0 } : stats;
 }
 
 function stateOf(stats: SubscriptionStats, nowMs: number): State {
@@ -71,7 +92,18 @@ function stateOf(stats: SubscriptionStats, nowMs: number): State {
   if (msgBacklog <= delayedOf(stats)) return "delayed";
   // Connecting does not count as progress, so a consumer that keeps crashing is stalled too.
   const waitingSinceMs = oldestOf(stats, nowMs) ?? timeOf(stats, "lastConsumed");
-  return nowMs - Math.max(waitingSinceMs, timeOf(stats, "lastAcked")) > STALLED_MS ? "stalled" : "consuming";
+  // The other consumers' acknowledgements must not hide one that hangs.
+  const progressMs = consumers
+    .filter(({ unackedMessages }) => unackedMessages > 0)
+    .map((each) => Math.max(timeOf(each, "lastAcked"), holdingSinceOf(each, stats)))
+    .reduce((a, b) => Math.min(a, b), timeOf(stats, "lastAcked"));
+  return nowMs - Math.max(waitingSinceMs, progressMs) > STALLED_MS ? "stalled" : "consuming";
+}
+
+/** A consumer that hangs keeps receiving until its queue is full, so its last delivery is only the second choice. */
+function holdingSinceOf(consumer: ConsumerStats, stats: SubscriptionStats): number {
+  // With delayed messages, an old backlog does not mean that any consumer is late.
+  return (delayedOf(stats) === 0 && Date.parse(consumer.connectedSince ?? "")) || timeOf(consumer, "lastConsumed");
 }
 
 /** Segments do not report it. */
@@ -93,15 +125,16 @@ function timeOf(stats: SubscriptionStats | ConsumerStats, event: "lastAcked" | "
   return Number(stats[`${event}Timestamp`]) || Date.parse(String(stats[`${event}Time`])) || 0;
 }
 
-function bySuspicion(a: ConsumerStats, b: ConsumerStats): number {
-  return Math.sign(b.unackedMessages) - Math.sign(a.unackedMessages) || timeOf(a, "lastAcked") - timeOf(b, "lastAcked");
+function activeNamesOf(parts: readonly { readonly stats: SubscriptionStats }[]): Set<string> {
+  return new Set(parts.flatMap(({ stats }) => stats.activeConsumerName ?? []));
 }
 
-function consumerStatus(stats: ConsumerStats, nowMs: number): ConsumerStatus {
+function consumerStatus(stats: ConsumerStats, active: ReadonlySet<string>, nowMs: number): ConsumerStatus {
   const ackedMs = timeOf(stats, "lastAcked");
   return {
     name: stats.consumerName ?? "",
     host: stats.address?.replace(/^.*\/|:\d+$/g, "") ?? null,
+    standby: active.size > 0 && !active.has(stats.consumerName ?? ""),
     unacknowledged: stats.unackedMessages,
     lastAckAgeMs: ackedMs > 0 ? Math.max(0, nowMs - ackedMs) : null,
   };

@@ -4,24 +4,23 @@ import { aligned, counted, fit, widthOf, wrapped } from "../terminal/text.ts";
 import type { ConsumerStatus } from "./diagnose.ts";
 import type { SubscriptionStatus } from "./summary.ts";
 
-export const COLUMNS = 100;
 const MAX_CONSUMERS = 3;
 const TITLES = ["STATE", "BACKLOG", "OLDEST", "IN/S", "OUT/S", "DEAD LETTERS"];
 const SHORT = new Intl.NumberFormat("en-US", { notation: "compact", maximumSignificantDigits: 3 });
 
 /** @param height the lines that are free, or Infinity to show every subscription and consumer */
-export function screenOf(rows: readonly SubscriptionStatus[], height: number): string[] {
+export function screenOf(rows: readonly SubscriptionStatus[], height: number, width: number): string[] {
   const visible = rows.slice(0, height);
   const figures = aligned([TITLES, ...visible.map(figuresOf)]);
   const names = [["TOPIC", "SUBSCRIPTION"] as const, ...visible.map(namesOf)];
-  const room = COLUMNS - widthOf(figures[0] ?? "") - 4;
+  const room = width - widthOf(figures[0] ?? "") - 4;
   const longest = (column: 0 | 1): number => names.reduce((most, each) => Math.max(most, widthOf(each[column])), 0);
-  const subscriptionRoom = Math.min(longest(1), Math.max(room >> 1, room - longest(0)));
+  const subscriptionRoom = Math.min(longest(1), Math.max(room >> 1, "SUBSCRIPTION".length, room - longest(0)));
   const fits = names.map(
     ([topic, name]) => widthOf(topic) <= room - subscriptionRoom && widthOf(name) <= subscriptionRoom,
   );
   const [header = "", ...table] = aligned(names.map((each, at) => [...(fits[at] ? each : ["", ""]), figures[at]]));
-  const lines = [header];
+  const lines = wrapped(header, width);
   for (const [at, row] of visible.entries()) {
     const shown = row.consumers.slice(0, height === Infinity ? height : MAX_CONSUMERS);
     const hidden = row.consumers.length - shown.length;
@@ -30,9 +29,12 @@ export function screenOf(rows: readonly SubscriptionStatus[], height: number): s
       ...(fits[at + 1] ? [] : aligned([namesOf(row)])),
       table[at] ?? "",
       ...(row.partitions.length === 0 ? [] : [`  ${row.state} on ${partitionsOf(row)}`]),
+      ...(row.openTransactions === 0
+        ? []
+        : [`  may be waiting for ${counted(row.openTransactions, "open transaction")}`]),
       ...aligned(shown.map(consumerCells)).map((line) => `  ${line}`),
       ...(hidden === 0 ? [] : [`  and ${counted(hidden, "more consumer")}`]),
-    ].flatMap((line) => wrapped(line, COLUMNS));
+    ].flatMap((line) => wrapped(line, width));
     if (at > 0 && lines.length + block.length + Math.sign(rows.length - at - 1) > height) {
       lines.push(`and ${counted(rows.length - at, "more subscription")}; add --all to see them`);
       break;
@@ -64,10 +66,14 @@ function partitionsOf({ topic, partitions }: SubscriptionStatus): string {
   return `${noun} ${fit(partitions.join(", "), 60)}`;
 }
 
-function consumerCells({ name, host, unacknowledged, lastAckAgeMs }: ConsumerStatus): string[] {
+function consumerCells({ name, host, standby, unacknowledged, lastAckAgeMs }: ConsumerStatus): string[] {
   const lastAck = lastAckAgeMs === null ? "no acknowledgement yet" : `acknowledged ${ageOf(lastAckAgeMs)} ago`;
   const holding = unacknowledged === 0 ? "" : `, holds ${amount(unacknowledged)}`;
-  return [fit(name, 59 - Math.min(39, host?.length ?? 1)), fit(host ?? "-", 39), `${lastAck}${holding}`];
+  return [
+    fit(name, 59 - Math.min(39, host?.length ?? 1)),
+    fit(host ?? "-", 39),
+    standby ? "standby" : `${lastAck}${holding}`,
+  ];
 }
 
 /** At most six characters. */
