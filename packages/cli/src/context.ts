@@ -1,7 +1,7 @@
 import { constants } from "node:os";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { type Logger, PulsarClient } from "@pulsewire/client";
-import { silentLogger } from "@pulsewire/protocol/internal";
+import { anySignal, silentLogger } from "@pulsewire/protocol/internal";
 import { CommandError, EXIT, messageOf, Stopped } from "./errors.ts";
 import { type Comparison, compareClusters, lookupTopicOf, type Target } from "./same-cluster.ts";
 import {
@@ -30,6 +30,7 @@ export class Context {
   /** Aborts on Ctrl-C, and when no broker listens. */
   readonly signal: AbortSignal;
   readonly #controller = new AbortController();
+  readonly #closing = new AbortController();
   readonly #warnings = new Set<string>();
   #settings: Settings | undefined;
   readonly #usedUrls = new Set<UrlName>();
@@ -114,7 +115,8 @@ export class Context {
     const { serviceUrl, adminUrl } = settings;
     if (adminUrl === undefined || isEvidentPair(settings)) return "same";
     for (const url of [serviceUrl, adminUrl]) this.warnAboutCredentials(url);
-    this.#comparison ??= compareClusters({ ...settings, adminUrl }, lookupTopicOf(this.#target), this.signal);
+    const stop = anySignal(this.signal, this.#closing.signal);
+    this.#comparison ??= compareClusters({ ...settings, adminUrl }, lookupTopicOf(this.#target), stop);
     return await this.#comparison;
   }
 
@@ -159,6 +161,7 @@ export class Context {
   /** Sends the remaining acknowledgements. */
   async close(): Promise<void> {
     this.terminal.close();
+    this.#closing.abort();
     await Promise.all([this.#client?.close({ timeoutMs: this.settings.timeoutMs }), this.#admin?.close()]);
   }
 

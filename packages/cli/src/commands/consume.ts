@@ -1,11 +1,10 @@
 import type { MessageId, SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { messageOf } from "../errors.ts";
 import { WRITER_CODECS } from "../messages/codec.ts";
-import { subscriptionsOf } from "../messages/optional-admin.ts";
 import { Printer } from "../messages/printer.ts";
-import { existingPartitions, fullName, receiveGroup, unlessMissing } from "../messages/receiving.ts";
+import { receiveGroup } from "../messages/receiving.ts";
+import { checkSubscription } from "../subscription-check.ts";
 
 interface Flags {
   readonly subscription: string;
@@ -18,7 +17,7 @@ interface Flags {
 export async function consume(context: Context, topic: string, flags: Flags): Promise<void> {
   const { subscription, count = Number.POSITIVE_INFINITY } = flags;
   const { terminal, signal, cluster } = context;
-  const creations = await describeCreations(context, fullName(topic), flags, cluster);
+  const { creations } = await checkSubscription(context, topic, subscription, flags.from);
   const consumer = await context.client.subscribe(
     {
       topic,
@@ -49,30 +48,5 @@ export async function consume(context: Context, topic: string, flags: Flags): Pr
       "warning: stopped inside a batch, so the broker may redeliver the printed part of it; " +
         "without acknowledgmentAtBatchIndexLevelEnabled, as in Apache Pulsar 4.0, it always does",
     );
-  }
-}
-
-/** Returns the notes to print once the consumer has subscribed. The broker does not report what a SUBSCRIBE created. */
-async function describeCreations(context: Context, topic: string, flags: Flags, cluster: string): Promise<string[]> {
-  const start = `starting at the ${flags.from === "Earliest" ? "earliest" : "next"} message`;
-  const subscription = `subscription "${flags.subscription}"`;
-  const partitions = await unlessMissing(existingPartitions(context, topic));
-  if (partitions === undefined) return [`Created ${topic} and its ${subscription} on ${cluster}`];
-  try {
-    const found = await Promise.all(partitions.map((partition) => unlessMissing(subscriptionsOf(context, partition))));
-    if (found.every((names) => names?.includes(flags.subscription) === false)) {
-      return [`Created ${subscription} of ${topic} on ${cluster}, ${start}`];
-    }
-    return partitions.flatMap((partition, at) => {
-      if (found[at] === undefined) return [`Created ${partition} and its ${subscription} on ${cluster}`];
-      return found[at].includes(flags.subscription)
-        ? []
-        : [`Created ${subscription} of ${partition} on ${cluster}, ${start}`];
-    });
-  } catch (error) {
-    context.signal.throwIfAborted();
-    return [
-      `If ${subscription} did not exist, it was created on ${cluster}, ${start}; cannot check: ${messageOf(error)}`,
-    ];
   }
 }

@@ -2,18 +2,15 @@ import { randomUUID } from "node:crypto";
 import type { SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
 import { temporarySubscription } from "@pulsewire/client/internal";
 import type { CompressionType } from "@pulsewire/protocol";
-import { anySignal, untilAborted } from "@pulsewire/protocol/internal";
+import { anySignal } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { type DiscardFlags, discard } from "../discard.ts";
-import { codeOf, messageOf, Stopped } from "../errors.ts";
+import { Stopped } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
 import { Limit, payloadOf, receive, Sender } from "../perf/load.ts";
 import { Meter, type Report } from "../perf/meter.ts";
+import { checkSubscription } from "../subscription-check.ts";
 import { counted } from "../terminal/text.ts";
-import { inspectTopic, subscriptionIn } from "../topic-stats.ts";
-
-/** The command works without the admin API, so it does not wait long for one. */
-const ADMIN_TIMEOUT_MS = 5000;
 
 interface RunFlags {
   readonly count?: number;
@@ -52,16 +49,17 @@ export async function consume(context: Context, topic: string, flags: ConsumeFla
   const { subscription } = flags;
   const name = subscription === undefined ? "a temporary subscription" : `subscription "${subscription}"`;
   const action = `Consume ${name} of ${fullName(topic)}`;
-  const found = subscription === undefined ? undefined : await inspectSubscription(context, topic, subscription);
+  const { backlog = "missing", creations = [] } =
+    subscription === undefined ? {} : await checkSubscription(context, topic, subscription, flags.from);
   if (flags.dryRun) {
-    const bound = found === undefined || found.state === "missing" ? undefined : "at least";
-    const loss = { count: found?.backlog ?? 0, unit: "entries", bound } as const;
+    const count = typeof backlog === "number" ? backlog : 0;
+    const loss = { count, unit: "entries", bound: backlog === "missing" ? undefined : "at least" } as const;
     const plan = { action, target: { topic: fullName(topic), subscription }, loss };
     return await discard(context, flags, plan, async () => ({ text: action }));
   }
-  if (found !== undefined && found.state !== "missing") {
-    const backlog = found.backlog === undefined ? "any backlog" : counted(found.backlog, "entry", "entries");
-    const loss = `${found.backlog === undefined ? backlog : `its backlog of ${backlog}`} and new messages`;
+  if (backlog !== "missing") {
+    const amount = backlog === "unknown" ? "any backlog" : `its backlog of ${counted(backlog, "entry", "entries")}`;
+    const loss = `${amount} and new messages`;
     // Released scripts need no --yes.
     if (process.stdin.isTTY && process.stderr.isTTY && !context.flags.yes) {
       await terminal.confirm(`${action} on ${cluster} (discards ${loss})`);
@@ -78,34 +76,10 @@ export async function consume(context: Context, topic: string, flags: ConsumeFla
     },
     { signal: context.signal },
   );
-  if (found !== undefined && found.state !== "complete") {
-    const where = { missing: "", partial: " for the partitions that lacked it", unknown: ", unless it existed" };
-    terminal.note(`Created durable ${name} on ${cluster}${where[found.state]}; it keeps messages until you delete it`);
-  }
-  await measure(context, flags, { cluster, discards: found !== undefined }, (limit, record) =>
+  for (const line of creations) terminal.note(line);
+  await measure(context, flags, { cluster, discards: subscription !== undefined }, (limit, record) =>
     receive(consumer, limit, ({ publishTime, data }) => record(Date.now() - publishTime, data.length)),
   );
-}
-
-/** Reports which partitions have the subscription. A role may consume without access to the admin API. */
-async function inspectSubscription(
-  context: Context,
-  topic: string,
-  name: string,
-): Promise<{ readonly state: "missing" | "partial" | "complete" | "unknown"; readonly backlog?: number }> {
-  try {
-    await context.confirmUrl("adminUrl");
-    const signal = AbortSignal.timeout(ADMIN_TIMEOUT_MS);
-    const { stats, partitions } = await untilAborted(signal, () => inspectTopic(context, topic));
-    const backlog = subscriptionIn<{ readonly msgBacklog: number }>(stats, name)?.msgBacklog;
-    if (backlog === undefined) return { state: "missing" };
-    return { state: partitions.every((each) => subscriptionIn(each.stats, name)) ? "complete" : "partial", backlog };
-  } catch (error) {
-    context.signal.throwIfAborted();
-    if (codeOf(error) === "NOT_FOUND") return { state: "missing" };
-    context.terminal.note(`warning: cannot check subscription "${name}": ${messageOf(error)}`);
-    return { state: "unknown" };
-  }
 }
 
 /** Prints a report for each interval, and one for the whole run. */

@@ -1,5 +1,7 @@
 // @module-tag slow
 import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { encodeCommand, LookupType } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { WebSocket } from "ws";
@@ -40,12 +42,24 @@ onEachBroker("pulsewire perf", (behaviour) => {
       cliJson(context, ...consume("billing"), "--dry-run"),
       runCli(context, consume("billing"), { isTerminal: true, input: "n\n" }),
     ]);
-    expect(created).toMatchObject({ code: 0, stderr: expect.stringMatching(/^Created durable subscription "load"/) });
+    expect(created).toMatchObject({ code: 0, stderr: expect.stringMatching(/^Created subscription "load"/) });
     expect(dryRun).toMatchObject([{ dryRun: true, discarded: { count: 4 } }]);
     expect(declined).toMatchObject({ code: 1, stderr: expect.stringContaining("backlog of 4 entries") });
     const { stdout, stderr } = await runCli(context, consume("billing"));
     expect(stderr).toMatch(/^warning: .* backlog of 4 entries/);
     expect(jsonLines(stdout).at(-1)).toMatchObject({ period: "total", discarded: { count: 4 } });
+  });
+
+  behaviour("consumes although the admin API never answers", async (context) => {
+    const { connect, topic } = context;
+    await keepMessages(connect(), topic);
+    await using firewall = createServer(() => {}).listen(0, "127.0.0.1");
+    await once(firewall, "listening");
+    const env = { PULSAR_ADMIN_URL: `http://127.0.0.1:${(firewall.address() as AddressInfo).port}` };
+    expect(await runCli(context, ["perf", "consume", topic, "-s", "s", "--duration", "1ms"], { env })).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/discards any backlog.*cannot check: the admin API timed out/s),
+    });
   });
 });
 
