@@ -104,7 +104,7 @@ export function resolveSettings(flags: GlobalFlags, environment: Values): Settin
   return {
     file,
     hasFileAuthentication: conf["authParams"] !== undefined && (tokenOf(flags, env) ?? flags.authParams) === undefined,
-    warnings: file === undefined ? [] : warningsOf(flags, env, file),
+    warnings: file === undefined ? [] : warningsOf(flags, env, file, variables["PULSAR_SOCKS5_PROXY"]),
     serviceUrl,
     adminUrl: adminUrl ?? adminUrlOf(serviceUrl),
     unconfirmed,
@@ -202,7 +202,12 @@ function credentialsMissingFrom(conf: Values, env: Values): Values {
   };
 }
 
-function warningsOf(flags: GlobalFlags, env: Values, { label, conf }: SettingsFile): string[] {
+function warningsOf(
+  flags: GlobalFlags,
+  env: Values,
+  { label, conf }: SettingsFile,
+  proxyVariable: string | undefined,
+): string[] {
   const warnings: string[] = [];
   const name = env["PULSAR_SERVICE_URL"] === undefined ? "adminUrl" : "serviceUrl";
   const url = (flags.serviceUrl ?? flags.adminUrl) === undefined ? urlsOfVariables(env)[name] : undefined;
@@ -214,6 +219,10 @@ function warningsOf(flags: GlobalFlags, env: Values, { label, conf }: SettingsFi
   const usesPassword = conf["socks5ProxyPassword"] !== undefined && env["PULSAR_SOCKS5_PASSWORD"] === undefined;
   if (usesPassword && named !== undefined && proxy !== named) {
     warnings.push(`the proxy password in ${label} goes to another proxy than it names`);
+  }
+  // Without the proxy, the same address may be another cluster.
+  if (flags.socks5Proxy === undefined && proxyVariable !== undefined && proxyVariable !== proxy) {
+    warnings.push(`${label} ignores PULSAR_SOCKS5_PROXY; to use the proxy, pass --socks5-proxy`);
   }
   return warnings;
 }

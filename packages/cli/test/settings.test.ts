@@ -170,6 +170,12 @@ it.each([
   expect(() => resolveSettings(flags, { ...FOLDER, ...env })).toThrow(message);
 });
 
+it("warns that a context ignores the proxy of a variable", () => {
+  const env = { ...FOLDER, PULSAR_SOCKS5_PROXY: "bastion:1080" };
+  expect(resolveSettings({}, env).warnings).toEqual([expect.stringContaining("ignores PULSAR_SOCKS5_PROXY")]);
+  expect(resolveSettings({ socks5Proxy: "other:1080" }, env).warnings).toEqual([]);
+});
+
 it("notes when a variable overrides the selected context, but not when a flag does", () => {
   const env = { ...FOLDER, ...PRODUCTION };
   expect(ignoredContextNote({}, env)).toBe('PULSAR_SERVICE_URL overrides the selected context "open"');
