@@ -1,13 +1,11 @@
 // Looks at a durable subscription before a command subscribes to it. The broker does not report what a SUBSCRIBE created.
 import type { SubscriptionInitialPosition } from "@pulsewire/client";
-import { isNonPersistent, untilAborted } from "@pulsewire/protocol/internal";
+import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Context } from "./context.ts";
-import { CommandError, codeOf, messageOf } from "./errors.ts";
+import { codeOf, messageOf } from "./errors.ts";
+import { askAdmin } from "./messages/optional-admin.ts";
 import { existingPartitions, fullName, unlessMissing } from "./messages/receiving.ts";
-import { type AnySubscriptionStats, inspectTopic, subscriptionIn, type TopicState } from "./topic-stats.ts";
-
-/** Consuming works without the admin API, so the check does not wait long for one. */
-const ADMIN_TIMEOUT_MS = 5000;
+import { type AnySubscriptionStats, inspectTopic, subscriptionIn } from "./topic-stats.ts";
 
 interface SubscriptionCheck {
   /** In entries. "unknown" if the admin API cannot tell whether the subscription exists. */
@@ -31,7 +29,7 @@ export async function checkSubscription(
   const newTopic = { backlog: "missing", creations: [createdWith(topic)] } as const;
   if ((await unlessMissing(existingPartitions(context, topic))) === undefined) return newTopic;
   try {
-    const { stats, partitions } = await inspectInTime(context, topic);
+    const { stats, partitions } = await askAdmin(context, () => inspectTopic(context, topic));
     const backlog = subscriptionIn<AnySubscriptionStats>(stats, name)?.msgBacklog ?? "missing";
     if (backlog === "missing" && partitions.every((each) => each.stats !== undefined)) {
       return { backlog, creations: [created(topic)] };
@@ -45,15 +43,4 @@ export async function checkSubscription(
     const note = `If ${subscription} did not exist, it was created on ${cluster}, ${start}`;
     return { backlog: "unknown", creations: [`${note}; cannot check: ${messageOf(error)}`] };
   }
-}
-
-async function inspectInTime(context: Context, topic: string): Promise<TopicState> {
-  const confirmed = context.confirmUrl("adminUrl");
-  if (context.settings.unconfirmed !== undefined) await confirmed;
-  // Runs beside the comparison of the two URLs, which has its own timeouts, so a firewall costs one timeout in all.
-  const signal = AbortSignal.timeout(ADMIN_TIMEOUT_MS);
-  const inspected = untilAborted(signal, () => inspectTopic(context, topic)).catch((error: unknown) => {
-    throw signal.aborted ? new CommandError(`the admin API timed out after ${ADMIN_TIMEOUT_MS} ms`) : error;
-  });
-  return (await Promise.all([inspected, confirmed]))[0];
 }

@@ -1,22 +1,15 @@
-// Admin requests of `read` and `consume`, which also work without the admin API.
+// Admin requests of `read`, `consume` and `perf`, which also work without the admin API.
 import type { PulsarAdmin } from "@pulsewire/admin";
 import { TopicName } from "@pulsewire/protocol";
-import { isScalable } from "@pulsewire/protocol/internal";
+import { anySignal, untilAborted } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
+import { CommandError } from "../errors.ts";
 
 const TIMEOUT_MS = 5000;
 
-export function subscriptionsOf(context: Context, topic: string): Promise<string[]> {
-  return ask(context, async (admin, options) =>
-    isScalable(topic)
-      ? Object.keys((await admin.scalableTopics.getStats(topic, options)).subscriptions)
-      : await admin.topics.getSubscriptions(topic, options),
-  );
-}
-
 /** Whether the broker would create a missing topic with partitions. Assumes Pulsar's default if it cannot tell. */
 export async function createsPartitions(context: Context, topic: string): Promise<boolean> {
-  const type = await ask(context, async (admin, options) => {
+  const type = await askAdmin(context, async (admin, options) => {
     const policy = await admin.namespaces.getAutoTopicCreation(TopicName.parse(topic).namespace.toString(), options);
     if (policy !== undefined) return policy.topicType;
     const path = "/admin/v2/brokers/configuration/runtime";
@@ -25,10 +18,17 @@ export async function createsPartitions(context: Context, topic: string): Promis
   return type?.toLowerCase() === "partitioned";
 }
 
-async function ask<T>(
+export async function askAdmin<T>(
   context: Context,
   request: (admin: PulsarAdmin, options: { readonly signal: AbortSignal }) => Promise<T>,
 ): Promise<T> {
-  await context.confirmUrl("adminUrl");
-  return await request(context.admin, { signal: AbortSignal.any([context.signal, AbortSignal.timeout(TIMEOUT_MS)]) });
+  const confirmed = context.confirmUrl("adminUrl");
+  if (context.settings.unconfirmed !== undefined) await confirmed;
+  // Runs beside the comparison of the two URLs, which has its own timeouts, so a firewall costs one timeout in all.
+  const timeout = AbortSignal.timeout(TIMEOUT_MS);
+  const signal = anySignal(context.signal, timeout);
+  const answer = untilAborted(signal, async () => await request(context.admin, { signal })).catch((error: unknown) => {
+    throw timeout.aborted ? new CommandError(`the admin API timed out after ${TIMEOUT_MS} ms`) : error;
+  });
+  return (await Promise.all([answer, confirmed]))[0];
 }
