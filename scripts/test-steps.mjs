@@ -155,7 +155,10 @@ const versionEnv = (version) => ({ PULSEWIRE_PULSAR_VERSION: version, PULSEWIRE_
 
 /** Everything on the default Pulsar version, and a selection on the others. @type {readonly TestStep[]} */
 export const allSteps = [
-  ...defaultVersionSteps,
+  // The outage and security tests already use the launcher's restarts, clusters, TLS and tokens.
+  ...defaultVersionSteps.map((step) =>
+    step.name === "launcher" ? { ...step, files: ["test/real/parent-crash.test.ts"] } : step,
+  ),
   ...newerVersions.map((version) => ({
     name: `pulsar-${version}`,
     title: `a selection of the behaviour suite on Apache Pulsar ${version}`,

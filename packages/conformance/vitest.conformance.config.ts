@@ -1,5 +1,6 @@
 import { chooseVersion, isAtLeast } from "@pulsewire/apache-pulsar";
 import { configDefaults, defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { server, tags } from "../../vitest.config.ts";
 import { chosenBrokers } from "./src/run/chosen-brokers.ts";
 import { hasPeers } from "./src/run/environment.ts";
@@ -21,6 +22,19 @@ const common = {
   hookTimeout: 600_000,
 };
 
+/** Vitest starts the largest files first. These are small, but run for so long that the others would wait for them. */
+const LONGEST = /\/(?:interop\/scenarios|behaviours\/(?:security|least-privilege|cli\/guide))\.test\.ts$/;
+
+class LongestEarly extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    const others = sorted.filter(({ moduleId }) => !LONGEST.test(moduleId));
+    // Spread out, because each needs much CPU while it starts its brokers or clients.
+    sorted.filter((file) => !others.includes(file)).forEach((file, at) => void others.splice(at * 12, 0, file));
+    return others;
+  }
+}
+
 /**
  * Behaviour tests mostly wait, so they use more workers than there are cores. The CPU-bound long tests run afterwards.
  */
@@ -28,6 +42,7 @@ export default defineConfig({
   test: {
     server,
     tags,
+    sequence: { sequencer: LongestEarly },
     globalSetup: ["src/run/global-setup.ts"],
     projects: [
       {

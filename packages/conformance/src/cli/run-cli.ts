@@ -38,7 +38,9 @@ export function cliEnvironment(context: CliContext): NodeJS.ProcessEnv {
   const XDG_CONFIG_HOME = join(tmpdir(), `pulsewire-${basename(topic)}`);
   context.onEnd(() => rm(XDG_CONFIG_HOME, { recursive: true, force: true }));
   const own = { PULSAR_HOME: "", PULSAR_CLIENT_CONF: "", PULSEWIRE_CONTEXT: "", XDG_CONFIG_HOME };
-  return { ...process.env, ...own, PULSAR_SERVICE_URL: broker.serviceUrl, PULSAR_ADMIN_URL: broker.adminUrl };
+  // The suite starts the command hundreds of times.
+  const cache = { NODE_COMPILE_CACHE: join(dirname(CLI), "../node_modules/.cache/node") };
+  return { ...process.env, ...cache, ...own, PULSAR_SERVICE_URL: broker.serviceUrl, PULSAR_ADMIN_URL: broker.adminUrl };
 }
 
 export function startCli(
