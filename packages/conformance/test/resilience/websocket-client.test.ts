@@ -31,6 +31,15 @@ async function cutRepeatedly(proxy: FaultProxy, until: Promise<unknown>): Promis
   return cuts;
 }
 
+/** Sends 3,000 messages, and cuts the connections after every 700. A fast machine would finish before a timer fires. */
+async function sendThroughCuts(proxy: FaultProxy, send: (value: string) => Promise<unknown>): Promise<void> {
+  const sending = numbered(3000).map(async (value, index) => {
+    await send(value);
+    if (index % 700 === 699) proxy.cutAll({ reset: index % 1400 === 699 });
+  });
+  await Promise.all(sending);
+}
+
 onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
   behaviour("preserves published messages and their order", async (context) => {
     const { connect, topic } = context;
@@ -38,9 +47,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
     const consumer = await connect().subscribe({ topic, subscription: "s" });
     const client = connectWebSocket(context, { serviceUrl: proxy.serviceUrl.replace(/^http/u, "ws") });
     const producer = await client.createProducer({ topic, schema, maxPendingMessages: 20 });
-    const sent = Promise.all(numbered(3000).map((value) => producer.send({ value })));
-    const cuts = await cutRepeatedly(proxy, sent);
-    await sent;
+    await sendThroughCuts(proxy, (value) => producer.send({ value }));
     await producer.close();
     const first = new Set<string>();
     while (first.size < 3000) {
@@ -49,7 +56,6 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
       await consumer.acknowledge(message);
     }
     expect([...first]).toEqual(numbered(3000));
-    expect(cuts).toBeGreaterThan(0);
     expect(producer.statistics().totalMsgsResent).toBeGreaterThan(0);
   });
 
@@ -63,9 +69,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
     const client = connectWebSocket(context, { serviceUrl: proxy.serviceUrl.replace(/^http/u, "ws") });
     const settings = { topic, schema, name: "once", initialSequenceId: -1, maxPendingMessages: 20 };
     const producer = await client.createProducer(settings);
-    const sent = Promise.all(numbered(3000).map((value) => producer.send({ value })));
-    expect(await cutRepeatedly(proxy, sent)).toBeGreaterThan(0);
-    await sent;
+    await sendThroughCuts(proxy, (value) => producer.send({ value }));
     expect(producer.statistics().totalMsgsResent).toBeGreaterThan(0);
     const reader = await connect().createReader({ topic, startMessageId: "earliest" });
     const stored: string[] = [];
