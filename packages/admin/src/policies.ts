@@ -94,7 +94,7 @@ export interface PublishRate {
   readonly publishThrottlingRateInByte?: Long | undefined;
 }
 
-/** What a topic or partition delivers per period. Missing limits work as in {@link PublishRate}. */
+/** The delivery limit of a topic or partition, per period. Missing limits work as in {@link PublishRate}. */
 export interface DispatchRate {
   readonly dispatchThrottlingRateInMsg?: number | undefined;
   readonly dispatchThrottlingRateInByte?: Long | undefined;

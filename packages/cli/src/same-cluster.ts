@@ -7,7 +7,7 @@ import { anySignal, classicNameOf, silentLogger } from "@pulsewire/protocol/inte
 import { codeOf } from "./errors.ts";
 import { clientOptionsFor, optionsFor, type Settings, type UrlName } from "./settings.ts";
 
-/** What a command works on. Its role may have no grant on anything else. */
+/** The topic or namespace of a command. Its role may have no grant on anything else. */
 export interface Target {
   readonly topic?: string | undefined;
   readonly namespace?: string | undefined;

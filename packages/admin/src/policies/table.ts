@@ -14,7 +14,7 @@ export interface PolicyRoute {
   readonly getter?: string;
   /** How the value is sent. By default it is the body of a POST. */
   readonly via?: "PUT" | "query";
-  /** What the broker reports for an unset policy, if that is not an empty response. */
+  /** The value of an unset policy, if the broker does not send an empty response. */
   readonly unset?: unknown;
   /** Without a DELETE route, a policy is removed by setting it to `unset`, or cannot be removed. */
   readonly remove?: "reset" | "never";
@@ -36,7 +36,7 @@ export interface Policy {
   readonly topic?: PolicyRoute;
   /** Backlog quotas share their routes and methods. */
   readonly quotaType?: BacklogQuotaType;
-  /** What a stricter value puts at risk, and what the broker then does. */
+  /** The messages that a stricter value can discard, and how the broker discards them. */
   readonly discards?: { readonly from: "backlog" | "storage"; readonly effect: string };
 }
 

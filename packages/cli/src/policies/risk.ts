@@ -3,7 +3,7 @@ import { mapLimited, type Policy, partitionsOf, unlessMissing, valueTypeOf } fro
 import { isSystemTopic } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import type { Loss } from "../discard.ts";
-import { codeOf } from "../errors.ts";
+import { unless } from "../requests.ts";
 import { counted } from "../terminal/text.ts";
 import type { Target } from "./target.ts";
 
@@ -49,11 +49,8 @@ async function topicsOf({ admin, signal }: Context, { level, name }: Target): Pr
   return partitionsOf(name, partitions);
 }
 
-function scalableTopicsOf({ admin, signal }: Context, namespace: string): Promise<string[]> {
-  return admin.scalableTopics.listScalableTopics(namespace, { signal }).catch((error: unknown) => {
-    if (codeOf(error) !== "NOT_SUPPORTED") throw error;
-    return [];
-  });
+async function scalableTopicsOf({ admin, signal }: Context, namespace: string): Promise<string[]> {
+  return (await unless(admin.scalableTopics.listScalableTopics(namespace, { signal }), "NOT_SUPPORTED")) ?? [];
 }
 
 function sum(counts: readonly number[]): number {

@@ -3,7 +3,7 @@ import { classicNameOf, isScalable } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { fullName } from "../messages/receiving.ts";
 
-/** What a policy or a permission applies to. */
+/** The namespace or topic of a policy or permission. */
 export interface Target {
   readonly level: "namespace" | "topic";
   readonly name: string;
