@@ -3,12 +3,13 @@
 // the last to finish wins.
 // `--esm-only` skips CommonJS (for private packages), `--out` sets the target, and arguments after `--` go to tsc.
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { bundle, bundleEntries } from "./build-bundle.mjs";
+import { renameFolder } from "./rename-folder.mjs";
 
 const require = createRequire(import.meta.url);
 const repository = join(dirname(fileURLToPath(import.meta.url)), "..");
@@ -70,7 +71,7 @@ function swap() {
 /** Returns false if the rename fails with the given error code. Treats EEXIST as ENOTEMPTY. */
 function renameUnless(reason, from, to) {
   try {
-    renameSync(from, to);
+    renameFolder(from, to);
     return true;
   } catch (error) {
     if (error.code === reason || (reason === "ENOTEMPTY" && error.code === "EEXIST")) return false;

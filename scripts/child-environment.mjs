@@ -18,12 +18,12 @@ export function childEnvironment(env, pnpmFolder) {
     if (/^npm_/i.test(name) && (value === "" || !networkSettings.test(name))) continue;
     // NODE_ENV=production would skip the dev dependencies that the build needs.
     if (name === "INIT_CWD" || name === "NODE_ENV") continue;
-    result[name] = value;
+    // Windows spells it Path, and unlike process.env this copy is case-sensitive.
+    result[process.platform === "win32" && /^path$/i.test(name) ? "PATH" : name] = value;
   }
-  const pathName = Object.keys(result).find((name) => name.toLowerCase() === "path") ?? "PATH";
   // npm prepends every ancestor's node_modules/.bin, which may contain another project's pnpm or turbo.
-  const folders = (result[pathName] ?? "").split(delimiter).filter((folder) => !isAddedByNpm(folder));
-  result[pathName] = [...(pnpmFolder === undefined ? [] : [pnpmFolder]), ...folders].join(delimiter);
+  const folders = (result.PATH ?? "").split(delimiter).filter((folder) => !isAddedByNpm(folder));
+  result.PATH = [...(pnpmFolder === undefined ? [] : [pnpmFolder]), ...folders].join(delimiter);
   result.TURBO_TELEMETRY_DISABLED = "1";
   result.TURBO_NO_UPDATE_NOTIFIER = "1";
   result.DO_NOT_TRACK ??= "1";

@@ -58,9 +58,7 @@ function hasExecutable(folder) {
 
 async function findOnPath(version) {
   const env = childEnvironment(process.env, undefined);
-  const folder = (env.PATH ?? env.Path ?? "")
-    .split(delimiter)
-    .find((candidate) => candidate && hasExecutable(candidate));
+  const folder = env.PATH.split(delimiter).find((candidate) => candidate && hasExecutable(candidate));
   if (folder === undefined) return undefined;
   return (await versionOf(folder, env)) === version ? folder : undefined;
 }

@@ -1,8 +1,9 @@
 // Runs child processes that never outlive this one. Forwards a signal once, then kills them after a grace period.
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 
 /** Exit code for each termination signal. */
 const signals = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 };
+const isWindows = process.platform === "win32";
 const graceMs = 20_000;
 const running = new Set();
 const groups = new WeakSet();
@@ -29,7 +30,12 @@ export async function runCommand(file, args, { cwd, env, output, signalsGroup = 
   listen();
   const stdio = output === "inherit" ? "inherit" : ["ignore", "pipe", "pipe"];
   // Use a separate process group, so that on Ctrl-C the child receives only the signal we forward.
-  const child = spawn(file, args, { cwd, env, stdio, detached: process.platform !== "win32" });
+  const options = { cwd, env, stdio, detached: !isWindows };
+  // On Windows, package managers are batch files, which Node runs only through a shell.
+  const child =
+    isWindows && !/\.exe$/i.test(file)
+      ? spawn([file, ...args].map(quoteForCmd).join(" "), [], { ...options, shell: true })
+      : spawn(file, args, options);
   let text = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding("utf8").on("data", (chunk) => {
@@ -46,6 +52,11 @@ export async function runCommand(file, args, { cwd, env, output, signalsGroup = 
   } finally {
     running.delete(child);
   }
+}
+
+/** Leaves plain words alone, because a batch file that is called by a quoted name cannot find its own directory. */
+function quoteForCmd(word) {
+  return /^[\w=-]+$/.test(word) ? word : `"${word}"`;
 }
 
 let isListening = false;
@@ -68,16 +79,19 @@ function interrupt(signal) {
   interruptedBy = signal;
   interrupt.at = now;
   for (const child of running) {
-    if (groups.has(child) && process.platform !== "win32") kill(child, signal);
-    else child.kill(signal);
     setTimeout(() => kill(child), graceMs).unref();
+    // The Windows console sends Ctrl-C to the child too, and a forwarded signal would kill it at once.
+    if (isWindows) continue;
+    if (groups.has(child)) kill(child, signal);
+    else child.kill(signal);
   }
 }
 
 function kill(child, signal = "SIGKILL") {
   try {
-    if (process.platform === "win32") child.kill(signal);
-    else process.kill(-child.pid, signal);
+    if (!isWindows) process.kill(-child.pid, signal);
+    // Windows soon reuses the id of a process that has exited.
+    else if (child.exitCode === null) spawnSync("taskkill", ["/pid", String(child.pid), "/t", "/f"]);
   } catch {
     // Already exited.
   }

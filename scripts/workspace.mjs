@@ -14,11 +14,13 @@ const packageFolders = ["packages", "apps", "tools", "bench"];
  * @returns {Promise<NodeJS.ProcessEnv>} the environment for subsequent commands
  */
 export async function prepareWorkspace() {
-  const folder = await ensurePnpm(log);
-  const env = childEnvironment(process.env, folder);
-  const pnpm = join(folder, process.platform === "win32" ? "pnpm.cmd" : "pnpm");
+  const env = childEnvironment(process.env, await ensurePnpm(log));
   const { code, output } = await withProgress("installing dependencies", () =>
-    runCommand(pnpm, ["install", "--frozen-lockfile", "--prefer-offline"], { cwd: repository, env, output: "capture" }),
+    runCommand("pnpm", ["install", "--frozen-lockfile", "--prefer-offline"], {
+      cwd: repository,
+      env,
+      output: "capture",
+    }),
   );
   throwIfInterrupted();
   if (code !== 0) throw explainInstallFailure("failed to install dependencies", output);

@@ -47,11 +47,9 @@ async function run(name, args, cwd, output) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([variable]) => !notInherited.test(variable)));
   // In CI, Yarn 2 and newer refuse to change the lockfile by default.
   env.YARN_ENABLE_IMMUTABLE_INSTALLS = "false";
-  // On Windows, package managers are batch files.
-  const [file, ...first] = process.platform === "win32" ? ["cmd.exe", "/d", "/c", name] : [name];
   try {
     // npm does not pass Ctrl-C on to a running script.
-    return await runCommand(file, [...first, ...args], { cwd, env, output, signalsGroup: true });
+    return await runCommand(name, args, { cwd, env, output, signalsGroup: true });
   } catch (error) {
     throw error.code === "ENOENT" ? new CommandError(`${name} is not on the PATH`) : error;
   }

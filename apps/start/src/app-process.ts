@@ -40,8 +40,10 @@ export class AppProcess {
   }
 
   /** Shuts the app down gracefully. */
-  async stop(): Promise<void> {
-    if (!this.hasExited) this.#child.kill("SIGTERM");
+  async stop(isInterrupted: boolean): Promise<void> {
+    // On Windows, SIGTERM kills at once, but the console sends Ctrl-C to the app too.
+    const isStopping = isInterrupted && process.platform === "win32";
+    if (!this.hasExited && !isStopping) this.#child.kill("SIGTERM");
     const timer = setTimeout(() => {
       this.#log(this.name, "shutdown timed out");
       this.#child.kill("SIGKILL");

@@ -38,7 +38,7 @@ async function run(options: Options): Promise<void> {
     await Promise.race([aborted(stop.signal), ...apps.map((app) => app.exited)]);
   }
   const failed = apps.find((app) => app.hasExited);
-  for (const app of apps) await app.stop();
+  for (const app of apps) await app.stop(stop.signal.aborted);
   if (failed !== undefined && !stop.signal.aborted)
     throw new UserError(`${failed.name} exited unexpectedly; see its output above`);
 }
