@@ -24,8 +24,10 @@ export class Terminal {
     if (process.stdout.isTTY) this.#clearProgress();
     return new Promise<void>((resolve, reject) => {
       process.stdout.write(data, (error) => {
-        if (!error) resolve();
-        else reject(codeOf(error) === "EPIPE" ? new Stopped("the output was closed", 0) : error);
+        if (!error) return resolve();
+        // Windows can report a closed pipe as EOF.
+        const isClosed = codeOf(error) === "EPIPE" || codeOf(error) === "EOF";
+        reject(isClosed ? new Stopped("the output was closed", 0) : error);
       });
     });
   }
