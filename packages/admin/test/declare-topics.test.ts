@@ -132,7 +132,8 @@ describe("topicCommands", () => {
     ]);
   });
 
-  it("passes any name through a shell unchanged", () => {
+  // Windows has no POSIX shell.
+  it.skipIf(process.platform === "win32")("passes any name through a shell unchanged", () => {
     const [topic, name] = [`${ORDERS}{"cmd":"it's"}`, "-a b;$HOME `echo` * '\n~\\"];
     const script = topicCommands([{ topic, subscriptions: [name] }]).replaceAll(
       "pulsar-admin topics",

@@ -56,7 +56,9 @@ it("says when the host does not resolve", () => {
   expect([status, JSON.parse(stdout)]).toMatchObject([3, { check: "DNS", status: "fail" }]);
 });
 
-it("runs a broker until Ctrl-C, and then reports that nothing listens", { tags: "slow" }, async () => {
+// Windows cannot send SIGINT to a child process.
+const skip = process.platform === "win32";
+it("runs a broker until Ctrl-C, and then reports that nothing listens", { skip, tags: "slow" }, async () => {
   const broker = spawn(process.execPath, [BIN, "broker", "--port", "0", "--web-service-port", "0"]);
   onTestFinished(() => void broker.kill("SIGKILL"));
   let url = "";

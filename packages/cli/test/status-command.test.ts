@@ -42,6 +42,8 @@ it("keeps watching while the broker is down, and marks the old figures", async (
   await vi.waitFor(() => expect(output.stdout).toContain("fine"), 20_000);
   stop();
   await vi.waitFor(() => expect(output.stdout).toMatch(/(the figures are out of date.*fine.*){2}/s), 20_000);
+  // Windows cannot send SIGINT to a child process.
+  if (process.platform === "win32") return;
   child.kill("SIGINT");
   expect(await once(child, "close")).toEqual([0, null]);
 }, 60_000);

@@ -54,7 +54,9 @@ function run(...args: readonly string[]): Run {
   return { child, printed, ended };
 }
 
-it("prints its URLs, serves clients and shuts down gracefully on Ctrl-C", { timeout: LONG_MS }, async () => {
+// Windows cannot send SIGINT to a child process.
+const skip = process.platform === "win32";
+it("prints its URLs, serves clients and shuts down gracefully on Ctrl-C", { skip, timeout: LONG_MS }, async () => {
   const { child, printed, ended } = run(...anyPorts);
   const banner = await printed("Press Ctrl-C to stop");
   const serviceUrl = /service URL +(pulsar:\/\/127\.0\.0\.1:\d+)/.exec(banner)?.[1] ?? "";

@@ -95,7 +95,8 @@ it("stays ready when a topic is terminated", async () => {
   expect({ status, states: Object.values((body as Readiness).producers) }).toEqual({ status: 200, states: ["failed"] });
 });
 
-it("shuts down on a signal and removes its signal listeners", async () => {
+// Windows has no SIGUSR2.
+it.skipIf(process.platform === "win32")("shuts down on a signal and removes its signal listeners", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const { server } = await serve(express());
   const before = process.listenerCount("SIGUSR2");

@@ -36,7 +36,9 @@ function run(...args: readonly string[]): Run {
   return { child, printed, ended: closed.then(() => ({ code: child.exitCode, output })) };
 }
 
-it("listens without waiting for Pulsar and shuts down gracefully on Ctrl-C", async () => {
+// Windows cannot send SIGINT to a child process.
+const skip = process.platform === "win32";
+it("listens without waiting for Pulsar and shuts down gracefully on Ctrl-C", { skip }, async () => {
   const { child, printed, ended } = run("--service-url", "pulsar://127.0.0.1:1", "--port", "0");
   const port = /ws:\/\/127\.0\.0\.1:(\d+)\/ws\/v2/.exec(await printed("Press Ctrl-C to stop"))?.[1];
   const answer = await fetch(`http://127.0.0.1:${port}/ws/v2/producer/persistent/public/default/t`);

@@ -20,7 +20,9 @@ it("creates missing folders and returns the first one created", async () => {
 it("rejects a path through a file", async () => {
   await writeFile(path.join(root, "file"), "");
   await expect(makeFolder(path.join(root, "file"))).rejects.toMatchObject({ code: "EEXIST" });
-  await expect(makeFolder(path.join(root, "file", "x"))).rejects.toMatchObject({ code: "ENOTDIR" });
+  // Windows reports a missing parent, and creating that fails.
+  const code = process.platform === "win32" ? "EEXIST" : "ENOTDIR";
+  await expect(makeFolder(path.join(root, "file", "x"))).rejects.toMatchObject({ code });
 });
 
 it.skipIf(!existsSync("/proc/self"))("fails instead of looping when the parent allows no subfolders", async () => {

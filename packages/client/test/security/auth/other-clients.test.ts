@@ -45,7 +45,8 @@ it.each(
     "a file URL": pathToFileURL(tokenFile).href,
     "an unescaped file URL": `file://${tokenFile}`,
     "a relative file URL": `file://${relative(".", tokenFile)}`,
-    "file in JSON": JSON.stringify({ file: `//${tokenFile}` }),
+    // On Windows, two slashes start a network path.
+    "file in JSON": JSON.stringify({ file: process.platform === "win32" ? tokenFile : `//${tokenFile}` }),
     "a UTF-16 file": `file:${file("wide", `\uFEFF${JWT}\r\n`, "utf16le")}`,
     "data:;base64": `data:;base64,${btoa(JWT)}`,
     "data:base64": `data:base64,${btoa(JWT)}`,
