@@ -49,7 +49,7 @@ export function startCli(
   { input = "", isTerminal, env }: CliOptions = {},
 ): { readonly child: ChildProcessWithoutNullStreams; readonly result: Promise<CliResult> } {
   const flags = isTerminal ? ["--import", FAKE_TERMINAL] : [];
-  const child = spawn(process.execPath, [...flags, CLI, ...args], { env: { ...cliEnvironment(context), ...env } });
+  const child = spawnNode([...flags, CLI, ...args], { ...cliEnvironment(context), ...env });
   context.onEnd(async () => child.kill("SIGKILL"));
   const output = { stdout: "", stderr: "" };
   for (const name of ["stdout", "stderr"] as const) {
@@ -61,6 +61,16 @@ export function startCli(
   child.stdin.on("error", () => {});
   if (input !== null) child.stdin.end(input);
   return { child, result: once(child, "close").then(([code]) => ({ code, ...output })) };
+}
+
+/** Windows cannot send SIGINT to a child process, so there `kill("SIGINT")` makes the child emit the event. */
+function spawnNode(args: readonly string[], env: NodeJS.ProcessEnv): ChildProcessWithoutNullStreams {
+  if (process.platform !== "win32") return spawn(process.execPath, args, { env });
+  const relay = "data:text/javascript,process.on('message', (signal) => process.emit(signal)).channel.unref()";
+  const child = spawn(process.execPath, ["--import", relay, ...args], { env, stdio: ["pipe", "pipe", "pipe", "ipc"] });
+  const kill = child.kill.bind(child);
+  child.kill = (signal) => (signal === "SIGINT" ? child.send(signal, () => {}) : kill(signal));
+  return child as ChildProcessWithoutNullStreams;
 }
 
 export function runCli(context: CliContext, args: readonly string[], options?: CliOptions): Promise<CliResult> {

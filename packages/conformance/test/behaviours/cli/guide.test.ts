@@ -25,45 +25,51 @@ async function runPage(context: CliContext, page: string, rename: (commands: str
   return (await promisify(execFile)("bash", ["-c", script], { cwd, env, signal: context.signal })).stdout;
 }
 
-onEachBroker("the pulsewire documentation", (behaviour) => {
-  for (const [page, expected] of [
-    ["packages/cli/README.md", '"value":"hello"'],
-    ["docs/cli.md", '"replayed":1'],
-  ] as const) {
+const skipReason = process.platform === "win32" ? "the commands need bash, which Windows lacks" : undefined;
+
+onEachBroker(
+  "the pulsewire documentation",
+  (behaviour) => {
+    for (const [page, expected] of [
+      ["packages/cli/README.md", '"value":"hello"'],
+      ["docs/cli.md", '"replayed":1'],
+    ] as const) {
+      behaviour(
+        `has working commands in ${page}`,
+        async (context) => {
+          const unique = `-${randomBytes(6).toString("hex")}`;
+          const rename = (commands: string) => commands.replace(/\b(orders|payments|staging)\b/g, `$1${unique}`);
+          expect(await runPage(context, page, rename)).toContain(expected);
+        },
+        180_000,
+      );
+    }
+
     behaviour(
-      `has working commands in ${page}`,
+      "has working commands in docs/incident.md",
       async (context) => {
-        const unique = `-${randomBytes(6).toString("hex")}`;
-        const rename = (commands: string) => commands.replace(/\b(orders|payments|staging)\b/g, `$1${unique}`);
-        expect(await runPage(context, page, rename)).toContain(expected);
+        const { admin } = context;
+        const namespace = `public/incident-${randomBytes(6).toString("hex")}`;
+        await admin.namespaces.createNamespace(namespace);
+        await admin.declareTopics([
+          { topic: `${namespace}/orders`, partitions: 3, subscriptions: ["billing"] },
+          { topic: `${namespace}/mails`, subscriptions: ["mailer"] },
+          { topic: `${namespace}/mails-mailer-DLQ`, subscriptions: ["mailer"] },
+        ]);
+        const properties = { REAL_TOPIC: `persistent://${namespace}/mails` };
+        for (const name of ["orders-partition-2", "mails-mailer-DLQ"]) {
+          const producer = await context
+            .connect()
+            .createProducer({ topic: `${namespace}/${name}`, schema: Schema.string });
+          for (const value of ["a", "b", "c"]) await producer.send({ value, properties });
+        }
+        const stdout = await runPage(context, "docs/incident.md", (commands) =>
+          commands.replace("public/default", namespace).replace(/\b(orders|mails)\b/g, `${namespace}/$1`),
+        );
+        expect(stdout).toMatch(/"deadLetters":3.*"dryRun":true.*"replayed":1.*"replayed":2/s);
       },
       180_000,
     );
-  }
-
-  behaviour(
-    "has working commands in docs/incident.md",
-    async (context) => {
-      const { admin } = context;
-      const namespace = `public/incident-${randomBytes(6).toString("hex")}`;
-      await admin.namespaces.createNamespace(namespace);
-      await admin.declareTopics([
-        { topic: `${namespace}/orders`, partitions: 3, subscriptions: ["billing"] },
-        { topic: `${namespace}/mails`, subscriptions: ["mailer"] },
-        { topic: `${namespace}/mails-mailer-DLQ`, subscriptions: ["mailer"] },
-      ]);
-      const properties = { REAL_TOPIC: `persistent://${namespace}/mails` };
-      for (const name of ["orders-partition-2", "mails-mailer-DLQ"]) {
-        const producer = await context
-          .connect()
-          .createProducer({ topic: `${namespace}/${name}`, schema: Schema.string });
-        for (const value of ["a", "b", "c"]) await producer.send({ value, properties });
-      }
-      const stdout = await runPage(context, "docs/incident.md", (commands) =>
-        commands.replace("public/default", namespace).replace(/\b(orders|mails)\b/g, `${namespace}/$1`),
-      );
-      expect(stdout).toMatch(/"deadLetters":3.*"dryRun":true.*"replayed":1.*"replayed":2/s);
-    },
-    180_000,
-  );
-});
+  },
+  { skipReason },
+);

@@ -20,24 +20,30 @@ async function startProcess(context: BehaviourContext<BehaviourBroker>) {
   return { service, ended, lines, numbers };
 }
 
-onEachBroker("a Nest service that receives SIGTERM", (behaviour) => {
-  behaviour("finishes in-flight events, leaves the rest to the next instance and exits", async (context) => {
-    const first = await startProcess(context);
-    const events = Array.from({ length: 40 }, (_, index) => index);
-    await firstValueFrom(connectNestClient(context).emitBatch(context.topic, events));
-    await expect.poll(() => first.numbers("begun").length, { timeout: 30_000 }).toBeGreaterThan(0);
-    first.service.kill("SIGTERM");
-    // Nest re-raises the signal after shutting down.
-    expect(await first.ended).toEqual([null, "SIGTERM"]);
-    const stored = first.numbers("stored");
-    expect(stored.length).toBeLessThan(events.length);
-    expect(new Set(stored)).toEqual(new Set(first.numbers("begun")));
-    expect(first.lines.at(-1)).toBe("database closed");
+const skipReason = process.platform === "win32" ? "Windows cannot send SIGTERM to a child process" : undefined;
 
-    const second = await startProcess(context);
-    const all = (): number[] => [...stored, ...second.numbers("stored")].sort((a, b) => a - b);
-    await expect.poll(all, { timeout: 30_000 }).toEqual(events);
-    second.service.kill("SIGTERM");
-    await second.ended;
-  });
-});
+onEachBroker(
+  "a Nest service that receives SIGTERM",
+  (behaviour) => {
+    behaviour("finishes in-flight events, leaves the rest to the next instance and exits", async (context) => {
+      const first = await startProcess(context);
+      const events = Array.from({ length: 40 }, (_, index) => index);
+      await firstValueFrom(connectNestClient(context).emitBatch(context.topic, events));
+      await expect.poll(() => first.numbers("begun").length, { timeout: 30_000 }).toBeGreaterThan(0);
+      first.service.kill("SIGTERM");
+      // Nest re-raises the signal after shutting down.
+      expect(await first.ended).toEqual([null, "SIGTERM"]);
+      const stored = first.numbers("stored");
+      expect(stored.length).toBeLessThan(events.length);
+      expect(new Set(stored)).toEqual(new Set(first.numbers("begun")));
+      expect(first.lines.at(-1)).toBe("database closed");
+
+      const second = await startProcess(context);
+      const all = (): number[] => [...stored, ...second.numbers("stored")].sort((a, b) => a - b);
+      await expect.poll(all, { timeout: 30_000 }).toEqual(events);
+      second.service.kill("SIGTERM");
+      await second.ended;
+    });
+  },
+  { skipReason },
+);

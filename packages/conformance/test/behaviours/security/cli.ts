@@ -41,10 +41,12 @@ export function cli(behaviour: DeclareBehaviour<OwnBroker>): void {
     const folder = await mkdtemp(join(tmpdir(), "pulsewire-conf-"));
     context.onEnd(() => rm(folder, { recursive: true }));
     const file = join(folder, "client.conf");
+    // A backslash starts an escape in a client.conf.
+    const caFile = broker.tls?.caFile.replaceAll("\\", "/");
     const plugin = "org.apache.pulsar.client.impl.auth.AuthenticationToken";
     await writeFile(
       file,
-      `authPlugin=${plugin}\nauthParams=token:${broker.token("admin")}\ntlsTrustCertsFilePath=${broker.tls?.caFile}`,
+      `authPlugin=${plugin}\nauthParams=token:${broker.token("admin")}\ntlsTrustCertsFilePath=${caFile}`,
     );
     const flags = [
       "--config",
