@@ -54,16 +54,13 @@ export class Availability {
   }
 
   /**
-   * Creates a producer, reader or consumer, or lists partitions. Rejects with a 503 HttpProblem if no broker is
-   * reachable, with the abort reason of `gone`, or with the client's error.
+   * Creates a producer, reader or consumer. Rejects with a 503 HttpProblem if no broker is reachable, with the abort
+   * reason of `gone`, or with the client's error.
    *
    * @param create should stop when its signal aborts. A late result is closed.
    * @param gone aborts when the caller stops waiting
    */
-  async attach<T extends Closable | string[]>(
-    create: (signal: AbortSignal) => Promise<T>,
-    gone?: AbortSignal,
-  ): Promise<T> {
+  async attach<T extends Closable>(create: (signal: AbortSignal) => Promise<T>, gone?: AbortSignal): Promise<T> {
     if (this.isUnreachable) throw unavailable();
     const { connectTimeoutMs, attachTimeoutMs } = this.#options;
     const deadline = new AbortController();
@@ -81,7 +78,7 @@ export class Availability {
       // An aborted `create` may still wait for a silent broker while it cleans up.
       return await untilAborted(deadline.signal, () => creating);
     } catch (error) {
-      creating.then((late) => ("close" in late ? late.close() : undefined)).catch(() => {});
+      creating.then((late) => late.close()).catch(() => {});
       // To the caller, an unresponsive broker is the same as an unreachable one.
       throw PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? unavailable() : error;
     } finally {

@@ -3,10 +3,8 @@ import type { GatewayClient } from "@pulsewire/gateway";
 import type { Availability } from "../broker/availability.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 
-export type SessionClient = GatewayClient & Pick<PulsarClient, "getPartitionsForTopic">;
-
 /** Applies `connectTimeoutMs` and `attachTimeoutMs` to the sessions that the gateway opens. */
-export function clientWithDeadlines(client: PulsarClient, availability: Availability): SessionClient {
+export function clientWithDeadlines(client: PulsarClient, availability: Availability): GatewayClient {
   const attach: Availability["attach"] = (create, gone) =>
     availability.attach(create, gone).catch((error: unknown) => {
       // The gateway responds to a ConnectError with 503.
@@ -18,7 +16,6 @@ export function clientWithDeadlines(client: PulsarClient, availability: Availabi
     createProducer: (options, call) => attach((signal) => client.createProducer(options, { signal }), call?.signal),
     createReader: (options, call) => attach((signal) => client.createReader(options, { signal }), call?.signal),
     subscribe: subscribe as GatewayClient["subscribe"],
-    getPartitionsForTopic: (topic) => attach((signal) => client.getPartitionsForTopic(topic, { signal })),
     close: (options) => client.close(options),
   };
 }

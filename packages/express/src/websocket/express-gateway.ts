@@ -2,13 +2,18 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Logger } from "@pulsewire/client";
-import { type GatewayOptions, type Refusal, type SessionRequest, WebSocketGateway } from "@pulsewire/gateway";
+import {
+  type GatewayClient,
+  type GatewayOptions,
+  type Refusal,
+  type SessionRequest,
+  WebSocketGateway,
+} from "@pulsewire/gateway";
 import { nearestName } from "@pulsewire/protocol/internal";
 import { type Decision, requireAllowed } from "../http/authorization.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { OptionReader } from "../option-reader.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
-import type { SessionClient } from "./client-with-deadlines.ts";
 import { mappedTarget } from "./mapped-target.ts";
 import { divertPlainHandshakes } from "./missing-upgrade.ts";
 import { type RequestedSession, requestedSessions } from "./requested-topics.ts";
@@ -20,8 +25,8 @@ export interface WebSocketOptions extends Omit<GatewayOptions, "client" | "autho
   readonly path?: string | undefined;
   /**
    * Authorizes a session before anything is opened. Return `true` to allow it, `false` for a 403, or `{ status, reason
-   * }`. When set, pattern consumers are rejected because their topics are not known in advance. May be called several
-   * times for a consumer with dead letter topics. By default every caller has the Pulsar client's permissions.
+   * }`. When set, pattern consumers are rejected because their topics are not known in advance. Called once per
+   * handshake, and again for an `initialSubscriptionName`. By default every caller has the Pulsar client's permissions.
    */
   readonly authorize?:
     | ((request: IncomingMessage, session: RequestedSession) => Decision | Promise<Decision>)
@@ -46,7 +51,7 @@ export interface WebSocketOptions extends Omit<GatewayOptions, "client" | "autho
 }
 
 export interface WebSocketParts {
-  readonly client: SessionClient;
+  readonly client: GatewayClient;
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
 }
@@ -61,7 +66,6 @@ export class ExpressGateway {
   readonly #authorize: WebSocketOptions["authorize"];
   readonly #origins: ReadonlySet<string> | undefined;
   readonly #counts: SessionCounts;
-  readonly #client: SessionClient;
   readonly #logger: Logger;
   readonly #gateway: WebSocketGateway;
   /** Requests that `mapTopic` rejected. The gateway responds, so that clients can tell the rejection from a proxy's. */
@@ -83,7 +87,6 @@ export class ExpressGateway {
       read.callback("clientAddress") ?? (({ socket }) => socket.remoteAddress),
     );
     read.finish();
-    this.#client = client;
     this.#logger = logger;
     this.#gateway = new WebSocketGateway({
       logger,
@@ -166,7 +169,7 @@ export class ExpressGateway {
     if (endpoint === undefined) return undefined;
     try {
       const authorize = this.#authorize;
-      for await (const session of requestedSessions(endpoint, request, authorize && this.#client)) {
+      for (const session of requestedSessions(endpoint, request)) {
         if (session.isPattern && (authorize !== undefined || this.#mapTopic !== undefined)) {
           return { status: 403, reason: "Topic patterns are not allowed. List the topics instead." };
         }

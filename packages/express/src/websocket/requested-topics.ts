@@ -1,5 +1,4 @@
 import type { IncomingMessage } from "node:http";
-import type { PulsarClient } from "@pulsewire/client";
 import type { SessionRequest } from "@pulsewire/gateway";
 import { TopicName } from "@pulsewire/protocol";
 import { deadLetterTopicOf, parentTopicOf, withoutPartitionSuffix } from "@pulsewire/protocol/internal";
@@ -9,7 +8,10 @@ import { fullTopicName } from "../broker/topic-name.ts";
 /** The resources that a session will use, after topic mapping. */
 export interface RequestedSession {
   readonly kind: "producer" | "consumer" | "reader";
-  /** Full topic names, including a consumer's dead letter topics. Partitions are reported as their parent topic. */
+  /**
+   * Full topic names, including a consumer's dead letter topics. Partitions are reported as their parent topic. The
+   * default dead letter topic of a partitioned topic stands for those of its partitions.
+   */
   readonly topics: readonly string[];
   /** Set for consumers only. */
   readonly subscription: string | undefined;
@@ -20,18 +22,15 @@ export interface RequestedSession {
 }
 
 /**
- * Yields what must be authorized for a session: the session itself and, as if it were another consumer, the subscription
+ * Returns what must be authorized for a session: the session itself and, as if it were another consumer, the subscription
  * that it creates on its dead letter topics.
  *
- * @param client if set, then yields the same for the default dead letter topics of partitions. They come last because
- * the lookup may create a missing topic, which a denied caller must not cause.
  * @throws HttpProblem 400 for an invalid topic name
  */
-export async function* requestedSessions(
+export function requestedSessions(
   endpoint: NonNullable<SessionRequest["endpoint"]>,
   request: IncomingMessage,
-  client: Pick<PulsarClient, "getPartitionsForTopic"> | undefined,
-): AsyncGenerator<RequestedSession> {
+): RequestedSession[] {
   // Splits the same way as the gateway. `URL` would stop at a `#`.
   const [, ...parameters] = (request.url ?? "/").split("?");
   const query = new URLSearchParams(parameters.join("?"));
@@ -43,23 +42,16 @@ export async function* requestedSessions(
   const isPattern = isMultiTopic && query.has("topicsPattern");
   const kind = isMultiTopic ? "consumer" : endpoint.kind;
   const session = { kind, topics: given.map(authorizedName), subscription, isPattern, isOfPattern: isPattern };
-  const withDeadLetters = (names: readonly string[]): RequestedSession[] => {
-    const topics = names.map(authorizedName);
-    const initial = query.getAll("initialSubscriptionName").map((name) => ({ ...session, topics, subscription: name }));
-    return [{ ...session, topics: [...session.topics, ...topics] }, ...initial];
-  };
+  if (subscription === undefined) return [session];
 
-  if (subscription === undefined) yield session;
-  else if (query.has("deadLetterTopic") || !query.has("maxRedeliverCount")) {
-    yield* withDeadLetters(query.getAll("deadLetterTopic"));
-  } else {
-    const topics = given.map((name) => TopicName.parse(name).toString());
-    yield* withDeadLetters(topics.map((topic) => deadLetterTopicOf(topic, subscription)));
-    if (client === undefined) return;
-    const found = await Promise.all(topics.map((topic) => client.getPartitionsForTopic(topic)));
-    const partitions = found.flat().filter((name) => !topics.includes(name));
-    if (partitions.length > 0) yield* withDeadLetters(partitions.map((name) => deadLetterTopicOf(name, subscription)));
-  }
+  // Allow-lists name the topic's default dead letter topic, although each partition publishes to its own.
+  const deadLetterTopics =
+    query.has("maxRedeliverCount") && !query.has("deadLetterTopic")
+      ? given.map((name) => deadLetterTopicOf(TopicName.parse(name).toString(), subscription))
+      : query.getAll("deadLetterTopic");
+  const topics = deadLetterTopics.map(authorizedName);
+  const initial = query.getAll("initialSubscriptionName").map((name) => ({ ...session, topics, subscription: name }));
+  return [{ ...session, topics: [...session.topics, ...topics] }, ...initial];
 }
 
 /**

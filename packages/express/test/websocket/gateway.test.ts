@@ -202,9 +202,9 @@ it("authorizes the initial subscription of a dead letter topic", async () => {
 
 it.each([
   ["a topic", `${CONSUMER}/whole/a?`, "whole", "whole-a-DLQ"],
-  ["a partitioned topic", `${CONSUMER}/halves/b?`, "halves-partition-1", "halves-partition-1-b-DLQ"],
+  ["a partitioned topic", `${CONSUMER}/halves/b?`, "halves-partition-1", "halves-b-DLQ"],
   ["one partition", `${CONSUMER}/halves-partition-0/c?`, "halves-partition-0", "halves-partition-0-c-DLQ"],
-  ["a list of short names", "/ws/v3/consumer/d?topics=whole,halves&", "halves-partition-0", "halves-partition-0-d-DLQ"],
+  ["a list of short names", "/ws/v3/consumer/d?topics=whole,halves&", "halves-partition-0", "halves-d-DLQ"],
 ])("authorizes the dead letter topic that a consumer of %s publishes to", async (_, path, topic, expected) => {
   const authorize = vi.fn<NonNullable<WebSocketOptions["authorize"]>>(() => true);
   const served = await serveGateway({ authorize });
@@ -218,7 +218,8 @@ it.each([
     consumer.send(JSON.stringify({ type: "negativeAcknowledge", messageId }));
   });
   await (await served.pulsar.client.createProducer({ topic })).send({ value: Buffer.from("poison") });
-  const { name } = await broker.topics.waitFor(expected);
+  await broker.topics.waitFor(`${topic}-${expected.at(-5)}-DLQ`);
+  const name = `persistent://public/default/${expected}`;
   const asked = authorize.mock.calls.map(([, session]) => session).filter(({ topics }) => topics.includes(name));
   expect(asked.map(({ subscription }) => subscription)).toEqual([expected.at(-5), "audit"]);
 });
@@ -226,9 +227,11 @@ it.each([
 it("refuses a consumer if the dead letter topic of one partition is denied", async () => {
   const served = await serveGateway({ authorize: (_, { topics }) => !topics.some((name) => name.endsWith("1-s-DLQ")) });
   broker.broker.createPartitionedTopic("guarded", 2);
-  expect(await open(served, `${CONSUMER}/guarded/s?maxRedeliverCount=1`)).toBe(403);
-  expect(broker.topics.get("guarded-partition-0").subscriptions).toEqual([]);
-  expect(await open(served, `${CONSUMER}/guarded/s?maxRedeliverCount=1&deadLetterTopic=x`)).toBeInstanceOf(WebSocket);
+  expect(await open(served, `${CONSUMER}/guarded-partition-1/s?maxRedeliverCount=1`)).toBe(403);
+  expect(broker.topics.get("guarded-partition-1").subscriptions).toEqual([]);
+  expect(await open(served, `${CONSUMER}/guarded-partition-1/s?maxRedeliverCount=1&deadLetterTopic=x`)).toBeInstanceOf(
+    WebSocket,
+  );
 });
 
 it("does not create a denied topic by looking up its partitions", async () => {
@@ -258,14 +261,15 @@ it.each([
   ["times out", 503, () => new Promise<never>(() => {})],
 ])("refuses a consumer if the partition lookup %s", async (_, status, lookUp) => {
   const served = await serveGateway({ authorize: () => true }, { attachTimeoutMs: 200 });
-  vi.spyOn(served.pulsar.client, "getPartitionsForTopic").mockImplementation(lookUp);
+  // The lookup is the first step of subscribe().
+  vi.spyOn(served.pulsar.client, "subscribe").mockImplementation(lookUp);
   expect(await open(served, `${CONSUMER}/unknown/s?maxRedeliverCount=1`)).toBe(status);
   expect(broker.topics.has("unknown")).toBe(false);
 });
 
 it("refuses a consumer on a shutdown during the partition lookup", async () => {
   const served = await serveGateway({ authorize: () => true });
-  const lookUp = vi.spyOn(served.pulsar.client, "getPartitionsForTopic").mockReturnValue(new Promise(() => {}));
+  const lookUp = vi.spyOn(served.pulsar.client, "subscribe").mockReturnValue(new Promise(() => {}));
   const opening = open(served, `${CONSUMER}/closing/s?maxRedeliverCount=1`);
   await vi.waitFor(() => expect(lookUp).toHaveBeenCalled());
   await served.pulsar.close();
