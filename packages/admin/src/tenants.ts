@@ -2,14 +2,14 @@ import type { CallOptions } from "@pulsewire/client";
 import { OptionReader } from "@pulsewire/client/internal";
 import { isRecord } from "@pulsewire/protocol/internal";
 import type { DeleteOptions } from "./options.ts";
-import { invalidArgument, segment } from "./paths.ts";
+import { segment } from "./paths.ts";
 import { forced, type WebService } from "./web-service.ts";
 
 /** A tenant's settings. */
 export interface TenantInfo {
   /** The clusters that the tenant's namespaces may use. */
   readonly allowedClusters: readonly string[];
-  /** The roles that may manage the tenant. None by default; an update must list them if the tenant has any. */
+  /** The roles that may manage the tenant. None by default. */
   readonly adminRoles?: readonly string[] | undefined;
 }
 
@@ -34,19 +34,12 @@ export class Tenants {
 
   /** Creates a tenant. */
   async createTenant(tenant: string, info: TenantInfo, options?: CallOptions): Promise<void> {
-    await this.#service.send("PUT", tenantPath(tenant), options, { body: { adminRoles: [], ...readInfo(info) } });
+    await this.#service.send("PUT", tenantPath(tenant), options, { body: readInfo(info) });
   }
 
-  /** Replaces a tenant's settings. To remove its admin roles, pass `adminRoles: []`. */
+  /** Replaces a tenant's settings. Without `adminRoles`, it removes the admin roles. */
   async updateTenant(tenant: string, info: TenantInfo, options?: CallOptions): Promise<void> {
-    const [path, given] = [tenantPath(tenant), readInfo(info)];
-    const call = this.#service.callOptions(options);
-    if (given.adminRoles === undefined) {
-      const { adminRoles = [] } = await this.getTenantInfo(tenant, call);
-      const expected = `an array, because it replaces the roles ${adminRoles.join(", ")}; pass [] to remove them`;
-      if (adminRoles.length > 0) throw invalidArgument("adminRoles", undefined, expected);
-    }
-    await this.#service.send("POST", path, call, { body: { adminRoles: [], ...given } });
+    await this.#service.send("POST", tenantPath(tenant), options, { body: readInfo(info) });
   }
 
   /** Deletes a tenant that has no namespaces. `force` needs the broker's `forceDeleteTenantAllowed`. */
@@ -57,8 +50,9 @@ export class Tenants {
 
 /** The broker ignores a misspelled field, and empties a missing one. */
 function readInfo(info: TenantInfo): TenantInfo {
-  // A caller's own object may have unrelated fields, such as the tenant's name.
-  const related = isRecord(info) ? Object.entries(info).filter(([name]) => /role|cluster|admin/i.test(name)) : [];
+  // A caller's own object may have unrelated fields, such as `name` or `adminEmail`.
+  const lacksRoles = isRecord(info) && info.adminRoles === undefined;
+  const related = lacksRoles ? Object.entries(info).filter(([name]) => /role|^admins?$/i.test(name)) : [];
   const given = {
     ...Object.fromEntries(related),
     allowedClusters: info?.allowedClusters,
@@ -68,9 +62,9 @@ function readInfo(info: TenantInfo): TenantInfo {
   const isNames = (value: unknown): value is string[] =>
     Array.isArray(value) && [...value].every((name) => typeof name === "string");
   const allowedClusters = read.required("allowedClusters", [], isNames, "an array of strings");
-  const adminRoles = read.value("adminRoles", undefined, isNames, "an array of strings");
+  const adminRoles = read.value("adminRoles", [], isNames, "an array of strings");
   read.finish();
-  return adminRoles === undefined ? { allowedClusters } : { allowedClusters, adminRoles };
+  return { adminRoles, allowedClusters };
 }
 
 function tenantPath(tenant: string): string {

@@ -15,7 +15,7 @@ it.each<[RegExp, (admin: PulsarAdmin) => Promise<unknown>]>([
     (a) => a.namespaces.setBacklogQuota(NS, { policy, limitSize: 9 }, { type: "message_age" }),
   ],
   [/type must be/, (a) => a.namespaces.removeBacklogQuota(NS, { type: "" as never })],
-  [/limitSize must be/, (a) => a.namespaces.setBacklogQuota(NS, { policy })],
+  [/limitSize must be/, (a) => a.namespaces.setBacklogQuota(NS, { policy, limitTime: 0 })],
   [/limitSize must be/, (a) => a.namespaces.setBacklogQuota(NS, { policy, limit: 5 } as never)],
   [/policy must be one of/, (a) => a.namespaces.setBacklogQuota(NS, { policy: "evict" as never, limitSize: 5 })],
   [/options must be/, (a) => a.namespaces.removeBacklogQuota(NS, "message_age" as never)],

@@ -220,12 +220,11 @@ onEachBroker("the admin client's topic methods", (behaviour) => {
 });
 
 onEachBroker("the admin client's tenant methods", (behaviour) => {
-  behaviour("remove admin roles only if the update says so", async ({ admin: { tenants } }) => {
+  behaviour("remove the admin roles that an update omits", async ({ admin: { tenants } }) => {
     const [tenant, allowedClusters] = [`roles-${randomUUID()}`, ["standalone"]];
     await tenants.createTenant(tenant, { allowedClusters, adminRoles: ["ops"] });
-    await expect(tenants.updateTenant(tenant, { allowedClusters })).rejects.toThrow(/replaces the roles ops/);
-    await tenants.updateTenant(tenant, { allowedClusters, adminRoles: [] });
     await tenants.updateTenant(tenant, { allowedClusters });
+    await expect.poll(async () => (await tenants.getTenantInfo(tenant)).adminRoles).toEqual([]);
     await tenants.deleteTenant(tenant);
   });
 });
