@@ -15,6 +15,9 @@ it.each(["import", "require"] as const)("keeps every runtime export of every rel
   }
 });
 
+/** Shared by the releases, because listing starts a process for each subcommand. */
+let currentFlags: RuntimeApi["flags"] | undefined;
+
 describe.each(releases)("the API of release %s", (release) => {
   const api = readRelease<RuntimeApi>(release, "api.json");
 
@@ -24,7 +27,8 @@ describe.each(releases)("the API of release %s", (release) => {
       // Its subcommands check their values before they see --help, so this compares the help texts.
       it("keeps every flag of pulsewire", { tags: "slow" }, () => {
         const released = Object.entries(api.flags).filter(([name]) => name.split(" ")[0] === command);
-        expect(missing(Object.fromEntries(released), listedFlags(command))).toEqual([]);
+        currentFlags ??= listedFlags(command);
+        expect(missing(Object.fromEntries(released), currentFlags)).toEqual([]);
       });
       continue;
     }
