@@ -1,5 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { expectedStreamSubscription, isScalable, rejected } from "@pulsewire/protocol/internal";
+import { expectedStreamSubscription, isScalable, rejected, warnOnce } from "@pulsewire/protocol/internal";
 import type { Acknowledgeable, AcknowledgeOptions, NegativeAcknowledgeOptions } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import type { RemoveTopicOptions } from "../consumer/multi-topics/multi-topics-consumer.ts";
@@ -7,7 +7,7 @@ import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
 import { publicCall, settleAll } from "../consumer/promises.ts";
 import { toList } from "../consumer/to-list.ts";
-import { InvalidConfigurationError, NotSupportedError } from "../errors.ts";
+import { NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
@@ -48,10 +48,8 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
       try {
         const classic = topics.filter((topic) => !isScalable(topic)).map(parseTopic);
         for (const topic of topics.filter(isScalable)) {
-          const check = (isClassic: boolean): void => this.#checkSubscription(topic, isClassic);
-          const watch = await LayoutWatch.open(topic, context, { ...request, beforeCreate: () => check(false) });
-          const set = this.#addSet(watch, start);
-          check(set.isClassic);
+          const set = this.#addSet(await LayoutWatch.open(topic, context, request), start);
+          this.#checkSubscription(topic, set.isClassic);
           await set.open(signal);
         }
         const found = await Promise.all(classic.map((name) => findPartitions(name, context, request)));
@@ -142,14 +140,14 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     return subscriptionType === "Shared" || (retryEnable && topic === deadLetterPolicy?.retryLetterTopic);
   }
 
-  /** Rejects a name that the controller cannot handle. It works until the topic is migrated, so that only warns. */
+  /** Warns of a name that the controller cannot handle. It works until the first split, and may have a backlog. */
   #checkSubscription(topic: string, isClassic: boolean): void {
     const { subscription, subscriptionMode } = this.#options;
     const expected = expectedStreamSubscription(subscription);
     if (expected === undefined || subscriptionMode !== "Durable" || this.#isQueue(topic)) return;
-    const problem = { option: "subscription", given: JSON.stringify(subscription), expected };
-    if (!isClassic) throw new InvalidConfigurationError(`consumer options for ${topic}`, [problem]);
-    this.#context.logger.warn(`once the topic is migrated, subscription must be ${expected}`, { topic, subscription });
+    const when = isClassic ? "once the topic is migrated, " : "";
+    const message = `${when}subscription "${subscription}" of ${topic} needs ${expected}`;
+    warnOnce(this.#context.logger, "PULSEWIRE_SUBSCRIPTION_NAME", message, { topic, subscription });
   }
 
   #addSet(watch: LayoutWatch, start: SegmentStart<T> | undefined): SegmentSet<T> {

@@ -17,8 +17,6 @@ import { checkScalableName } from "./topic-partitions.ts";
 interface LayoutRequest {
   readonly signal: AbortSignal | undefined;
   readonly autoCreate: boolean;
-  /** Called before a missing topic is created. Throws to prevent that. */
-  readonly beforeCreate?: () => void;
 }
 
 /** Tracks the layout of a `topic://` name, which may still belong to a classic topic. */
@@ -121,10 +119,7 @@ export class LayoutWatch extends Watch {
     const { topic } = this;
     const classicName = classicNameOf(topic);
     const problem = scalableTopicNameProblem(TopicName.parse(classicName).localName);
-    if (problem === undefined) {
-      this.#request.beforeCreate?.();
-      return this.#watch(connection, topic, true, options);
-    }
+    if (problem === undefined) return this.#watch(connection, topic, true, options);
     if (![DEAD_LETTER_SUFFIX, RETRY_SUFFIX].some((suffix) => topic.endsWith(`-${suffix}`))) {
       throw new InvalidTopicNameError(`invalid topic ${JSON.stringify(topic)}: ${problem}`, { topic });
     }

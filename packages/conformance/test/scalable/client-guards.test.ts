@@ -137,12 +137,10 @@ onEachBroker(
         const invalidTopic = { code: "INVALID_TOPIC_NAME" };
         await expect(client.createProducer({ topic: `${topic} x` })).rejects.toMatchObject(invalidTopic);
         await expect(subscribe(client, `${topic}ü`)).rejects.toMatchObject(invalidTopic);
-        const invalidSubscription = { code: "INVALID_CONFIGURATION", problems: [{ option: "subscription" }] };
-        await expect(subscribe(client, topic, { subscription: "a/b" })).rejects.toMatchObject(invalidSubscription);
         const listed = await test.admin.request("GET", "/admin/v2/scalable/public/default");
         expect(JSON.stringify(listed)).not.toContain(topic);
         await createScalable(test.admin, test.topic);
-        await expect(subscribe(client, topic, { subscription: "a;b" })).rejects.toMatchObject(invalidSubscription);
+        await subscribe(client, topic, { subscription: "a;b" });
         await subscribe(client, topic, { subscription: "a/b", subscriptionType: "Shared" });
       });
 
