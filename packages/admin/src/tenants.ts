@@ -1,6 +1,6 @@
 import type { CallOptions } from "@pulsewire/client";
 import { OptionReader } from "@pulsewire/client/internal";
-import { isRecord } from "@pulsewire/protocol/internal";
+import { isRecord, nearestName } from "@pulsewire/protocol/internal";
 import type { DeleteOptions } from "./options.ts";
 import { segment } from "./paths.ts";
 import { forced, type WebService } from "./web-service.ts";
@@ -52,7 +52,7 @@ export class Tenants {
 function readInfo(info: TenantInfo): TenantInfo {
   // A caller's own object may have unrelated fields, such as `name` or `adminEmail`.
   const lacksRoles = isRecord(info) && info.adminRoles === undefined;
-  const related = lacksRoles ? Object.entries(info).filter(([name]) => /role|^admins?$/i.test(name)) : [];
+  const related = lacksRoles ? Object.entries(info).filter(([name]) => meansRoles(name)) : [];
   const given = {
     ...Object.fromEntries(related),
     allowedClusters: info?.allowedClusters,
@@ -65,6 +65,10 @@ function readInfo(info: TenantInfo): TenantInfo {
   const adminRoles = read.value("adminRoles", [], isNames, "an array of strings");
   read.finish();
   return { adminRoles, allowedClusters };
+}
+
+function meansRoles(name: string): boolean {
+  return /^(role|admin)s?$/i.test(name) || nearestName(name, ["adminRoles"]) !== undefined;
 }
 
 function tenantPath(tenant: string): string {

@@ -72,6 +72,7 @@ it.each<[RegExp, (admin: PulsarAdmin) => Promise<unknown>]>([
   [/actions must be/, ({ topics }) => topics.grantPermission("t", "r", [""] as never)],
   [/actions must be/, ({ topics }) => topics.grantPermission("t", "r", ["Consume" as never])],
   [/actions must be/, ({ topics }) => topics.grantPermission("t", "r", undefined as never)],
+  [/adminRols/, ({ tenants }) => tenants.updateTenant("t", { allowedClusters: ["c"], adminRols: ["r"] } as never)],
   [/adminRole\b/, ({ tenants }) => tenants.updateTenant("t", { allowedClusters: ["c"], adminRole: ["r"] } as never)],
   [/allowedClusters must be/, ({ tenants }) => tenants.updateTenant("t", { adminRoles: ["r"] } as never)],
   [/adminRoles must be/, ({ tenants }) => tenants.createTenant("t", { allowedClusters: [], adminRoles: "r" as never })],

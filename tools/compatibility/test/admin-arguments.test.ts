@@ -21,7 +21,7 @@ it("removes a tenant's admin roles if an update omits them", async () => {
 });
 
 it("ignores the caller's own fields in a tenant's settings", async () => {
-  const tenant = { name: "bank", adminEmail: "ops@bank.example", clusterRegion: "eu", allowedClusters };
+  const tenant = { name: "bank", adminEmail: "ops@bank.example", clusterRegion: "eu", roleArn: "a", allowedClusters };
   await tenants.createTenant(tenant.name, tenant);
   expect(await tenants.getTenantInfo("bank")).toEqual({ allowedClusters, adminRoles: [] });
 });
@@ -37,6 +37,8 @@ it("replaces a role's permissions with an empty list", async () => {
 });
 
 it.each(["destination_storage", "message_age"] as const)("sets a %s quota without a limit", async (type) => {
-  await namespaces.setBacklogQuota(NAMESPACE, { policy: "producer_exception" }, { type });
-  expect((await namespaces.getBacklogQuotaMap(NAMESPACE))[type]).toMatchObject({ limitSize: -1, limitTime: -1 });
+  for (const limits of [{}, { limitSize: -1 }, { limitTime: -1 }]) {
+    await namespaces.setBacklogQuota(NAMESPACE, { policy: "producer_exception", ...limits }, { type });
+    expect((await namespaces.getBacklogQuotaMap(NAMESPACE))[type]).toMatchObject({ limitSize: -1, limitTime: -1 });
+  }
 });

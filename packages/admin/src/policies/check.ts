@@ -38,8 +38,10 @@ export function checkPolicy(policy: Policy, value: unknown): unknown {
   }
   // `limit` is the broker's old name for `limitSize`, and comes with every quota that it reports.
   const { limit: _limit, limitSize: _size, limitTime: _time, ...rest } = value;
-  // A quota with only a policy is unlimited. Any other field may be a misspelled limit.
-  const isUnlimited = Object.entries(value).every(([name, field]) => name === "policy" || field === undefined);
+  // A quota without a limit is unlimited. Any other field may be a misspelled limit.
+  const isUnlimited = Object.entries(value).every(
+    ([name, field]) => name === "policy" || field === undefined || field === -1,
+  );
   const checked = checkFields(type.fields, {
     ...rest,
     ["limitSize" in type.fields ? "limitSize" : "limitTime"]: isUnlimited ? -1 : own,
