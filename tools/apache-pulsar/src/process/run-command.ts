@@ -21,9 +21,10 @@ export async function runCommand(
   onLine?: (line: string) => void,
 ): Promise<CommandResult> {
   deadline.check();
-  // Windows needs a shell to run mvn.cmd.
+  // Windows needs a shell to run mvn.cmd, and Node does not quote for it.
   const shell = process.platform === "win32" && file.endsWith(".cmd");
-  const child = spawn(file, [...args], { stdio: ["ignore", "pipe", "pipe"], shell });
+  const quote = (word: string): string => (shell && /[\s&()^]/u.test(word) ? `"${word}"` : word);
+  const child = spawn(quote(file), args.map(quote), { stdio: ["ignore", "pipe", "pipe"], shell });
   const onAbort = (): void => {
     child.kill("SIGKILL");
   };
