@@ -1,13 +1,22 @@
 import { fileURLToPath } from "node:url";
-import { configDefaults, defineConfig } from "vitest/config";
+import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+
+type Settings = NonNullable<TestProjectInlineConfiguration["test"]>;
 
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
-/** Node loads the built workspace packages several times faster than Vite transforms them. */
-export const server = { deps: { external: [/\/dist\/(esm|cjs)\//] } };
-
-/** `npm test` leaves the tests with this tag to the full run. */
-export const tags = [{ name: "slow" }];
+/** `scripts/test-tiers.mjs` chooses tests by project and tag. */
+const tags = [
+  { name: "slow", description: "Runs in the gate, but not in the quick run." },
+  { name: "long", description: "Runs only in the long tier." },
+  { name: "long-on-pulsar", description: "Is a long test on Apache Pulsar, but not on the embedded broker." },
+  { name: "each-node", description: "The file also runs on the other versions of Node." },
+  { name: "each-pulsar", description: "The file also runs on the newer versions of Apache Pulsar." },
+  { name: "proxy", description: "The file also runs through the simulated Pulsar proxy." },
+  { name: "embedded", description: "Added by the behaviour suite to the tests on the embedded broker." },
+  { name: "apache-pulsar", description: "Needs Apache Pulsar. The behaviour suite adds it by itself." },
+];
 
 /** These mock or reload modules, change process-wide state or measure the heap, so each gets a new process. */
 const isolated = [
@@ -20,32 +29,93 @@ const isolated = [
   "**/test/{internal/warn-once,options/mistakes,options/validators,schema/everyday-values}.test.ts",
 ];
 
-/** Starts first, because vitest orders projects by name. Started last, it would finish long after the other files. */
-const first = ["**/test/simulation/simulation.test.ts"];
+/** Vitest starts the largest files first. These are small, but would finish long after the others. */
+const longest =
+  /\/(simulation|test\/api|test\/types|behaviours\/security|guide|programs|long-outage|scenarios)\.test\.ts$/;
 
-/** The unit tests below the current directory. The other suites have their own configuration. */
-export default defineConfig({
-  test: {
-    exclude: [
-      ...configDefaults.exclude,
-      "**/{.pulsewire,dist}/**",
-      "**/test/{behaviours,end-to-end,interop,model,real,resilience,resources,scalable}/**",
-      "tools/package-check/**",
-    ],
-    server,
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (longest.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+  }
+}
+
+const suiteFolders = "behaviours,interop,model,resilience,resources,scalable";
+
+function project(name: string, folder: string, settings: Settings): TestProjectInlineConfiguration {
+  const test: Settings = {
+    name,
     tags,
-    setupFiles: fromRoot("scripts/test-seed.mjs"),
-    // Many tests wait on sockets and child processes.
+    root: fromRoot(folder),
+    // Node loads the built workspace packages several times faster than Vite transforms them.
+    server: { deps: { external: [/\/dist\/(esm|cjs)\//] } },
+    isolate: false,
+    // More than the two cores of CI, because many tests wait on sockets and child processes.
     maxWorkers: 3,
+    testTimeout: 120_000,
+    // A hook may download Apache Pulsar, or wait for its turn on a broker.
+    hookTimeout: 1_200_000,
+    ...settings,
+    globalSetup: [settings.globalSetup ?? []].flat().map((file) => fromRoot(`${folder}/${file}`)),
+    exclude: [...configDefaults.exclude, "**/{.pulsewire,dist}/**", ...(settings.exclude ?? [])],
+  };
+  // Projects can only run together if they have the same number of workers.
+  return { test: { ...test, sequence: { groupOrder: Number(test.maxWorkers) } } };
+}
+
+function unit(name: string, { exclude = [], ...settings }: Settings): TestProjectInlineConfiguration {
+  return project(name, ".", {
+    exclude: [...exclude, `**/test/{${suiteFolders},end-to-end,real}/**`, "tools/package-check/**"],
+    maxWorkers: 4,
+    setupFiles: "scripts/test-seed.mjs",
     testTimeout: 60_000,
     hookTimeout: 60_000,
+    ...settings,
+  });
+}
+
+function behaviours(name: string, broker: string, maxWorkers: number): TestProjectInlineConfiguration {
+  const { PULSEWIRE_PEERS, PULSEWIRE_PULSAR_VERSION, PULSAR_SERVICE_URL } = process.env;
+  // An external broker's version is unknown until the global setup asks for it.
+  const mayBePulsar5 = broker !== "embedded" && (PULSEWIRE_PULSAR_VERSION?.startsWith("5") || PULSAR_SERVICE_URL);
+  return project(name, "packages/conformance", {
+    include: [`test/{${suiteFolders}}/**/*.test.ts`],
+    exclude: [
+      ...(PULSEWIRE_PEERS === "all" ? [] : ["test/interop/scenarios.test.ts"]),
+      ...(PULSEWIRE_PEERS ? [] : ["test/interop/**"]),
+      ...(mayBePulsar5 ? [] : ["test/scalable/**"]),
+    ],
+    env: { PULSEWIRE_BROKERS: broker },
+    globalSetup: "src/run/global-setup.ts",
+    maxWorkers,
+    // Vitest does not pass its own flag on to projects.
+    maxConcurrency: Number(process.env["PULSEWIRE_MAX_CONCURRENCY"] ?? 12),
+    testTimeout: 60_000,
+  });
+}
+
+const real = ["test/real/*.test.ts"];
+const globalSetup = "src/global-setup.ts";
+const tutorial = ["test/tutorial.test.ts"];
+const installs = { globalSetup, testTimeout: 300_000 };
+
+export default defineConfig({
+  test: {
+    tags,
+    sequence: { sequencer: LongestFirst },
     projects: [
-      { extends: true, test: { name: "first", include: first } },
-      {
-        extends: true,
-        test: { name: "unit", include: ["**/test/**/*.test.ts"], exclude: [...first, ...isolated], isolate: false },
-      },
-      { extends: true, test: { name: "isolated", include: isolated } },
+      unit("unit-isolated", { include: isolated, isolate: true }),
+      unit("unit-shared", { include: ["**/test/**/*.test.ts"], exclude: isolated }),
+      behaviours("embedded", "embedded", 7),
+      // Apache Pulsar needs much of the CPU for itself.
+      behaviours("pulsar", "apache-pulsar", 4),
+      project("docs", "tools/readme-programs", { include: real, globalSetup }),
+      project("tutorial", "tools/package-check", { include: tutorial }),
+      project("installs", "tools/package-check", { ...installs, include: ["test/*.test.ts"], exclude: tutorial }),
+      project("release", "tools/package-check", { ...installs, include: ["test/before-release/*.test.ts"] }),
+      project("apps", "apps/start", { include: ["test/end-to-end/*.test.ts"], isolate: true, maxWorkers: 2 }),
+      project("go", "tools/go-client-suite", { include: real, globalSetup, maxConcurrency: 8 }),
+      project("launcher", "tools/apache-pulsar", { include: real, maxWorkers: 2, testTimeout: 180_000 }),
     ],
   },
 });

@@ -10,10 +10,10 @@ import { repository } from "./pnpm.mjs";
 import { log } from "./progress.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
 
-/** CI does the full run on this version. */
+/** CI runs on this version. */
 export const mainVersion = "24.24.0";
 
-/** The full run adds a selection on these. The first is the oldest that `engines` allows. */
+/** The tests tagged `each-node` also run on these. The first is the oldest that `engines` allows. */
 export const otherVersions = ["20.19.0", "22.24.0", "26.15.1"];
 
 const isWindows = process.platform === "win32";

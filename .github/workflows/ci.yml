@@ -4,18 +4,24 @@ on:
   push:
     branches: [main]
   pull_request:
+  # These two also run the long tier: every night, and by hand before a release.
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
+    env:
+      FLAGS: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--all' || '' }}
     steps:
       - uses: actions/checkout@v4
       # Provides npm. .ci/run installs the versions in scripts/node-versions.mjs and tests on those.
@@ -29,6 +35,7 @@ jobs:
           cache: maven
           cache-dependency-path: "**/pom*.xml"
       - uses: actions/setup-go@v5
+        if: env.FLAGS == '--all'
         with:
           go-version: stable
           cache: false
@@ -37,5 +44,19 @@ jobs:
           path: |
             ~/.cache/pulsewire
             .turbo
-          key: pulsewire-${{ hashFiles('tools/apache-pulsar/pom*.xml', 'packages/conformance/interop/**') }}
-      - run: .ci/run
+          key: pulsewire${{ env.FLAGS }}-${{ hashFiles('tools/apache-pulsar/pom*.xml', 'packages/conformance/interop/**') }}
+      - run: .ci/run $FLAGS
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: "24"
+      - run: npm test

@@ -13,6 +13,8 @@ export interface SharedPulsar extends AsyncDisposable {
   /** `ws://host:port`, without the `/ws/v2/...` path. */
   readonly webSocketUrl: string;
   readonly admin: PulsarAdmin;
+  /** Undefined for an external instance. */
+  readonly logFile?: string;
   /** Whether the instance was already running, including one started earlier in this test run. */
   readonly isExternal: boolean;
   /** Stops the instance unless it is external. */
@@ -57,6 +59,7 @@ export async function acquireShared(options: StandaloneOptions = {}): Promise<Sh
     adminUrl: standalone.adminUrl,
     webSocketUrl,
     admin,
+    logFile: standalone.logFile,
     isExternal: false,
     close,
     [Symbol.asyncDispose]: close,

@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { describe, expect, it } from "vitest";
 import { listedFlags } from "../src/flags.ts";

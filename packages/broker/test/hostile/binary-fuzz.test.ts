@@ -1,3 +1,4 @@
+// @module-tag slow
 import { TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { EmbeddedBroker } from "../../src/embedded-broker.ts";

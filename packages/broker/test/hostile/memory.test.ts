@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { encodeCommand, SubType, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { RawClient } from "../server/raw-client.ts";

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { TopicName } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import { EmbeddedBroker } from "../../src/embedded-broker.ts";

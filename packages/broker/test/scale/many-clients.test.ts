@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { decodeEntry, encodeCommand, encodeSendFrame, SubType, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { Bystander, connectTo, nextOf, openProducer } from "../hostile/bystander.ts";

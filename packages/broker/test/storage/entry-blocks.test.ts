@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { expect, it } from "vitest";
 import { EntryBlocks } from "../../src/storage/entry-blocks.ts";
 

@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { inflateSync } from "node:zlib";
 import { compressionRegistry } from "@pulsewire/protocol";
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs";

@@ -1,4 +1,6 @@
 import { createAdmin, quickStart, startCluster, startStandalone } from "@pulsewire/apache-pulsar";
+import { inject } from "vitest";
+import { borrowBroker } from "../run/broker-pool.ts";
 import type { BrokerAdapter, BrokerUnderTest, Capability } from "./broker-adapter.ts";
 import { missingBroker, type SharedBrokerState } from "./shared-broker.ts";
 
@@ -10,6 +12,7 @@ export function createApachePulsarAdapter(state: SharedBrokerState): BrokerAdapt
     name,
     shared: sharedBroker(state),
     missing: (capability) => missing(state, capability),
+    borrow: (profile) => borrowBroker(inject("brokerPoolPort"), profile),
     startOwn: async (options) => await startStandalone({ ...quickStart, ...options }),
     startCluster: async (options) => await startCluster({ ...quickStart, ...options }),
   };
@@ -17,8 +20,16 @@ export function createApachePulsarAdapter(state: SharedBrokerState): BrokerAdapt
 
 function sharedBroker(state: SharedBrokerState): BrokerUnderTest {
   if (state.kind === "missing") return missingBroker(name, state.version);
-  const { version, serviceUrl, directUrl, adminUrl } = state;
-  return { name, version, serviceUrl, directUrl, adminUrl, admin: createAdmin(adminUrl, process.env["PULSAR_TOKEN"]) };
+  const { version, serviceUrl, directUrl, adminUrl, logFile } = state;
+  return {
+    name,
+    version,
+    serviceUrl,
+    directUrl,
+    adminUrl,
+    logFile,
+    admin: createAdmin(adminUrl, process.env["PULSAR_TOKEN"]),
+  };
 }
 
 function missing(state: SharedBrokerState, capability: Capability): string | undefined {

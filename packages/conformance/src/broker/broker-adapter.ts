@@ -1,5 +1,6 @@
 import type { PulsarAdmin } from "@pulsewire/admin";
 import type { BrokerHandle, Standalone, StandaloneOptions, StartOptions } from "@pulsewire/apache-pulsar";
+import type { Profile } from "../run/profiles.ts";
 
 export type BrokerName = "apache-pulsar" | "embedded";
 
@@ -17,17 +18,15 @@ export interface BrokerUnderTest {
   /** `http://host:port` of the admin REST API. */
   readonly adminUrl: string;
   readonly admin: PulsarAdmin;
+  readonly logFile?: string | undefined;
 }
 
 export type OwnBrokerOptions = StartOptions & Pick<StandaloneOptions, "advertisedListeners">;
 
 /** Lifecycle of a broker process. Data and ports survive a restart. */
-export type Restartable = Pick<Standalone, "state" | "start" | "stop" | "kill" | "restart">;
+export type Restartable = Pick<Standalone, "start" | "stop" | "kill" | "restart">;
 
-/**
- * A broker dedicated to one test file. It supports custom settings, TLS and tokens, and keeps its data when it is
- * stopped, restarted or killed.
- */
+/** A broker with custom settings, TLS or tokens. It keeps its data when it is stopped, restarted or killed. */
 export type OwnBroker = Restartable &
   Pick<
     Standalone,
@@ -62,6 +61,8 @@ export interface BrokerAdapter {
   readonly shared: BrokerUnderTest;
   /** Returns why a capability is unavailable in this run, or undefined if it is available. */
   missing(capability: Capability): string | undefined;
+  /** Provides a broker with a profile's settings, until it is closed. */
+  borrow(profile: Profile): Promise<OwnBroker>;
   /** Starts a dedicated broker. */
   startOwn(options?: OwnBrokerOptions): Promise<OwnBroker>;
   /** Starts a dedicated cluster. */

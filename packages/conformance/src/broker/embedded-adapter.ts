@@ -1,5 +1,6 @@
 import { PulsarAdmin } from "@pulsewire/admin";
 import { EmbeddedCluster } from "@pulsewire/broker";
+import { profiles } from "../run/profiles.ts";
 import type { BrokerAdapter, BrokerUnderTest, ClusterBroker, OwnCluster } from "./broker-adapter.ts";
 import { EmbeddedInstance } from "./embedded-instance.ts";
 import { toEmbeddedConfig } from "./embedded-settings.ts";
@@ -13,6 +14,8 @@ export function createEmbeddedAdapter(state: SharedBrokerState): BrokerAdapter {
     name,
     shared: sharedBroker(state),
     missing: () => (state.kind === "missing" ? state.reason : undefined),
+    // It starts so quickly that sharing would only make tests wait for their turn.
+    borrow: (profile) => EmbeddedInstance.start(profiles[profile]),
     startOwn: async (options = {}) => await EmbeddedInstance.start(options),
     startCluster: async ({ brokers = 2, config = {} } = {}) =>
       handleOf(await EmbeddedCluster.start({ brokers, config: toEmbeddedConfig(config) })),

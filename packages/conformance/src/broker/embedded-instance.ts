@@ -92,10 +92,6 @@ export class EmbeddedInstance implements OwnBroker {
     return instance;
   }
 
-  get state(): "stopped" | "running" {
-    return this.#state.kind;
-  }
-
   get serviceUrl(): string {
     return this.#address().serviceUrl;
   }

@@ -9,6 +9,7 @@ export type SharedBrokerState =
 declare module "vitest" {
   interface ProvidedContext {
     readonly brokers: readonly SharedBrokerState[];
+    readonly brokerPoolPort: number;
   }
 }
 

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { isStrict } from "@pulsewire/apache-pulsar";
-import { report } from "../run/environment.ts";
+import { chosenPeers, report } from "../run/environment.ts";
 import { interopFolder, type PeerCommand } from "./peer-build.ts";
 import { buildGo, buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 
@@ -28,10 +28,11 @@ const builders: Readonly<Record<PeerName, () => Promise<PeerCommand>>> = {
   go: buildGo,
 };
 
-/** Builds each peer once per machine. A failed build skips the peer, or fails the run in strict mode. */
+/** Builds each chosen peer once per machine. A failed build skips the peer, or fails the run in strict mode. */
 export async function preparePeers(): Promise<readonly PeerState[]> {
   const states: PeerState[] = [];
   for (const name of Object.keys(builders) as PeerName[]) {
+    if (chosenPeers() !== "all" && chosenPeers() !== name) continue;
     try {
       states.push({ kind: "ready", name, program: await builders[name]() });
     } catch (error) {

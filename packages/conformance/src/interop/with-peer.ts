@@ -25,6 +25,7 @@ export function withPeer(
         groupFixture(start, (peer) => peer[Symbol.asyncDispose]()),
       );
     },
-    { skipReason: reason },
+    // The local tier needs no other tool, and the gate only Java.
+    { skipReason: reason, tags: (broker) => (name === "java" && broker === "apache-pulsar" ? [] : ["long"]) },
   );
 }

@@ -1,4 +1,5 @@
-import type { BrokerAdapter } from "../broker/broker-adapter.ts";
+import type { BrokerAdapter, OwnBroker, OwnBrokerOptions } from "../broker/broker-adapter.ts";
+import { profiles } from "../run/profiles.ts";
 import { startPulsarProxy } from "./pulsar-proxy.ts";
 
 interface Started {
@@ -8,12 +9,12 @@ interface Started {
 
 /** Puts a simulated proxy in front of each broker and cluster that a test starts, except those with credentials. */
 export function behindProxy(adapter: BrokerAdapter): BrokerAdapter {
+  const wrap = async (broker: OwnBroker, { auth, tls, advertisedListeners }: OwnBrokerOptions): Promise<OwnBroker> =>
+    auth || tls || advertisedListeners ? broker : await withProxy(broker);
   return {
     ...adapter,
-    startOwn: async (options = {}) => {
-      const broker = await adapter.startOwn(options);
-      return options.auth || options.tls || options.advertisedListeners ? broker : await withProxy(broker);
-    },
+    borrow: async (profile) => await wrap(await adapter.borrow(profile), profiles[profile]),
+    startOwn: async (options = {}) => await wrap(await adapter.startOwn(options), options),
     startCluster: async (options) => await withProxy(await adapter.startCluster(options)),
   };
 }

@@ -58,8 +58,8 @@ async function provideApachePulsar(): Promise<ProvidedBroker> {
       : `starting Apache Pulsar ${chooseVersion()}`,
   );
   const pulsar = await acquireShared(quickStart);
-  const { serviceUrl, adminUrl } = pulsar;
+  const { serviceUrl, adminUrl, logFile } = pulsar;
   const kind = pulsar.isExternal ? "external" : "started";
   const version = await pulsar.admin.brokers.getVersion();
-  return { state: { kind, name, version, serviceUrl, adminUrl }, close: () => pulsar.close() };
+  return { state: { kind, name, version, serviceUrl, adminUrl, logFile }, close: () => pulsar.close() };
 }

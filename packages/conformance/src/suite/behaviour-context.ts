@@ -14,17 +14,19 @@ export interface BehaviourBroker {
   /** The broker's own URL, if `serviceUrl` is a proxy's. */
   readonly directUrl?: string | undefined;
   readonly admin: PulsarAdmin;
-  /** Set for an Apache Pulsar instance that the test file started. */
-  readonly logFile?: string;
+  /** Set for an Apache Pulsar instance that the run started. */
+  readonly logFile?: string | undefined;
 }
 
-/** Gives each test a unique topic and resources that are closed when it ends. Arrow methods can be destructured. */
+/** Gives each test its own namespace, and resources that are closed when it ends. Arrow methods can be destructured. */
 export class BehaviourContext<B extends BehaviourBroker> {
   readonly broker: B;
   /** The broker's Pulsar version, such as `5.0.1`. */
   readonly version: string;
   /** Aborts when the test times out. */
   readonly signal: AbortSignal;
+  /** Keeps the test's bundles, system topics and policies apart from those of other tests. */
+  readonly namespace: string = `public/test-${randomBytes(5).toString("hex")}`;
   /** A unique topic, auto-created on first use. */
   readonly topic: string;
   readonly #topics: string[] = [];
@@ -35,6 +37,11 @@ export class BehaviourContext<B extends BehaviourBroker> {
     this.version = version;
     this.signal = signal;
     this.topic = this.newTopic();
+  }
+
+  /** Creates the test's namespace. */
+  async begin(): Promise<void> {
+    await this.admin.namespaces.createNamespace(this.namespace);
   }
 
   get admin(): PulsarAdmin {
@@ -49,9 +56,9 @@ export class BehaviourContext<B extends BehaviourBroker> {
   /** Returns whether the broker has this Pulsar version, such as `4.2`, or a newer one. */
   readonly since = (version: string): boolean => isAtLeast(this.version, version);
 
-  /** Returns another unique topic name. */
-  readonly newTopic = (namespace = "public/default"): string => {
-    const topic = `persistent://${namespace}/conformance-${randomBytes(6).toString("hex")}`;
+  /** Returns another unique topic name. It is short, because brokers only watch patterns of up to 50 characters. */
+  readonly newTopic = (namespace = this.namespace): string => {
+    const topic = `persistent://${namespace}/t-${randomBytes(6).toString("hex")}`;
     this.#topics.push(topic);
     return topic;
   };

@@ -13,14 +13,18 @@ import { createAdapter } from "../broker/create-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
 import { knownFailure } from "../known-failures/known-failures.ts";
 import { whySkippedBehindProxy } from "../pulsar-proxy/skipped.ts";
+import type { Profile } from "../run/profiles.ts";
 import { type BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
-/** Declares one test. `timeoutMs` defaults to 60,000. */
+/** Declares one test. `timeoutMs` defaults to 60,000. `vitest.config.ts` describes the tags. */
 export type DeclareBehaviour<B extends BehaviourBroker> = (
   name: string,
   body: (context: BehaviourContext<B>) => Promise<void>,
   timeoutMs?: number,
+  tags?: string[],
 ) => void;
+
+type DeclareGroup = (behaviour: DeclareBehaviour<OwnBroker>, brokerName: BrokerName) => void;
 
 /** `admin` uses the first running broker. */
 export interface ClusterUnderTest extends BehaviourBroker {
@@ -32,15 +36,20 @@ export interface GroupOptions {
   readonly minVersion?: string | undefined;
 }
 
+interface SharedGroupOptions extends GroupOptions {
+  readonly skipReason?: string | undefined;
+  readonly tags?: (broker: BrokerName) => readonly string[];
+}
+
 /** Declares tests that run on the shared instance of each kind of broker, unless there is a `skipReason`. */
 export function onEachBroker(
   title: string,
   declare: (behaviour: DeclareBehaviour<BrokerUnderTest>, broker: BrokerUnderTest) => void,
-  { minVersion, skipReason }: GroupOptions & { readonly skipReason?: string | undefined } = {},
+  { minVersion, skipReason, tags }: SharedGroupOptions = {},
 ): void {
   forEachAdapter(title, minVersion, (adapter, state) => {
     const reason = state.kind === "missing" ? state.reason : skipReason;
-    group(title, adapter, reason, () =>
+    group(title, adapter, reason, tags?.(adapter.name) ?? [], () =>
       declare(
         declarer(title, adapter, () => adapter.shared),
         adapter.shared,
@@ -49,31 +58,45 @@ export function onEachBroker(
   });
 }
 
-/** Declares tests that run on a dedicated broker, which they can configure, stop and kill. */
+/** Declares tests that run on a broker with a profile's settings. */
+export function onProfile(title: string, profile: Profile, declare: DeclareGroup): void {
+  forEachAdapter(title, undefined, (adapter) =>
+    brokerGroup(title, adapter, [], () => adapter.borrow(profile), declare),
+  );
+}
+
+/** Declares tests whose settings fit no profile. They need another JVM, so they are long tests on Apache Pulsar. */
 export function onOwnBroker(
   title: string,
   { minVersion, ...options }: OwnBrokerOptions & GroupOptions,
-  declare: (behaviour: DeclareBehaviour<OwnBroker>, brokerName: BrokerName) => void,
+  declare: DeclareGroup,
 ): void {
   forEachAdapter(title, minVersion, (adapter) => {
-    group(title, adapter, adapter.missing("own-instance"), () => {
-      const own = groupFixture(
-        () => adapter.startOwn(options),
-        (broker) => broker.close(),
-      );
-      declare(declarer(title, adapter, own), adapter.name);
-    });
+    brokerGroup(title, adapter, ["long-on-pulsar"], () => adapter.startOwn(options), declare);
   });
 }
 
-/** Declares tests that run on a dedicated cluster. */
+function brokerGroup(
+  title: string,
+  adapter: BrokerAdapter,
+  tags: readonly string[],
+  start: () => Promise<OwnBroker>,
+  declare: DeclareGroup,
+): void {
+  group(title, adapter, adapter.missing("own-instance"), tags, () => {
+    const broker = groupFixture(start, (started) => started.close());
+    declare(declarer(title, adapter, broker), adapter.name);
+  });
+}
+
+/** Declares tests that run on a dedicated cluster. They are long tests on Apache Pulsar. */
 export function onOwnCluster(
   title: string,
   { minVersion, ...options }: StartOptions & GroupOptions & { readonly brokers?: number },
   declare: (behaviour: DeclareBehaviour<ClusterUnderTest>) => void,
 ): void {
   forEachAdapter(title, minVersion, (adapter) => {
-    group(title, adapter, adapter.missing("cluster"), () => {
+    group(title, adapter, adapter.missing("cluster"), ["long-on-pulsar"], () => {
       const own = groupFixture(
         () => adapter.startCluster(options),
         (cluster) => cluster.close(),
@@ -104,19 +127,29 @@ function forEachAdapter(
   for (const state of states) declare(createAdapter(state), state);
 }
 
-function group(title: string, adapter: BrokerAdapter, reason: string | undefined, declare: () => void): void {
-  if (reason === undefined) describe(`${title} [${adapter.name}]`, declare);
-  else describe.skip(`${title} [${adapter.name}] (skipped: ${reason})`, declare);
+function group(
+  title: string,
+  adapter: BrokerAdapter,
+  reason: string | undefined,
+  tags: readonly string[],
+  declare: () => void,
+): void {
+  const options = { tags: [adapter.name, ...tags] };
+  if (reason === undefined) describe(`${title} [${adapter.name}]`, options, declare);
+  else describe.skip(`${title} [${adapter.name}] (skipped: ${reason})`, options, declare);
 }
 
 /** Starts a resource before a group's tests and closes it after them. Returns its getter. */
 export function groupFixture<T>(start: () => Promise<T>, close: (instance: T) => Promise<void>): () => T {
   let instance: T | undefined;
+  let starting: Promise<T> | undefined;
   beforeAll(async () => {
-    instance = await start();
+    starting = start();
+    instance = await starting;
   });
   afterAll(async () => {
-    if (instance !== undefined) await close(instance);
+    // A start that outlasted its hook must be closed too, or it would keep its turn on a broker.
+    await starting?.then(close, () => {});
   });
   return () => {
     if (instance === undefined) throw new Error("this group's fixture is only available inside its tests");
@@ -129,7 +162,7 @@ function declarer<B extends BehaviourBroker>(
   adapter: BrokerAdapter,
   broker: () => B,
 ): DeclareBehaviour<B> {
-  return (name, body, timeoutMs = 60_000) => {
+  return (name, body, timeoutMs = 60_000, tags = []) => {
     const failure = knownFailure(adapter.name, title, name);
     const run = async ({ signal, onTestFinished }: TestContext): Promise<void> => {
       const context = new BehaviourContext(broker(), adapter.shared.version, signal);
@@ -138,11 +171,12 @@ function declarer<B extends BehaviourBroker>(
         if (failure === undefined) await context.explain(task.result?.errors?.[0]);
         await context.end();
       }, timeoutMs);
+      await context.begin();
       await body(context);
     };
     const skipReason = whySkippedBehindProxy(title, name);
-    if (skipReason !== undefined) it.skip(`${name} (skipped: ${skipReason})`, run);
-    else if (failure === undefined) it(name, { timeout: timeoutMs }, run);
-    else it.fails(`${name} (known failure: ${failure})`, { timeout: timeoutMs }, run);
+    if (skipReason !== undefined) it.skip(`${name} (skipped: ${skipReason})`, { tags }, run);
+    else if (failure === undefined) it(name, { timeout: timeoutMs, tags }, run);
+    else it.fails(`${name} (known failure: ${failure})`, { timeout: timeoutMs, tags }, run);
   };
 }

@@ -1,7 +1,6 @@
 import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts";
-import { topicForUnknownListener } from "../../src/suite/unknown-listener.ts";
 
 onEachBroker("HTTP lookup", (behaviour) => {
   behaviour("resolves a topic", async ({ broker, connect, topic }) => {
@@ -50,9 +49,7 @@ onEachBroker("HTTP lookup", (behaviour) => {
 });
 
 onEachBroker("an unknown listener", (behaviour) => {
-  behaviour("is named in the error of both binary and HTTP lookups", async (context) => {
-    const { broker, connect } = context;
-    const topic = await topicForUnknownListener(context);
+  behaviour("is named in the error of both binary and HTTP lookups", async ({ broker, connect, topic }) => {
     for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
       const client = connect({ serviceUrl, listenerName: "no-such-listener", operationTimeoutMs: 1000 });
       const refused = client.createProducer({ topic });

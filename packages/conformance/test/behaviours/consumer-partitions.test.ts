@@ -1,3 +1,4 @@
+// @module-tag proxy
 import { MessageId } from "@pulsewire/client";
 import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";

@@ -1,3 +1,4 @@
+// @module-tag proxy
 import { randomBytes } from "node:crypto";
 import type { Consumer } from "@pulsewire/client";
 import { expect } from "vitest";
@@ -71,7 +72,9 @@ onEachBroker("a pattern consumer", (behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["b"]);
   });
 
-  behaviour("polls when the broker cannot watch the pattern", async ({ connect, topic }) => {
+  behaviour("polls when the broker cannot watch the pattern", async ({ connect, newTopic }) => {
+    // A pattern without a namespace matches in this one.
+    const topic = newTopic("public/default");
     const client = connect();
     // Brokers support neither lookahead nor patterns this long.
     const patterns = [
@@ -90,7 +93,8 @@ onEachBroker("a pattern consumer", (behaviour) => {
     expect([...(consumers[0]?.topics.keys() ?? [])]).toEqual([`${topic}-a`]);
   });
 
-  behaviour("matches a count with a leading zero, which the broker reads as text", async ({ connect, topic }) => {
+  behaviour("matches a count with a leading zero, which the broker reads as text", async ({ connect, newTopic }) => {
+    const topic = newTopic("public/default");
     const client = connect();
     await publish(client, `${topic}-zero-xx`, ["a"]);
     // Short, because the broker ignores a long pattern.

@@ -118,7 +118,7 @@ onEachBroker("a dead letter topic", (behaviour) => {
       const { topic, admin, broker } = context;
       const client = context.connect({ serviceUrl: broker[lookup] });
       const subscription = `legacy-${randomBytes(6).toString("hex")}`;
-      const legacy = (suffix: string): string => `persistent://public/default/${subscription}-${suffix}`;
+      const legacy = (suffix: string): string => `persistent://${context.namespace}/${subscription}-${suffix}`;
       const exists = new Set<string>(existing);
       const expected = (suffix: string): string =>
         useLegacyTopics && exists.has(suffix) ? legacy(suffix) : `${topic}-${subscription}-${suffix}`;

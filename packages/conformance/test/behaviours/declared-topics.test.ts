@@ -1,3 +1,4 @@
+// @module-tag each-pulsar
 import { type TopicChange, workerTopics } from "@pulsewire/admin";
 import { expect } from "vitest";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";

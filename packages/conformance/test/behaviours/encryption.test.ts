@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { randomBytes } from "node:crypto";
 import { namespacePath } from "@pulsewire/admin";
 import {
@@ -232,9 +233,7 @@ onEachBroker("encrypted messages", (behaviour) => {
   });
 
   behaviour("are accepted by a namespace that requires encryption, unlike plaintext", async (context) => {
-    const { admin, connect, newTopic } = context;
-    const namespace = "public/secrets-only";
-    await admin.namespaces.createNamespace(namespace).catch(() => {});
+    const { admin, connect, newTopic, namespace } = context;
     await admin.request("POST", `${namespacePath(namespace)}/encryptionRequired`, { body: true });
     const topic = newTopic(namespace);
     const client = connect({ operationTimeoutMs: 2000 });
@@ -243,9 +242,7 @@ onEachBroker("encrypted messages", (behaviour) => {
     await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "BROKER_METADATA" });
   });
 
-  behaviour("are deduplicated by sequence id", async ({ admin, connect, newTopic }) => {
-    const namespace = "public/deduplicated-secrets";
-    await admin.namespaces.createNamespace(namespace).catch(() => {});
+  behaviour("are deduplicated by sequence id", async ({ admin, connect, newTopic, namespace }) => {
     await admin.namespaces.setDeduplicationStatus(namespace, true);
     const topic = newTopic(namespace);
     const producer = await connect().createProducer({ topic, name: "p", ...forAlice });

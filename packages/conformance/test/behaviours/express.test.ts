@@ -1,3 +1,4 @@
+// @module-tag each-pulsar
 import express from "express";
 import { expect, vi } from "vitest";
 import { readEvents } from "../../src/express/event-stream.ts";

@@ -41,11 +41,11 @@ onEachBroker("the retry topic of a Java consumer", (behaviour) => {
       expect(await receive(audit, 1)).toMatchObject([{ properties: { RECONSUMETIMES: "3" } }]);
     });
 
-    behaviour(`is not created with the ${lookup}`, async ({ admin, broker, connect, topic }) => {
+    behaviour(`is not created with the ${lookup}`, async ({ admin, broker, connect, topic, namespace }) => {
       const topics = [`${topic}-b`, `${topic}-a`];
       const consumer = await connect({ serviceUrl: broker[lookup] }).subscribe({ topics, ...retrying });
       expect([...consumer.topics.keys()]).toEqual([...topics, `${topic}-b-s-RETRY`]);
-      expect(await admin.topics.getList("public/default")).not.toContain(`${topic}-a-s-RETRY`);
+      expect(await admin.topics.getList(namespace)).not.toContain(`${topic}-a-s-RETRY`);
     });
   }
 
@@ -69,7 +69,7 @@ onEachBroker("the retry topic of a Java consumer", (behaviour) => {
     for (const name of ["topicFailed", "topicRemoved"] as const) consumer.on(name, () => events.push(name));
     await admin.topics.delete(retryTopic, { force: true });
     await eventually(async () => expect([events, consumer.state]).toEqual([["topicRemoved"], "ready"]));
-    expect(await admin.topics.getList("public/default")).not.toContain(retryTopic);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(retryTopic);
   });
 
   behaviour("is left alone if retryLetterTopic is set", async (context) => {

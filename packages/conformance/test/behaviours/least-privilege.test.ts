@@ -1,3 +1,5 @@
+// @module-tag slow
+// @module-tag each-pulsar
 import { describe } from "vitest";
 import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { clientRows } from "./security/least-privilege/client-rows.ts";

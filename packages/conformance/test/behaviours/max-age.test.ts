@@ -1,3 +1,4 @@
+// @module-tag slow
 import { HttpProblem } from "@pulsewire/express";
 import { type Producer, Schema } from "@pulsewire/websocket";
 import { EventSource } from "eventsource";

@@ -160,7 +160,7 @@ onEachBroker("a client behind a SOCKS5 or SNI proxy", (behaviour) => {
       ask({ ...socks5, serviceUrl: `pulsar://${HIDDEN}` }),
       ask({ ...socks5, serviceUrl: `http://${HIDDEN}`, socks5ProxyScope: "BOTH", lookupTimeoutMs: 200 }),
       ask({ proxyServiceUrl: `pulsar+ssl://${address}`, proxyProtocol: "SNI", serviceUrl: `pulsar+ssl://${HIDDEN}` }),
-      admin.topics.getList("public/default"),
+      admin.topics.getList(context.namespace),
     ];
     for (const error of await Promise.all(attempts.map((attempt) => attempt.catch(String)))) {
       expect(error).toMatch(new RegExp(`timed out after 200 ms .* proxy ${address}`));

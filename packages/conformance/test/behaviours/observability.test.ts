@@ -91,7 +91,7 @@ onEachBroker("observability", (behaviour) => {
       isHealthy: true,
       topics: [{ topic: missing, broker: expect.any(String) }],
     });
-    expect(await admin.topics.getList("public/default")).not.toContain(missing);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(missing);
     for (const connection of proxy.connections) connection.stall("toClient");
     expect(await client.checkHealth({ timeoutMs: 500 })).toMatchObject({
       isHealthy: false,

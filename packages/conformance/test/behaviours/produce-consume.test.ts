@@ -1,3 +1,6 @@
+// @module-tag each-pulsar
+// @module-tag proxy
+// @module-tag each-node
 import { expect } from "vitest";
 import { receiveWhenDue } from "../../src/suite/delayed-messages.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";

@@ -1,3 +1,4 @@
+// @module-tag proxy
 import { MessageId } from "@pulsewire/client";
 import { expect } from "vitest";
 import { eventually } from "../../src/suite/eventually.ts";

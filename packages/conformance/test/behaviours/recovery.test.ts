@@ -1,3 +1,4 @@
+// @module-tag proxy
 import { randomUUID } from "node:crypto";
 import { expect } from "vitest";
 import { eventually } from "../../src/suite/eventually.ts";

@@ -60,9 +60,7 @@ onEachBroker("a WebSocket client behind a reverse proxy", (behaviour) => {
   });
 
   behaviour("fails if its topic was deleted during the restart", async (context) => {
-    const { admin, broker } = context;
-    const namespace = `public/proxy-${context.topic.slice(-8)}`;
-    await admin.namespaces.createNamespace(namespace);
+    const { admin, broker, namespace } = context;
     await rest(broker.adminUrl, "POST", `/admin/v2/namespaces/${namespace}/autoTopicCreation`, {
       allowAutoTopicCreation: false,
     });

@@ -1,3 +1,4 @@
+// @module-tag proxy
 import { type KeyValue, type Message, Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";

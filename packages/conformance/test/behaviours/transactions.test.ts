@@ -1,4 +1,4 @@
-import { randomUUID } from "node:crypto";
+// @module-tag proxy
 import type { Consumer, Message, Producer, PulsarClient, Transaction } from "@pulsewire/client";
 import { expect } from "vitest";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
@@ -62,8 +62,7 @@ onEachBroker("transactional messages", (behaviour: Behaviour) => {
 
   behaviour("do not block the topic when aborted after a connection cut", async (context) => {
     // Apache Pulsar delays a topic's first transactional message for a snapshot, which is slowest in a new namespace.
-    const namespace = `public/${randomUUID()}`;
-    await context.admin.namespaces.createNamespace(namespace);
+    const { namespace } = context;
     const topic = context.newTopic(namespace);
     const consumer = await subscribe(context.connect(), topic);
     const proxy = await context.startProxy();
@@ -175,9 +174,7 @@ onEachBroker("transactional messages", (behaviour: Behaviour) => {
     expect([second?.key, second?.isNull]).toEqual(["k", true]);
   });
 
-  behaviour("are deduplicated by sequence id", async ({ connect, newTopic, admin }) => {
-    const namespace = `public/${newTopic().split("/").at(-1)}`;
-    await admin.namespaces.createNamespace(namespace);
+  behaviour("are deduplicated by sequence id", async ({ connect, newTopic, admin, namespace }) => {
     await admin.namespaces.setDeduplicationStatus(namespace, true);
     const topic = newTopic(namespace);
     const client = connect();

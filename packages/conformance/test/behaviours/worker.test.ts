@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { type Message, type PulsarClient, Schema, type Worker, type WorkerEvents } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
@@ -99,7 +100,7 @@ onEachBroker("a worker", (behaviour) => {
   });
 
   for (const kind of ["partitioned topic", "topic list", "pattern"] as const) {
-    behaviour(`has one dead letter topic for a ${kind}`, async ({ connect, topic, admin }) => {
+    behaviour(`has one dead letter topic for a ${kind}`, async ({ connect, topic, admin, namespace }) => {
       const client = connect(quiet);
       const [a, b] = [`${topic}-a`, `${topic}-b`];
       await admin.topics.createPartitionedTopic(a, 2);
@@ -111,7 +112,7 @@ onEachBroker("a worker", (behaviour) => {
         pattern: {
           selection: { topicsPattern: `${topic}-.*` },
           sources: [b],
-          deadLetterTopic: `persistent://public/default/${subscription}-DLQ`,
+          deadLetterTopic: `persistent://${namespace}/${subscription}-DLQ`,
         },
       }[kind];
       const worker = await client.createWorker({ ...common, ...selection, subscription, retry, handler: fail });

@@ -1,3 +1,4 @@
+// @module-tag long
 import { createHash, createPrivateKey } from "node:crypto";
 import { MemoryCryptoKeyReader } from "@pulsewire/client";
 import { expect, inject } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, inject } from "vitest";
 import { Peer } from "../../src/interop/peer.ts";
 import { createLockedNamespace } from "../../src/suite/locked-namespace.ts";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, inject } from "vitest";
 import type { ScenarioState } from "../../src/interop/prepare-scenarios.ts";
 import { ScenarioRun } from "../../src/interop/scenario-run.ts";

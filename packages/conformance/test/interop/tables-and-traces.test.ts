@@ -1,3 +1,4 @@
+// @module-tag long
 import { trace } from "@opentelemetry/api";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";

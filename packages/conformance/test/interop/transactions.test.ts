@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, inject } from "vitest";
 import type { PeerReceivedMessage } from "../../src/interop/peer.ts";
 import { withPeer } from "../../src/interop/with-peer.ts";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { Schema } from "@pulsewire/client";
 import { expect, inject } from "vitest";
 import { exchangedValues } from "../../src/interop/exchanged-values.ts";

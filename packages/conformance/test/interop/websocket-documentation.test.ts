@@ -1,3 +1,4 @@
+// @module-tag long
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
@@ -43,7 +44,8 @@ onEachBroker("the examples in Pulsar's documentation", (behaviour, { adminUrl })
     behaviour(
       `publish, consume and read in ${language}`,
       async (context) => {
-        const { admin, topic } = context;
+        const { admin } = context;
+        const topic = context.newTopic("public/default");
         const name = topic.split("/").at(-1) ?? "";
         const own = documentationPrograms(new URL(adminUrl).host, name).filter((each) => each.language === language);
         const start = (kind: DocumentationProgram["kind"]): Running => {

@@ -1,6 +1,7 @@
+// @module-tag slow
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
-import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
+import { onProfile } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts";
 import { nextState } from "../../src/suite/state-changes.ts";
 import { firstArrivals, NumberCollector, SteadyTraffic } from "../../src/suite/steady-traffic.ts";
@@ -10,7 +11,7 @@ const LONG_TIMEOUT_MS = 180_000;
 /** Runs all ten rounds regardless of how long they take. */
 const isLong = process.env["PULSEWIRE_LONG"] !== undefined;
 
-onOwnBroker("a broker outage", {}, (behaviour) => {
+onProfile("a broker outage", "restartable", (behaviour) => {
   for (const how of ["restarted", "killed and started again"] as const) {
     behaviour(
       `preserves confirmed messages and their order when the broker is ${how}`,
@@ -34,14 +35,15 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
         expect(producer.statistics().pendingQueueSize).toBe(0);
       },
       LONG_TIMEOUT_MS,
+      how === "restarted" ? [] : ["long-on-pulsar"],
     );
   }
 
   behaviour(
     "stores each confirmed message exactly once with deduplication across repeated kills",
-    async ({ broker, connect, topic, admin }) => {
-      await admin.namespaces.setDeduplicationStatus("public/default", true);
-      await admin.namespaces.setRetention("public/default", { retentionTimeInMinutes: -1, retentionSizeInMB: -1 });
+    async ({ broker, connect, topic, admin, namespace }) => {
+      await admin.namespaces.setDeduplicationStatus(namespace, true);
+      await admin.namespaces.setRetention(namespace, { retentionTimeInMinutes: -1, retentionSizeInMB: -1 });
       const client = connect();
       const producer = await client.createProducer({ topic, sendTimeoutMs: 0, compressionType: "LZ4" });
       const consumer = await client.subscribe({ topic, subscription: "s", subscriptionType: "Key_Shared" });
@@ -67,6 +69,7 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       expect(stored).toEqual(resolved);
     },
     10 * LONG_TIMEOUT_MS,
+    ["long-on-pulsar"],
   );
 
   behaviour(
@@ -88,6 +91,7 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       expect(texts(await receive(consumer, 100))).toEqual(numbered(100));
     },
     LONG_TIMEOUT_MS,
+    ["long-on-pulsar"],
   );
 
   behaviour(
@@ -105,6 +109,7 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       await broker.start();
     },
     LONG_TIMEOUT_MS,
+    ["long-on-pulsar"],
   );
 
   behaviour(
@@ -134,5 +139,6 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       ]);
     },
     LONG_TIMEOUT_MS,
+    ["long-on-pulsar"],
   );
 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from "vitest";
 import type { ClusterBroker } from "../../src/broker/broker-adapter.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
@@ -74,7 +75,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       await traffic.moreReceipts(100);
       const bundle = await context.admin.request<string>("GET", bundlePath(topic));
       const target = new URL(to?.adminUrl ?? "").host;
-      const unload = `/admin/v2/namespaces/public/default/${bundle}/unload?destinationBroker=${target}`;
+      const unload = `/admin/v2/namespaces/${context.namespace}/${bundle}/unload?destinationBroker=${target}`;
       // A loaded broker may reclaim the bundle (seen once in dozens of runs).
       do {
         const ready = Promise.all([nextState(producer, "ready"), nextState(consumer, "ready")]);
@@ -124,7 +125,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       const traffic = new SteadyTraffic(producer);
       await traffic.moreReceipts(100);
       const bundle = await admin.request<string>("GET", bundlePath(topic));
-      await admin.request("PUT", `/admin/v2/namespaces/public/default/${bundle}/split?unload=true`);
+      await admin.request("PUT", `/admin/v2/namespaces/${context.namespace}/${bundle}/split?unload=true`);
       expect(await admin.request("GET", bundlePath(topic))).not.toBe(bundle);
       await traffic.moreReceipts(500);
       const { resolved, rejected } = await traffic.stop();

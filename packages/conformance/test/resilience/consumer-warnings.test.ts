@@ -1,3 +1,5 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import type { Logger } from "@pulsewire/client";
 import { expect, vi } from "vitest";
 import { eventually } from "../../src/suite/eventually.ts";

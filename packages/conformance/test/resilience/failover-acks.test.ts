@@ -1,3 +1,4 @@
+// @module-tag slow
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
 import { expect, it } from "vitest";

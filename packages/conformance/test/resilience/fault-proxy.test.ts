@@ -1,3 +1,5 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import type { FaultProxy } from "../../src/fault-proxy/fault-proxy.ts";
@@ -208,8 +210,7 @@ onEachBroker("a broken connection", (behaviour) => {
   });
 
   behaviour("stores no duplicates with deduplication when receipts are lost", async (context) => {
-    const namespace = `public/receipts-${Date.now()}`;
-    await context.admin.namespaces.createNamespace(namespace);
+    const { namespace } = context;
     await context.admin.namespaces.setDeduplicationStatus(namespace, true);
     const topic = context.newTopic(namespace);
     const proxy = await context.startProxy();

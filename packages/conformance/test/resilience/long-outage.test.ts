@@ -1,6 +1,8 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
+import { onProfile } from "../../src/suite/on-each-broker.ts";
 
 /**
  * Longer than the send timeout, and long enough that plain exponential backoff would miss the broker's return by 5 s.
@@ -8,7 +10,7 @@ import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 const outageMs = 15_000;
 const sendTimeoutMs = 10_000;
 
-onOwnBroker("an outage longer than the send timeout", {}, (behaviour) => {
+onProfile("an outage longer than the send timeout", "restartable", (behaviour) => {
   behaviour(
     "lets a producer send again within 5 s of the broker's return",
     async ({ broker, connect, topic }) => {
@@ -17,25 +19,30 @@ onOwnBroker("an outage longer than the send timeout", {}, (behaviour) => {
       await producer.send({ value: Buffer.from("before") });
       await broker.stop();
       const outcomes: Promise<string>[] = [];
-      let isDown = true;
+      let isStored = false;
+      let upAt = Number.POSITIVE_INFINITY;
       const isBack = sleep(outageMs).then(async () => {
         await broker.start();
-        isDown = false;
+        upAt = performance.now();
       });
-      while (isDown) {
+      // A timeout rejects all pending sends, and one may fall between the broker's return and the reconnect.
+      while (!isStored && performance.now() - upAt < 5000) {
         const sent = producer.send({ value: Buffer.from("while it is away") });
         outcomes.push(
           sent.then(
-            () => "stored",
+            () => {
+              isStored = true;
+              return "stored";
+            },
             (error: { readonly code: string }) => error.code,
           ),
         );
-        await Promise.race([isBack, sleep(100)]);
+        await Promise.race([isBack.then(() => sleep(100)), sleep(100)]);
       }
-      const upAt = performance.now();
+      await isBack;
+      const settled = await Promise.all(outcomes);
       await producer.send({ value: Buffer.from("after") });
       expect(performance.now() - upAt).toBeLessThan(5000);
-      const settled = await Promise.all(outcomes);
       // The earliest sends timed out. The rest waited for the broker.
       expect(new Set(settled)).toEqual(new Set(["TIMEOUT", "stored"]));
       expect(settled.indexOf("stored")).toBeGreaterThan(settled.lastIndexOf("TIMEOUT"));

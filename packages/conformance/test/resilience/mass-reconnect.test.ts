@@ -1,3 +1,4 @@
+// @module-tag long
 import { type AddressInfo, createServer } from "node:net";
 import type { Consumer, Producer, PulsarClient } from "@pulsewire/client";
 import { expect } from "vitest";

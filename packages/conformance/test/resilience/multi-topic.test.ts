@@ -1,6 +1,8 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { MessageId, type Producer } from "@pulsewire/client";
 import { expect } from "vitest";
-import { onEachBroker, onOwnBroker } from "../../src/suite/on-each-broker.ts";
+import { onEachBroker, onProfile } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts";
 import { nextState, untilReady } from "../../src/suite/state-changes.ts";
 
@@ -9,7 +11,7 @@ const LONG_TIMEOUT_MS = 180_000;
 /** Each round seeks every partition to a different position. */
 const ROUNDS = 50;
 
-onOwnBroker("a multi-topic consumer across a broker restart", {}, (behaviour) => {
+onProfile("a multi-topic consumer across a broker restart", "restartable", (behaviour) => {
   behaviour(
     "restores its permits and receives everything with small receiver queues",
     async ({ broker, connect, newTopic, admin }) => {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarRecord } from "@pulsewire/nestjs";

@@ -1,3 +1,5 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Controller } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { randomInt } from "node:crypto";
 import type { Consumer, Message, Producer, PulsarClient } from "@pulsewire/client";
 import { expect } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import type { RawClient } from "../../src/raw/raw-client.ts";
@@ -5,7 +7,7 @@ import { subscribe } from "../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
 import { connectCoordinator, openTransaction, RawTransaction, type TxnIdBits } from "../../src/raw/raw-transaction.ts";
 import { eventually } from "../../src/suite/eventually.ts";
-import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
+import { onProfile } from "../../src/suite/on-each-broker.ts";
 import { receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
 
 const LONG_TIMEOUT_MS = 120_000;
@@ -16,7 +18,7 @@ async function resumeTransaction(client: RawClient, id: TxnIdBits): Promise<RawT
   return new RawTransaction(client, id);
 }
 
-onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) => {
+onProfile("transactions across a broker crash", "restartable", (behaviour, brokerName) => {
   behaviour(
     "stay committed, aborted or open",
     async ({ admin, broker, connectRaw, newTopic, topic }) => {
@@ -75,9 +77,9 @@ onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) =>
 
   behaviour(
     "can be finished by the client that opened them",
-    async ({ admin, broker, connect, newTopic, topic }) => {
+    async ({ admin, broker, connect, newTopic, topic, namespace }) => {
       // Deduplication lets the client resend in-flight messages if the connection drops, even again during startup.
-      await admin.namespaces.setDeduplicationStatus("public/default", true);
+      await admin.namespaces.setDeduplicationStatus(namespace, true);
       // Operations must outlast the restart.
       const client = connect({ operationTimeoutMs: LONG_TIMEOUT_MS });
       const results = await client.subscribe({ topic, subscription: "s" });

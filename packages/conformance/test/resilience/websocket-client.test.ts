@@ -1,3 +1,5 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { Schema } from "@pulsewire/websocket";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
@@ -60,9 +62,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
   });
 
   behaviour("stores each message once with deduplication, a producer name and initialSequenceId", async (context) => {
-    const { admin, connect } = context;
-    const namespace = `public/dedup-${context.topic.slice(-8)}`;
-    await admin.namespaces.createNamespace(namespace);
+    const { admin, connect, namespace } = context;
     await admin.namespaces.setDeduplicationStatus(namespace, true);
     const topic = context.newTopic(namespace);
     const proxy = await startWebProxy(context);

@@ -1,8 +1,10 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { namespacePath } from "@pulsewire/admin";
 import { passCredentials } from "@pulsewire/gateway";
 import { expect } from "vitest";
 import { eventually } from "../../src/suite/eventually.ts";
-import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
+import { onProfile } from "../../src/suite/on-each-broker.ts";
 import { JsonSession } from "../../src/websocket/json-session.ts";
 import { type ServedGateway, serveGateway } from "../../src/websocket/serve-gateway.ts";
 
@@ -23,7 +25,7 @@ function pathOf(topic: string): string {
   return topic.replace("://", "/");
 }
 
-onOwnBroker("a gateway with an unavailable broker or topic", {}, (behaviour) => {
+onProfile("a gateway with an unavailable broker or topic", "restartable", (behaviour) => {
   behaviour(
     "keeps sessions open across a broker restart",
     async (context) => {
@@ -67,7 +69,7 @@ onOwnBroker("a gateway with an unavailable broker or topic", {}, (behaviour) => 
   );
 });
 
-onOwnBroker("the WebSocket service of a broker that restarts", {}, (behaviour) => {
+onProfile("the WebSocket service of a broker that restarts", "restartable", (behaviour) => {
   behaviour(
     "closes its sessions and leaves no consumers behind",
     async ({ broker, admin, topic }) => {

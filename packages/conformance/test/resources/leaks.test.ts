@@ -1,3 +1,4 @@
+// @module-tag long
 import { fork, spawn } from "node:child_process";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";

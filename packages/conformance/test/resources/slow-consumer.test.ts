@@ -1,3 +1,4 @@
+// @module-tag long
 import { fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";

@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { topicCommands, workerTopics } from "@pulsewire/admin";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
@@ -24,12 +23,12 @@ onEachBroker(
       expect(Buffer.from((await consumer.receive()).data).toString()).toBe("a");
     });
 
-    behaviour("creates, splits, merges and deletes a topic", async ({ admin, newTopic }) => {
+    behaviour("creates, splits, merges and deletes a topic", async ({ admin, newTopic, namespace }) => {
       const { scalableTopics } = admin;
       const topic = `${scalable(newTopic())}:a=b`;
       await scalableTopics.createScalableTopic(topic, 2, { properties: { team: "shop" } });
       await expect(scalableTopics.createScalableTopic(topic, 1)).rejects.toMatchObject({ code: "CONFLICT" });
-      expect(await scalableTopics.listScalableTopics("public/default")).toContain(topic);
+      expect(await scalableTopics.listScalableTopics(namespace)).toContain(topic);
       await scalableTopics.splitSegment(topic, 0);
       await scalableTopics.mergeSegments(topic, 3, 1);
       expect(await scalableTopics.getMetadata(topic)).toMatchObject({
@@ -112,8 +111,7 @@ onEachBroker(
     });
 
     behaviour("creates, splits, merges, migrates and deletes topics on the command line", async (context) => {
-      const namespace = `public/cli-${randomBytes(6).toString("hex")}`;
-      await context.admin.namespaces.createNamespace(namespace);
+      const { namespace } = context;
       const classic = context.newTopic(namespace);
       const topic = `topic://${namespace}/events`;
       const topics = (...args: string[]) => cliJson(context, "topics", ...args);
@@ -130,7 +128,7 @@ onEachBroker(
       await context.admin.topics.createNonPartitionedTopic(classic);
       expect((await runCli(context, ["topics", "migrate", classic])).code).toBe(2);
       expect(await topics("migrate", classic, "--yes")).toMatchObject([{ topic: scalable(classic) }]);
-      const listed = [classic, scalable(classic), topic].map((name) => ({ topic: name }));
+      const listed = [classic, topic, scalable(classic)].map((name) => ({ topic: name }));
       expect(await topics("list", namespace)).toMatchObject(listed);
 
       await topics("delete", topic, "--yes");

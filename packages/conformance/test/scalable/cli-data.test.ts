@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { cliJson, runCli } from "../../src/cli/run-cli.ts";
@@ -9,7 +8,7 @@ onEachBroker(
   (behaviour) => {
     behaviour("copies messages with their schema, and previews its deletion", async (context) => {
       const { admin } = context;
-      const from = `topic://public/default/data-${randomBytes(6).toString("hex")}`;
+      const from = `topic://${context.namespace}/data`;
       const to = `${from}-copy`;
       for (const topic of [from, to]) {
         await admin.scalableTopics.createScalableTopic(topic, 2);

@@ -2,7 +2,7 @@ import { namespacePath, type PulsarAdmin } from "@pulsewire/admin";
 import type { Consumer } from "@pulsewire/client";
 import { encodeCommand } from "@pulsewire/protocol";
 import { silentLogger } from "@pulsewire/protocol/internal";
-import { describe, expect } from "vitest";
+import { describe, expect, vi } from "vitest";
 import { type ProxiedFrame, pass } from "../../src/fault-proxy/frame-hook.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
@@ -115,8 +115,7 @@ onEachBroker(
 
       behaviour("runs a stream consumer where Shared subscriptions are disabled", async (test) => {
         const { admin } = test;
-        const namespace = `public/${test.topic.split("/").at(-1)}`;
-        await admin.namespaces.createNamespace(namespace);
+        const { namespace } = test;
         const body = ["Exclusive", "Key_Shared"];
         await admin.request("POST", `${namespacePath(namespace)}/subscriptionTypesEnabled`, { body });
         const topic = await createScalable(admin, test.newTopic(namespace));
@@ -132,15 +131,17 @@ onEachBroker(
       });
 
       behaviour("rejects names that the broker cannot handle before it creates anything", async (test) => {
-        const client = test.connect();
+        const warn = vi.fn();
+        const client = test.connect({ logger: { ...silentLogger, warn } });
         const topic = scalableName(test.topic);
         const invalidTopic = { code: "INVALID_TOPIC_NAME" };
         await expect(client.createProducer({ topic: `${topic} x` })).rejects.toMatchObject(invalidTopic);
         await expect(subscribe(client, `${topic}ü`)).rejects.toMatchObject(invalidTopic);
-        const listed = await test.admin.request("GET", "/admin/v2/scalable/public/default");
+        const listed = await test.admin.request("GET", `/admin/v2/scalable/${test.namespace}`);
         expect(JSON.stringify(listed)).not.toContain(topic);
         await createScalable(test.admin, test.topic);
         await subscribe(client, topic, { subscription: "a;b" });
+        expect(warn.mock.calls.flat()).toContainEqual(expect.stringContaining(`subscription "a;b" of ${topic} needs`));
         await subscribe(client, topic, { subscription: "a/b", subscriptionType: "Shared" });
       });
 
@@ -195,7 +196,7 @@ onEachBroker(
               for (const subscriptionType of ["Shared", "Failover"]) {
                 await subscribe(client, topic, { subscription: subscriptionType, subscriptionType });
               }
-              const listed = await admin.request("GET", "/admin/v2/scalable/public/default");
+              const listed = await admin.request("GET", `/admin/v2/scalable/${test.namespace}`);
               expect(JSON.stringify(listed)).not.toContain(topic);
             },
           );

@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { cliJson } from "../../src/cli/run-cli.ts";
@@ -9,9 +8,7 @@ onEachBroker(
   "pulsewire status of scalable topics",
   (behaviour) => {
     behaviour("shows a migrated topic once, with its consumers and dead letters", async (context) => {
-      const { admin } = context;
-      const namespace = `public/status-${randomBytes(6).toString("hex")}`;
-      await admin.namespaces.createNamespace(namespace);
+      const { admin, namespace } = context;
       const topic = `topic://${namespace}/orders`;
       await admin.topics.createNonPartitionedTopic(`${namespace}/orders`);
       await admin.scalableTopics.migrateToScalable(topic);

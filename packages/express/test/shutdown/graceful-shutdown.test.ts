@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { once } from "node:events";
 import { type AddressInfo, connect } from "node:net";
 import { PulsarAdmin } from "@pulsewire/admin";

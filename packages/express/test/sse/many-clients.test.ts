@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { once } from "node:events";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { setFlagsFromString } from "node:v8";

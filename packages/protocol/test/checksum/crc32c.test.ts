@@ -1,3 +1,4 @@
+// @module-tag each-node
 import fc from "fast-check";
 import { afterEach, describe, expect, it } from "vitest";
 import { crc32c, setCrc32c } from "../../src/checksum/crc32c.ts";

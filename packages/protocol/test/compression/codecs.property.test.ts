@@ -1,3 +1,4 @@
+// @module-tag each-node
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { COMPRESSION_TYPES } from "../../src/compression/codec.ts";

@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { describe, expect, it } from "vitest";
 import {
   COMPRESSION_TYPES,

@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { spawnSync } from "node:child_process";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

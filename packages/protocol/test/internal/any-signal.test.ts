@@ -1,3 +1,4 @@
+// @module-tag each-node
 import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

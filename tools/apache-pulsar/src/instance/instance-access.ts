@@ -9,6 +9,8 @@ export interface InstanceAccess {
   readonly tls: TlsFiles | undefined;
   /** Token for the `admin` role, undefined without `auth`. */
   readonly adminToken: string | undefined;
+  /** The secret that signs tokens, in Base64. Undefined without `auth`. */
+  readonly tokenSecret: string | undefined;
   /** Creates a token for a role. Throws `INVALID_STATE` if the instance was started without `auth`. */
   token(subject: string, options?: TokenOptions): string;
 }
@@ -18,6 +20,7 @@ export function createAccess(security: BrokerSecurity): InstanceAccess {
   return {
     tls,
     adminToken: tokenSecret === undefined ? undefined : createToken(tokenSecret, adminRole),
+    tokenSecret: tokenSecret?.toString("base64"),
     token: (subject, options) => {
       if (tokenSecret === undefined)
         throw new LauncherError("INVALID_STATE", "the broker was started without auth: true");

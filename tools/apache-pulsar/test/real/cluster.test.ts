@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, expect, vi } from "vitest";
 import { type BrokerHandle, type Cluster, quickStart, startCluster } from "../../src/index.ts";
 import { peek, publish } from "./messages.ts";
+import { it } from "./with-java.ts";
 
 const topics = Array.from({ length: 8 }, (_, index) => `topic-${index}`);
 let cluster: Cluster;

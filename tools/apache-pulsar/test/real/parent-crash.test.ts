@@ -3,9 +3,10 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { expect, it, vi } from "vitest";
+import { expect, vi } from "vitest";
 import { isAlive } from "../../src/files/lock-file.ts";
 import { packageFolder } from "../../src/package-folder.ts";
+import { it } from "./with-java.ts";
 
 const script = `
   import { register } from "tsx/esm/api";

@@ -2,8 +2,9 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { connect } from "node:tls";
 import { PulsarAdmin } from "@pulsewire/admin";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 import { createAdmin, quickStart, type Standalone, startStandalone } from "../../src/index.ts";
+import { it } from "./with-java.ts";
 
 let pulsar: Standalone;
 beforeAll(async () => {

@@ -1,7 +1,8 @@
 import { access, readFile } from "node:fs/promises";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 import { chooseVersion, quickStart, type Standalone, startStandalone } from "../../src/index.ts";
 import { peek, publish } from "./messages.ts";
+import { it } from "./with-java.ts";
 
 let pulsar: Standalone;
 beforeAll(async () => {

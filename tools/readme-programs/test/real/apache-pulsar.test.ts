@@ -1,3 +1,4 @@
+// @module-tag apache-pulsar
 import {
   acquireShared,
   checkRequirements,

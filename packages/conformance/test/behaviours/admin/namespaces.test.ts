@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { randomBytes } from "node:crypto";
 import { expect } from "vitest";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { expect } from "vitest";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { rest } from "../../../src/suite/rest.ts";

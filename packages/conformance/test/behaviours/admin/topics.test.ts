@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { expect } from "vitest";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
@@ -153,9 +154,7 @@ onEachBroker("admin REST: topics", (behaviour, { adminUrl }) => {
     expect(await status("PUT", topic, "/unload")).toBe(204);
   });
 
-  behaviour("lists a namespace's topics, including each partition", async ({ newTopic, admin }) => {
-    const namespace = `public/rest-${newTopic().slice(-12)}`;
-    await admin.namespaces.createNamespace(namespace);
+  behaviour("lists a namespace's topics, including each partition", async ({ namespace }) => {
     await status("PUT", `persistent://${namespace}/one`);
     await status("PUT", `persistent://${namespace}/many`, "/partitions", 2);
     const list = async (path: string): Promise<unknown> =>

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { randomBytes } from "node:crypto";
 import { EmbeddedBroker } from "@pulsewire/broker";
@@ -10,6 +11,7 @@ onEachBroker("pulsewire administration", (behaviour) => {
     const { admin, broker, topic } = context;
     const other = await EmbeddedBroker.start();
     context.onEnd(() => other.close());
+    other.createNamespace(context.namespace);
     const onlyAdminUrl = { env: { PULSAR_SERVICE_URL: "" } };
     const onlyServiceUrl = { env: { PULSAR_ADMIN_URL: "" }, input: "a" };
     const create = ["topics", "create", topic, "--service-url", broker.serviceUrl];

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { expect } from "vitest";
@@ -8,6 +9,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 async function otherCluster(context: CliContext): Promise<EmbeddedBroker> {
   const other = await EmbeddedBroker.start();
   context.onEnd(() => other.close());
+  other.createNamespace(context.namespace);
   return other;
 }
 

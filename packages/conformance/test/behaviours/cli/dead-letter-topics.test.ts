@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { topicPath } from "@pulsewire/admin";
 import { Schema } from "@pulsewire/client";
@@ -30,7 +31,7 @@ onEachBroker("pulsewire dead-letters finds dead letters", (behaviour, { name: br
       await store(context, `${topic}-partition-${index}`, `p${index}`, topic);
       await consumer.deadLetter(await consumer.receive());
     }
-    const shared = `persistent://public/default/${subscription}-DLQ`;
+    const shared = `persistent://${context.namespace}/${subscription}-DLQ`;
     await admin.topics.createSubscription(shared, "hold", "earliest");
     await store(context, shared, "other", newTopic());
     await store(context, shared, "old", topic);
@@ -70,7 +71,7 @@ onEachBroker("pulsewire dead-letters finds dead letters", (behaviour, { name: br
     const { code, stderr } = await runCli(context, ["dead-letters", "replay", topic]);
     expect([code, stderr]).toEqual([0, expect.stringContaining(`Created subscription "hold" of ${topic}-partition-2`)]);
     expect(await backlogOf(context, origin, "s")).toBe(2);
-    expect(await admin.topics.getList("public/default")).not.toContain(`${topic}-partition-0`);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(`${topic}-partition-0`);
   });
 
   behaviour("that exist when a replay starts, and not those that fail again during it", async (context) => {

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import type { MessageId } from "@pulsewire/client";
 import { partitionNameOf } from "@pulsewire/protocol/internal";

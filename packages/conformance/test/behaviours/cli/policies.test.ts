@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { randomUUID } from "node:crypto";
 import { expect } from "vitest";
@@ -131,7 +132,7 @@ onEachBroker("pulsewire policies and permissions", (behaviour, broker) => {
     expect(await runCli(context, ["permissions", "grant", context.topic, "app", "consume"])).toMatchObject({ code: 4 });
     expect(await runCli(context, ["policies", "get", scalable])).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining("use those of public/default"),
+      stderr: expect.stringContaining(`use those of ${context.namespace}`),
     });
   });
 

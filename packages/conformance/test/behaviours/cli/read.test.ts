@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { once } from "node:events";
 import { Schema } from "@pulsewire/client";
@@ -55,7 +56,7 @@ onEachBroker("pulsewire read", (behaviour) => {
   behaviour("does not create a missing topic", async (context) => {
     const { code, stderr } = await runCli(context, ["read", context.topic]);
     expect([code, stderr]).toEqual([4, `pulsewire: topic ${context.topic} does not exist\n`]);
-    expect(await context.admin.topics.getList("public/default")).not.toContain(context.topic);
+    expect(await context.admin.topics.getList(context.namespace)).not.toContain(context.topic);
   });
 
   behaviour("follows new messages until Ctrl-C", async (context) => {
@@ -75,7 +76,7 @@ onEachBroker("pulsewire read", (behaviour) => {
     const { admin, topic } = context;
     const { child, result } = startCli(context, ["read", topic, "--follow", "--from", "latest", "--raw", "-n", "1"]);
     expect(String(await once(child.stderr, "data"))).toBe(`Waiting for ${topic} to be created.\n`);
-    expect(await admin.topics.getList("public/default")).not.toContain(topic);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(topic);
     await fill(context, "first");
     expect(await result).toMatchObject({ code: 0, stdout: "first\n" });
   });
@@ -110,7 +111,7 @@ onEachBroker("pulsewire read", (behaviour) => {
     const { child, result } = startCli(context, ["read", topic, "--follow", "--raw", "-n", "2"]);
     const [note] = await Promise.all([once(child.stderr, "data"), once(child.stdout, "data")]);
     expect(String(note)).toContain(`Waiting for ${missing}`);
-    expect(await admin.topics.getList("public/default")).not.toContain(missing);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(missing);
     await fill({ connect, topic: missing }, "b");
     expect(await result).toMatchObject({ code: 0, stdout: "a\nb\n" });
   });

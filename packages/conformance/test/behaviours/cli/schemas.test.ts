@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
@@ -32,7 +33,7 @@ onEachBroker("pulsewire schemas", (behaviour) => {
     const registered = { topic: copy, type: "AVRO", cluster: broker.adminUrl };
     expect(jsonLines(stdout)).toEqual([registered, registered]);
     expect(await versionsOf(context, copy)).toEqual(await versionsOf(context, topic));
-    expect(await admin.topics.getList("public/default")).not.toContain(topic);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(topic);
   });
 
   behaviour("copies a key/value schema whose key is a bare Avro type", async (context) => {

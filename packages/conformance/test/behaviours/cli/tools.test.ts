@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -81,7 +82,7 @@ onEachBroker("pulsewire doctor", (behaviour) => {
     expect(await cliJson(context, "doctor", missing)).toContainEqual(
       expect.objectContaining({ check: "permission", status: "warn" }),
     );
-    expect(await admin.topics.getList("public/default")).not.toContain(missing);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(missing);
   });
 
   behaviour("reports a missing partition, and leaves it missing", async (context) => {
@@ -94,7 +95,7 @@ onEachBroker("pulsewire doctor", (behaviour) => {
       status: "warn",
       detail: expect.stringMatching(/^may produce and consume on .*; missing partitions: \S+-0$/),
     });
-    expect(await admin.topics.getList("public/default")).not.toContain(`${topic}-partition-0`);
+    expect(await admin.topics.getList(context.namespace)).not.toContain(`${topic}-partition-0`);
     await eventually(async () => expect(await admin.topics.getSubscriptions(`${topic}-partition-1`)).toEqual([]));
   });
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { randomBytes } from "node:crypto";
 import { Controller, type Type } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";
@@ -78,7 +79,7 @@ onOwnBroker("Nest on a broker that deletes idle topics", { config }, (behaviour)
       context.connect().subscribe({ topic: replyTopic, subscription: "replies", subscriptionMode: "NonDurable" }),
     ).rejects.toMatchObject({ code: "CONSUMER_BUSY" });
     await proxy.close();
-    await expect.poll(() => admin.topics.getList("public/default"), WAIT).not.toContain(replyTopic);
+    await expect.poll(() => admin.topics.getList(context.namespace), WAIT).not.toContain(replyTopic);
   });
 
   behaviour("uses a declared reply subscription where topics are created automatically", async (context) => {

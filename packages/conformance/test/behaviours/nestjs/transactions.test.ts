@@ -1,3 +1,4 @@
+// @module-tag slow
 import { BadRequestException, Controller, UseFilters } from "@nestjs/common";
 import { Ctx, Payload } from "@nestjs/microservices";
 import type { ClientSettings } from "@pulsewire/client";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { ServerError, SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { type RawConsumer, subscribe } from "../../../src/raw/raw-consumer.ts";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { expect } from "vitest";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer, type RawProducer } from "../../../src/raw/raw-producer.ts";

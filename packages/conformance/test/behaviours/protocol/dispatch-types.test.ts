@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { STICKY_HASH_RANGE_SIZE, SubType, stickyKeyHashSticky } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { sticky, subscribe } from "../../../src/raw/raw-consumer.ts";

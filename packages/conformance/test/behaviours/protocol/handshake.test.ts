@@ -1,9 +1,10 @@
+// @module-tag long-on-pulsar
+// @module-tag each-pulsar
 import { encodeCommand, serverErrorName } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
-import { topicForUnknownListener } from "../../../src/suite/unknown-listener.ts";
 
 onEachBroker("protocol: handshake", (behaviour) => {
   for (const [offered, negotiated] of [
@@ -161,9 +162,8 @@ onEachBroker("protocol: lookup", (behaviour) => {
     expect([answer.response, serverErrorName(answer.error ?? -1)]).toEqual([2, "InvalidTopicName"]);
   });
 
-  behaviour("returns ServiceNotReady for an unknown listener", async (context) => {
-    const topic = await topicForUnknownListener(context);
-    const client = await context.connectRaw();
+  behaviour("returns ServiceNotReady for an unknown listener", async ({ connectRaw, topic }) => {
+    const client = await connectRaw();
     const answer = await client.ask("LOOKUP", { topic, advertisedListenerName: "nobody" }, "LOOKUP_RESPONSE");
     expect([answer.response, serverErrorName(answer.error ?? -1)]).toEqual([2, "ServiceNotReady"]);
   });

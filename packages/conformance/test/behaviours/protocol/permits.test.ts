@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";

@@ -1,4 +1,4 @@
-import { randomBytes } from "node:crypto";
+// @module-tag long-on-pulsar
 import { namespacePath } from "@pulsewire/admin";
 import { afterAll, expect } from "vitest";
 import { startFaultProxy } from "../../../src/fault-proxy/fault-proxy.ts";
@@ -21,8 +21,6 @@ const settings = {
   },
   advertisedListeners: { outside: outside.serviceUrl },
 };
-
-const newNamespace = (): string => `public/policy-${randomBytes(6).toString("hex")}`;
 
 onOwnBroker("a broker with custom settings", settings, (behaviour) => {
   behaviour("reports its maximum message size", async ({ connectRaw }) => {
@@ -54,42 +52,42 @@ onOwnBroker("a broker with custom settings", settings, (behaviour) => {
     expect((await consumer.next()).entry.brokerEntryMetadata).toBeUndefined();
   });
 
-  behaviour("rejects producers when the backlog quota is exceeded", async ({ connectRaw, newTopic, admin }) => {
-    const namespace = newNamespace();
-    await admin.namespaces.createNamespace(namespace);
-    const quota = { limitSize: 2000, limitTime: -1, policy: "producer_exception" } as const;
-    await admin.namespaces.setBacklogQuota(namespace, quota);
-    const topic = newTopic(namespace);
-    const client = await connectRaw();
-    await subscribe(client, topic);
-    const producer = await createProducer(client, topic);
-    // One message, because the broker closes the producer as soon as it notices the backlog.
-    await producer.send(Buffer.alloc(5000));
-    await eventually(async () => {
-      const refused = producerError(client, topic);
-      expect(await refused).toBe("ProducerBlockedQuotaExceededException");
-    });
-  });
+  behaviour(
+    "rejects producers when the backlog quota is exceeded",
+    async ({ connectRaw, newTopic, admin, namespace }) => {
+      const quota = { limitSize: 2000, limitTime: -1, policy: "producer_exception" } as const;
+      await admin.namespaces.setBacklogQuota(namespace, quota);
+      const topic = newTopic(namespace);
+      const client = await connectRaw();
+      await subscribe(client, topic);
+      const producer = await createProducer(client, topic);
+      // One message, because the broker closes the producer as soon as it notices the backlog.
+      await producer.send(Buffer.alloc(5000));
+      await eventually(async () => {
+        const refused = producerError(client, topic);
+        expect(await refused).toBe("ProducerBlockedQuotaExceededException");
+      });
+    },
+  );
 
-  behaviour("evicts the oldest messages with consumer_backlog_eviction", async ({ connectRaw, newTopic, admin }) => {
-    const namespace = newNamespace();
-    await admin.namespaces.createNamespace(namespace);
-    const quota = { limitSize: 2000, limitTime: -1, policy: "consumer_backlog_eviction" } as const;
-    await admin.namespaces.setBacklogQuota(namespace, quota);
-    const topic = newTopic(namespace);
-    const client = await connectRaw();
-    await subscribe(client, topic);
-    const producer = await createProducer(client, topic);
-    for (let sent = 0; sent < 5; sent++) await producer.send(Buffer.alloc(1000));
-    await eventually(async () => {
-      const { subscriptions } = await admin.topics.getStats(topic);
-      expect(subscriptions["s"]?.msgBacklog).toBeLessThan(5);
-    });
-  });
+  behaviour(
+    "evicts the oldest messages with consumer_backlog_eviction",
+    async ({ connectRaw, newTopic, admin, namespace }) => {
+      const quota = { limitSize: 2000, limitTime: -1, policy: "consumer_backlog_eviction" } as const;
+      await admin.namespaces.setBacklogQuota(namespace, quota);
+      const topic = newTopic(namespace);
+      const client = await connectRaw();
+      await subscribe(client, topic);
+      const producer = await createProducer(client, topic);
+      for (let sent = 0; sent < 5; sent++) await producer.send(Buffer.alloc(1000));
+      await eventually(async () => {
+        const { subscriptions } = await admin.topics.getStats(topic);
+        expect(subscriptions["s"]?.msgBacklog).toBeLessThan(5);
+      });
+    },
+  );
 
-  behaviour("enforces the producer and consumer limits", async ({ connectRaw, newTopic, admin }) => {
-    const namespace = newNamespace();
-    await admin.namespaces.createNamespace(namespace);
+  behaviour("enforces the producer and consumer limits", async ({ connectRaw, newTopic, admin, namespace }) => {
     await admin.request("POST", `${namespacePath(namespace)}/maxProducersPerTopic`, { body: 1 });
     await admin.request("POST", `${namespacePath(namespace)}/maxConsumersPerTopic`, { body: 1 });
     const topic = newTopic(namespace);
@@ -100,18 +98,19 @@ onOwnBroker("a broker with custom settings", settings, (behaviour) => {
     expect(await subscribeError(client, topic, { subscription: "other" })).toBe("ConsumerBusy");
   });
 
-  behaviour("does not create topics when auto-creation is off", async ({ connect, connectRaw, newTopic, admin }) => {
-    const namespace = newNamespace();
-    await admin.namespaces.createNamespace(namespace);
-    await admin.request("POST", `${namespacePath(namespace)}/autoTopicCreation`, {
-      body: { allowAutoTopicCreation: false },
-    });
-    expect(await producerError(await connectRaw(), newTopic(namespace))).toBe("TopicNotFound");
-    const client = connect();
-    for (const topic of [newTopic(namespace), `${newTopic(namespace)}-partition-0`]) {
-      await expect(client.getPartitionsForTopic(topic)).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
-    }
-  });
+  behaviour(
+    "does not create topics when auto-creation is off",
+    async ({ connect, connectRaw, newTopic, admin, namespace }) => {
+      await admin.request("POST", `${namespacePath(namespace)}/autoTopicCreation`, {
+        body: { allowAutoTopicCreation: false },
+      });
+      expect(await producerError(await connectRaw(), newTopic(namespace))).toBe("TopicNotFound");
+      const client = connect();
+      for (const topic of [newTopic(namespace), `${newTopic(namespace)}-partition-0`]) {
+        await expect(client.getPartitionsForTopic(topic)).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
+      }
+    },
+  );
 
   // Runs last because a freshly started broker can be slow to deliver its first message.
   namedListener(behaviour, outside);

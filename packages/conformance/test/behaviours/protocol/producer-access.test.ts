@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { ProducerAccessMode } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { lookUp } from "../../../src/raw/look-up.ts";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import type { PulsarAdmin } from "@pulsewire/admin";
 import { type CommandGetLastMessageIdResponse, INT64_MAX } from "@pulsewire/protocol";
 import { expect } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { randomBytes } from "node:crypto";
 import { namespacePath } from "@pulsewire/admin";
 import { schemaTypeToWire, serverErrorName, type WireSchema } from "@pulsewire/protocol";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { setTimeout } from "node:timers/promises";
 import { INT64_MAX, SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { randomBytes } from "node:crypto";
 import { type CommandGetTopicsOfNamespace, TopicsMode, topicListHash } from "@pulsewire/protocol";
 import { expect } from "vitest";

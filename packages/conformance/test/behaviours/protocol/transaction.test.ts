@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { AckType, SubType, serverErrorName } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { errorName } from "../../../src/raw/error-name.ts";

@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import type { ProducerConfig, ProducerMessage } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import { connectClient, receiveTexts, sendTexts } from "../../../src/pulsar-client/connect-client.ts";
@@ -127,8 +126,7 @@ onEachBroker("pulsar-client: Producer", (behaviour) => {
   });
 
   behaviour("loses no key-based batch to deduplication", async (context) => {
-    const namespace = `public/by-key-${randomUUID()}`;
-    await context.admin.namespaces.createNamespace(namespace);
+    const { namespace } = context;
     await context.admin.namespaces.setDeduplicationStatus(namespace, true);
     const topic = `persistent://${namespace}/orders`;
     const client = connectClient(context);

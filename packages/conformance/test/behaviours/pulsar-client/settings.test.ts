@@ -1,3 +1,4 @@
+// @module-tag slow
 import { Client, LogLevel, MessageId } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import { pass } from "../../../src/fault-proxy/frame-hook.ts";

@@ -1,3 +1,4 @@
+// @module-tag each-pulsar
 import type { PulsarAdmin } from "@pulsewire/admin";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { Schema } from "@pulsewire/websocket";

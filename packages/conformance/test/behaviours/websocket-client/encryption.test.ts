@@ -36,8 +36,7 @@ onEachBroker("an encrypted message over WebSocket", (behaviour) => {
   });
 
   behaviour("is accepted by a namespace that requires encryption", async (context) => {
-    const namespace = "public/websocket-secrets";
-    await context.admin.namespaces.createNamespace(namespace).catch(() => {});
+    const { namespace } = context;
     await context.admin.request("POST", `${namespacePath(namespace)}/encryptionRequired`, { body: true });
     const topic = context.newTopic(namespace);
     const client = connectWebSocket(context);

@@ -1,13 +1,14 @@
+// @module-tag each-node
 import { readFile } from "node:fs/promises";
 import { type LogFields, silentLogger } from "@pulsewire/protocol/internal";
 import { Schema, type TlsOptions } from "@pulsewire/websocket";
 import { expect } from "vitest";
-import { onOwnBroker } from "../../../src/suite/on-each-broker.ts";
+import { onProfile } from "../../../src/suite/on-each-broker.ts";
 import { connectWebSocket, take, values } from "../../../src/suite/web-socket.ts";
 
 const schema = Schema.string;
 
-onOwnBroker("a WebSocket service with TLS and tokens", { tls: true, auth: true, authorization: true }, (behaviour) => {
+onProfile("a WebSocket service with TLS and tokens", "secured", (behaviour) => {
   for (const sendsTokenInQuery of [false, true]) {
     behaviour(
       `accepts a wss client with its token ${sendsTokenInQuery ? "in the query" : "in a header"}`,

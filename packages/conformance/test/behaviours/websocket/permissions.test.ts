@@ -1,7 +1,7 @@
 import type { AuthAction } from "@pulsewire/admin";
 import { expect } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
-import { onOwnBroker } from "../../../src/suite/on-each-broker.ts";
+import { onProfile } from "../../../src/suite/on-each-broker.ts";
 import { RecordedSession } from "../../../src/websocket/recorded-session.ts";
 
 const paths = {
@@ -19,7 +19,7 @@ async function upgradeStatus({ adminUrl }: OwnBroker, path: string, authorizatio
   return status;
 }
 
-onOwnBroker("the WebSocket API with tokens", { auth: true, authorization: true }, (behaviour) => {
+onProfile("the WebSocket API with tokens", "secured", (behaviour) => {
   behaviour("enforces each role's permissions", async ({ broker, admin }) => {
     const grant = async (role: string, actions: AuthAction[]): Promise<unknown> =>
       await admin.namespaces.grantPermissionOnNamespace("public/default", role, actions);

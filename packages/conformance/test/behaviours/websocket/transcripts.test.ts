@@ -1,3 +1,5 @@
+// @module-tag slow
+// @module-tag long-on-pulsar
 import { readdirSync, readFileSync } from "node:fs";
 import { passCredentials } from "@pulsewire/gateway";
 import { afterAll, beforeAll, describe } from "vitest";

@@ -1,0 +1,88 @@
+// The steps of `npm test`. `vitest.config.ts` defines the projects and tags.
+import { otherVersions } from "./node-versions.mjs";
+
+/**
+ * @typedef {object} TestStep
+ * @property {string} name for `--only`
+ * @property {string} [task] a turbo task, counted as one check
+ * @property {readonly string[]} [projects] without a task: the Vitest projects to run
+ * @property {readonly string[]} [tags] a test must match each of these: `a`, `!a` or `a || b`
+ * @property {string} [fileTag] loads only the files with this `@module-tag`, and those in `paths`
+ * @property {readonly string[]} [paths] loads only the files whose path contains one of these
+ * @property {boolean} [mayRepeat] see `test-results.mjs`
+ * @property {string} [node] the version of Node, by default the current one
+ * @property {Readonly<Record<string, string>>} [env]
+ */
+
+const build = { name: "build", task: "build" };
+const lint = { name: "lint", task: "lint" };
+const unit = { name: "unit", projects: ["unit-*"], tags: ["!long"] };
+const embedded = { name: "embedded", projects: ["embedded"], tags: ["!long"] };
+const quickTags = ["!long", "!slow"];
+const shortOnPulsar = ["apache-pulsar", "!long", "!long-on-pulsar"];
+const longOnPulsar = ["apache-pulsar", "long || long-on-pulsar"];
+const allPeers = { PULSEWIRE_PEERS: "all" };
+const launcher = { name: "launcher", projects: ["launcher"] };
+
+/** @type {(version: string) => Omit<TestStep, "name">} */
+const onPulsar = (version) => ({
+  projects: ["pulsar"],
+  fileTag: "each-pulsar",
+  paths: ["test/scalable/"],
+  env: { PULSEWIRE_PULSAR_VERSION: version },
+});
+
+const [oldestNode, ...otherNodes] = otherVersions.map((node) => ({
+  name: `node-${node.split(".")[0]}`,
+  projects: ["unit-*", "embedded"],
+  fileTag: "each-node",
+  tags: quickTags,
+  node,
+}));
+
+/** The part of the local tier that `npm test` runs without a flag. @type {readonly TestStep[]} */
+export const quickSteps = [build, lint, { ...unit, tags: quickTags }, { ...embedded, tags: quickTags }];
+
+/** @type {Readonly<Record<"local" | "pulsar" | "long", readonly TestStep[]>>} */
+export const tiers = {
+  local: [
+    build,
+    { name: "typecheck", task: "typecheck" },
+    lint,
+    { name: "unused", task: "lint:unused" },
+    { name: "packages", task: "check:package" },
+    unit,
+    embedded,
+    { name: "docs", projects: ["docs", "tutorial"], tags: ["!apache-pulsar"] },
+    oldestNode,
+  ],
+  pulsar: [
+    { name: "pulsar-4", projects: ["pulsar"], tags: shortOnPulsar, env: { PULSEWIRE_PEERS: "java" }, mayRepeat: true },
+    { name: "pulsar-5", ...onPulsar("5.0.1"), tags: shortOnPulsar, mayRepeat: true },
+  ],
+  long: [
+    { ...unit, name: "long-unit", tags: ["long"] },
+    { ...embedded, name: "long-embedded", tags: ["long"], env: allPeers },
+    { name: "long-pulsar-4", projects: ["pulsar"], tags: longOnPulsar, env: allPeers },
+    { name: "long-pulsar-5", ...onPulsar("5.0.1"), tags: longOnPulsar },
+    { name: "pulsar-4.2", ...onPulsar("4.2.4") },
+    { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
+    { name: "docs-on-pulsar", projects: ["docs"], tags: ["apache-pulsar"] },
+    ...["apps", "installs", "go"].map((name) => ({ name, projects: [name] })),
+    // The outage and security tests already use the launcher's restarts, clusters, TLS and tokens.
+    { ...launcher, paths: ["parent-crash"] },
+    ...otherNodes,
+  ],
+};
+
+/** `--all-versions` adds everything that uses Apache Pulsar, on each newer version. @type {readonly TestStep[]} */
+export const versionSteps = [
+  { ...launcher, name: "launcher-4.0.7" },
+  ...["4.2.4", "5.0.1"].flatMap((version) =>
+    ["launcher", "docs", "apps", "pulsar"].map((project) => ({
+      name: `${project}-${version}`,
+      projects: [project],
+      env: { ...allPeers, PULSEWIRE_PULSAR_VERSION: version },
+    })),
+  ),
+];
