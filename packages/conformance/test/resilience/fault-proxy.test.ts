@@ -94,7 +94,8 @@ onEachBroker("a broken connection", (behaviour) => {
   for (const direction of ["toBroker", "toClient"] as const) {
     behaviour(`is detected by keep-alive and replaced when ${direction} stalls`, async (context) => {
       const proxy = await context.startProxy();
-      const client = context.connect({ serviceUrl: proxy.serviceUrl, keepAliveIntervalMs: 500 });
+      // A busy broker must answer within this interval, or the new connection is replaced too.
+      const client = context.connect({ serviceUrl: proxy.serviceUrl, keepAliveIntervalMs: 3000 });
       const consumer = await client.subscribe({ topic: context.topic, subscription: "s", subscriptionType: "Shared" });
       const producer = await client.createProducer({ topic: context.topic });
       const accepted = proxy.acceptedConnections;
