@@ -4,7 +4,8 @@ const isTerminal = process.stderr.isTTY === true && process.env.TERM !== "dumb";
 
 /** @param {string} line */
 export function log(line) {
-  process.stderr.write(`${line}\n`);
+  // Replaces the progress line, if there is one.
+  process.stderr.write(`${isTerminal ? "\r\x1b[K" : ""}${line}\n`);
 }
 
 /**

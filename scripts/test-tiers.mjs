@@ -9,6 +9,7 @@ import { otherVersions } from "./node-versions.mjs";
  * @property {readonly string[]} [tags] a test must match each of these: `a`, `!a` or `a || b`
  * @property {string} [fileTag] loads only the files with this `@module-tag`, and those in `paths`
  * @property {readonly string[]} [paths] loads only the files whose path contains one of these
+ * @property {boolean} [isInBackground] for a step that waits a lot: the tasks that follow it run meanwhile
  * @property {boolean} [mayRepeat] see `test-results.mjs`
  * @property {string} [node] the version of Node, by default the current one
  * @property {Readonly<Record<string, string>>} [env]
@@ -22,6 +23,8 @@ const quickTags = ["!long", "!slow"];
 const shortOnPulsar = ["apache-pulsar", "!long", "!long-on-pulsar"];
 const longOnPulsar = ["apache-pulsar", "long || long-on-pulsar"];
 const allPeers = { PULSEWIRE_PEERS: "all" };
+/** Brokers that start and restart beside these tests would starve the shared one. */
+const fewAtOnce = { VITEST_MAX_WORKERS: "3", PULSEWIRE_MAX_CONCURRENCY: "6" };
 const launcher = { name: "launcher", projects: ["launcher"] };
 
 /** @type {(version: string) => Omit<TestStep, "name">} */
@@ -47,13 +50,13 @@ export const quickSteps = [build, lint, { ...unit, tags: quickTags }, { ...embed
 export const tiers = {
   local: [
     build,
+    { name: "docs", projects: ["docs", "tutorial"], tags: ["!apache-pulsar"], isInBackground: true },
     { name: "typecheck", task: "typecheck" },
     lint,
     { name: "unused", task: "lint:unused" },
     { name: "packages", task: "check:package" },
     unit,
     embedded,
-    { name: "docs", projects: ["docs", "tutorial"], tags: ["!apache-pulsar"] },
     oldestNode,
   ],
   pulsar: [
@@ -63,7 +66,7 @@ export const tiers = {
   long: [
     { ...unit, name: "long-unit", tags: ["long"] },
     { ...embedded, name: "long-embedded", tags: ["long"], env: allPeers },
-    { name: "long-pulsar-4", projects: ["pulsar"], tags: longOnPulsar, env: allPeers },
+    { name: "long-pulsar-4", projects: ["pulsar"], tags: longOnPulsar, env: { ...allPeers, ...fewAtOnce } },
     { name: "long-pulsar-5", ...onPulsar("5.0.1"), tags: longOnPulsar },
     { name: "pulsar-4.2", ...onPulsar("4.2.4") },
     { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
@@ -82,7 +85,7 @@ export const versionSteps = [
     ["launcher", "docs", "apps", "pulsar"].map((project) => ({
       name: `${project}-${version}`,
       projects: [project],
-      env: { ...allPeers, PULSEWIRE_PULSAR_VERSION: version },
+      env: { ...allPeers, ...(project === "pulsar" && fewAtOnce), PULSEWIRE_PULSAR_VERSION: version },
     })),
   ),
 ];

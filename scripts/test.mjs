@@ -41,16 +41,7 @@ try {
   log(`testing on Node ${process.versions.node}`);
   // The steps start Node with the same modules hundreds of times.
   const env = { ...(await prepareWorkspace()), NODE_COMPILE_CACHE: join(repository, ".pulsewire", "compile-cache") };
-  for (const [index, step] of steps.entries()) {
-    const label = `[${index + 1}/${steps.length}] ${step.name}`;
-    const startedAt = Date.now();
-    const ok = await withProgress(label, () =>
-      step.task === undefined ? runTests(step, env, step.mayRepeat && !isAll) : runCheck(step, env),
-    );
-    log(`${label}: ${ok ? "ok" : "FAILED"} in ${formatSeconds(Date.now() - startedAt)}`);
-    // The other steps would test stale output.
-    if (!ok && step.name === "build") break;
-  }
+  await runSteps(env, !isAll);
   if (isAll && flags.only === undefined && results.failed.length === 0) {
     for (const [test, isChosen] of chosen) if (!isChosen) results.failed.push(`${test}: no step runs this test`);
   }
@@ -75,6 +66,30 @@ function chooseSteps(flags) {
     throw new CommandError(`unknown step "${name}"; --only accepts ${[...known.keys()].join(", ")}`);
   });
   return [...new Set(named)];
+}
+
+/** @type {(env: NodeJS.ProcessEnv, mayRepeat: boolean) => Promise<void>} */
+async function runSteps(env, mayRepeat) {
+  let background;
+  for (const [index, step] of steps.entries()) {
+    if (step.task === undefined) await background;
+    throwIfInterrupted();
+    const label = `[${index + 1}/${steps.length}] ${step.name}`;
+    const startedAt = Date.now();
+    const run = () =>
+      step.task === undefined ? runTests(step, env, mayRepeat && step.mayRepeat) : runCheck(step, env);
+    const logResult = (ok) => log(`${label}: ${ok ? "ok" : "FAILED"} in ${formatSeconds(Date.now() - startedAt)}`);
+    if (step.isInBackground) {
+      log(`${label} ...`);
+      background = run().then(logResult, (error) => results.failed.push(`${step.name}: ${error}`));
+      continue;
+    }
+    const ok = await withProgress(label, run);
+    logResult(ok);
+    // The other steps would test stale output.
+    if (!ok && step.name === "build") break;
+  }
+  await background;
 }
 
 /** @type {(step: TestStep, env: NodeJS.ProcessEnv) => Promise<boolean>} */
