@@ -60,7 +60,7 @@ it("closes a client under Sinon-style fake timers", () => {
 it("passes its own tests with NestJS 11", () => {
   const folder = createOutsideFolder({
     "tsconfig.json": JSON.stringify({ compilerOptions: { experimentalDecorators: true, target: "es2022" } }),
-    "vitest.config.mjs": 'export default { test: { tags: [{ name: "slow" }] } };',
+    "vitest.config.mjs": "export default { test: { strictTags: false } };",
     // Redirect the tests' source imports to the installed package.
     "src/index.ts": 'export * from "@pulsewire/nestjs";',
     "src/admin/index.ts": 'export * from "@pulsewire/nestjs/admin";',
