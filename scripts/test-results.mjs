@@ -7,6 +7,7 @@ import { repository } from "./pnpm.mjs";
  * @property {string} file relative to the repository
  * @property {string} title
  * @property {"passed" | "failed" | "skipped" | "filtered"} status `filtered` if the step's tags left the test out
+ * @property {readonly string[]} tags
  * @property {readonly string[]} errors
  *
  * @typedef {object} TestRun
@@ -32,7 +33,7 @@ const repeatableErrors = [
 export const isFailed = ({ status }) => status === "failed";
 
 /** @type {(file: string, title: string) => TestResult} */
-export const failure = (file, title) => ({ file, title, status: "failed", errors: [] });
+export const failure = (file, title) => ({ file, title, status: "failed", tags: [], errors: [] });
 
 /**
  * @param {readonly object[]} files the `testResults` of a JSON report
@@ -45,7 +46,7 @@ export function readResults(files, filters) {
     const tests = assertionResults.map(({ status, fullName, tags, failureMessages }) => {
       const notRun = matches(tags, filters) ? "skipped" : "filtered";
       const hasRun = status === "passed" || status === "failed";
-      return { file, title: fullName.trim(), status: hasRun ? status : notRun, errors: failureMessages };
+      return { file, title: fullName.trim(), status: hasRun ? status : notRun, tags, errors: failureMessages };
     });
     const hasFailedHook = fileStatus === "failed" && !tests.some(isFailed);
     return hasFailedHook ? [...tests, failure(file, "a suite hook or an import failed")] : tests;

@@ -22,7 +22,7 @@ const MAX_LISTED = 30;
 const results = { passed: [], failed: [], skipped: [], repeated: [] };
 /** The output of the steps that needed a repeat. It includes the broker's state. @type {string[]} */
 const firstFailures = [];
-/** Whether any step chose each test. @type {Map<string, boolean>} */
+/** Whether any step chose a file's tests with the same tags. Titles can contain a random seed. @type {Map<string, boolean>} */
 const chosen = new Map();
 /** @type {{ file: string, durationMs: number }[]} */
 const fileTimes = [];
@@ -43,7 +43,7 @@ try {
   const env = { ...(await prepareWorkspace()), NODE_COMPILE_CACHE: join(repository, ".pulsewire", "compile-cache") };
   await runSteps(env, !isAll);
   if (isAll && flags.only === undefined && results.failed.length === 0) {
-    for (const [test, isChosen] of chosen) if (!isChosen) results.failed.push(`${test}: no step runs this test`);
+    for (const [group, isChosen] of chosen) if (!isChosen) results.failed.push(`no step runs the tests of ${group}`);
   }
 } catch (error) {
   const isExpected = error instanceof CommandError || String(error?.code).startsWith("ERR_PARSE_ARGS");
@@ -120,9 +120,9 @@ async function runTests(step, env, mayRepeat) {
   if (repeated.length > 0) firstFailures.push(output);
   if (!ok) log(output);
   for (const test of tests) {
-    const name = `${test.file}: ${test.title}`;
-    chosen.set(name, chosen.get(name) || test.status !== "filtered");
-    results[repeated.includes(test) ? "repeated" : test.status]?.push(`${name} (${step.name})`);
+    const group = `${test.file} with the tags [${test.tags.join(", ")}]`;
+    chosen.set(group, chosen.get(group) || test.status !== "filtered");
+    results[repeated.includes(test) ? "repeated" : test.status]?.push(`${test.file}: ${test.title} (${step.name})`);
   }
   fileTimes.push(...times.map(({ file, durationMs }) => ({ file: `${file} (${step.name})`, durationMs })));
   return ok;
