@@ -229,6 +229,7 @@ describe.concurrent.for(["down", "silent"] as const)("while the broker is %s", (
     expect(await health.isHealthy("pulsar", { timeoutMs: 50 })).toMatchObject({ pulsar: { status: "down" } });
     expect(await health.isAlive()).toEqual({ pulsar: { status: "up" } });
     fault.remove();
-    expect(await health.isHealthy()).toEqual({ pulsar: { status: "up" } });
+    // The next check may share a connection that the broker has already refused.
+    await test.expect.poll(() => health.isHealthy(), WAIT).toEqual({ pulsar: { status: "up" } });
   });
 });
