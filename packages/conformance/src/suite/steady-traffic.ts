@@ -56,7 +56,11 @@ export class SteadyTraffic {
       this.#sends.push(
         this.#producer.send({ value: Buffer.from(String(number)) }).then(
           () => this.#onReceipt(number),
-          (error: { readonly code: string }) => void this.#rejected.push(error.code),
+          (error: { readonly code: string }) => {
+            this.#rejected.push(error.code);
+            // A test that fails never calls stop(), and later tests share its process.
+            if (this.#producer.state === "closed") this.#isStopping = true;
+          },
         ),
       );
       if (number % 5 === 4) await new Promise((resolve) => setTimeout(resolve, 1));
