@@ -14,6 +14,13 @@ export { HttpRequester } from "../lookup/http-requester.ts";
 export { followRedirects, isPermissionDenied, reasonIn } from "../lookup/http-responses.ts";
 export { topicSchemaOfJson } from "../lookup/schema-json.ts";
 export { ServiceHosts } from "../lookup/service-hosts.ts";
+export {
+  IDENTITY_PROPERTY,
+  identityOf,
+  identityOfKey,
+  storedIdentityOf,
+  withoutFailureProperties,
+} from "../message-identity.ts";
 export { OptionReader } from "../options/option-reader.ts";
 export { BY_FIRST_MESSAGE } from "../producer/producer-options.ts";
 export { QUEUE_MEMBER } from "../scalable/segment-set.ts";

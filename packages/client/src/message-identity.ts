@@ -1,0 +1,112 @@
+// Decides the id of a message. Users store these ids, so what goes into one must never change.
+import {
+  classicNameOf,
+  DEAD_LETTER_SUFFIX,
+  isNonPersistent,
+  parentTopicOf,
+  RETRY_SUFFIX,
+} from "@pulsewire/protocol/internal";
+import type { Message } from "./message.ts";
+import { crypto } from "./util/on-demand.cjs";
+
+/**
+ * Holds `<id> <topic>`. The topic makes it void where another client has only forwarded the properties. The name has no
+ * `pw-` prefix, because a `PulsarRecord` with forwarded properties would throw.
+ */
+export const IDENTITY_PROPERTY = "PULSEWIRE_ID";
+
+const ID_LENGTH = 32;
+const ID = /^[\da-f]{32}$/;
+const FAILURE_PROPERTY = /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|pw-reason)$/;
+const COPY_SUFFIX = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`);
+
+type Properties = Message<unknown>["properties"];
+
+/**
+ * Returns the id that a worker's handler gets as `context.id`: 32 hexadecimal digits, unique across topics. Unlike
+ * `messageId`, it stays the same through retries, dead-lettering and replay.
+ */
+export function identityOf(message: Message<unknown>): string {
+  const { topic, properties } = message;
+  return storedIdentityOf(topic, properties) ?? identityByOrigin(message, properties) ?? identityByPosition(message);
+}
+
+/** Returns the id in the properties of a message in `topic`, unless they were forwarded from another message. */
+export function storedIdentityOf(topic: string, properties: Properties): string | undefined {
+  const stored = properties[IDENTITY_PROPERTY];
+  if (stored === undefined) return undefined;
+  const id = stored.slice(0, ID_LENGTH);
+  const sentTo = stored.slice(ID_LENGTH + 1);
+  if (!isIdentity(id)) return undefined;
+  if (sentTo === wholeTopicOf(topic)) return id;
+  // Other clients copy the property unchanged to their retry and dead letter topics.
+  const origin = originOf(topic, properties);
+  return origin !== undefined && origin === (originOf(sentTo, properties) ?? sentTo) ? id : undefined;
+}
+
+/** Returns the id for a publisher's key. Keys of different kinds never share an id. @param topic a full name */
+export function identityOfKey(kind: "publisher" | "request", topic: string, key: string): string {
+  return digest([kind, wholeTopicOf(topic), key]);
+}
+
+/** Returns the value of {@link IDENTITY_PROPERTY}. @param topic the full name that the message is sent to */
+export function formatIdentity(id: string, topic: string): string {
+  return `${id} ${wholeTopicOf(topic)}`;
+}
+
+export function isIdentity(value: unknown): value is string {
+  return typeof value === "string" && ID.test(value);
+}
+
+/** Removes the properties that retrying and dead-lettering add. */
+export function withoutFailureProperties(properties: Properties): Record<string, string> {
+  return Object.fromEntries(Object.entries(properties).filter(([name]) => !FAILURE_PROPERTY.test(name)));
+}
+
+function identityByPosition(message: Message<unknown>): string {
+  const { topic, messageId, publishTime, producerName, sequenceId } = message;
+  // Positions repeat once a broker has lost its data, so the publish time and producer count too.
+  const position = `${messageId.ledgerId}:${messageId.entryId}:${messageId.batchIndex}`;
+  const fields = ["position", topic, position, publishTime, producerName, String(sequenceId)];
+  // Every non-persistent entry is at 0:0, and a publisher can repeat a sequence id.
+  return isNonPersistent(topic) ? digestWithContent(fields, message) : digest(fields);
+}
+
+/** Identifies another client's copy. It lacks the original's publish time, so it only matches other such copies. */
+function identityByOrigin(message: Message<unknown>, properties: Properties): string | undefined {
+  const position = properties["ORIGIN_MESSAGE_ID"] ?? properties["ORIGIN_MESSAGE_IDY_TIME"];
+  const origin = originOf(message.topic, properties);
+  if (position === undefined || origin === undefined || isNonPersistent(origin)) return undefined;
+  // Any publisher can name an origin, so the content must match too.
+  return digestWithContent(["origin", origin, position], message);
+}
+
+/** Returns the origin in the properties, if `topic` is one of its default retry or dead letter topics. */
+function originOf(
+  topic: string,
+  { REAL_TOPIC: real, REAL_SUBSCRIPTION: subscription }: Properties,
+): string | undefined {
+  if (real === undefined) return undefined;
+  const origin = wholeTopicOf(real);
+  const name = wholeTopicOf(topic);
+  const named = name.startsWith(origin) ? COPY_SUFFIX.exec(name.slice(origin.length))?.[1] : undefined;
+  // Not every client records the subscription.
+  return named !== undefined && named === (subscription ?? named) ? origin : undefined;
+}
+
+/** Returns one name for all partitions or segments, before and after a migration to a scalable topic. */
+function wholeTopicOf(topic: string): string {
+  return classicNameOf(parentTopicOf(topic));
+}
+
+function digestWithContent(fields: readonly unknown[], { key, isNull, properties, data }: Message<unknown>): string {
+  // The Java client reorders properties when it copies them.
+  const sorted = Object.entries(withoutFailureProperties(properties)).sort(([a], [b]) => (a < b ? -1 : 1));
+  return digest([...fields, key, isNull, sorted], data);
+}
+
+function digest(fields: readonly unknown[], data?: Uint8Array): string {
+  const hash = crypto().createHash("sha256").update(JSON.stringify(fields));
+  if (data !== undefined) hash.update(data);
+  return hash.digest().toString("hex", 0, ID_LENGTH / 2);
+}
