@@ -21,6 +21,7 @@ import { BatchReceiver } from "./receiving/batch-receiver.ts";
 import type { Incoming } from "./receiving/incoming.ts";
 import { ListenerLoop } from "./receiving/listener-loop.ts";
 import { MessageIterator } from "./receiving/message-iterator.ts";
+import { type MessageTaker, takerOf } from "./receiving/message-taker.ts";
 
 /**
  * The base of single-partition and multi-topic consumers. Delivers the messages in the subclass's queue through
@@ -43,7 +44,7 @@ export abstract class BaseConsumer<T> {
   #closeState: "closing" | "closed" | undefined;
   #intercepted: MessageQueue<Message<T>> | undefined;
   #batches: BatchReceiver<T> | undefined;
-  #listener: ListenerLoop<T> | undefined;
+  #listener: Pick<MessageTaker, "stop"> | undefined;
   #listenerStopped: Promise<void> | undefined;
   readonly #createTimeoutError = (timeoutMs: number): PulsarError => {
     this.#recorder.totals.receiveFailed += 1;
@@ -166,16 +167,13 @@ export abstract class BaseConsumer<T> {
   /** Starts the `messageListener`, if any. Call once, after any initial seek. */
   startListener(this: BaseConsumer<T> & Consumer<T>): void {
     const { messageListener } = this.#options;
-    if (messageListener === undefined) return;
-    this.#listener ??= new ListenerLoop(
-      this.incoming,
-      messageListener,
-      this,
-      this.#emitter,
-      this.#options,
-      this.#context.logger,
-    );
-    this.#listener.start();
+    if (messageListener === undefined || this.#listener !== undefined) return;
+    const taker = takerOf(messageListener);
+    const loop =
+      taker ??
+      new ListenerLoop(this.incoming, messageListener, this, this.#emitter, this.#options, this.#context.logger);
+    this.#listener = loop;
+    loop.start(this.incoming as Incoming<unknown>, this);
   }
 
   /**
@@ -183,7 +181,8 @@ export abstract class BaseConsumer<T> {
    * `close()` must call this, or a listener that closes a closing consumer would wait for itself.
    */
   stopListener(timeoutMs?: number): Promise<void> | undefined {
-    const idle = this.#listener?.stop();
+    const { forceClose, operationTimeoutMs } = this.#context;
+    const idle = this.#listener?.stop(forceClose?.aborted === true ? 0 : (timeoutMs ?? operationTimeoutMs));
     if (idle !== undefined) this.#listenerStopped ??= waitBeforeClose(idle, this.#context, timeoutMs);
     return this.#listenerStopped;
   }

@@ -42,13 +42,17 @@ export function receiveWithDiagnostics<R>(
   return received;
 }
 
+export function isListenerObserved(): boolean {
+  return listenerStart.hasSubscribers || listenerEnd.hasSubscribers;
+}
+
 /** Calls the listener and publishes start and end events if there are subscribers. */
 export function callListener<T>(
   listener: MessageListener<T>,
   message: Message<T>,
   consumer: Consumer<T>,
 ): void | Promise<void> {
-  if (!listenerStart.hasSubscribers && !listenerEnd.hasSubscribers) return listener(message, consumer);
+  if (!isListenerObserved()) return listener(message, consumer);
   const diagnostics: ListenerDiagnostics = {
     topic: message.topic,
     subscription: consumer.subscription,

@@ -26,6 +26,7 @@ import type {
   SeekArgument,
   UnsubscribeOptions,
 } from "./consumer.ts";
+import type { DeadLetters } from "./dead-letter/dead-letters.ts";
 import { checkDelay, ReconsumeLater } from "./dead-letter/reconsume-later.ts";
 import { publishAcknowledged } from "./diagnostics.ts";
 import { ConsumerInterception } from "./interceptors.ts";
@@ -36,6 +37,7 @@ import type { AsyncQueue } from "./receiving/async-queue.ts";
 import type { Incoming } from "./receiving/incoming.ts";
 import { ReceivedMessage } from "./receiving/received-message.ts";
 import { ReceiverQueue } from "./receiving/receiver-queue.ts";
+import { FailoverRole } from "./subscription/failover-role.ts";
 import { ReadPosition } from "./subscription/read-position.ts";
 import { Seeker } from "./subscription/seek.ts";
 import { EARLIEST, type StartPosition } from "./subscription/start-position.ts";
@@ -62,6 +64,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   readonly #deliveries: Deliveries<T>;
   readonly #reconsumeLater: ReconsumeLater<T>;
   readonly #position: ReadPosition<T>;
+  readonly #role: FailoverRole<T>;
   readonly #seeker: Seeker<T>;
   readonly #unsubscriber: Unsubscriber;
   #isActive = true;
@@ -98,6 +101,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#transactionalAcks = new TransactionalAcks(partition, this.#acknowledger, this.#deliveries);
     this.#reconsumeLater = new ReconsumeLater(partition, this, this.#queue, this.#deliveries.deadLetters);
     this.#position = new ReadPosition(partition, this.#receiverQueue, settings);
+    this.#role = new FailoverRole(partition, this.#deliveries, this.#receiverQueue);
     this.#seeker = new Seeker(partition, acks, this.#receiverQueue, (position) => this.#moveTo(position));
     this.#unsubscriber = new Unsubscriber(partition, () => {
       this.#isRemoved = true;
@@ -160,6 +164,15 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     return true;
   }
 
+  peek(): Message<T> | undefined {
+    return this.#queue.peek();
+  }
+
+  async storeDeadLetter(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
+    if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
+    await (this.#deliveries.deadLetters as DeadLetters<T>).sendNow(message, properties);
+  }
+
   statistics(): ConsumerStatistics {
     return this.recorder.snapshot(this.queuedMessages);
   }
@@ -204,8 +217,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     return isFound;
   }
 
-  tryReceive(): Message<T> | undefined {
-    return this.#queue.tryTake();
+  tryReceive(accepts?: (message: Message<T>) => boolean): Message<T> | undefined {
+    return this.#queue.tryTake(accepts);
   }
 
   /** Called when a receive waits on any partition, so that an auto-scaled queue can grow. */
@@ -345,6 +358,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   #release(): void {
     this.#partition.connection = undefined;
     this.#receiverQueue.detach();
+    this.#role.reset();
     this.#deliveries.invalidate("close");
   }
 
@@ -356,23 +370,17 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     const clusterEpoch = partition.context.clusterEpoch?.() ?? 0;
     if (clusterEpoch !== partition.clusterEpoch) this.#deliveries.invalidate("clusterSwitch");
     partition.clusterEpoch = clusterEpoch;
-    let isStandby = false;
+    this.#role.reset();
     connection.attachConsumer(consumerId, {
       ...link,
       onMessage: (message, buffer, start, end) => {
         if (partition.connection !== connection) return;
         session.resetBackoff();
-        // Apache Pulsar can dispatch to a promoted standby before it rewinds the cursor, which skips what the previous
-        // consumer left unacknowledged. A new epoch drops such messages.
-        if (isStandby && message.consumerEpoch !== undefined) {
-          isStandby = false;
-          this.#deliveries.redeliverAll();
-        }
-        this.#receiverQueue.onMessage(message, buffer, start, end);
+        this.#role.onMessage(message, buffer, start, end);
       },
       onActiveConsumerChange: (isActive) => {
         this.#isActive = isActive;
-        isStandby = !isActive;
+        this.#role.onChange(isActive);
         this.emitter.emit("activeConsumerChange", { isActive });
       },
       onReachedEndOfTopic: () => this.onReachedEndOfTopic(),

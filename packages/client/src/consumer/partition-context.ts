@@ -13,6 +13,7 @@ import type { Consumer, ConsumerEvents } from "./consumer.ts";
 import type { ConsumerContext } from "./consumer-context.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
 import { EpochMark } from "./receiving/epoch-mark.ts";
+import { type MessageTaker, takerOf } from "./receiving/message-taker.ts";
 import { type EntrySource, ReceivedMessage } from "./receiving/received-message.ts";
 import { SubscriptionName } from "./subscription/role-prefix.ts";
 import type { StartPosition } from "./subscription/start-position.ts";
@@ -46,6 +47,7 @@ export class PartitionContext<T> {
   readonly session: Session;
   readonly subscriptionName: SubscriptionName;
   readonly source: EntrySource<T>;
+  readonly taker: MessageTaker | undefined;
   readonly emitter: TypedEmitter<ConsumerEvents>;
   readonly totals: ConsumerTotals;
   readonly errorContext: PulsarErrorContext;
@@ -81,7 +83,8 @@ export class PartitionContext<T> {
     this.session = new Session({ ...context, kind: "consumer", topic, attachment });
     this.subscriptionName = new SubscriptionName(options, context.rolePrefix);
     const writers = createWriterSchemas({ ...context, schema, topic, signal: this.signal });
-    this.source = { topic, partitionIndex, schema, writers, positionEpoch: {}, disconnects: 0 };
+    this.taker = takerOf(options.messageListener);
+    this.source = { topic, partitionIndex, schema, writers, positionEpoch: {}, copiesData: this.taker !== undefined };
     this.emitter = emitter;
     this.totals = totals;
     this.errorContext = { topic, subscription: options.subscription, consumerName };

@@ -28,20 +28,17 @@ export { branchName, isWrapped } from "../schema/avro/avro-values.ts";
 export { checkValue } from "../schema/avro/check-value.ts";
 export type { HttpResponse } from "../security/http-exchange.ts";
 export { workOf } from "../transaction/transaction-work.ts";
-export type { RateLimiter } from "../util/rate-limiter.ts";
 export { inRootContext, newScope } from "../util/root-context.ts";
-export type { HandlingPlan } from "../worker/consumer-options.ts";
-export { rateLimiterOf } from "../worker/flow-control.ts";
-export {
-  type Delivery,
-  type FailedAttempt,
-  HandlerConsumer,
-  type HandlingReports,
-} from "../worker/handler-consumer.ts";
+export { consumerOptionsOf, type HandlingPlan } from "../worker/consumer-options.ts";
+export { explainSubscribeError } from "../worker/explain-subscribe-error.ts";
 export { type HandlingOptions, readBatch, readHandlingOptions, readRateLimit } from "../worker/handling-options.ts";
+export type { Job, Jobs } from "../worker/job.ts";
 export { MessageBatches } from "../worker/message-batches.ts";
 export { MessageStatistics } from "../worker/message-statistics.ts";
-export { DONE, type Outcome, UNSETTLED } from "../worker/outcome.ts";
+export { ABANDONED, DONE, isFinal, type Outcome, UNSETTLED } from "../worker/outcome.ts";
+export { RateLimit } from "../worker/rate-limit.ts";
 export { requiredTopicsOf } from "../worker/required-topics.ts";
-export { RunningCall, type RunningCalls, StoppingError } from "../worker/running-calls.ts";
+export { RunningCall, StoppingError } from "../worker/running-call.ts";
+export { type Dispatch, Scheduler } from "../worker/scheduler.ts";
+export type { FailedAttempt, HandlingReports, Settlement } from "../worker/settlement.ts";
 export { planWorker } from "../worker/worker-options.ts";

@@ -158,10 +158,14 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     return this.#released.promise;
   }
 
-  override tryReceive(): Message<T> | undefined {
-    const message = this.#isHeld ? undefined : super.tryReceive();
+  override tryReceive(accepts?: (message: Message<T>) => boolean): Message<T> | undefined {
+    const message = this.#isHeld ? undefined : super.tryReceive(accepts);
     if (message !== undefined && this.#group !== undefined) this.#track(message.messageId);
     return message;
+  }
+
+  abandon(message: Message<T>): void {
+    if (this.#deliveries.get(keyOf(message.messageId))?.id === message.messageId) this.#forget(message, undefined);
   }
 
   override acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {

@@ -1,28 +1,53 @@
 import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
-import type { ConsumerOptions } from "../consumer/options/consumer-options.ts";
-import type { MessageListener } from "../consumer/receiving/message-listener.ts";
-import type { HandlingOptions } from "./handling-options.ts";
+import type { ConsumerOptions, ConsumerSettings } from "../consumer/options/consumer-options.ts";
+import { DEFAULT_RECEIVER_QUEUE_BYTES } from "../consumer/options/resolve-consumer-options.ts";
+import { asListener, type MessageTaker } from "../consumer/receiving/message-taker.ts";
+import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
-/** The subscription and failure handling of a `HandlerConsumer`. */
+/** The subscription and failure handling of a `Scheduler`. */
 export interface HandlingPlan {
   readonly options: HandlingOptions;
   /** The topics, the schema and any consumer options of the user, which `subscribe` validates. */
-  readonly consumer: object;
+  readonly consumer: Partial<ConsumerSettings<unknown>>;
   /** Undefined if it depends on the message's topic. */
   readonly deadLetterTopic: string | undefined;
   readonly readsNonPersistent: boolean;
-  /** Messages taken from the receiver queue at a time, including those that wait for a batch, a key or a retry. */
-  readonly maxHeldMessages: number;
-  /** Applies `pause()` and the rate limit to each message, for a dispatch that does not use the flow control itself. */
-  readonly controlsEachMessage?: boolean | undefined;
+  /** Set if each call takes several messages. */
+  readonly batch?: BatchOptions | undefined;
   /** Delays of the `retryTopic` mode up to this length pass in process, before the copy is published. */
   readonly maxLocalDelayMs?: number | undefined;
 }
 
-export function consumerOptionsOf(
-  { options, consumer, deadLetterTopic, readsNonPersistent, maxHeldMessages }: HandlingPlan,
-  messageListener: MessageListener<unknown>,
-): ConsumerOptions<unknown> {
+/** How much a scheduler takes from the receiver queue. */
+export interface HeldLimits {
+  /** Calls that are running or ready to start. */
+  readonly calls: number;
+  /** The messages of those calls. */
+  readonly messages: number;
+  /** Further messages, which wait for their key, a retry, a copy or an earlier acknowledgement. */
+  readonly waiting: number;
+  readonly waitingBytes: number;
+  /** Without `ordering`, an inline retry keeps its place among `messages`, so that later messages wait. */
+  readonly isBlocking: boolean;
+}
+
+export function heldLimitsOf({ options: { concurrency, ordering, retry }, batch, consumer }: HandlingPlan): HeldLimits {
+  // One more batch fills while the others run.
+  const calls = batch === undefined ? concurrency : concurrency + 1;
+  const bytes = consumer.receiverQueueSizeBytes ?? DEFAULT_RECEIVER_QUEUE_BYTES;
+  return {
+    calls,
+    messages: calls * (batch?.maxMessages ?? 1),
+    // Messages leave for the retry topic within a second. In the other modes they can stay for all their attempts.
+    waiting: retry.mode === "retryTopic" ? 1000 : 10_000,
+    // With `ordering: "topic"`, at most one entry of each partition waits.
+    waitingBytes: ordering === "topic" ? Number.POSITIVE_INFINITY : bytes / 2,
+    isBlocking: ordering === "none" && retry.mode === "inline",
+  };
+}
+
+export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): ConsumerOptions<unknown> {
+  const { options, consumer, deadLetterTopic, readsNonPersistent } = plan;
   const { subscription, subscriptionType, subscriptionInitialPosition, deadLetter } = options;
   const { mode, minDelayMs, maxDelayMs, multiplier } = options.retry;
   return {
@@ -32,11 +57,12 @@ export function consumerOptionsOf(
     // Prefetches just enough to keep handlers busy, leaving the rest to other instances. A non-persistent topic
     // drops what does not fit, so its queue must hold a whole burst.
     autoScaledReceiverQueueSizeEnabled: !readsNonPersistent,
-    receiverQueueSize: Math.max(readsNonPersistent ? 10_000 : 1000, maxHeldMessages * 2),
+    receiverQueueSize: Math.max(readsNonPersistent ? 10_000 : 1000, heldLimitsOf(plan).messages * 2),
+    // Finished work is repeated if the broker moves the partition before the acknowledgement arrives.
+    acknowledgmentGroupTimeMs: 1,
     ...consumer,
     negativeAckRedeliveryBackoff: { minDelayMs, maxDelayMs, multiplier },
-    messageListener,
-    listenerConcurrency: maxHeldMessages,
+    messageListener: taker && asListener(taker),
     retryEnable: mode === "retryTopic",
     deadLetterPolicy: {
       // Attempts are counted here, so the consumer must never dead-letter automatically.

@@ -6,11 +6,13 @@ import { createConsumer } from "../create/create-consumer.ts";
 import { callOptions } from "../options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "../options/close-options.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
-import { rateLimiterOf } from "./flow-control.ts";
-import { HandlerConsumer } from "./handler-consumer.ts";
+import { consumerOptionsOf } from "./consumer-options.ts";
+import { explainSubscribeError } from "./explain-subscribe-error.ts";
 import { MessageStatistics } from "./message-statistics.ts";
+import { RateLimit } from "./rate-limit.ts";
 import { resolveWorkerConsumer } from "./resolve-worker-consumer.ts";
-import { StoppingError } from "./running-calls.ts";
+import { StoppingError } from "./running-call.ts";
+import { Scheduler } from "./scheduler.ts";
 import type { Worker, WorkerEvents } from "./worker.ts";
 import { WorkerDispatch } from "./worker-dispatch.ts";
 import type { WorkerPlan } from "./worker-options.ts";
@@ -20,7 +22,7 @@ import { WorkerReports } from "./worker-reports.ts";
 const MIN_CLOSE_MS = 1000;
 
 interface WorkerParts {
-  readonly handlers: HandlerConsumer<WorkerDispatch>;
+  readonly scheduler: Scheduler;
   readonly consumer: Consumer<unknown> & Closable;
   readonly emitter: TypedEmitter<WorkerEvents>;
   readonly context: ConsumerContext;
@@ -37,17 +39,16 @@ export async function createWorker(
   const emitter = new TypedEmitter<WorkerEvents>(logger);
   const reports = new WorkerReports(subscription, logger, emitter);
   const statistics = new MessageStatistics(plan.label, subscription);
-  const handlers = new HandlerConsumer(
-    plan,
-    { clock, reports, statistics, rateLimiter: rateLimiterOf(clock, plan.maxMessagesPerSecond) },
-    (tools) => new WorkerDispatch(plan, tools, clock, logger),
-  );
-  handlers.flow.pause();
-  const consumer = await handlers.open((options) =>
-    createConsumer(resolveWorkerConsumer(options, random), context, signal),
-  );
+  const rate = plan.maxMessagesPerSecond === undefined ? undefined : new RateLimit(clock, plan.maxMessagesPerSecond);
+  const dispatch = new WorkerDispatch(plan, logger);
+  const scheduler = new Scheduler(plan, { clock, reports, statistics, rate, dispatch });
+  scheduler.pause();
+  const options = resolveWorkerConsumer(consumerOptionsOf(plan, scheduler), random);
+  const consumer = await createConsumer(options, context, signal).catch((error: unknown) => {
+    throw explainSubscribeError(error, plan.options, plan.label);
+  });
   reports.watch(consumer);
-  return new ConsumerWorker({ handlers, consumer, emitter, context });
+  return new ConsumerWorker({ scheduler, consumer, emitter, context });
 }
 
 /** Owns a worker's start and shutdown. */
@@ -69,14 +70,14 @@ class ConsumerWorker implements Worker, Closable {
   #isClosing = false;
 
   constructor(parts: WorkerParts) {
-    const { consumer, handlers, context } = parts;
+    const { consumer, scheduler, context } = parts;
     this.topic = consumer.topic;
     this.subscription = consumer.subscription;
     this.name = consumer.name;
     this.#parts = parts;
     // The caller gets the worker first, to add listeners, pause it, or refer to it in the handler.
-    context.clock.setTimeout(() => this.#isPaused || handlers.flow.resume(), 0, true);
-    void this.#drained.promise.then(() => handlers.abort(new StoppingError("the worker is closed")));
+    context.clock.setTimeout(() => this.#isPaused || scheduler.resume(), 0, true);
+    void this.#drained.promise.then(() => scheduler.abort(new StoppingError("the worker is closed")));
     // A failed consumer can no longer settle messages.
     void consumer.ended.then(() => (consumer.state === "failed" ? this.close({ drain: false }) : undefined));
   }
@@ -100,12 +101,12 @@ class ConsumerWorker implements Worker, Closable {
 
   pause(): void {
     this.#isPaused = true;
-    this.#parts.handlers.pause();
+    this.#parts.scheduler.pause();
   }
 
   resume(): void {
     this.#isPaused = false;
-    this.#parts.handlers.resume();
+    this.#parts.scheduler.resume();
   }
 
   statistics(): ConsumerStatistics {
@@ -122,11 +123,8 @@ class ConsumerWorker implements Worker, Closable {
 
   /** Called by the client's `close()`, which cannot wait for a handler that is waiting for it. */
   stopListener(timeoutMs?: number): Promise<void> {
-    const { handlers, context } = this.#parts;
-    const call = handlers.dispatch.currentCall;
-    // A handler that does not await the close gets a turn of the event loop to return.
-    if (call !== undefined) context.clock.setTimeout(() => call.isRunning && handlers.excuse(call), 0, true);
-    if (context.forceClose?.aborted === true) handlers.flow.stop();
+    const { scheduler, context } = this.#parts;
+    void scheduler.stop(context.forceClose?.aborted === true ? 0 : (timeoutMs ?? Number.POSITIVE_INFINITY));
     this.#drain(timeoutMs);
     return this.#drained.promise;
   }
@@ -137,14 +135,12 @@ class ConsumerWorker implements Worker, Closable {
         callOptions("worker.close()", options, this.#parts.context.logger),
       );
       const isForced = !drain || signal?.aborted === true;
-      if (isForced) this.#parts.handlers.flow.stop();
+      if (isForced) void this.#parts.scheduler.drain(0);
       this.#drain(timeoutMs);
       if (isForced) this.#force();
       else void this.#closed.promise.then(onAbort(signal, () => this.#force()));
       if (!this.#isClosing) void this.#close();
-      return isForced || this.#parts.handlers.dispatch.currentCall === undefined
-        ? this.#closed.promise
-        : Promise.resolve();
+      return isForced || !this.#parts.scheduler.isInHandler ? this.#closed.promise : Promise.resolve();
     } catch (error) {
       return rejected(error);
     }
@@ -156,12 +152,13 @@ class ConsumerWorker implements Worker, Closable {
 
   /** The first call sets the default time limit. Later calls can only shorten it. */
   #drain(timeoutMs: number | undefined): void {
-    const { handlers, context } = this.#parts;
+    const { scheduler, context } = this.#parts;
+    const defaultMs = this.#isDraining ? Number.POSITIVE_INFINITY : context.operationTimeoutMs;
+    void scheduler.drain(timeoutMs ?? defaultMs).then(() => this.#drained.resolve());
     if (timeoutMs !== undefined) this.#after(timeoutMs, () => this.#force());
     if (this.#isDraining) return;
     this.#isDraining = true;
     if (timeoutMs === undefined) this.#after(context.operationTimeoutMs, () => this.#drained.resolve());
-    void handlers.drain().then(() => this.#drained.resolve());
   }
 
   #force(): void {

@@ -6,8 +6,10 @@ import type { SubscriptionType } from "../consumer/options/consumer-options.ts";
  *
  * - `retryTopic`: through `<topic>-<subscription>-RETRY`, out of order. The attempt count is stored in the message.
  * - `nack`: the broker redelivers it, out of order. Requires Shared or Key_Shared, where the broker counts redeliveries
- *   until the last consumer disconnects.
- * - `inline`: in process, blocking later messages to preserve order. A restart resets the attempt count.
+ *   until the last consumer disconnects. That count is wrong for a batched, chunked or encrypted message, so such a
+ *   message is redelivered in process, and a restart resets its count.
+ * - `inline`: in process. With `ordering` it blocks its key or partition, and otherwise one of the `concurrency` slots.
+ *   A restart resets the attempt count.
  */
 export type RetryMode = "nack" | "retryTopic" | "inline";
 
@@ -43,11 +45,9 @@ export interface DeadLetterOptions {
 
 /** Batch limits for a handler. */
 export interface BatchOptions {
-  /** Maximum messages per batch. Minimum 1. */
+  /** Maximum messages per batch. Minimum 1. With `maxMessagesPerSecond`, it shrinks until whole batches fit a second. */
   readonly maxMessages: number;
-  /**
-   * Milliseconds to wait for a batch to fill. Default 100, minimum 1. In NestJS it counts toward `handlerTimeoutMs`.
-   */
+  /** Milliseconds to wait for a batch to fill. Default 100, minimum 1. */
   readonly maxWaitMs?: number | undefined;
 }
 
@@ -149,12 +149,11 @@ function readDeadLetter(read: BaseOptionReader): DeadLetterOptions {
 }
 
 function checkOrdering(options: HandlingOptions, read: BaseOptionReader): void {
-  const { ordering, subscriptionType: type, concurrency } = options;
+  const { ordering, subscriptionType: type } = options;
   const { mode } = options.retry;
   const when = `when ordering is "${ordering}"`;
   if (ordering === "key" && type !== "Key_Shared") read.reject("subscriptionType", `Key_Shared ${when}`);
   if (ordering === "topic" && isShared(type)) read.reject("subscriptionType", `Exclusive or Failover ${when}`);
-  if (ordering === "topic" && concurrency !== 1) read.reject("concurrency", `1 ${when}`);
   if (ordering !== "none" && mode !== "inline") read.problem("retry.mode", mode, `inline ${when}`);
   else if (mode === "nack" && !isShared(type)) read.problem("retry.mode", mode, `inline or retryTopic for ${type}`);
 }

@@ -1,52 +1,38 @@
-import { AsyncLocalStorage } from "node:async_hooks";
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { BatchOptions } from "./handling-options.ts";
+import type { RateLimit } from "./rate-limit.ts";
 
-/**
- * Collects messages for a batch handler. Each message has its own attempt count and is settled individually. Retries
- * run alone, so that a poison message cannot keep failing the others.
- */
-export class MessageBatches<Member, Result> {
-  readonly #handle: (members: readonly [Member, ...Member[]]) => Promise<Result>;
+/** Collects messages for a batch handler until the batch is full or due. */
+export class MessageBatches<Member> {
+  readonly #onBatch: (members: [Member, ...Member[]]) => void;
   readonly #maxMessages: number;
   readonly #maxWaitMs: number;
   readonly #clock: Clock;
-  #batch: { readonly members: Member[]; readonly result: Promise<Result>; readonly run: () => void } | undefined;
+  readonly #members: Member[] = [];
   #timer: Timer | undefined;
 
   constructor(
     { maxMessages, maxWaitMs = 100 }: BatchOptions,
     clock: Clock,
-    handle: (members: readonly [Member, ...Member[]]) => Promise<Result>,
+    rate: RateLimit | undefined,
+    onBatch: (members: [Member, ...Member[]]) => void,
   ) {
-    this.#handle = handle;
-    this.#maxMessages = maxMessages;
+    this.#onBatch = onBatch;
+    this.#maxMessages = rate?.batchSize(maxMessages) ?? maxMessages;
     this.#maxWaitMs = maxWaitMs;
     this.#clock = clock;
   }
 
-  /** Resolves with the result of the member's batch. */
-  add(member: Member, attempt: number): Promise<Result> {
-    if (attempt > 1) return this.#handle([member]);
-    if (this.#batch === undefined) {
-      const members: [Member, ...Member[]] = [member];
-      let run = (): void => {};
-      const result = new Promise<Result>((resolve) => {
-        // The batch runs in the async context (e.g. the trace) of its first message.
-        run = AsyncLocalStorage.bind(() => resolve(this.#handle(members)));
-      });
-      this.#batch = { members, result, run };
+  /** @param isAlone true for a retry, so that a bad message cannot keep failing the others */
+  add(member: Member, isAlone: boolean): void {
+    if (isAlone) this.#onBatch([member]);
+    else if (this.#members.push(member) >= this.#maxMessages) this.flush();
+    else if (this.#members.length === 1)
       this.#timer = this.#clock.setTimeout(() => this.flush(), this.#maxWaitMs, true);
-    } else this.#batch.members.push(member);
-    const { members, result } = this.#batch;
-    if (members.length >= this.#maxMessages) this.flush();
-    return result;
   }
 
   flush(): void {
-    const batch = this.#batch;
-    this.#batch = undefined;
     this.#clock.clearTimeout(this.#timer);
-    batch?.run();
+    if (this.#members.length > 0) this.#onBatch(this.#members.splice(0) as [Member, ...Member[]]);
   }
 }

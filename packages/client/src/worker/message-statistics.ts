@@ -11,7 +11,7 @@ export class MessageStatistics {
   readonly counts: Record<MessageOutcome, number> = { handled: 0, retried: 0, deadLettered: 0 };
   /** Requests skipped because their deadline had passed. */
   expired = 0;
-  /** Messages dispatched but not yet settled, including those awaiting a manual ack. */
+  /** Messages taken but not yet settled, including those awaiting a manual ack. */
   held = 0;
 
   constructor(topic: string, subscription: string) {

@@ -1,19 +1,29 @@
+/** A failed attempt. After a `fatal` one, retrying cannot help. */
+export interface Failure {
+  readonly kind: "failed" | "fatal";
+  readonly reason: string;
+  readonly error?: unknown;
+  /** Replaces the backoff. */
+  readonly delayMs?: number | undefined;
+  /** The message is not at fault, so it is retried even after its last attempt. */
+  readonly isTransient?: true;
+}
+
 /** The result of one attempt to handle a message. */
-export type Outcome =
-  | { readonly kind: "done" }
-  | {
-      readonly kind: "failed";
-      readonly reason: string;
-      readonly delayMs: number | undefined;
-      readonly error?: unknown;
-      /** The message is not at fault, so it is retried even after its last attempt. */
-      readonly isTransient?: true;
-    }
-  /** The message is left alone: its handler settles it, possibly later, or it was skipped for a shutdown or reconnect. */
-  | { readonly kind: "unsettled" }
-  /** Retrying cannot help. */
-  | { readonly kind: "fatal"; readonly reason: string; readonly error?: unknown };
+export type Outcome = Failure | { readonly kind: "done" | "unsettled" | "abandoned" | "duplicate" };
 
 export const DONE: Outcome = { kind: "done" };
 
+/** The handler settles the message, possibly later. */
 export const UNSETTLED: Outcome = { kind: "unsettled" };
+
+/** The attempt does not count, and the message is left to the broker. */
+export const ABANDONED: Outcome = { kind: "abandoned" };
+
+/** An earlier delivery has finished the message. */
+export const DUPLICATE: Outcome = { kind: "duplicate" };
+
+/** Whether the outcome ends the message's retries. */
+export function isFinal(outcome: Outcome, attempt: number, maxAttempts: number): boolean {
+  return outcome.kind === "fatal" || (outcome.kind === "failed" && attempt >= maxAttempts && !outcome.isTransient);
+}

@@ -3,9 +3,9 @@ import { fullName } from "../consumer/options/topic-selection.ts";
 import { consumerOptionsOf, type HandlingPlan } from "./consumer-options.ts";
 import type { TopicDeclaration } from "./topic-declaration.ts";
 
-/** Lists the topics that a `HandlerConsumer` consumes or publishes to, except those that depend on a pattern's matches. */
+/** Lists the topics that a `Scheduler` consumes or publishes to, except those that depend on a pattern's matches. */
 export function requiredTopicsOf(plan: HandlingPlan): TopicDeclaration[] {
-  const options = consumerOptionsOf(plan, () => {});
+  const options = consumerOptionsOf(plan);
   const { subscription, subscriptionType, subscriptionInitialPosition, deadLetterPolicy } = options;
   const { topic, topics = topic === undefined ? [] : [topic] } = plan.consumer as { topic?: string; topics?: string[] };
   // A subscription only gets its properties from the consumer that creates it.

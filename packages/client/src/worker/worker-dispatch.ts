@@ -1,93 +1,79 @@
-import { AsyncLocalStorage } from "node:async_hooks";
-import { type Clock, Deferred, type Logger, warnOnce } from "@pulsewire/protocol/internal";
+import { type Logger, warnOnce } from "@pulsewire/protocol/internal";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import { ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import { InvalidMessageError, TimeoutError } from "../errors.ts";
 import type { Message } from "../message.ts";
+import { identityOf } from "../message-identity.ts";
 import { type HandlerDiagnostics, handlerEnd, handlerStart } from "../monitoring/channels.ts";
-import type { FlowControl } from "./flow-control.ts";
-import type { Delivery, Dispatch, DispatchTools } from "./handler-consumer.ts";
-import { MessageBatches } from "./message-batches.ts";
-import { DONE, type Outcome, UNSETTLED } from "./outcome.ts";
-import { type RunningCall, type RunningCalls, StoppingError } from "./running-calls.ts";
+import type { Jobs } from "./job.ts";
+import { DONE, type Outcome } from "./outcome.ts";
+import { type RunningCall, StoppingError } from "./running-call.ts";
+import type { Dispatch } from "./scheduler.ts";
 import type { WorkerPlan } from "./worker-options.ts";
 
-type Messages = readonly [Message<unknown>, ...Message<unknown>[]];
+type Context = Record<string | symbol, unknown>;
 
-/** A handler call, as seen from the code that it runs. */
-export interface CurrentCall {
-  readonly dispatch: WorkerDispatch;
-  messages: number;
-  readonly outcome: Promise<Outcome>;
-  isRunning: boolean;
+/**
+ * The Proxy handler that fills in a context's `signal` and `id` when they are first read. They must be own properties
+ * to survive a spread, and defining getters for each message costs more than the rest of the call.
+ */
+class LazyFields implements ProxyHandler<Context> {
+  readonly #jobs: Jobs;
+  readonly #running: RunningCall;
+
+  constructor(jobs: Jobs, running: RunningCall) {
+    this.#jobs = jobs;
+    this.#running = running;
+  }
+
+  get(context: Context, name: string | symbol): unknown {
+    if (context[name] !== LAZY) return context[name];
+    if (name === "signal") context[name] = this.#running.signal;
+    else if (name === "id") context[name] = identityOf(this.#jobs[0].received);
+    else context[name] = this.#jobs.map(({ received }) => identityOf(received));
+    return context[name];
+  }
+
+  getOwnPropertyDescriptor(context: Context, name: string | symbol): PropertyDescriptor | undefined {
+    this.get(context, name);
+    return Reflect.getOwnPropertyDescriptor(context, name);
+  }
 }
 
-const current: AsyncLocalStorage<CurrentCall> = new AsyncLocalStorage();
-
-const RUNNING: unique symbol = Symbol("running");
-
-/** Shared, because a getter per context slows down every call. A private field would fail behind a Proxy. */
-const SIGNAL: PropertyDescriptor = {
-  enumerable: true,
-  configurable: true,
-  get(this: { readonly [RUNNING]: RunningCall }): AbortSignal {
-    return this[RUNNING].signal;
-  },
-};
-
-/** Adds the call's lazy `signal` as an own property, so that spreading the context keeps it. */
-function withSignal(context: object, running: RunningCall): object {
-  Object.defineProperty(context, RUNNING, { value: running });
-  return Object.defineProperty(context, "signal", SIGNAL);
-}
+const LAZY: unique symbol = Symbol("computed when read");
 
 /** Calls a worker's handler and returns the outcome. Does not settle messages. */
 export class WorkerDispatch implements Dispatch {
   readonly #plan: WorkerPlan;
-  readonly #calls: RunningCalls;
-  readonly #flow: FlowControl;
   readonly #logger: Logger;
-  readonly #batches: MessageBatches<Delivery & { readonly message: Message<unknown> }, Outcome | "split"> | undefined;
   #checksKeys: boolean;
 
-  constructor(plan: WorkerPlan, { calls, flow }: DispatchTools, clock: Clock, logger: Logger) {
+  constructor(plan: WorkerPlan, logger: Logger) {
+    this.#plan = plan;
     this.#logger = logger;
     this.#checksKeys = plan.options.ordering === "key";
-    this.#plan = plan;
-    this.#calls = calls;
-    this.#flow = flow;
-    if (plan.batch === undefined) return;
-    this.#batches = new MessageBatches(plan.batch, clock, async ([{ message, attempt, maxAttempts }, ...others]) => {
-      const outcome = await this.#run([message, ...others.map((other) => other.message)], attempt);
-      // Only a message that has failed alone may become a dead letter.
-      const isFinal = outcome.kind === "fatal" || (outcome.kind === "failed" && attempt >= maxAttempts);
-      return isFinal && others.length > 0 ? "split" : outcome;
-    });
   }
 
-  /** The running call of this worker's handler that the caller is part of, if any. */
-  get currentCall(): CurrentCall | undefined {
-    const call = current.getStore();
-    return call?.dispatch === this && call.isRunning ? call : undefined;
-  }
-
-  try(message: Message<unknown>, delivery: Delivery): Outcome | Promise<Outcome> {
-    if (this.#checksKeys) this.#checkKey(message);
+  screen(message: Message<unknown>): Outcome | undefined {
     try {
-      if (message.value === null && message.isNull && !this.#plan.allowNull) {
-        throw new InvalidMessageError("the value is null: set allowNull to handle it", { topic: message.topic });
-      }
+      if (this.#checksKeys) this.#checkKey(message);
+      if (message.value !== null || !message.isNull || this.#plan.allowNull) return undefined;
+      throw new InvalidMessageError("the value is null: set allowNull to handle it", { topic: message.topic });
     } catch (error) {
       return { kind: "fatal", reason: failureReasonOf(error), error };
     }
-    const { attempt } = delivery;
-    const batched = this.#batches?.add({ ...delivery, message }, attempt);
-    if (batched === undefined) return this.#run([message], attempt);
-    return batched.then((outcome) => (outcome === "split" ? this.#run([message], attempt) : outcome));
   }
 
-  flush(): void {
-    this.#batches?.flush();
+  call(jobs: Jobs, running: RunningCall): Outcome | Promise<Outcome> {
+    if (!handlerStart.hasSubscribers && !handlerEnd.hasSubscribers) return this.#call(jobs, running);
+    const { label: topic, options } = this.#plan;
+    const diagnostics: HandlerDiagnostics = { topic, subscription: options.subscription, handler: undefined };
+    handlerStart.publish(diagnostics);
+    return Promise.resolve(this.#call(jobs, running)).then((outcome) => {
+      const isFailure = "error" in outcome && !(outcome.error instanceof StoppingError) && !running.isInterrupted;
+      handlerEnd.publish(isFailure ? Object.assign(diagnostics, { error: outcome.error }) : diagnostics);
+      return outcome;
+    });
   }
 
   /** The broker routes a batch by a single key, so its other keys can be on two instances at once. */
@@ -101,50 +87,31 @@ export class WorkerDispatch implements Dispatch {
     warnOnce(this.#logger, "PULSEWIRE_MIXED_KEYS", text);
   }
 
-  #run(messages: Messages, attempt: number): Promise<Outcome> {
-    return this.#flow.run(messages.length, () =>
-      // After a reconnect, another instance may have the message, or already a later one of its key.
-      messages.every((message) => ReceivedMessage.isSuperseded(message))
-        ? Promise.resolve(UNSETTLED)
-        : this.#call(messages, attempt),
-    );
-  }
-
-  /** Ends when the call is aborted, even if the handler ignores its signal. */
-  #call(messages: Messages, attempt: number): Promise<Outcome> {
-    const { handler, batch, label: topic, options } = this.#plan;
-    const running = this.#calls.begin(options.handlerTimeoutMs, TimeoutError);
-    const diagnostics: HandlerDiagnostics = { topic, subscription: options.subscription, handler: undefined };
-    const end = (outcome: Outcome): Outcome => {
-      call.isRunning = false;
-      this.#calls.end(running);
-      const isFailure = "error" in outcome && !(outcome.error instanceof StoppingError);
-      if (handlerEnd.hasSubscribers) {
-        handlerEnd.publish(isFailure ? Object.assign(diagnostics, { error: outcome.error }) : diagnostics);
-      }
-      return outcome;
-    };
-    const context = withSignal(
-      batch === undefined ? { message: messages[0], attempt } : { messages, attempt },
-      running,
-    );
-    const value = batch === undefined ? messages[0].value : messages.map((message) => message.value);
-    if (handlerStart.hasSubscribers) handlerStart.publish(diagnostics);
-    const result = new Deferred<unknown>();
-    const onError = (error: unknown): void => result.reject(error);
-    running.onAbort = onError;
-    const outcome = result.promise.then(
-      () => end(DONE),
-      (error: unknown) => end(this.#outcomeOf(error)),
-    );
-    const call: CurrentCall = { dispatch: this, messages: messages.length, outcome, isRunning: true };
-    current.run(call, async () => handler(value, context)).then(() => result.resolve(undefined), onError);
-    return outcome;
+  #call(jobs: Jobs, running: RunningCall): Outcome | Promise<Outcome> {
+    const { handler, batch, options } = this.#plan;
+    const { message, attempt } = jobs[0];
+    const messages = batch && jobs.map((job) => job.message);
+    const context = messages
+      ? { messages, ids: LAZY, attempt, signal: LAZY }
+      : { message, id: LAZY, attempt, signal: LAZY };
+    running.abortAfter(options.handlerTimeoutMs, TimeoutError);
+    let result: unknown;
+    try {
+      const value = messages ? messages.map((each) => each.value) : message.value;
+      result = handler(value, new Proxy(context, new LazyFields(jobs, running)));
+    } catch (error) {
+      return this.#outcomeOf(error);
+    }
+    if (result === undefined) return DONE;
+    return new Promise((resolve) => {
+      running.onAbort = (error) => resolve(this.#outcomeOf(error));
+      Promise.resolve(result).then(() => resolve(DONE), running.onAbort);
+    });
   }
 
   #outcomeOf(error: unknown): Outcome {
     const reason = failureReasonOf(error);
     const isFatal = this.#plan.options.nonRetriable.some((type) => error instanceof type);
-    return isFatal ? { kind: "fatal", reason, error } : { kind: "failed", reason, error, delayMs: undefined };
+    return { kind: isFatal ? "fatal" : "failed", reason, error };
   }
 }

@@ -62,7 +62,7 @@ export interface WorkerSettings<T = Uint8Array>
   readonly schema?: Schema<T> | undefined;
   /** Passes null values (tombstones) to the handler. Default false, which dead-letters them. */
   readonly allowNull?: boolean | undefined;
-  /** Maximum concurrent handler calls. Default 1. */
+  /** Maximum concurrent handler calls. With `ordering`, they are for different keys or partitions. Default 1. */
   readonly concurrency?: number | undefined;
   /** Preserves order per key or per partition, also across retries. Default `none`. */
   readonly ordering?: "none" | "key" | "topic" | undefined;
@@ -108,14 +108,10 @@ const BROKER_TICK_MS = 1000;
 /** Handler failures have their own backoff, so the consumer's delay only applies to chunks that it cannot assemble. */
 const CHUNK_REDELIVERY_DELAY_MS = 1000;
 
-/** Lets other keys continue while messages queue behind a slow or failing key. */
-const MAX_WAITING_FOR_KEY = 100;
-
 export interface WorkerPlan extends HandlingPlan {
   /** Labels the worker's telemetry. */
   readonly label: string;
   readonly handler: (value: unknown, context: object) => unknown;
-  readonly batch: BatchOptions | undefined;
   readonly allowNull: boolean;
   readonly maxMessagesPerSecond: number | undefined;
 }
@@ -136,7 +132,7 @@ export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
     nonRetriable: [],
     retryMode: readsNonPersistent ? "inline" : persistentMode,
   });
-  const { subscription, concurrency, deadLetter, retry } = options;
+  const { subscription, deadLetter, retry } = options;
   if (readsNonPersistent && retry.mode !== "inline") {
     read.problem("retry.mode", retry.mode, "inline for non-persistent topics");
   } else if (selection.kind === "pattern" && retry.mode === "retryTopic") {
@@ -162,14 +158,11 @@ export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
 
   const { topic, topics, topicsPattern, regexSubscriptionMode, patternAutoDiscoveryPeriodMs } = given;
   const selected = { topic, topics, topicsPattern, regexSubscriptionMode, patternAutoDiscoveryPeriodMs };
-  const spare = options.ordering === "key" ? MAX_WAITING_FOR_KEY : 0;
   return {
     options,
     consumer: { ...consumer, ...selected, schema, negativeAckRedeliveryDelayMs: CHUNK_REDELIVERY_DELAY_MS },
     deadLetterTopic: deadLetterTopic ?? defaultDeadLetterTopic(selection, subscription),
     readsNonPersistent,
-    // One more batch fills while the others run.
-    maxHeldMessages: batch === undefined ? concurrency + spare : (concurrency + 1) * batch.maxMessages,
     maxMessagesPerSecond,
     maxLocalDelayMs: BROKER_TICK_MS,
     label: String(topicsPattern ?? names),

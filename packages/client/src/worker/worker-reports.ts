@@ -2,7 +2,7 @@ import { type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulse
 import type { Consumer } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import type { Message } from "../message.ts";
-import type { FailedAttempt, HandlingReports } from "./handler-consumer.ts";
+import type { FailedAttempt, HandlingReports } from "./settlement.ts";
 import type { WorkerEvents } from "./worker.ts";
 
 /** Emits a worker's events and logs its failures. Without a logger or a listener, they become process warnings. */
@@ -24,7 +24,6 @@ export class WorkerReports implements HandlingReports {
       this.#emitter.emit("stateChange", change);
     });
     consumer.on("topicFailed", ({ topic, error }) => this.#onError(topic, "lost one of its topics", error));
-    consumer.on("listenerError", ({ topic, error }) => this.onSettleFailed(topic, error));
     // The consumer tells a logger itself.
     if (this.#logger !== silentLogger) return;
     consumer.on("unreadableMessage", ({ error }) => this.#onError(consumer.topic, "skipped a message", error));

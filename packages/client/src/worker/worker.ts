@@ -9,16 +9,26 @@ import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 export interface WorkerContext<T> {
   /** After a retry through the retry topic this is the copy, whose `REAL_TOPIC` property names the original topic. */
   readonly message: Message<T>;
+  /**
+   * Identifies the message across topics, and stays the same through redelivery, retry, dead-lettering and replay. Store
+   * it with the handler's result to recognise a repeat.
+   */
+  readonly id: string;
   /** Starts at 1. */
   readonly attempt: number;
-  /** Aborts when the handler exceeds `handlerTimeoutMs`, or when `close()` stops waiting for it. */
+  /**
+   * Aborts when the handler exceeds `handlerTimeoutMs`, or when `close()` stops waiting for it. With `ordering`, it also
+   * aborts when this instance loses the key or partition.
+   */
   readonly signal: AbortSignal;
 }
 
 /** The second argument of a worker's batch handler. */
-export interface WorkerBatchContext<T> extends Omit<WorkerContext<T>, "message"> {
+export interface WorkerBatchContext<T> extends Omit<WorkerContext<T>, "message" | "id"> {
   /** In the same order as the values. */
   readonly messages: readonly Message<T>[];
+  /** The {@link WorkerContext.id} of each message. A batch has none of its own, because a retry splits it. */
+  readonly ids: readonly string[];
 }
 
 /** Identifies a message that a worker could not handle. */
@@ -56,9 +66,9 @@ export interface Worker extends AsyncDisposable {
   statistics(): ConsumerStatistics;
 
   /**
-   * Waits for running handlers, settles their messages and disconnects. After `timeoutMs` (by default the operation
-   * timeout), or at once with `drain: false`, it aborts the handlers' signals and leaves their messages on the
-   * subscription. A second call can cut the draining short. Only rejects with InvalidConfigurationError.
+   * Waits for running handlers, finishes the producer batches that it has started, and disconnects. After `timeoutMs` (by
+   * default the operation timeout), or at once with `drain: false`, it aborts the handlers' signals and leaves their
+   * messages on the subscription. A second call can cut the draining short. Only rejects with InvalidConfigurationError.
    *
    * Called from one of the worker's handlers, it resolves at once, and the worker closes after that handler returns.
    */

@@ -11,6 +11,11 @@ export class PulsarBatchContext extends BaseRpcContext<[readonly PulsarContext[]
     this.#first = contexts[0];
   }
 
+  /** The {@link PulsarContext.id} of each message, in payload order. */
+  get ids(): readonly string[] {
+    return this.getContexts().map(({ id }) => id);
+  }
+
   /** Aborts when the handler exceeds `handlerTimeoutMs`, or `drainTimeoutMs` during shutdown. */
   get signal(): AbortSignal {
     return this.#first.signal;

@@ -1,5 +1,6 @@
 import { BaseRpcContext } from "@nestjs/microservices";
 import type { Consumer, Message, MessageId, Transaction } from "@pulsewire/client";
+import { identityOf } from "@pulsewire/client/internal";
 import { withoutReserved } from "../wire/properties.ts";
 import { transactionOf } from "./handler-transaction.ts";
 
@@ -19,6 +20,8 @@ export interface PulsarDelivery {
   readonly attempt: number;
   readonly maxAttempts: number;
   readonly call: { readonly signal: AbortSignal };
+  /** The message before any consumer interceptor replaced it. */
+  readonly original?: Message<unknown>;
 }
 
 /**
@@ -33,7 +36,18 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     this.#delivery = delivery;
   }
 
-  /** Aborts when the handler exceeds `handlerTimeoutMs`, or `drainTimeoutMs` during shutdown. */
+  /**
+   * Identifies the message across topics, and stays the same through redelivery, retry, dead-lettering and replay. Store
+   * it with the handler's result to recognise a repeat.
+   */
+  get id(): string {
+    return identityOf(this.#delivery.original ?? this.getMessage());
+  }
+
+  /**
+   * Aborts when the handler exceeds `handlerTimeoutMs`, or `drainTimeoutMs` during shutdown. With `ordering`, it also
+   * aborts when this instance loses the key or partition.
+   */
   get signal(): AbortSignal {
     return this.#delivery.call.signal;
   }
@@ -102,7 +116,8 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
   }
 
   /**
-   * Requests redelivery. On Exclusive and Failover subscriptions, all later messages are redelivered too.
+   * Requests redelivery. With `ordering`, later messages wait for it, unless the handler has already returned. Otherwise,
+   * on Exclusive and Failover subscriptions, all unacknowledged messages are redelivered too.
    *
    * @param delayMs redelivery delay, minimum 100. Defaults to the retry backoff.
    */

@@ -1,5 +1,5 @@
 import type { OptionReader } from "../option-reader.ts";
-import { readsNonPersistent } from "./create-handlers.ts";
+import { readsNonPersistent } from "./handling-plan.ts";
 import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
 
 /** Records the options that would settle a transactional handler's message outside its transaction. */

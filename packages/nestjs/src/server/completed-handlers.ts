@@ -1,47 +1,34 @@
-import type { Message, MessageId } from "@pulsewire/client";
-import { isNonPersistent, isRetryTopic } from "@pulsewire/protocol/internal";
+import { identityOf, type Job } from "@pulsewire/client/internal";
 import type { EventRegistration } from "./plan-consumers.ts";
 
 const MAX_MESSAGES = 10_000;
 
 /**
- * Tracks which handlers have completed a message, so that a redelivery only reaches those that failed. Kept in memory
- * for the last 10 000 such messages.
+ * Tracks which handlers have completed a message, so that a retry only reaches those that failed. Kept in memory for
+ * the last 10 000 such messages.
  */
 export class CompletedHandlers {
-  readonly #byMessage: Map<string | MessageId, Set<EventRegistration>> = new Map();
-  readonly #subscription: string;
+  readonly #byJob: WeakMap<Job, Set<EventRegistration>> = new WeakMap();
+  readonly #byId: Map<string, Set<EventRegistration>> = new Map();
+  readonly #keepsOrder: boolean;
 
-  constructor(subscription: string) {
-    this.#subscription = subscription;
+  /** @param keepsOrder if true, a redelivery reaches every handler, because earlier updates may have been repeated */
+  constructor(keepsOrder: boolean) {
+    this.#keepsOrder = keepsOrder;
   }
 
-  /** Returns the handlers that have not completed the message. */
-  remaining(message: Message<unknown>, handlers: readonly EventRegistration[]): readonly EventRegistration[] {
-    if (this.#byMessage.size === 0) return handlers;
-    const done = this.#byMessage.get(this.#identify(message));
-    return done === undefined ? handlers : handlers.filter((handler) => !done.has(handler));
+  /** Returns the set to read and add to. */
+  of(job: Job): Set<EventRegistration> {
+    const known = this.#byJob.get(job) ?? (this.#byId.size > 0 ? this.#byId.get(identityOf(job.received)) : undefined);
+    const completed = known ?? new Set();
+    this.#byJob.set(job, completed);
+    return completed;
   }
 
-  add(message: Message<unknown>, handler: EventRegistration): void {
-    const id = this.#identify(message);
-    const done = this.#byMessage.get(id) ?? new Set();
-    this.#byMessage.set(id, done.add(handler));
-    const [oldest] = this.#byMessage.keys();
-    if (this.#byMessage.size > MAX_MESSAGES && oldest !== undefined) this.#byMessage.delete(oldest);
-  }
-
-  forget(message: Message<unknown>): void {
-    if (this.#byMessage.size > 0) this.#byMessage.delete(this.#identify(message));
-  }
-
-  #identify(message: Message<unknown>): string | MessageId {
-    const { messageId, topic, properties } = message;
-    const { REAL_TOPIC: originTopic = topic, ORIGIN_MESSAGE_ID: originId } = properties;
-    // A retry topic copy has a new id and carries the original in its properties.
-    const isCopy = originId !== undefined && isRetryTopic(topic, this.#subscription);
-    if (isCopy && !isNonPersistent(originTopic)) return `${originTopic} ${originId}`;
-    // Non-persistent ids are all 0:0. Only inline retries repeat such a message, and they reuse the object.
-    return isNonPersistent(topic) ? messageId : `${topic} ${messageId.toString()}`;
+  onAttemptEnded(job: Job, isDone: boolean): void {
+    if (this.#keepsOrder || (isDone && this.#byId.size === 0)) return;
+    if (isDone) this.#byId.delete(identityOf(job.received));
+    else this.#byId.set(identityOf(job.received), this.of(job));
+    if (this.#byId.size > MAX_MESSAGES) this.#byId.delete(this.#byId.keys().next().value ?? "");
   }
 }

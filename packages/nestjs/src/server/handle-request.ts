@@ -1,5 +1,5 @@
 import { PulsarError } from "@pulsewire/client";
-import { DONE, type Outcome, type RunningCall, StoppingError } from "@pulsewire/client/internal";
+import { ABANDONED, DONE, type Outcome, type RunningCall, StoppingError } from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 import { controlOf } from "../control-exceptions.ts";
 import type { Producers } from "../producers.ts";
@@ -57,7 +57,7 @@ async function answer({ handle, context, running, onReplyFailed }: RequestCall, 
     await handle((value) => writer.next(value));
     answered = writer.end();
   } catch (error) {
-    if (isShutdown(error)) return { kind: "failed", reason: error.message, delayMs: undefined };
+    if (isShutdown(error) || running.isInterrupted) return ABANDONED;
     const thrown = thrownOf(error);
     const control = controlOf(thrown);
     if (control?.kind === "retry" && !context.isLastAttempt()) {
@@ -72,7 +72,7 @@ async function answer({ handle, context, running, onReplyFailed }: RequestCall, 
   } catch (error) {
     onReplyFailed(error);
     // Leaves the request to another instance.
-    if (isShutdown(running.reason)) return { kind: "failed", reason: reasonOf(error), delayMs: undefined };
+    if (isShutdown(running.reason)) return ABANDONED;
   }
   return DONE;
 }

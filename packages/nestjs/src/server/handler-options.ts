@@ -47,7 +47,7 @@ export interface PulsarConsumerOptions {
    * topic and subscription. Default none.
    */
   readonly maxMessagesPerSecond?: number | undefined;
-  /** Preserves message order per key or across the topic. Default `none`. */
+  /** Preserves message order per key or per partition. Default `none`. */
   readonly ordering?: "none" | "key" | "topic" | undefined;
   /** `auto` (default) settles events from the handler's outcome. With `manual`, use the `PulsarContext`. */
   readonly ackMode?: "auto" | "manual" | undefined;

@@ -1,12 +1,13 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { Logger } from "@nestjs/common";
 import { NotAllowedError, type PulsarClient, PulsarError, type Transaction } from "@pulsewire/client";
-import { type RunningCall, type RunningCalls, workOf } from "@pulsewire/client/internal";
+import { type RunningCall, workOf } from "@pulsewire/client/internal";
 import { isScalable, MAX_TIMER_MS, untilAborted } from "@pulsewire/protocol/internal";
 import { HandlerTransaction } from "../context/handler-transaction.ts";
 import type { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import type { PulsarContext, Settlement } from "../context/pulsar-context.ts";
 import { TransactionFailure } from "./outcome.ts";
-import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
+import type { ConsumerPlan } from "./plan-consumers.ts";
 
 /** An open transaction holds up the consumers of its topics, so its handler always has a timeout. */
 const DEFAULT_HANDLER_TIMEOUT_MS = 60_000;
@@ -18,13 +19,14 @@ const COMMIT_RETRY_MS = 1000;
 export class HandlerTransactions {
   readonly #client: PulsarClient;
   readonly #plan: ConsumerPlan;
-  readonly #calls: RunningCalls;
+  readonly #aborted: AbortSignal;
   #hasWarned = false;
 
-  constructor(client: PulsarClient, plan: ConsumerPlan, calls: RunningCalls) {
+  /** @param aborted aborts when shutdown stops waiting for handlers */
+  constructor(client: PulsarClient, plan: ConsumerPlan, aborted: AbortSignal) {
     this.#client = client;
     this.#plan = plan;
-    this.#calls = calls;
+    this.#aborted = aborted;
   }
 
   /** Rejects with NotAllowedError if a handler needs transactions and the broker has them disabled. */
@@ -32,10 +34,8 @@ export class HandlerTransactions {
     if (this.#plan.events.some(({ transactional }) => transactional)) await (await this.#open(signal)).abort();
   }
 
-  /** Returns the handler's timeout, which includes the wait for a batch to fill. */
-  timeoutMsOf({ batch }: EventRegistration): number {
-    const fallbackMs = Math.min(DEFAULT_HANDLER_TIMEOUT_MS + (batch?.maxWaitMs ?? 0), MAX_TIMER_MS);
-    return this.#plan.options.handlerTimeoutMs || fallbackMs;
+  get handlerTimeoutMs(): number {
+    return this.#plan.options.handlerTimeoutMs || DEFAULT_HANDLER_TIMEOUT_MS;
   }
 
   /**
@@ -78,8 +78,8 @@ export class HandlerTransactions {
   }
 
   #open(signal: AbortSignal): Promise<Transaction> {
-    const { topic, options } = this.#plan;
-    const timeoutMs = Math.min((options.handlerTimeoutMs || DEFAULT_HANDLER_TIMEOUT_MS) + COMMIT_MS, MAX_TIMER_MS);
+    const { topic } = this.#plan;
+    const timeoutMs = Math.min(this.handlerTimeoutMs + COMMIT_MS, MAX_TIMER_MS);
     const scalable = isScalable(String(topic)) || undefined;
     return this.#client.newTransaction({ timeoutMs, scalable }, { signal });
   }
@@ -93,7 +93,8 @@ export class HandlerTransactions {
       } catch (error) {
         // Until the result is known, a retry would conflict with this transaction, and later messages could overtake it.
         const isPending = transaction.state === "COMMITTING" && PulsarError.isPulsarError(error) && error.retryable;
-        if (!isPending || !(await this.#calls.sleep(COMMIT_RETRY_MS))) throw error;
+        if (!isPending) throw error;
+        await sleep(COMMIT_RETRY_MS, undefined, { signal: this.#aborted });
       }
     }
   }

@@ -1,13 +1,22 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LoggerService } from "@nestjs/common";
-import { type Consumer, type PulsarClient, PulsarError } from "@pulsewire/client";
+import { type Consumer, PulsarError } from "@pulsewire/client";
+import {
+  consumerOptionsOf,
+  explainSubscribeError,
+  type HandlingPlan,
+  MessageStatistics,
+  type RateLimit,
+  Scheduler,
+} from "@pulsewire/client/internal";
+import { systemClock } from "@pulsewire/protocol/internal";
 import type { OutgoingMessage } from "../outgoing.ts";
 import { reasonOf } from "../reason-of.ts";
 import { matchesPattern } from "../wire/topics-pattern.ts";
-import { type Handlers, readsNonPersistent } from "./create-handlers.ts";
 import type { HandlerControl } from "./handler-control.ts";
+import { handlingPlanOf, readsNonPersistent } from "./handling-plan.ts";
+import { type DispatchServices, MessageDispatch } from "./message-dispatch.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
-import type { ServerReports } from "./server-reports.ts";
 import type { Gated } from "./start-gate.ts";
 
 const RETRY_PAUSE_MS = 1000;
@@ -17,10 +26,8 @@ const LEAVE_AFTER_MS = 1000;
 /** The state of one of a server's consumers. */
 export type PulsarConsumerState = Pick<Consumer<unknown>, "topic" | "subscription" | "state">;
 
-export interface ConsumerServices {
-  readonly client: PulsarClient;
+export interface ConsumerServices extends DispatchServices {
   readonly logger: LoggerService;
-  readonly reports: ServerReports;
   /** Whether the first subscribe is retried. */
   readonly retriesStart: boolean;
   /** Aborts when the server closes. */
@@ -30,7 +37,10 @@ export interface ConsumerServices {
 
 /** Subscribes, holds back and leaves one topic and subscription, as its handlers' controls and the start gate ask. */
 export class ManagedConsumer implements Gated {
-  readonly handlers: Handlers;
+  readonly scheduler: Scheduler;
+  readonly dispatch: MessageDispatch;
+  readonly statistics: MessageStatistics;
+  readonly #handling: HandlingPlan;
   readonly #plan: ConsumerPlan;
   readonly #controls: readonly HandlerControl[];
   readonly #services: ConsumerServices;
@@ -38,14 +48,29 @@ export class ManagedConsumer implements Gated {
   /** Subscribing and leaving take turns. */
   #lastChange: Promise<unknown> = Promise.resolve();
   #leaveTimer: NodeJS.Timeout | undefined;
+  /** The producer batches that the last leave left partly handled. */
+  #abandonedBatches: readonly string[] = [];
+  #leaving: Promise<void> | undefined;
+  #isDraining = false;
   #isGated = false;
   #isOpened = false;
   #leftForPause = false;
   /** Set once a subscribe has failed, so that health checks report it. */
   #stateWithoutConsumer: "reconnecting" | "failed" | undefined;
 
-  constructor(plan: ConsumerPlan, handlers: Handlers, controls: readonly HandlerControl[], services: ConsumerServices) {
-    this.handlers = handlers;
+  constructor(
+    plan: ConsumerPlan,
+    rate: RateLimit | undefined,
+    controls: readonly HandlerControl[],
+    services: ConsumerServices,
+  ) {
+    const statistics = new MessageStatistics(String(plan.topic), plan.options.subscription);
+    const dispatch = new MessageDispatch(plan, services, statistics);
+    const { reports } = services;
+    this.statistics = statistics;
+    this.dispatch = dispatch;
+    this.#handling = handlingPlanOf(plan);
+    this.scheduler = new Scheduler(this.#handling, { clock: systemClock, reports, statistics, rate, dispatch });
     this.#plan = plan;
     this.#controls = controls;
     this.#services = services;
@@ -91,19 +116,27 @@ export class ManagedConsumer implements Gated {
   /** Closes the consumer, if any. */
   leave(): Promise<void> {
     return this.#inTurn(async () => {
+      const consumer = this.#consumer;
       this.#consumer = undefined;
-      await this.handlers.detach();
+      this.#leaving = this.#detach(consumer);
+      await this.#leaving;
       this.#services.onStatusChange();
     });
   }
 
+  drain(timeoutMs: number): Promise<void> {
+    this.#isDraining = true;
+    return this.scheduler.drain(timeoutMs);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.#consumer?.close(), this.#leaving]);
+  }
+
   /** Applies a change of the controls. */
   update(): void {
-    if (this.#isHeld) {
-      this.handlers.pause();
-      // A batch that is filling would otherwise start during the pause.
-      this.handlers.dispatch.flush();
-    } else this.handlers.resume();
+    if (this.#isHeld) this.scheduler.pause();
+    else this.scheduler.resume();
     if (this.#isPaused) {
       if (this.#consumer !== undefined && this.#canLeave) this.#scheduleLeave();
       return;
@@ -171,7 +204,11 @@ export class ManagedConsumer implements Gated {
       this.#leaveTimer = undefined;
       if (this.#services.signal.aborted || this.#consumer?.state === "failed") return;
       // A call that is still running would hold up the leave, and with it the next resume().
-      if (!this.handlers.canDetach) return this.#scheduleLeave();
+      if (this.scheduler.isCallingHandler) return this.#scheduleLeave();
+      // The broker may redeliver a batch whole, so frequent pauses would never reach its end.
+      const batches = this.scheduler.unfinishedBatches;
+      if (batches.some((batch) => this.#abandonedBatches.includes(batch))) return this.#scheduleLeave();
+      this.#abandonedBatches = batches;
       this.#leftForPause = true;
       void this.leave();
     }, LEAVE_AFTER_MS).unref();
@@ -179,11 +216,10 @@ export class ManagedConsumer implements Gated {
 
   /** Keeps what is published before a late start. That start reports any lasting problem. */
   async #createSubscription(): Promise<void> {
-    const { client, signal, logger } = this.#services;
+    const { signal, logger } = this.#services;
     if (!this.#keepsMessages) return;
     try {
-      await this.handlers.open((options) => client.subscribe({ ...options, startPaused: true }, { signal }));
-      await this.handlers.detach();
+      await this.#detach(await this.#attach(true));
     } catch (error) {
       signal.throwIfAborted();
       logger.warn?.(`failed to create the subscription on ${this.#plan.topic} ahead of its start: ${reasonOf(error)}`);
@@ -205,13 +241,13 @@ export class ManagedConsumer implements Gated {
   }
 
   async #subscribe(retries: boolean): Promise<void> {
-    const { client, signal, logger, onStatusChange } = this.#services;
+    const { signal, logger, onStatusChange } = this.#services;
     for (;;) {
       try {
-        await this.handlers.dispatch.transactions.check(signal);
+        await this.dispatch.transactions.check(signal);
         // A non-persistent topic drops messages for a consumer that has no permits.
         const startPaused = this.#isHeld && !readsNonPersistent(this.#plan);
-        this.#watch(await this.handlers.open((options) => client.subscribe({ ...options, startPaused }, { signal })));
+        this.#watch(await this.#attach(startPaused));
         return;
       } catch (error) {
         if (!PulsarError.isPulsarError(error) || !error.retryable || signal.aborted || !retries) throw error;
@@ -223,6 +259,24 @@ export class ManagedConsumer implements Gated {
     }
   }
 
+  async #attach(startPaused: boolean): Promise<Consumer<unknown>> {
+    const { client, signal } = this.#services;
+    const options = { ...consumerOptionsOf(this.#handling, this.scheduler), startPaused };
+    const consumer = await client.subscribe(options, { signal }).catch((error: unknown) => {
+      throw explainSubscribeError(error, this.#plan.options, this.statistics.topic);
+    });
+    // Shutdown began while subscribing.
+    if (this.#isDraining) await consumer.close();
+    return consumer;
+  }
+
+  /** Returns the waiting messages to the broker without counting an attempt. */
+  async #detach(consumer: Consumer<unknown> | undefined): Promise<void> {
+    await this.scheduler.drain(0);
+    await consumer?.close();
+    if (!this.#isDraining) this.scheduler.reset();
+  }
+
   #watch(consumer: Consumer<unknown>): void {
     const { reports, onStatusChange } = this.#services;
     const { subscription } = consumer;
@@ -232,7 +286,6 @@ export class ManagedConsumer implements Gated {
       if (state === "failed") reports.onConsumerFailed(consumer.topic, subscription, error);
       onStatusChange();
     });
-    consumer.on("listenerError", ({ topic, error }) => reports.onSettleFailed(topic, error));
     consumer.on("topicFailed", ({ topic, error }) => reports.onConsumerFailed(topic, subscription, error));
     this.update();
     onStatusChange();

@@ -1,27 +1,30 @@
 import type { Message, PulsarClient } from "@pulsewire/client";
 import {
-  type Delivery,
+  type Dispatch,
   DONE,
-  MessageBatches,
+  isFinal,
+  type Job,
+  type Jobs,
   type MessageStatistics,
   newScope,
   type Outcome,
   type RunningCall,
-  type RunningCalls,
+  type Settlement,
   UNSETTLED,
 } from "@pulsewire/client/internal";
-import { systemClock } from "@pulsewire/protocol/internal";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
-import { PulsarContext } from "../context/pulsar-context.ts";
+import { PulsarContext, type PulsarDelivery } from "../context/pulsar-context.ts";
 import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
 import type { ControlTopic } from "./control-topic.ts";
+import { EventBatches } from "./event-batches.ts";
 import { handleRequest } from "./handle-request.ts";
 import { HandlerTransactions, readOnlySettlement } from "./handler-transactions.ts";
-import { failureOf, OBSOLETE, outcomeOf, worstOf } from "./outcome.ts";
+import { JobSettlement } from "./job-settlement.ts";
+import { failureOf, outcomeOf, worstOf } from "./outcome.ts";
 import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
 import type { RequestDeadlines } from "./request-deadlines.ts";
 import { runHandler } from "./run-handler.ts";
@@ -36,6 +39,8 @@ export interface DispatchServices {
   readonly controlTopic: ControlTopic;
   readonly deadlines: RequestDeadlines;
   readonly reports: ServerReports;
+  /** Aborts when shutdown stops waiting for handlers. */
+  readonly aborted: AbortSignal;
   /** Nest's instrumentation hooks. `onStart` runs the call, and `onEnd` never throws. */
   readonly onStart: (context: PulsarContext, call: () => Promise<void>) => unknown;
   readonly onEnd: (context: PulsarContext) => void;
@@ -44,6 +49,12 @@ export interface DispatchServices {
 /** The result for the events of a failed batch that must each be handled alone. */
 const SPLIT: Outcome = { kind: "unsettled" };
 
+/** One attempt. Each handler gets a fork of its call. */
+interface Delivery extends PulsarDelivery {
+  readonly job: Job;
+  readonly call: RunningCall;
+}
+
 interface BatchedEvent {
   readonly data: unknown;
   readonly context: PulsarContext;
@@ -51,28 +62,27 @@ interface BatchedEvent {
 }
 
 /** Routes messages to their handlers and returns the outcome. Does not settle messages. */
-export class MessageDispatch {
+export class MessageDispatch implements Dispatch {
   /** One for each handler. */
   readonly statistics: readonly HandlerStatistics[];
   readonly transactions: HandlerTransactions;
   readonly #plan: ConsumerPlan;
   readonly #services: DispatchServices;
-  readonly #calls: RunningCalls;
   readonly #messages: MessageStatistics;
   readonly #completed: CompletedHandlers;
   readonly #events: readonly EventRegistration[];
   readonly #eventStatistics: Map<EventRegistration, HandlerStatistics>;
   readonly #requestStatistics: HandlerStatistics;
-  readonly #batches: Map<EventRegistration, MessageBatches<BatchedEvent, Outcome>> = new Map();
+  readonly #batches: Map<EventRegistration, EventBatches<BatchedEvent>> = new Map();
+  #hasWarned = false;
 
-  constructor(plan: ConsumerPlan, services: DispatchServices, calls: RunningCalls, messages: MessageStatistics) {
+  constructor(plan: ConsumerPlan, services: DispatchServices, messages: MessageStatistics) {
     this.#plan = plan;
     this.#services = services;
-    this.#calls = calls;
     this.#messages = messages;
-    this.transactions = new HandlerTransactions(services.client, plan, calls);
+    this.transactions = new HandlerTransactions(services.client, plan, services.aborted);
     const { topic, subscription } = messages;
-    this.#completed = new CompletedHandlers(subscription);
+    this.#completed = new CompletedHandlers(plan.options.ordering !== "none");
     const statisticsFor = (handler: string | undefined): HandlerStatistics =>
       new HandlerStatistics({ topic, subscription, handler });
     this.#eventStatistics = new Map(plan.events.map((event) => [event, statisticsFor(event.name)]));
@@ -87,12 +97,20 @@ export class MessageDispatch {
     if (fallback !== undefined) this.#eventStatistics.set(fallback, this.#requestStatistics);
     for (const event of plan.events) {
       if (event.batch === undefined) continue;
-      this.#batches.set(event, new MessageBatches(event.batch, systemClock, (batch) => this.#callBatch(event, batch)));
+      const rate = plan.options.maxMessagesPerSecond;
+      this.#batches.set(
+        event,
+        new EventBatches(event.callback, event.batch, rate, (batch) => this.#callBatch(event, batch)),
+      );
     }
   }
 
-  /** Calls every matching handler that has not completed the message. Never rejects. */
-  try(message: Message<unknown>, delivery: Delivery): Outcome | Promise<Outcome> {
+  /** Calls every matching handler that has not completed the message. */
+  call([job]: Jobs, call: RunningCall, scheduler: Settlement): Outcome | Promise<Outcome> {
+    const { message, attempt, entry } = job;
+    const { maxAttempts } = this.#plan.options.retry;
+    const settlement = new JobSettlement(job, scheduler);
+    const delivery = { job, consumer: entry.partition.consumer, settlement, attempt, maxAttempts, call };
     if (message.properties[PROPERTIES.kind] === "req") return this.#handleRequest(message, delivery);
     const handlers = this.#events.filter(
       ({ filter }) => filter === undefined || message.properties[filter.property] === filter.equals,
@@ -108,22 +126,30 @@ export class MessageDispatch {
       if (deadLetter === false && unhandled === "ack") this.#services.reports.onUnhandled(message, reason);
       return deadLetter === false && unhandled === "ack" ? DONE : { kind: "fatal", reason };
     }
-    const remaining = this.#completed.remaining(message, handlers);
-    const outcomes = remaining.map((handler) => this.#handleEvent(handler, message, delivery, data));
-    const [outcome] = outcomes;
-    return outcome !== undefined && outcomes.length === 1 ? outcome : Promise.all(outcomes).then(worstOf);
+    // A request handler never settles messages itself.
+    const isManual = this.#plan.options.ackMode === "manual" && this.#plan.events.length > 0;
+    if (isManual) return this.#handleManually(handlers, delivery, data);
+    if (handlers.length > 1) return this.#handleShared(handlers, delivery, data);
+    return this.#handleEvent(handlers[0] as EventRegistration, message, delivery, data);
   }
 
-  async skipExpired(message: Message<unknown>): Promise<boolean> {
-    if (this.#plan.request === undefined || message.properties[PROPERTIES.kind] !== "req") return false;
-    const isExpired = (await this.#services.deadlines.isExpired(message)) && !this.#calls.isAborted;
-    if (isExpired) this.#messages.expired += 1;
-    return isExpired;
+  /** Keeps expired requests from using up the rate limit. */
+  screen(message: Message<unknown>): Promise<Outcome | undefined> | undefined {
+    const { request, options } = this.#plan;
+    if (request === undefined || options.maxMessagesPerSecond === undefined) return undefined;
+    const expired = message.properties[PROPERTIES.kind] === "req" && this.#services.deadlines.isExpired(message);
+    return expired === false ? undefined : Promise.resolve(expired).then((isExpired) => this.#skipIf(isExpired));
   }
 
-  /** Call once the message will not be redelivered. */
-  forget(message: Message<unknown>): void {
-    this.#completed.forget(message);
+  /** Shutdown can interrupt the check, and the request must then stay in the backlog. */
+  #skipIf(isExpired: boolean): Outcome | undefined {
+    if (!isExpired || this.#services.aborted.aborted) return undefined;
+    this.#messages.expired += 1;
+    return DONE;
+  }
+
+  #timeoutMsOf({ transactional }: EventRegistration): number {
+    return (transactional ? this.transactions : this.#plan.options).handlerTimeoutMs;
   }
 
   flush(): void {
@@ -137,12 +163,18 @@ export class MessageDispatch {
     handle: (context: PulsarContext, call: RunningCall) => Promise<Outcome>,
   ): Promise<Outcome> {
     const { transactional } = handler;
-    const call = this.#calls.begin(
-      transactional ? this.transactions.timeoutMsOf(handler) : this.#plan.options.handlerTimeoutMs,
-    );
-    const { consumer, attempt, maxAttempts } = delivery;
+    // The wait for a batch to fill does not count.
+    const call = delivery.call.fork(handler.batch === undefined ? this.#timeoutMsOf(handler) : 0);
+    const { consumer, attempt, maxAttempts, job } = delivery;
     const settlement = transactional ? readOnlySettlement(delivery.settlement) : delivery.settlement;
-    const context = new PulsarContext(message, { consumer, settlement, attempt, maxAttempts, call });
+    const context = new PulsarContext(message, {
+      consumer,
+      settlement,
+      attempt,
+      maxAttempts,
+      call,
+      original: job.received,
+    });
     return new Promise((resolve, reject) => {
       let isStarted = false;
       const run = async (): Promise<void> => {
@@ -152,14 +184,14 @@ export class MessageDispatch {
         } catch (error) {
           reject(error as Error);
         }
-        this.#calls.end(call);
+        call.end();
         this.#services.onEnd(context);
       };
       // Keeps what this call sets with `enterWith` from the message's other handlers and its next attempt.
       newScope()
         .runInAsyncScope(async () => this.#services.onStart(context, run))
         .catch((error: unknown) => {
-          if (!isStarted) this.#calls.end(call);
+          if (!isStarted) call.end();
           reject(error as Error);
         });
     });
@@ -169,21 +201,12 @@ export class MessageDispatch {
     const { request } = this.#plan;
     if (request === undefined) return this.#unhandled(message);
     const expired = this.#services.deadlines.isExpired(message);
-    if (typeof expired === "boolean") return this.#answer(request, message, delivery, expired);
-    // Shutdown can interrupt the check, and the request must then stay in the backlog.
-    return expired.then((isExpired) => this.#answer(request, message, delivery, isExpired && !this.#calls.isAborted));
+    const answer = (isExpired: boolean): Outcome | Promise<Outcome> =>
+      this.#skipIf(isExpired) ?? this.#answer(request, message, delivery);
+    return typeof expired === "boolean" ? answer(expired) : expired.then(answer);
   }
 
-  #answer(
-    request: NonNullable<ConsumerPlan["request"]>,
-    message: Message<unknown>,
-    delivery: Delivery,
-    isExpired: boolean,
-  ): Outcome | Promise<Outcome> {
-    if (isExpired) {
-      this.#messages.expired += 1;
-      return DONE;
-    }
+  #answer(request: EventRegistration, message: Message<unknown>, delivery: Delivery): Promise<Outcome> {
     const { replies, reports, maxPendingReplies, controlTopic } = this.#services;
     return this.#withContext(request, message, delivery, (context, running) =>
       handleRequest({
@@ -214,33 +237,57 @@ export class MessageDispatch {
     data: unknown,
   ): Promise<Outcome> {
     const batches = this.#batches.get(handler);
-    const outcome =
-      batches === undefined
-        ? this.#withContext(handler, message, delivery, (context, call) => this.#call(handler, data, context, call))
-        : this.#addToBatch(handler, batches, message, delivery, data);
-    const { events, options } = this.#plan;
-    // A request handler never settles messages itself.
-    const isSimple = events.length === 0 || (events.length === 1 && options.ackMode === "auto");
-    return isSimple && !handler.transactional
-      ? outcome
-      : outcome.then((ended) => this.#conclude(handler, message, delivery, ended));
+    return batches === undefined
+      ? this.#withContext(handler, message, delivery, (context, call) => this.#call(handler, data, context, call))
+      : this.#addToBatch(handler, batches, message, delivery, data);
+  }
+
+  async #handleShared(handlers: readonly EventRegistration[], delivery: Delivery, data: unknown): Promise<Outcome> {
+    const { job } = delivery;
+    const completed = this.#completed.of(job);
+    const handle = async (handler: EventRegistration): Promise<Outcome> => {
+      const outcome = completed.has(handler) ? DONE : await this.#handleEvent(handler, job.message, delivery, data);
+      if (outcome.kind === "done") completed.add(handler);
+      return outcome;
+    };
+    const outcome = worstOf(await Promise.all(handlers.map(handle)));
+    if (outcome.kind === "done") completed.clear();
+    // The replay of a dead letter has the same id, and reaches every handler.
+    const isDead = this.#plan.options.deadLetter !== false && isFinal(outcome, delivery.attempt, delivery.maxAttempts);
+    this.#completed.onAttemptEnded(job, outcome.kind === "done" || isDead);
+    return outcome;
+  }
+
+  async #handleManually(handlers: readonly EventRegistration[], delivery: Delivery, data: unknown): Promise<Outcome> {
+    const { job, attempt, maxAttempts, settlement } = delivery;
+    const { reports } = this.#services;
+    const handle = async (handler: EventRegistration): Promise<void> => {
+      const outcome = await this.#handleEvent(handler, job.message, delivery, data);
+      if ("reason" in outcome) reports.onFailed(job.message, { attempt, maxAttempts, ...outcome });
+    };
+    await Promise.all(handlers.map(handle));
+    if (settlement.isSettled || this.#hasWarned || this.#services.aborted.aborted) return UNSETTLED;
+    this.#hasWarned = true;
+    reports.onUnsettled(job.message);
+    return UNSETTLED;
   }
 
   async #addToBatch(
     handler: EventRegistration,
-    batches: MessageBatches<BatchedEvent, Outcome>,
+    batches: EventBatches<BatchedEvent>,
     message: Message<unknown>,
     delivery: Delivery,
     data: unknown,
   ): Promise<Outcome> {
     const outcome = await this.#withContext(handler, message, delivery, (context, call) =>
-      batches.add({ data, context, call }, delivery.attempt),
+      batches.add({ data, context, call }, delivery.attempt > 1),
     );
     if (outcome !== SPLIT) return outcome;
     if (delivery.settlement.isSettled) return DONE;
     // A new call has its own timeout. A pipe may have changed the payload, so it is decoded again.
+    delivery.job.resetValue();
     return this.#withContext(handler, message, delivery, (context, call) =>
-      this.#callBatch(handler, [{ data: this.#decode(message), context, call }]),
+      batches.add({ data: this.#decode(message), context, call }, true),
     );
   }
 
@@ -248,22 +295,11 @@ export class MessageDispatch {
     const [first, ...others] = events;
     const context = new PulsarBatchContext([first.context, ...others.map((other) => other.context)]);
     const payloads = events.map(({ data }) => data);
+    for (const { call } of events) call.abortAfter(this.#timeoutMsOf(handler));
     const outcome = await this.#call(handler, payloads, context, first.call);
     // Only an event that has failed alone may become a dead letter.
-    const isFinal = outcome.kind === "fatal" || (outcome.kind === "failed" && first.context.isLastAttempt());
-    return isFinal && others.length > 0 && this.#plan.options.ackMode === "auto" ? SPLIT : outcome;
-  }
-
-  /** Applies manual ack mode, drops an obsolete delivery, or records completion when several handlers share the message. */
-  #conclude(handler: EventRegistration, message: Message<unknown>, delivery: Delivery, outcome: Outcome): Outcome {
-    if (this.#plan.options.ackMode === "manual") {
-      const { attempt, maxAttempts } = delivery;
-      if ("reason" in outcome) this.#services.reports.onFailed(message, { attempt, maxAttempts, ...outcome });
-      return UNSETTLED;
-    }
-    if (outcome === OBSOLETE) delivery.settlement.release();
-    if (outcome.kind === "done") this.#completed.add(message, handler);
-    return outcome;
+    const isLast = outcome.kind === "fatal" || (outcome.kind === "failed" && first.context.isLastAttempt());
+    return isLast && others.length > 0 && this.#plan.options.ackMode === "auto" ? SPLIT : outcome;
   }
 
   /** Never rejects. */
@@ -280,7 +316,7 @@ export class MessageDispatch {
       end?.();
       return DONE;
     } catch (error) {
-      end?.(failureOf(error));
+      end?.(running.isInterrupted ? undefined : failureOf(error));
       return outcomeOf(error, this.#plan.options);
     }
   }

@@ -1,6 +1,6 @@
 import { RpcException } from "@nestjs/microservices";
 import { PulsarError } from "@pulsewire/client";
-import { DONE, type Outcome, StoppingError } from "@pulsewire/client/internal";
+import { ABANDONED, DONE, type Outcome, StoppingError } from "@pulsewire/client/internal";
 import { controlOf } from "../control-exceptions.ts";
 import { reasonOf } from "../reason-of.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
@@ -29,9 +29,6 @@ export class TransactionFailure extends Error {
   }
 }
 
-/** The delivery no longer counts: another transaction has acknowledged the message, or the consumer has moved. */
-export const OBSOLETE: Outcome = { kind: "unsettled" };
-
 /** Returns the error that decides a failed call's outcome. */
 export function thrownOf(error: unknown): unknown {
   return error instanceof FilteredError ? error.thrown : error;
@@ -49,7 +46,8 @@ export function outcomeOf(error: unknown, { nonRetriable }: Pick<ResolvedConsume
   const reason = reasonOf(thrown);
   if (error instanceof TransactionFailure) {
     const code = PulsarError.isPulsarError(error.cause) ? error.cause.code : undefined;
-    if (code === "TRANSACTION_CONFLICT" || code === "INVALID_MESSAGE") return OBSOLETE;
+    // Another transaction has acknowledged the message, or the consumer has moved.
+    if (code === "TRANSACTION_CONFLICT" || code === "INVALID_MESSAGE") return ABANDONED;
     // The commit may have succeeded. If so, the retry conflicts with it, whereas a dead letter would be a duplicate.
     return { kind: "failed", reason, delayMs: undefined, isTransient: true };
   }

@@ -1,7 +1,8 @@
+import { setMaxListeners } from "node:events";
 import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import type { Metric, MetricSource } from "@pulsewire/client";
-import { type RateLimiter, rateLimiterOf, StoppingError } from "@pulsewire/client/internal";
+import { RateLimit, StoppingError } from "@pulsewire/client/internal";
 import { formatProblem, monotonicNow, systemClock, unknownOption } from "@pulsewire/protocol/internal";
 import { type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
@@ -14,12 +15,10 @@ import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { fullPattern } from "../wire/topics-pattern.ts";
 import { checkHandlerConfigs, configureHandlers } from "./configure-handlers.ts";
 import { ControlTopic, controlTopicDeclaration } from "./control-topic.ts";
-import { createHandlers } from "./create-handlers.ts";
 import { wrapExceptionFilters } from "./exception-filters.ts";
 import { HandlerControl } from "./handler-control.ts";
 import { CONSUMER_OPTIONS, PER_HANDLER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
 import { type ConsumerServices, ManagedConsumer, type PulsarConsumerState } from "./managed-consumer.ts";
-import type { DispatchServices } from "./message-dispatch.ts";
 import { type ConsumerPlan, planConsumers, type Registration } from "./plan-consumers.ts";
 import { PulsarHandlers } from "./pulsar-handlers.ts";
 import { RequestDeadlines } from "./request-deadlines.ts";
@@ -66,11 +65,12 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #setupSteps: SetupStep[] = [];
   readonly #consumers: ManagedConsumer[] = [];
   readonly #controls: Map<string, HandlerControl> = new Map();
-  readonly #rateLimiters: Map<string, RateLimiter | undefined> = new Map();
+  readonly #rates: Map<string, RateLimit> = new Map();
   readonly #replies: Producers;
   readonly #controlTopic: ControlTopic;
   readonly #deadlines: RequestDeadlines;
   readonly #stopping: AbortController = new AbortController();
+  readonly #aborted: AbortController = new AbortController();
   #gate: StartGate | undefined;
   #isListening = false;
   #drained: Promise<void> | undefined;
@@ -82,6 +82,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     super();
     requireNestMember(this, "status");
     wrapExceptionFilters();
+    // Each pending commit adds a listener.
+    setMaxListeners(0, this.#aborted.signal);
     Object.defineProperty(this, BRAND, { value: true });
     const internals: ServerInternals = {
       plan: () => this.#plan(),
@@ -132,8 +134,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   /**
-   * Stops dispatching and waits for running handlers. After `drainTimeoutMs` they are aborted and their messages stay
-   * in the backlog. Idempotent.
+   * Waits for running handlers, and finishes the producer batches that they have started. After `drainTimeoutMs` they are
+   * aborted and their messages stay in the backlog. Idempotent.
    */
   drain(): Promise<void> {
     this.#drained ??= this.#drain();
@@ -164,10 +166,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   /** Returns handler metrics. Export them with `new PrometheusMetrics(client, server)`. */
   metrics(): readonly Metric[] {
     return toMetrics(
-      this.#consumers.map(({ handlers: { statistics, dispatch } }) => ({
-        messages: statistics,
-        handlers: dispatch.statistics,
-      })),
+      this.#consumers.map(({ statistics, dispatch }) => ({ messages: statistics, handlers: dispatch.statistics })),
     );
   }
 
@@ -213,11 +212,11 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   /** The topics of one handler share its rate limit. */
-  #rateLimiterOf({ topic, options, names }: ConsumerPlan): RateLimiter | undefined {
+  #rateOf({ topic, options, names }: ConsumerPlan): RateLimit | undefined {
+    if (options.maxMessagesPerSecond === undefined) return undefined;
     const key = JSON.stringify([names[0] ?? [String(topic), options.subscription], options.maxMessagesPerSecond]);
-    const limiter = this.#rateLimiters.get(key) ?? rateLimiterOf(systemClock, options.maxMessagesPerSecond);
-    this.#rateLimiters.set(key, limiter);
-    return limiter;
+    if (!this.#rates.has(key)) this.#rates.set(key, new RateLimit(systemClock, options.maxMessagesPerSecond));
+    return this.#rates.get(key);
   }
 
   #whyNotReady(): string | undefined {
@@ -227,7 +226,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   async #start(): Promise<void> {
-    const services: DispatchServices = {
+    const plans = this.#plan();
+    const services: ConsumerServices = {
       client: this.#connection.client,
       replies: this.#replies,
       controlTopic: this.#controlTopic,
@@ -236,21 +236,16 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       reports: this.#reports,
       onStart: (context, call) => this.onProcessingStartHook(this.transportId ?? PULSAR_TRANSPORT, context, call),
       onEnd: (context) => this.#onProcessingEnd(context),
-    };
-    const plans = this.#plan();
-    const consumerServices: ConsumerServices = {
-      client: this.#connection.client,
       logger: this.logger,
-      reports: this.#reports,
+      aborted: this.#aborted.signal,
       retriesStart: this.#options.startup === "retry",
       signal: this.#stopping.signal,
       onStatusChange: () => this.#updateStatus(),
     };
     const controls = this.#listControls();
     for (const plan of plans) {
-      const handlers = createHandlers(plan, services, this.#rateLimiterOf(plan));
       const own = controls.filter(({ name }) => plan.names.includes(name));
-      const consumer = new ManagedConsumer(plan, handlers, own, consumerServices);
+      const consumer = new ManagedConsumer(plan, this.#rateOf(plan), own, services);
       this.#consumers.push(consumer);
       this.#gate?.add(consumer);
     }
@@ -285,25 +280,22 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   async #drain(): Promise<void> {
-    const idle = Promise.all(this.#consumers.map(({ handlers }) => handlers.drain()));
     const { drainTimeoutMs } = this.#options;
+    const idle = Promise.all(this.#consumers.map((consumer) => consumer.drain(drainTimeoutMs)));
     const startedAtMs = monotonicNow();
     const isIdle = await resolvesWithin(idle, drainTimeoutMs);
     this.#drainDurationMs = monotonicNow() - startedAtMs;
     if (isIdle) return;
     this.logger.warn?.(`timed out after ${drainTimeoutMs} ms waiting for handlers; their messages will be redelivered`);
-    for (const { handlers } of this.#consumers) handlers.abort(new StoppingError("the application is shutting down"));
+    const reason = new StoppingError("the application is shutting down");
+    this.#aborted.abort(reason);
+    for (const { scheduler } of this.#consumers) scheduler.abort(reason);
   }
 
   async #close(): Promise<void> {
     this.#stopping.abort(new StoppingError("the server is closed"));
     await this.drain();
-    const parts = [
-      ...this.#consumers.map(({ handlers }) => handlers),
-      this.#replies,
-      this.#deadlines,
-      this.#controlTopic,
-    ];
+    const parts = [...this.#consumers, this.#replies, this.#deadlines, this.#controlTopic];
     const timeoutMs = Math.max(MIN_CLOSE_MS, this.#options.drainTimeoutMs - this.#drainDurationMs);
     const isClosed = await resolvesWithin(Promise.all(parts.map((part) => part.close())), timeoutMs);
     if (this.#connection.isOwned) await this.#connection.client.close({ drain: isClosed });

@@ -3,7 +3,7 @@ import type { LoggerService } from "@nestjs/common";
 import { PulsarError, type TopicDeclaration } from "@pulsewire/client";
 import { requiredTopicsOf } from "@pulsewire/client/internal";
 import { controlTopicDeclaration } from "../server/control-topic.ts";
-import { handlingPlanOf } from "../server/create-handlers.ts";
+import { handlingPlanOf } from "../server/handling-plan.ts";
 import type { ConsumerPlan } from "../server/plan-consumers.ts";
 import type { SetupStep } from "../server/server-internals.ts";
 import type { ResolvedServerOptions } from "../server/server-options.ts";

@@ -6,6 +6,7 @@ import type { ConsumerInterception, RedeliveryReason } from "../interceptors.ts"
 import { redeliveryDelayMs } from "../options/redelivery-backoff.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import type { ChunkCollector } from "../receiving/chunk-collector.ts";
+import type { Invalidation } from "../receiving/message-taker.ts";
 import { ReceivedMessage } from "../receiving/received-message.ts";
 import type { ReceiverQueue } from "../receiving/receiver-queue.ts";
 import type { UnreadableEntry } from "../receiving/unreadable-entry.ts";
@@ -18,9 +19,6 @@ import { UnackedMessages } from "./unacked-messages.ts";
 
 /** Entries per command, as in the Java client. */
 const MAX_ENTRIES = 1000;
-
-/** An event after which the broker sends unacknowledged messages again, or stops sending. */
-export type Invalidation = "rewind" | "disconnect" | "seek" | "clusterSwitch" | "close";
 
 /**
  * Tracks the messages that the application has received until they are acknowledged or redelivered. The trackers keep
@@ -66,7 +64,9 @@ export class Deliveries<T> {
 
   /** The only place that says which state survives which event. */
   invalidate(cause: Invalidation): void {
-    const { source, isPersistent, isDurable } = this.#partition;
+    const { source, isPersistent, isDurable, taker } = this.#partition;
+    // A non-durable subscription continues after the last message that was taken.
+    const isRevoked = (isPersistent && isDurable) || (cause !== "disconnect" && cause !== "clusterSwitch");
     // The broker redelivers everything anyway, which rebuilds this state.
     this.negativeAcks.clear();
     this.#unacked?.clear();
@@ -79,9 +79,11 @@ export class Deliveries<T> {
         break;
       case "disconnect":
         // The application may still acknowledge its messages, and their redeliveries still count.
-        if (isPersistent && isDurable) source.disconnects += 1;
         this.acks.onDisconnected();
         source.writers?.forget();
+        break;
+      case "standby":
+        this.#receiverQueue().startEpoch(this.#receiverQueue().epoch);
         break;
       case "seek":
         // Ids keep their meaning, and the broker still holds what open transactions have acknowledged.
@@ -99,6 +101,10 @@ export class Deliveries<T> {
         void this.deadLetters?.close(false);
         void this.acks.close();
     }
+    if (!isRevoked) return;
+    // Another instance may be repeating an earlier update, and must then get the later ones too.
+    if (taker?.keepsOrder === true && (cause === "disconnect" || cause === "standby")) this.acks.reset();
+    taker?.onRevoked(source, cause);
   }
 
   /** Makes received messages stale, and drops their acknowledgements and redelivery counts. */

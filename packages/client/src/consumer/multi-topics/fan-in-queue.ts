@@ -6,7 +6,7 @@ import type { TakeOptions } from "../receiving/waiters.ts";
 
 export interface MessageSource<M> {
   readonly queuedMessages: number;
-  tryReceive(): M | undefined;
+  tryReceive(accepts?: (message: M) => boolean): M | undefined;
 }
 
 /**
@@ -53,11 +53,13 @@ export class FanInQueue<M, S extends MessageSource<M> = MessageSource<M>> {
     this.#sources.delete(source);
   }
 
-  tryTake(): M | undefined {
+  /** @param accepts can refuse the oldest message of each source */
+  tryTake(accepts?: (message: M) => boolean): M | undefined {
     if (this.#callers.closedWith !== undefined) return undefined;
-    for (let source = this.#rotation.shift(); source !== undefined; source = this.#rotation.shift()) {
+    for (let left = this.#rotation.length; left > 0; left--) {
+      const source = this.#rotation.shift() as S;
       if (!this.#sources.has(source)) continue;
-      const message = source.tryReceive();
+      const message = source.tryReceive(accepts);
       if (source.queuedMessages > 0) this.#rotation.push(source);
       else this.#sources.set(source, false);
       // The source may have dropped its messages since it joined the rotation.

@@ -49,6 +49,8 @@ export type ResolvedConsumerOptions<T> = Computed &
 
 const SUBSCRIPTION_TYPES: readonly SubscriptionType[] = ["Exclusive", "Shared", "Failover", "Key_Shared"];
 
+export const DEFAULT_RECEIVER_QUEUE_BYTES: number = 64 * 1024 * 1024;
+
 const NAME_LENGTH = 5;
 
 /**
@@ -72,7 +74,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     subscriptionMode: read.oneOf("subscriptionMode", ["Durable", "NonDurable"], "Durable"),
     consumerName: read.text("consumerName") ?? randomName(random),
     receiverQueueSize: read.integer("receiverQueueSize", { default: 1000, min: selection.kind === "topic" ? 0 : 1 }),
-    receiverQueueSizeBytes: read.integer("receiverQueueSizeBytes", { default: 64 * 1024 * 1024, min: 1 }),
+    receiverQueueSizeBytes: read.integer("receiverQueueSizeBytes", { default: DEFAULT_RECEIVER_QUEUE_BYTES, min: 1 }),
     autoScaledReceiverQueueSizeEnabled: read.boolean("autoScaledReceiverQueueSizeEnabled", false),
     maxTotalReceiverQueueSizeAcrossPartitions: read.integer("maxTotalReceiverQueueSizeAcrossPartitions", {
       default: 50_000,

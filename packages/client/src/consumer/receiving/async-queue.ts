@@ -74,7 +74,9 @@ export class AsyncQueue<M> {
     if (this.#onQueued !== undefined) this.#onQueued();
   }
 
-  tryTake(): M | undefined {
+  /** @param accepts can refuse the oldest message, which then stays */
+  tryTake(accepts?: (message: M) => boolean): M | undefined {
+    if (accepts !== undefined && this.length > 0 && !accepts(this.peek() as M)) return undefined;
     const message = this.#messages.shift();
     if (message !== undefined) this.#onTaken(message);
     return message;

@@ -200,7 +200,6 @@ export class EntryDecoder<T> {
     const received: ReceivedEntry<T> = {
       source,
       positionEpoch: source.positionEpoch,
-      disconnects: source.disconnects,
       ledger: ledgerId,
       entry: entryId,
       batchSize: metadata.numMessagesInBatch ?? 0,

@@ -11,6 +11,12 @@ export interface IncomingPartition<T> {
   setAside(message: Message<T>): void;
   /** Returns false if the message must no longer be delivered. */
   handOver(message: Message<T>): boolean;
+  /** Returns the oldest queued message, even if it cannot be taken yet. */
+  peek(): Message<T> | undefined;
+  /** Says that a message which the broker has taken back will not be settled. */
+  abandon?(message: Message<T>): void;
+  /** Publishes a dead letter, and leaves the message unacknowledged. */
+  storeDeadLetter(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void>;
 }
 
 /** The messages of a consumer with one or more partitions. */

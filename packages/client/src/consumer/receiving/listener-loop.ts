@@ -1,13 +1,13 @@
 import { AsyncLocalStorage, type AsyncResource } from "node:async_hooks";
 import { Deferred, type Logger, silentLogger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
-import { newRootScope, newScope } from "../../util/root-context.ts";
+import { newScope } from "../../util/root-context.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
 import { failureReasonOf, listenerFailures } from "../dead-letter/failure-reason.ts";
 import { callListener } from "../diagnostics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { Incoming } from "./incoming.ts";
-import { type MessageListener, mayClose, needsFreshContext } from "./message-listener.ts";
+import { type MessageListener, mayClose } from "./message-listener.ts";
 
 interface Call {
   readonly loop: object;
@@ -141,8 +141,7 @@ export class ListenerLoop<T> {
 
   /** Returns true if the listener finished synchronously. Otherwise calls `onFinished` later. */
   #call(message: Message<T>, onFinished?: () => void): boolean {
-    const scope = needsFreshContext(this.#listener) ? newRootScope() : newScope();
-    return scope.runInAsyncScope(() => this.#callHere(message, onFinished));
+    return newScope().runInAsyncScope(() => this.#callHere(message, onFinished));
   }
 
   /** Avoids allocating a promise for a synchronous listener. */
@@ -203,6 +202,6 @@ export class ListenerLoop<T> {
 }
 
 /** Returns the key that determines the message's order, if any. */
-function keyOf<T>({ orderingKey, key }: Message<T>): string | undefined {
+export function keyOf({ orderingKey, key }: Pick<Message<unknown>, "orderingKey" | "key">): string | undefined {
   return orderingKey === undefined ? key : `o${orderingKey.toString("latin1")}`;
 }

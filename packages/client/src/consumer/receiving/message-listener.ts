@@ -17,17 +17,6 @@ export function neverCloses<T>(listener: MessageListener<T>): MessageListener<T>
   return Object.assign(listener, { [NEVER_CLOSES]: true });
 }
 
-const FRESH_CONTEXT = Symbol.for("pulsewire.freshContext");
-
-/** Marks a listener whose calls inherit no AsyncLocalStorage value, from each other or from the subscriber. */
-export function inFreshContext<T>(listener: MessageListener<T>): MessageListener<T> {
-  return Object.assign(listener, { [FRESH_CONTEXT]: true });
-}
-
-export function needsFreshContext<T>(listener: MessageListener<T>): boolean {
-  return FRESH_CONTEXT in listener;
-}
-
 export function mayClose<T>(listener: MessageListener<T>): boolean {
   return !(NEVER_CLOSES in listener);
 }

@@ -29,15 +29,14 @@ export interface EntrySource<T> {
   readonly writers: WriterSchemas<T> | undefined;
   /** Replaced by each seek and cluster switch, after which earlier messages must not be acknowledged. */
   positionEpoch: object;
-  /** Counts the lost connections after which the broker redelivers everything unacknowledged. */
-  disconnects: number;
+  /** Gives the application a copy of each payload, so that a retry or dead letter has the bytes as they were sent. */
+  readonly copiesData: boolean;
 }
 
 /** State shared by all messages of a received entry. */
 export interface ReceivedEntry<T> extends AckableEntry {
   readonly source: EntrySource<T>;
   readonly positionEpoch: object;
-  readonly disconnects: number;
   readonly ackSet: readonly Int64[] | undefined;
   readonly redeliveryCount: number;
   readonly metadata: MessageMetadata;
@@ -86,6 +85,7 @@ export class ReceivedMessage<T> implements Message<T> {
   readonly #start: number;
   readonly #end: number;
   #value: T | null | typeof NOT_DECODED = NOT_DECODED;
+  #data: Buffer | undefined = undefined;
   #metadata: SingleMessageMetadata | undefined = undefined;
   #messageId: MessageId | undefined = undefined;
   #properties: Readonly<Record<string, string>> | undefined = undefined;
@@ -122,10 +122,16 @@ export class ReceivedMessage<T> implements Message<T> {
     return #entry in message;
   }
 
-  /** Whether the message arrived on a connection that is now lost, so the broker redelivers it unless acknowledged. */
-  static isSuperseded<T>(message: Message<T>): boolean {
-    const entry = ReceivedMessage.entryOf(message);
-    return entry !== undefined && entry.disconnects !== entry.source.disconnects;
+  /** Undoes the application's changes to the value and, with `copiesData`, to the payload. */
+  static reset<T>(message: ReceivedMessage<T>): void {
+    message.#value = NOT_DECODED;
+    message.#data = undefined;
+  }
+
+  /** Returns the message as the broker would deliver it after a negative acknowledgement. */
+  static redeliver<T>(old: ReceivedMessage<T>): ReceivedMessage<T> {
+    const entry = { ...old.#entry, redeliveryCount: old.redeliveryCount + 1 };
+    return new ReceivedMessage(entry, old.#batchIndex, old.#isNull, old.#metadataStart, old.#start, old.#end);
   }
 
   /** Returns -1 if the message is not part of a batch. */
@@ -161,7 +167,13 @@ export class ReceivedMessage<T> implements Message<T> {
   }
 
   get data(): Buffer {
-    return this.#entry.payload.subarray(this.#start, this.#end);
+    const { payload, source } = this.#entry;
+    if (!source.copiesData) return payload.subarray(this.#start, this.#end);
+    if (this.#data === undefined) {
+      this.#data = Buffer.allocUnsafe(this.size);
+      payload.copy(this.#data, 0, this.#start, this.#end);
+    }
+    return this.#data;
   }
 
   /** Payload size in bytes. */

@@ -1,31 +1,8 @@
 import { randomUUID } from "node:crypto";
-import {
-  HandlerConsumer,
-  type HandlingPlan,
-  MessageStatistics,
-  type RateLimiter,
-  temporarySubscription,
-} from "@pulsewire/client/internal";
-import { isNonPersistent, sharedDeadLetterTopicOf, systemClock } from "@pulsewire/protocol/internal";
+import { type HandlingPlan, temporarySubscription } from "@pulsewire/client/internal";
+import { isNonPersistent, sharedDeadLetterTopicOf } from "@pulsewire/protocol/internal";
 import { sourceOf } from "../wire/topics-pattern.ts";
-import { type DispatchServices, MessageDispatch } from "./message-dispatch.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
-
-export type Handlers = HandlerConsumer<MessageDispatch>;
-
-/** Connects the handlers of one topic and subscription to the client's retry and settlement code. */
-export function createHandlers(
-  plan: ConsumerPlan,
-  services: DispatchServices,
-  rateLimiter: RateLimiter | undefined,
-): Handlers {
-  const statistics = new MessageStatistics(String(plan.topic), plan.options.subscription);
-  return new HandlerConsumer(
-    handlingPlanOf(plan),
-    { clock: systemClock, reports: services.reports, statistics, rateLimiter },
-    ({ calls }) => new MessageDispatch(plan, services, calls, statistics),
-  );
-}
 
 export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
   const { topic, options } = plan;
@@ -44,8 +21,6 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     deadLetterTopic:
       (deadLetter || undefined)?.topic ?? (isPattern ? undefined : sharedDeadLetterTopicOf(topic, subscription)),
     readsNonPersistent: readsNonPersistent(plan),
-    maxHeldMessages: options.concurrency,
-    controlsEachMessage: true,
   };
 }
 

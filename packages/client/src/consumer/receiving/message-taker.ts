@@ -1,0 +1,33 @@
+import { NotSupportedError } from "../../errors.ts";
+import type { Consumer } from "../consumer.ts";
+import type { Incoming } from "./incoming.ts";
+import type { MessageListener } from "./message-listener.ts";
+
+/** An event after which the broker sends unacknowledged messages again, or stops sending. */
+export type Invalidation = "rewind" | "disconnect" | "standby" | "seek" | "clusterSwitch" | "close";
+
+/** Takes a consumer's messages at its own pace, in place of the listener loop. The worker's scheduler is one. */
+export interface MessageTaker {
+  /** Whether a late acknowledgement is worse than a lost one, because it could remove a key's newest update. */
+  readonly keepsOrder: boolean;
+  start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void;
+  /** Called when the consumer closes. Resolves once the started work has ended. */
+  stop(timeoutMs: number): Promise<void>;
+  /** The broker has taken back the messages of one partition. Must not take a message before it returns. */
+  onRevoked(source: object, cause: Invalidation): void;
+}
+
+/** Global, because NestJS and the client may come from different copies of the package. */
+const TAKER: unique symbol = Symbol.for("pulsewire.messageTaker");
+
+/** Returns a `messageListener` option that selects the taker. */
+export function asListener(taker: MessageTaker): MessageListener<unknown> {
+  const listener = (): never => {
+    throw new NotSupportedError("this PulsarClient is older than the package that uses it: update @pulsewire/client");
+  };
+  return Object.assign(listener, { [TAKER]: taker });
+}
+
+export function takerOf(listener: object | undefined): MessageTaker | undefined {
+  return (listener as { readonly [TAKER]?: MessageTaker } | undefined)?.[TAKER];
+}

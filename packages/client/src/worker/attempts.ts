@@ -1,0 +1,62 @@
+import { isNonPersistent, isRetryTopic } from "@pulsewire/protocol/internal";
+import { reconsumeTimesOf } from "../consumer/dead-letter/dead-letter-message.ts";
+import type { HeldPartition, Job } from "./job.ts";
+
+/** A record is left behind if the redelivery goes to another instance. */
+const MAX_RECORDS = 20_000;
+
+interface Progress {
+  readonly attempt: number;
+  readonly dueAtMs?: number | undefined;
+  /** The epoch in which a redelivery needs no call. In a later one, an administrator may have asked for it. */
+  readonly finishedIn?: object;
+}
+
+/** Numbers a message's attempts, and carries its progress over to a redelivery. */
+export class Attempts {
+  readonly #subscription: string;
+  readonly #records: Map<string, Progress> = new Map();
+  #partition: HeldPartition | undefined;
+  #isRetryTopic = false;
+
+  constructor(subscription: string) {
+    this.#subscription = subscription;
+  }
+
+  /** Sets a new job's attempt and due time. Returns false if an earlier delivery has finished the message. */
+  resume(job: Job): boolean {
+    const { received, entry } = job;
+    if (entry.partition !== this.#partition) this.#isRetryTopic = isRetryTopic(received.topic, this.#subscription);
+    this.#partition = entry.partition;
+    // A message that was forwarded from elsewhere may carry another subscription's count.
+    const copies = this.#isRetryTopic ? reconsumeTimesOf(received.properties) : 0;
+    const known = this.#records.size === 0 ? undefined : this.#records.get(keyOf(job));
+    job.attempt = Math.max(1 + copies + (entry.isCountedByBroker ? received.redeliveryCount : 0), known?.attempt ?? 1);
+    job.dueAtMs = known?.dueAtMs;
+    return known?.finishedIn !== entry.partition.epoch;
+  }
+
+  /** Call for a message that the broker will redeliver. */
+  remember(job: Job, attempt: number = job.attempt): void {
+    if (attempt > 1) this.#set(job, { attempt, dueAtMs: job.dueAtMs });
+  }
+
+  /** Call for a message that needs no more attempts. */
+  finish(job: Job): void {
+    const { mayReturn, isMoved, partition } = job.entry;
+    if (mayReturn && !isMoved) this.#set(job, { attempt: 1, finishedIn: partition.epoch });
+    else if (this.#records.size > 0) this.#records.delete(keyOf(job));
+  }
+
+  #set(job: Job, progress: Progress): void {
+    // Non-persistent messages all have the same id.
+    if (isNonPersistent(job.received.topic)) return;
+    this.#records.set(keyOf(job), progress);
+    if (this.#records.size > MAX_RECORDS) this.#records.delete(this.#records.keys().next().value ?? "");
+  }
+}
+
+/** Includes the time, because another cluster has the same ids. */
+function keyOf({ received: { topic, messageId, publishTime } }: Job): string {
+  return `${topic} ${messageId.toString()} ${publishTime}`;
+}

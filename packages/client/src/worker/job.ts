@@ -1,0 +1,137 @@
+import type { AsyncResource } from "node:async_hooks";
+import type { Timer } from "@pulsewire/protocol/internal";
+import type { Consumer } from "../consumer/consumer.ts";
+import type { IncomingPartition } from "../consumer/receiving/incoming.ts";
+import type { ReceivedEntry, ReceivedMessage } from "../consumer/receiving/received-message.ts";
+import type { Message } from "../message.ts";
+
+/** A partition from which the scheduler has taken messages. */
+export interface HeldPartition {
+  /** The consumer that the application sees, which may have other partitions. */
+  readonly consumer: Consumer<unknown>;
+  readonly incoming: IncomingPartition<unknown>;
+  /** The entries with work left, oldest delivery first. */
+  readonly entries: HeldEntry[];
+  /** For each key, the latest of those entries that is a producer's batch. Only kept with `ordering: "key"`. */
+  readonly batchByKey: Map<unknown, HeldEntry>;
+  /** The highest position so far. Only an entry up to here can be a redelivery. */
+  highest: Pick<ReceivedEntry<unknown>, "ledger" | "entry"> | undefined;
+  /** Replaced each time the broker takes the messages back. */
+  epoch: Epoch;
+}
+
+/** Counts the times that the broker has taken a partition's messages back. */
+export interface Epoch {
+  /** Those after which another instance may get the messages, which is all but rewinds. */
+  readonly losses: number;
+  /** Seeks and cluster switches, after which a message counts as new. */
+  readonly moves: number;
+}
+
+/** One delivery of an entry: a message or a producer's batch. A broker may only be able to redeliver it whole. */
+export class HeldEntry {
+  readonly partition: HeldPartition;
+  readonly received: ReceivedEntry<unknown>;
+  /** Those that were taken and are not yet released. */
+  readonly jobs: Job[] = [];
+  readonly #epoch: Epoch;
+  /** Whether a redelivery may be on its way. */
+  mayReturn = false;
+  isStarted = false;
+  /** Whether a message is finished, and would be repeated if the rest were left to another instance. */
+  hasProgress = false;
+  /** The messages that have a copy on the retry or dead letter topic. */
+  copied: Job[] | undefined;
+  /** Earlier batches that share a key with this entry and are not wholly acknowledged. */
+  blockers = 0;
+  /** The entries that count this one as a blocker. */
+  blocked: HeldEntry[] | undefined;
+  /** Finished messages whose acknowledgement waits for the blockers. */
+  withheld: Job[] | undefined;
+  keys: unknown[] | undefined;
+
+  constructor(partition: HeldPartition, received: ReceivedEntry<unknown>) {
+    this.partition = partition;
+    this.received = received;
+    this.#epoch = partition.epoch;
+  }
+
+  get isRevoked(): boolean {
+    return this.#epoch !== this.partition.epoch;
+  }
+
+  get isLost(): boolean {
+    return this.#epoch.losses !== this.partition.epoch.losses;
+  }
+
+  get isMoved(): boolean {
+    return this.#epoch.moves !== this.partition.epoch.moves;
+  }
+
+  /**
+   * Whether the broker's redelivery count is a count of attempts. It also rises when a neighbour in a batch fails, a
+   * chunk is missing, or the key reader is down.
+   */
+  get isCountedByBroker(): boolean {
+    const { batchSize, chunks, metadata } = this.received;
+    return batchSize <= 1 && chunks === undefined && !metadata.encryptionKeys?.length;
+  }
+}
+
+/** A message from the time it is taken from the consumer until it is released. */
+export class Job {
+  readonly entry: HeldEntry;
+  /** Jobs with the same lane run one at a time, in order. It is a key or a partition. */
+  readonly lane: unknown;
+  received: ReceivedMessage<unknown>;
+  /** What the handler gets. An interceptor may have replaced it. */
+  message: Message<unknown>;
+  /** The async context that interceptors have left for the handler. */
+  scope: AsyncResource | undefined;
+  state: "waiting" | "running" | "delayed" | "settling" | "released" = "waiting";
+  /** The running attempt, or else the next one. 0 until the job first gets its turn. */
+  attempt = 0;
+  /** When the next attempt may start. Set from a failure until that attempt. */
+  dueAtMs: number | undefined;
+  timer: Timer | undefined;
+  /** Whether the next attempt goes through the retry topic. */
+  needsCopy = false;
+  /** Whether it has failed in a handler's batch, and must run alone. */
+  isSuspect = false;
+  /** Whether the request for its schema has failed, so it may be valid although it cannot be decoded. */
+  lacksSchema = false;
+  /** The first acknowledgement, negative acknowledgement or copy wins. */
+  isSettled = false;
+  /** A copy that the handler has started, and may not be waiting for. */
+  storing: Promise<unknown> | undefined;
+  /** A later delivery of the same message, which waits for this job's result. */
+  redelivery: Job | undefined;
+
+  constructor(entry: HeldEntry, message: ReceivedMessage<unknown>, lane: unknown) {
+    this.entry = entry;
+    this.received = message;
+    this.message = message;
+    this.lane = lane;
+  }
+
+  /** Undoes what a handler has changed in the value. */
+  resetValue(): void {
+    classOf(this.received).reset(this.received);
+  }
+}
+
+/** The jobs of one handler call. */
+export type Jobs = readonly [Job, ...Job[]];
+
+/** NestJS may use a client from another copy of the package, whose messages only its own class can read. */
+export function classOf(message: Message<unknown>): typeof ReceivedMessage {
+  return message.constructor as typeof ReceivedMessage;
+}
+
+/** For lists that gain and lose a value per message, where a Set is slow. Returns the value's index, or -1. */
+export function remove<T>(list: T[], value: T): number {
+  const index = list.indexOf(value);
+  if (index === 0) list.shift();
+  else if (index > 0) list.splice(index, 1);
+  return index;
+}

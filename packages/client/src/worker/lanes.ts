@@ -1,0 +1,27 @@
+import { type Job, remove } from "./job.ts";
+
+/** A queue for each key or partition. Only its first job may run. */
+export class Lanes {
+  readonly #lanes: Map<unknown, Job[]> = new Map();
+
+  get(lane: unknown): readonly Job[] | undefined {
+    return this.#lanes.get(lane);
+  }
+
+  /** Returns whether it is the job's turn. A job that already has the turn keeps it. */
+  join(job: Job): boolean {
+    if (job.lane === undefined) return true;
+    const jobs = this.#lanes.get(job.lane);
+    if (jobs === undefined) this.#lanes.set(job.lane, [job]);
+    else if (jobs[0] !== job) jobs.push(job);
+    return jobs === undefined || jobs[0] === job;
+  }
+
+  /** Returns the job whose turn begins, if any. */
+  leave(job: Job): Job | undefined {
+    const jobs = job.lane === undefined ? undefined : this.#lanes.get(job.lane);
+    if (jobs === undefined || remove(jobs, job) !== 0) return undefined;
+    if (jobs.length === 0) this.#lanes.delete(job.lane);
+    return jobs[0];
+  }
+}

@@ -1,0 +1,476 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
+import type { Consumer } from "../consumer/consumer.ts";
+import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+import { callListener, isListenerObserved } from "../consumer/diagnostics.ts";
+import type { Incoming } from "../consumer/receiving/incoming.ts";
+import type { Invalidation, MessageTaker } from "../consumer/receiving/message-taker.ts";
+import type { Message } from "../message.ts";
+import { RingQueue } from "../util/ring-queue.ts";
+import { inRootContext, newRootScope, newScope } from "../util/root-context.ts";
+import { type HandlingPlan, type HeldLimits, heldLimitsOf } from "./consumer-options.ts";
+import { Drain } from "./drain.ts";
+import type { HeldMessages } from "./held-messages.ts";
+import { type Job, type Jobs, remove } from "./job.ts";
+import { Lanes } from "./lanes.ts";
+import { MessageBatches } from "./message-batches.ts";
+import { ABANDONED, DUPLICATE, isFinal, type Outcome } from "./outcome.ts";
+import type { RateLimit } from "./rate-limit.ts";
+import { RunningCall, StoppingError } from "./running-call.ts";
+import { Settlement, type SettlementServices } from "./settlement.ts";
+
+/** Handlers that never wait for I/O yield this often. Otherwise acknowledgements and a lost partition would wait too. */
+const TIME_SLICE_MS = 20;
+
+/** Calls the application's handlers. */
+export interface Dispatch {
+  /** Must end once `call` is aborted. */
+  call(jobs: Jobs, call: RunningCall, settlement: Settlement): Outcome | Promise<Outcome>;
+  /** Returns an outcome if the message needs no call, so it waits for neither a batch nor the rate limit. Never fails. */
+  screen(message: Message<unknown>): Outcome | undefined | Promise<Outcome | undefined>;
+  /** Starts the batches that the dispatch is collecting itself. */
+  flush?(): void;
+}
+
+export interface SchedulerServices extends SettlementServices {
+  readonly rate: RateLimit | undefined;
+  readonly dispatch: Dispatch;
+}
+
+interface Call {
+  readonly jobs: Jobs;
+  readonly running: RunningCall;
+  /** False for a handler that is itself waiting for the close. */
+  isAwaited: boolean;
+}
+
+const current: AsyncLocalStorage<Call> = new AsyncLocalStorage();
+
+/**
+ * Takes a consumer's messages and decides when each one runs, for workers and NestJS alike. It is the only owner of
+ * concurrency, order, the rate limit, pausing and draining. Every event changes a job's state and calls {@link #advance}.
+ */
+export class Scheduler implements MessageTaker {
+  readonly keepsOrder: boolean;
+  readonly #plan: HandlingPlan;
+  readonly #services: SchedulerServices;
+  readonly #clock: Clock;
+  readonly #limits: HeldLimits;
+  readonly #settlement: Settlement;
+  readonly #held: HeldMessages;
+  readonly #lanes: Lanes = new Lanes();
+  readonly #batches: MessageBatches<Job> | undefined;
+  readonly #ready: RingQueue<Jobs> = new RingQueue();
+  readonly #calls: Call[] = [];
+  #source:
+    | { readonly incoming: Incoming<unknown>; readonly consumer: Consumer<unknown>; isWatched: boolean }
+    | undefined;
+  #drain: Drain | undefined;
+  /** Jobs that wait for the broker to store a copy, or for {@link Dispatch.screen}. */
+  #settling = 0;
+  #rateTimer: Timer | undefined;
+  /** The call whose wait for the rate limit has just ended. */
+  #reserved: Jobs | undefined;
+  #sliceTimer: Timer | undefined;
+  #sliceEndMs = Number.POSITIVE_INFINITY;
+  #isPaused = false;
+  #isAdvancing = false;
+
+  constructor(plan: HandlingPlan, services: SchedulerServices) {
+    this.keepsOrder = plan.options.ordering !== "none";
+    this.#plan = plan;
+    this.#services = services;
+    this.#clock = services.clock;
+    this.#limits = heldLimitsOf(plan);
+    this.#settlement = new Settlement(plan, services);
+    this.#held = this.#settlement.held;
+    if (plan.batch === undefined) return;
+    this.#batches = new MessageBatches(plan.batch, services.clock, services.rate, (jobs) => {
+      this.#ready.push(jobs);
+      queueMicrotask(this.#advance);
+    });
+  }
+
+  get isCallingHandler(): boolean {
+    return this.#calls.length > 0;
+  }
+
+  /** Whether the caller is one of this scheduler's running handlers. */
+  get isInHandler(): boolean {
+    return this.#calls.includes(current.getStore() as Call);
+  }
+
+  /** Identifies the producer batches that are partly finished. */
+  get unfinishedBatches(): string[] {
+    const entries = [...this.#held.partitions.values()].flatMap((partition) => partition.entries);
+    const started = entries.filter(({ hasProgress }) => hasProgress);
+    return started.map(({ received: { source, ledger, entry } }) => `${source.topic} ${ledger}:${entry}`);
+  }
+
+  /** Can be called again after {@link reset}. */
+  start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void {
+    this.#source = { incoming, consumer, isWatched: false };
+    this.#advance();
+  }
+
+  /** Prepares for another consumer, once the previous one is closed. Attempt counts carry over. */
+  reset(): void {
+    this.#source = undefined;
+    this.#drain = undefined;
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+    this.#source?.consumer.pause();
+    if (this.#drain !== undefined) void this.drain(0);
+    // A batch that is filling would otherwise start during the pause.
+    this.#services.dispatch.flush?.();
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    if (this.#drain === undefined) this.#source?.consumer.resume();
+    this.#advance();
+  }
+
+  /** Takes no new entries, and resolves once the started work has ended. No call starts after `timeoutMs`. */
+  drain(timeoutMs: number): Promise<void> {
+    if (this.#drain === undefined && this.#batches !== undefined && timeoutMs > 0) {
+      this.#batches.flush();
+      this.#advance();
+    }
+    const drain = this.#drain ?? new Drain(this.#clock, this.#lanes, this.#plan.options.retry.maxAttempts);
+    this.#drain = drain;
+    drain.limitTo(this.#isPaused || this.isInHandler ? 0 : timeoutMs);
+    this.#source?.consumer.pause();
+    for (const job of this.#held.jobs) if (job.state === "delayed" && job.needsCopy) this.#delay(job);
+    this.#advance();
+    this.#services.dispatch.flush?.();
+    return drain.ended.promise;
+  }
+
+  /** Like {@link drain}, for a `close()` that the calling handler may be waiting for. */
+  stop(timeoutMs: number): Promise<void> {
+    const call = current.getStore();
+    const excuse = (): void => {
+      (call as Call).isAwaited = false;
+      this.#advance();
+    };
+    // A handler that does not await the close gets a turn of the event loop to return.
+    if (this.isInHandler) this.#clock.setTimeout(excuse, 0, true);
+    return this.drain(timeoutMs);
+  }
+
+  /** Aborts the running calls. Their messages stay in the backlog. */
+  abort(reason: StoppingError): void {
+    void this.drain(0);
+    for (const { running } of [...this.#calls]) running.abort(reason);
+    for (const source of this.#held.partitions.keys()) this.onRevoked(source, "close");
+  }
+
+  onRevoked(source: object, cause: Invalidation): void {
+    for (const entry of this.#held.revoke(source, cause)) {
+      for (const job of entry.copied ?? []) this.#settlement.attempts.finish(job);
+      for (const job of entry.jobs.filter(({ state }) => state === "waiting" || state === "delayed")) this.#drop(job);
+    }
+    const lost = this.#calls.filter(({ jobs }) => this.keepsOrder && jobs[0].entry.isLost);
+    // Abort listeners are the application's code, which must not run while the consumer changes its state.
+    queueMicrotask(() => {
+      for (const { running } of lost) running.interrupt(new StoppingError("the broker has taken the message back"));
+      this.#advance();
+    });
+  }
+
+  /** Takes and starts as much as the limits allow. */
+  readonly #advance = (): void => {
+    if (this.#isAdvancing) return;
+    this.#isAdvancing = true;
+    try {
+      do {
+        this.#take();
+        if (this.#drain !== undefined) this.#park(this.#drain);
+      } while (this.#startNext());
+    } finally {
+      this.#isAdvancing = false;
+    }
+    if (this.#drain !== undefined) this.#endIfDrained(this.#drain);
+  };
+
+  #take(): void {
+    const source = this.#source;
+    while (source !== undefined && this.#hasRoom) {
+      const { incoming, consumer } = source;
+      const message = incoming.queue.tryTake(this.#accepts);
+      if (message !== undefined) {
+        this.#add(this.#held.add(message, incoming, consumer));
+        continue;
+      }
+      // Waiting makes an auto-scaled receiver queue grow.
+      if (source.isWatched || this.#isFull) return;
+      source.isWatched = true;
+      const onQueued = (): void => {
+        source.isWatched = false;
+        this.#advance();
+      };
+      return void incoming.queue.untilQueued({}).then(onQueued, () => {});
+    }
+  }
+
+  get #hasRoom(): boolean {
+    const { calls, messages, isBlocking } = this.#limits;
+    if (isBlocking && this.#held.count - (this.#drain?.parked.filter(isUnstarted).flat().length ?? 0) >= messages)
+      return false;
+    return this.#drain?.hasTime() ?? this.#ready.length + this.#calls.length < calls;
+  }
+
+  get #isFull(): boolean {
+    const { messages, waiting, waitingBytes } = this.#limits;
+    const { count, bytes } = this.#held;
+    return count >= messages + waiting || (count > messages && bytes >= waitingBytes);
+  }
+
+  /** The rest of a producer's batch is in memory anyway, so the limits do not keep it out. */
+  readonly #accepts = (next: Message<unknown>): boolean => {
+    // A partition's receiver queue serves as its lane, so a blocked partition cannot crowd out the others.
+    if (this.#plan.options.ordering === "topic" && this.#lanes.get(next.topic) !== undefined) return false;
+    if (this.#drain !== undefined) return this.#held.entryOf(next)?.isStarted === true;
+    return !this.#isFull || this.#held.entryOf(next) !== undefined;
+  };
+
+  #add(job: Job): void {
+    const { ackTimeoutMs } = this.#plan.consumer;
+    this.#services.statistics.held += 1;
+    if (ackTimeoutMs) job.entry.partition.incoming.setAside(job.received);
+    const earlier = this.keepsOrder && job.lane !== undefined ? undefined : this.#held.earlierDeliveryOf(job);
+    // An ack timeout asks for a second call while the first one is running.
+    if (earlier === undefined || (ackTimeoutMs && earlier.state === "running")) this.#enqueue(job);
+    else earlier.redelivery = job;
+  }
+
+  #enqueue(job: Job): void {
+    job.state = "waiting";
+    if (this.#lanes.join(job)) this.#prepare(job);
+  }
+
+  /** Called when a job gets the turn in its lane. */
+  #prepare(job: Job | undefined): void {
+    if (job === undefined || job.entry.isRevoked) return;
+    const isNew = job.attempt === 0;
+    if (isNew && !this.#settlement.attempts.resume(job)) this.#screen(job, DUPLICATE);
+    else if (isNew && job.dueAtMs !== undefined && job.dueAtMs > this.#clock.monotonicNow()) this.#delay(job);
+    else this.#decode(job);
+  }
+
+  #decode(job: Job): void {
+    job.message = job.received;
+    const interception = this.#source?.incoming.interception;
+    if (interception !== undefined) {
+      inRootContext(() => {
+        job.message = interception.beforeConsume(job.received);
+        job.scope = newScope();
+      });
+    }
+    job.lacksSchema = job.entry.received.writer?.refresh() === true;
+    const outcome = this.#services.dispatch.screen(job.message);
+    if (outcome === undefined) this.#makeReady(job);
+    else this.#screen(job, outcome);
+  }
+
+  /** Asynchronous, because a long lane of messages that need no call would overflow the stack. */
+  #screen(job: Job, screening: Outcome | Promise<Outcome | undefined>): void {
+    void this.#await(job, Promise.resolve(screening), (outcome) => {
+      job.dueAtMs = undefined;
+      if (job.entry.isRevoked) this.#drop(job);
+      else if (outcome === undefined) this.#makeReady(job);
+      else void this.#settle(job, outcome);
+    });
+  }
+
+  #makeReady(job: Job): void {
+    job.state = "waiting";
+    if (this.#batches === undefined) this.#ready.push([job]);
+    else this.#batches.add(job, job.attempt > 1 || job.isSuspect);
+  }
+
+  /** Returns false if no call can start now. */
+  #startNext(): boolean {
+    const ready = this.#ready.peek();
+    if (ready === undefined || this.#isPaused || this.#calls.length >= this.#plan.options.concurrency) return false;
+    const nowMs = this.#clock.monotonicNow();
+    const jobs = (ready.every(isWaiting) ? ready : ready.filter(isWaiting)) as Jobs;
+    if (jobs.length > 0 && (nowMs > this.#sliceEndMs || !this.#isWithinRate(ready))) return false;
+    this.#ready.shift();
+    if (jobs.length === 0 || this.#source?.incoming.queue.closedWith !== undefined) return true;
+    if (this.#sliceTimer === undefined) {
+      this.#sliceEndMs = nowMs + TIME_SLICE_MS;
+      this.#sliceTimer = this.#clock.setTimeout(this.#onSliceEnded, TIME_SLICE_MS / 2);
+    }
+    const call: Call = { jobs, running: new RunningCall(0, this.#clock, nowMs), isAwaited: true };
+    this.#calls.push(call);
+    for (const job of jobs) {
+      job.state = "running";
+      job.dueAtMs = undefined;
+      job.entry.isStarted = true;
+      // With ordering, the redelivery would come after later messages.
+      if (!this.keepsOrder) this.#startAckTimeout(job);
+    }
+    void (jobs[0].scope ?? newRootScope()).runInAsyncScope(isListenerObserved() ? this.#trace : this.#run, this, call);
+    return true;
+  }
+
+  readonly #onSliceEnded = (): void => {
+    this.#sliceTimer = undefined;
+    this.#sliceEndMs = Number.POSITIVE_INFINITY;
+    this.#advance();
+    if (this.#drain !== undefined) this.#services.dispatch.flush?.();
+  };
+
+  #isWithinRate(jobs: Jobs): boolean {
+    if (this.#rateTimer !== undefined) return false;
+    const waitMs = this.#reserved === jobs ? 0 : (this.#services.rate?.reserve(jobs.length) ?? 0);
+    if (waitMs > 0) this.#rateTimer = this.#clock.setTimeout(() => this.#onRateAllows(jobs), waitMs, true);
+    return waitMs <= 0;
+  }
+
+  /** A pause forfeits the reservation. */
+  #onRateAllows(jobs: Jobs): void {
+    this.#rateTimer = undefined;
+    this.#reserved = jobs;
+    this.#advance();
+    this.#reserved = undefined;
+  }
+
+  #startAckTimeout(job: Job): void {
+    if (!this.#plan.consumer.ackTimeoutMs) return;
+    job.entry.partition.incoming.handOver(job.received);
+    if (!job.entry.isCountedByBroker) this.#settlement.attempts.remember(job, job.attempt + 1);
+  }
+
+  /** Gives each message a span. A batch runs in that of its first message. */
+  #trace(call: Call): undefined {
+    const [first, ...others] = call.jobs;
+    const { consumer } = first.entry.partition;
+    const ended = new Deferred<void>();
+    for (const { message } of others) void inRootContext(() => callListener(() => ended.promise, message, consumer));
+    const run = async (): Promise<void> => {
+      await this.#run(call);
+      ended.resolve();
+    };
+    void callListener(run, first.message, consumer);
+  }
+
+  #run(call: Call): Promise<unknown> | undefined {
+    current.enterWith(call);
+    const outcome = this.#services.dispatch.call(call.jobs, call.running, this.#settlement);
+    if ("kind" in outcome) return this.#end(call, outcome);
+    return outcome.then(
+      (ended) => this.#end(call, ended),
+      // An instrumentation hook may throw. Count it as an attempt so that retries stay bounded.
+      (error: unknown) => this.#end(call, { kind: "failed", reason: failureReasonOf(error), error }),
+    );
+  }
+
+  #end(call: Call, result: Outcome): Promise<unknown> | undefined {
+    const { jobs, running } = call;
+    const isStopped = running.reason instanceof StoppingError || running.isInterrupted;
+    const outcome = isStopped && result.kind !== "done" ? ABANDONED : result;
+    running.end();
+    this.#drain?.onCallEnded(running.startedAtMs);
+    let settled: Promise<void> | undefined;
+    for (const job of jobs) {
+      if (this.#plan.consumer.ackTimeoutMs) job.entry.partition.incoming.setAside(job.received);
+      // Only a message that has failed alone may become a dead letter.
+      job.isSuspect = jobs.length > 1 && isFinal(outcome, job.attempt, this.#plan.options.retry.maxAttempts);
+      if (!job.isSuspect) settled = this.#settle(job, outcome);
+      else if (job.entry.isRevoked) this.#drop(job);
+      else {
+        job.resetValue();
+        this.#enqueue(job);
+      }
+    }
+    remove(this.#calls, call);
+    this.#advance();
+    return settled;
+  }
+
+  #settle(job: Job, outcome: Outcome): Promise<void> | undefined {
+    job.state = "settling";
+    // A listener of the `failed` event may close the worker.
+    this.#settling += 1;
+    const settled = this.#settlement.conclude(job, outcome);
+    this.#settling -= 1;
+    return settled === undefined ? void this.#onSettled(job) : this.#await(job, settled, () => this.#onSettled(job));
+  }
+
+  async #await<T>(job: Job, work: Promise<T>, next: (result: T) => void): Promise<void> {
+    job.state = "settling";
+    this.#settling += 1;
+    next(await work);
+    this.#settling -= 1;
+    this.#advance();
+  }
+
+  #onSettled(job: Job): void {
+    if (job.isSettled) this.#release(job);
+    else if (job.dueAtMs === undefined) {
+      // The handler settles the message later.
+      this.#startAckTimeout(job);
+      this.#release(job);
+    } else if (job.entry.isRevoked) this.#drop(job);
+    else this.#delay(job);
+  }
+
+  #delay(job: Job): void {
+    const delayMs = Math.max(1, Math.ceil((job.dueAtMs ?? 0) - this.#clock.monotonicNow()));
+    const publish = (remainingMs: number): void =>
+      void this.#await(job, this.#settlement.publishRetry(job, remainingMs), () => this.#release(job));
+    const onDue = (): void => {
+      if (job.needsCopy) publish(0);
+      else this.#enqueue(job);
+      this.#advance();
+    };
+    job.state = "delayed";
+    this.#clock.clearTimeout(job.timer);
+    if (job.needsCopy && this.#drain !== undefined) publish(delayMs);
+    else job.timer = this.#clock.setTimeout(onDue, delayMs, true);
+    if (this.#plan.options.retry.mode !== "inline") this.#prepare(this.#lanes.leave(job));
+  }
+
+  #drop(job: Job): void {
+    this.#clock.clearTimeout(job.timer);
+    this.#settlement.abandon(job);
+    this.#release(job);
+  }
+
+  #release(job: Job): void {
+    job.state = "released";
+    this.#held.release(job);
+    this.#prepare(this.#lanes.leave(job));
+    if (job.redelivery?.state === "waiting") this.#enqueue(job.redelivery);
+  }
+
+  /** Keeps only the calls that the drain needs in the ready queue. */
+  #park({ parked, needs }: Drain): void {
+    this.#batches?.flush();
+    for (const jobs of [...parked.splice(0), ...this.#ready.drain()])
+      (jobs.some(needs) ? this.#ready : parked).push(jobs);
+  }
+
+  #endIfDrained(drain: Drain): void {
+    if (this.#ready.length + this.#settling > 0 || this.#calls.some(({ isAwaited }) => isAwaited)) return;
+    if (this.#held.jobs.some((job) => job.state === "delayed" && drain.needs(job))) return;
+    for (const timer of [this.#rateTimer, this.#sliceTimer]) this.#clock.clearTimeout(timer);
+    this.#rateTimer = this.#sliceTimer = undefined;
+    this.#sliceEndMs = Number.POSITIVE_INFINITY;
+    drain.limitTo(0);
+    drain.ended.resolve();
+  }
+}
+
+function isWaiting({ state }: Job): boolean {
+  return state === "waiting";
+}
+
+function isUnstarted([{ entry }]: Jobs): boolean {
+  return !entry.isStarted;
+}

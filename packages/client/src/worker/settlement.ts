@@ -1,0 +1,222 @@
+import { type Clock, deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
+import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
+import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
+import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
+import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
+import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
+import type { Message } from "../message.ts";
+import { Attempts } from "./attempts.ts";
+import type { HandlingPlan } from "./consumer-options.ts";
+import { HeldMessages } from "./held-messages.ts";
+import { classOf, type Job } from "./job.ts";
+import type { MessageStatistics } from "./message-statistics.ts";
+import { type Failure, isFinal, type Outcome } from "./outcome.ts";
+
+/** As for a negative acknowledgement that goes to the broker. */
+const MIN_NACK_DELAY_MS = 100;
+
+export interface FailedAttempt {
+  readonly attempt: number;
+  readonly maxAttempts: number;
+  readonly reason: string;
+  readonly error?: unknown;
+}
+
+export interface HandlingReports {
+  onFailed(message: Message<unknown>, attempt: FailedAttempt): void;
+  onDeadLetter(message: Message<unknown>, topic: string, reason: string): void;
+  /** The message will be retried. */
+  onDeadLetterFailed(message: Message<unknown>, error: unknown): void;
+  onSettleFailed(topic: string, error: unknown): void;
+  /** The attempts are used up, and dead-lettering is disabled or failed. */
+  onExhausted?(message: Message<unknown>, reason: string): void;
+}
+
+export interface SettlementServices {
+  readonly clock: Clock;
+  readonly reports: HandlingReports;
+  readonly statistics: MessageStatistics;
+}
+
+/** Acknowledges, retries or dead-letters a job. One that is left unsettled with a due time is retried in process. */
+export class Settlement {
+  readonly held: HeldMessages;
+  readonly attempts: Attempts;
+  readonly #plan: HandlingPlan;
+  readonly #services: SettlementServices;
+  readonly #keepsOrder: boolean;
+  #lastReceipt: Promise<void> | undefined;
+
+  constructor(plan: HandlingPlan, services: SettlementServices) {
+    this.#plan = plan;
+    this.#services = services;
+    this.#keepsOrder = plan.options.ordering !== "none";
+    this.held = new HeldMessages(plan.options, (job) => this.#send(job));
+    this.attempts = new Attempts(plan.options.subscription);
+  }
+
+  /** Acts on an attempt's outcome, unless the handler has settled the job. Never rejects. */
+  conclude(job: Job, outcome: Outcome): Promise<void> | undefined {
+    const { storing } = job;
+    job.storing = undefined;
+    if (storing !== undefined) return Promise.allSettled([storing]).then(() => this.conclude(job, outcome));
+    if (job.isSettled || job.dueAtMs !== undefined) return undefined;
+    if (outcome.kind === "done") void this.ack(job);
+    else if (outcome.kind === "duplicate" && this.#claim(job)) void this.#acknowledge(job);
+    else if (outcome.kind === "abandoned") this.abandon(job);
+    else if ("reason" in outcome) return this.#fail(job, outcome);
+    return undefined;
+  }
+
+  ack(job: Job): Promise<void> | undefined {
+    if (!this.#claim(job)) return undefined;
+    this.#services.statistics.count(job.message, "handled");
+    return this.#acknowledge(job);
+  }
+
+  /** Leaves the message to the broker, which redelivers it without being asked, or has no more use for it. */
+  abandon(job: Job): void {
+    if (!this.#claim(job)) return;
+    job.entry.mayReturn = true;
+    this.attempts.remember(job);
+    job.entry.partition.incoming.abandon?.(job.received);
+  }
+
+  /** Retries in process where the broker would break the order, repeat a batch's other messages or lose the message. */
+  nack(job: Job, delayMs: number = this.#backoffMs(job)): void {
+    const { entry, received } = job;
+    checkDelay("negativeAcknowledge", delayMs);
+    this.#postpone(job, Math.max(MIN_NACK_DELAY_MS, delayMs));
+    this.#services.statistics.count(job.message, "retried");
+    const isByBroker = entry.isCountedByBroker || isOrdered(this.#plan.options.subscriptionType);
+    if (job.state !== "released" && (this.#keepsOrder || !isByBroker || isNonPersistent(received.topic))) {
+      job.received = classOf(received).redeliver(received);
+      return;
+    }
+    if (!entry.isRevoked) entry.partition.consumer.negativeAcknowledge(received, { delayMs });
+    this.abandon(job);
+  }
+
+  /** Rejects like `reconsumeLater`. If the publish itself fails, the message is redelivered. */
+  async retryLater(job: Job, delayMs: number): Promise<void> {
+    const { consumer } = job.entry.partition;
+    if (this.#plan.options.retry.mode !== "retryTopic") return consumer.reconsumeLater(job.received, delayMs);
+    checkDelay("reconsumeLater", delayMs);
+    this.#postpone(job, delayMs);
+    await this.#copy(job, delayMs);
+  }
+
+  /** Publishes the retry of a job that {@link Job.needsCopy}. Never rejects. */
+  publishRetry(job: Job, delayMs: number): Promise<void> {
+    const { reports } = this.#services;
+    return this.#copy(job, delayMs).catch((error: unknown) => reports.onSettleFailed(job.received.topic, error));
+  }
+
+  /** Resolves with false, and leaves the job unsettled, if dead-lettering is disabled or fails. */
+  async deadLetter(job: Job, reason: string): Promise<boolean> {
+    const { options, deadLetterTopic } = this.#plan;
+    const { reports, statistics } = this.#services;
+    const { received, entry } = job;
+    if (options.deadLetter === false || !this.#claim(job)) return job.isSettled;
+    job.resetValue();
+    try {
+      await entry.partition.incoming.storeDeadLetter(received, reasonProperty(reason));
+    } catch (error) {
+      job.isSettled = false;
+      statistics.held += 1;
+      reports.onDeadLetterFailed(received, error);
+      return false;
+    }
+    this.#onCopied(job);
+    void this.#acknowledge(job);
+    statistics.count(job.message, "deadLettered");
+    reports.onDeadLetter(received, deadLetterTopic ?? deadLetterTopicOf(received.topic, options.subscription), reason);
+    return true;
+  }
+
+  async #fail(job: Job, failure: Failure): Promise<void> {
+    const { reports } = this.#services;
+    const { retry, deadLetter } = this.#plan.options;
+    const { received, attempt, entry } = job;
+    const { reason, error } = failure;
+    reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
+    // An aborted transaction makes the broker redeliver.
+    entry.mayReturn ||= failure.isTransient === true;
+    if (isFinal(job.lacksSchema ? { ...failure, kind: "failed" } : failure, attempt, retry.maxAttempts)) {
+      // The instance that has the message now may still succeed.
+      if (entry.isLost) return this.abandon(job);
+      if (await this.deadLetter(job, reason)) return;
+      reports.onExhausted?.(received, reason);
+      if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
+    }
+    const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
+    const delayMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : this.#backoffMs(job);
+    if (retry.mode === "nack") return this.nack(job, delayMs);
+    this.#postpone(job, delayMs);
+    job.needsCopy = retry.mode === "retryTopic";
+    if (job.needsCopy && delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
+  }
+
+  async #copy(job: Job, delayMs: number): Promise<void> {
+    // The redelivery would start a second chain of retries.
+    if (job.entry.isRevoked) return this.abandon(job);
+    this.#claim(job);
+    // The consumer adds one, and the copy then has the number of failed attempts.
+    const properties = { [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(job.attempt - 2) };
+    try {
+      await job.entry.partition.consumer.reconsumeLater(job.received, delayMs, { properties });
+      this.#onCopied(job);
+    } catch (error) {
+      job.entry.mayReturn = true;
+      this.attempts.remember(job);
+      throw error;
+    } finally {
+      this.#services.statistics.count(job.message, "retried");
+    }
+  }
+
+  #onCopied(job: Job): void {
+    job.entry.hasProgress = true;
+    job.entry.copied ??= [];
+    job.entry.copied.push(job);
+    this.attempts.finish(job);
+  }
+
+  #postpone(job: Job, delayMs: number): void {
+    job.attempt += 1;
+    job.dueAtMs = this.#services.clock.monotonicNow() + delayMs;
+    job.resetValue();
+  }
+
+  #backoffMs({ attempt }: Job): number {
+    return redeliveryDelayMs(this.#plan.options.retry, attempt - 1);
+  }
+
+  #claim(job: Job): boolean {
+    if (job.isSettled) return false;
+    job.isSettled = true;
+    this.#services.statistics.held -= 1;
+    return true;
+  }
+
+  #acknowledge(job: Job): Promise<void> | undefined {
+    // An earlier update may be repeated, so this one must be repeated too.
+    if (this.#keepsOrder && job.entry.isLost) return undefined;
+    this.attempts.finish(job);
+    return this.held.acknowledge(job);
+  }
+
+  #send({ received, entry: { partition } }: Job): Promise<void> {
+    const { consumer, epoch } = partition;
+    const receipt = consumer.acknowledge(received);
+    // Without receipts, every acknowledgement returns the same resolved promise.
+    if (receipt === this.#lastReceipt && this.#plan.consumer.ackReceiptEnabled !== true) return receipt;
+    this.#lastReceipt = receipt;
+    receipt.catch((error: unknown) => {
+      if (partition.epoch !== epoch) return;
+      this.#services.reports.onSettleFailed(received.topic, error);
+      if (!this.#keepsOrder) consumer.negativeAcknowledge(received);
+    });
+    return receipt;
+  }
+}
