@@ -1,36 +1,16 @@
 // @module-tag each-node
 import { AsyncLocalStorage } from "node:async_hooks";
-import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
 import { AuthorizationError, TimeoutError } from "../src/errors.ts";
 import { Schema } from "../src/schema/schema.ts";
 import { createWorker } from "../src/worker/consumer-worker.ts";
-import type { Worker, WorkerEvents } from "../src/worker/worker.ts";
-import { type BatchWorkerOptions, planWorker, type WorkerOptions } from "../src/worker/worker-options.ts";
+import type { Worker } from "../src/worker/worker.ts";
+import { planWorker, type WorkerOptions } from "../src/worker/worker-options.ts";
 import { FakeConsumerBroker } from "./consumer/consumer-fixture.ts";
 import { batch, chunk, single } from "./consumer/entries.ts";
 import { outcome, TOPIC } from "./test-kit.ts";
-
-type Options = Partial<WorkerOptions<string, string | null>>;
-
-const base = { topic: TOPIC, subscription: "s", schema: Schema.string };
-
-/** Starts a worker that retries in process, and delivers the values to it. */
-async function start(values: readonly string[], options: Options | Partial<BatchWorkerOptions<string>>) {
-  const broker = new FakeConsumerBroker();
-  Object.assign(broker.context, { logger: silentLogger });
-  const plan = planWorker({ ...base, retry: { mode: "inline" }, ...options });
-  const worker = await createWorker(plan, broker.context, new AbortController().signal);
-  const failures: WorkerEvents["failed"][] = [];
-  const stopListening = worker.on("failed", (failure) => failures.push(failure));
-  const { connection } = broker;
-  connection.deliver(...values.map((value, index) => single(index, value)));
-  const advance = async (ms: number): Promise<void> => {
-    await outcome(Promise.resolve());
-    await broker.clock.advance(ms);
-  };
-  return { worker, broker, connection, advance, failures, stopListening };
-}
+import { base, type Options, start } from "./worker-fixture.ts";
 
 it("limits concurrent calls", async () => {
   const release = new Deferred<void>();
@@ -76,10 +56,10 @@ it("counts each message of a batch towards the rate limit", async () => {
   const handler = vi.fn();
   const { advance } = await start(Array.from("abcdef"), {
     batch: { maxMessages: 3 },
-    maxMessagesPerSecond: 1,
+    maxMessagesPerSecond: 3,
     handler,
   });
-  await advance(2999);
+  await advance(999);
   expect(handler).toHaveBeenCalledTimes(1);
   await advance(1);
   expect(handler).toHaveBeenCalledTimes(2);
@@ -356,5 +336,10 @@ it.each<[string, (context: object) => object]>([
   await advance(10);
   const context = handler.mock.calls[0]?.[1] ?? {};
   expect(Reflect.get(wrap(context), "signal")).toBeInstanceOf(AbortSignal);
-  expect(context).toStrictEqual({ message: expect.anything(), attempt: 1, signal: expect.any(AbortSignal) });
+  expect(context).toStrictEqual({
+    message: expect.anything(),
+    id: expect.any(String),
+    attempt: 1,
+    signal: expect.any(AbortSignal),
+  });
 });

@@ -14,6 +14,18 @@ export interface RuntimeApi {
 
 export const releases = readdirSync(path.join(root, "releases")).filter((name) => !name.startsWith("."));
 
+/**
+ * The parts of `@pulsewire/client/internal` that the scheduler replaces. That entry point is not public: only the other
+ * packages import it, and each depends on its exact version of the client.
+ */
+const REPLACED_INTERNALS =
+  /^(Delivery|HandlerConsumer|HandlingPlan|HandlingReports|MessageBatches|RateLimiter|rateLimiterOf|RunningCalls?|WorkerPlan)\b/;
+
+/** @param text an export's name, or a break that starts with one */
+export function isPromised(entry: string, text: string): boolean {
+  return entry !== "@pulsewire/client/internal" || !REPLACED_INTERNALS.test(text);
+}
+
 export function releaseFile(release: string, file: string): string {
   return path.join(root, "releases", release, file);
 }

@@ -3,7 +3,7 @@ import { EmbeddedBroker } from "@pulsewire/broker";
 import { describe, expect, it } from "vitest";
 import { listedFlags } from "../src/flags.ts";
 import { runBin, runtimeExports } from "../src/packages.ts";
-import { type RuntimeApi, readRelease, releases } from "../src/releases.ts";
+import { isPromised, type RuntimeApi, readRelease, releases } from "../src/releases.ts";
 
 const allEntries = [
   ...new Set(releases.flatMap((release) => Object.keys(readRelease<RuntimeApi>(release, "api.json").exports))),
@@ -55,6 +55,6 @@ describe.each(releases)("the API of release %s", (release) => {
 
 function missing(released: Record<string, string[]>, current: Record<string, string[]>): string[] {
   return Object.entries(released).flatMap(([key, names]) =>
-    names.filter((name) => !current[key]?.includes(name)).map((name) => `${key}: ${name}`),
+    names.filter((name) => isPromised(key, name) && !current[key]?.includes(name)).map((name) => `${key}: ${name}`),
   );
 }

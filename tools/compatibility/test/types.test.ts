@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { createProgram, declarationFile, exportsOf, moduleOf } from "../src/declarations.ts";
 import { findBreaks } from "../src/find-breaks.ts";
-import { type RuntimeApi, readRelease, releaseFile, releases } from "../src/releases.ts";
+import { isPromised, type RuntimeApi, readRelease, releaseFile, releases } from "../src/releases.ts";
 
 it("keeps every type, member, option and parameter of every release", { timeout: 120_000 }, () => {
   const apis = releases.map((release) => ({
@@ -25,7 +25,7 @@ it("keeps every type, member, option and parameter of every release", { timeout:
 
     const breaks = [...modules].flatMap(([entry, released]) => {
       const current = moduleOf(program, declarationFile(entry));
-      return findBreaks(checker, released, current, exports[entry] ?? []);
+      return findBreaks(checker, released, current, exports[entry] ?? []).filter((text) => isPromised(entry, text));
     });
     expect([...new Set(breaks)], release).toEqual([]);
   }

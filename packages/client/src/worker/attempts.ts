@@ -7,7 +7,7 @@ const MAX_RECORDS = 20_000;
 
 interface Progress {
   readonly attempt: number;
-  readonly dueAtMs?: number | undefined;
+  dueAtMs?: number | undefined;
   /** The epoch in which a redelivery needs no call. In a later one, an administrator may have asked for it. */
   readonly finishedIn?: object;
 }
@@ -46,6 +46,10 @@ export class Attempts {
     const { mayReturn, isMoved, partition } = job.entry;
     if (mayReturn && !isMoved) this.#set(job, { attempt: 1, finishedIn: partition.epoch });
     else if (this.#records.size > 0) this.#records.delete(keyOf(job));
+  }
+
+  clearDelays(): void {
+    for (const progress of this.#records.values()) progress.dueAtMs = undefined;
   }
 
   #set(job: Job, progress: Progress): void {

@@ -91,6 +91,10 @@ export class Scheduler implements MessageTaker {
     });
   }
 
+  get hasConsumer(): boolean {
+    return this.#source !== undefined;
+  }
+
   get isCallingHandler(): boolean {
     return this.#calls.length > 0;
   }
@@ -113,8 +117,9 @@ export class Scheduler implements MessageTaker {
     this.#advance();
   }
 
-  /** Prepares for another consumer, once the previous one is closed. Attempt counts carry over. */
+  /** Prepares for another consumer, once the previous one is closed. Attempt counts carry over, but not backoffs. */
   reset(): void {
+    this.#settlement.attempts.clearDelays();
     this.#source = undefined;
     this.#drain = undefined;
   }

@@ -82,14 +82,15 @@ export class Settlement {
     job.entry.partition.incoming.abandon?.(job.received);
   }
 
-  /** Retries in process where the broker would break the order, repeat a batch's other messages or lose the message. */
+  /** Retries in process where the broker would break the order, miscount or repeat a batch's other messages. */
   nack(job: Job, delayMs: number = this.#backoffMs(job)): void {
     const { entry, received } = job;
     checkDelay("negativeAcknowledge", delayMs);
     this.#postpone(job, Math.max(MIN_NACK_DELAY_MS, delayMs));
     this.#services.statistics.count(job.message, "retried");
-    const isByBroker = entry.isCountedByBroker || isOrdered(this.#plan.options.subscriptionType);
-    if (job.state !== "released" && (this.#keepsOrder || !isByBroker || isNonPersistent(received.topic))) {
+    const isByBroker =
+      entry.isCountedByBroker || isOrdered(this.#plan.options.subscriptionType) || isNonPersistent(received.topic);
+    if (job.state !== "released" && (this.#keepsOrder || !isByBroker)) {
       job.received = classOf(received).redeliver(received);
       return;
     }

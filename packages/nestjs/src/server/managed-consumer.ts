@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LoggerService } from "@nestjs/common";
-import { type Consumer, PulsarError } from "@pulsewire/client";
+import { type Consumer, NotSupportedError, PulsarError } from "@pulsewire/client";
 import {
   consumerOptionsOf,
   explainSubscribeError,
@@ -265,6 +265,10 @@ export class ManagedConsumer implements Gated {
     const consumer = await client.subscribe(options, { signal }).catch((error: unknown) => {
       throw explainSubscribeError(error, this.#plan.options, this.statistics.topic);
     });
+    if (!this.scheduler.hasConsumer) {
+      await consumer.close();
+      throw new NotSupportedError("the PulsarClient is older than @pulsewire/nestjs: update @pulsewire/client");
+    }
     // Shutdown began while subscribing.
     if (this.#isDraining) await consumer.close();
     return consumer;

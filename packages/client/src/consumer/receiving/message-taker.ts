@@ -1,4 +1,3 @@
-import { NotSupportedError } from "../../errors.ts";
 import type { Consumer } from "../consumer.ts";
 import type { Incoming } from "./incoming.ts";
 import type { MessageListener } from "./message-listener.ts";
@@ -22,10 +21,7 @@ const TAKER: unique symbol = Symbol.for("pulsewire.messageTaker");
 
 /** Returns a `messageListener` option that selects the taker. */
 export function asListener(taker: MessageTaker): MessageListener<unknown> {
-  const listener = (): never => {
-    throw new NotSupportedError("this PulsarClient is older than the package that uses it: update @pulsewire/client");
-  };
-  return Object.assign(listener, { [TAKER]: taker });
+  return Object.assign(() => {}, { [TAKER]: taker });
 }
 
 export function takerOf(listener: object | undefined): MessageTaker | undefined {

@@ -1,0 +1,225 @@
+import { Deferred } from "@pulsewire/protocol/internal";
+import { describe, expect, it, vi } from "vitest";
+import { Schema } from "../src/schema/schema.ts";
+import type { WorkerContext } from "../src/worker/worker.ts";
+import { batch, type EntryFields, single, texts } from "./consumer/entries.ts";
+import { outcome } from "./test-kit.ts";
+import { type Options, start } from "./worker-fixture.ts";
+
+/** An entry in which each value's first letter is its key. */
+function keyed(entry: number, values: string[], fields: EntryFields = {}) {
+  const singles = values.map((value) => ({ orderingKey: Buffer.from(value.slice(0, 1)) }));
+  return batch(entry, values, { singles, ...fields });
+}
+
+/** Starts a worker whose calls run until the test ends them. */
+async function startManual(options: Options) {
+  const calls: string[] = [];
+  const running = new Map<string | null, { result: Deferred<void>; context: WorkerContext<string> }>();
+  const handler: Options["handler"] = (value, context) => {
+    const result = new Deferred<void>();
+    calls.push(`${value}/${context.attempt}`);
+    running.set(value, { result, context });
+    return result.promise;
+  };
+  const started = await start([], { ...options, handler });
+  const end = (value: string, how: "resolve" | "reject"): Promise<void> => {
+    running.get(value)?.result[how](undefined);
+    return started.advance(5);
+  };
+  return {
+    ...started,
+    calls,
+    contextOf: (value: string) => running.get(value)?.context,
+    succeed: (value: string) => end(value, "resolve"),
+    fail: (value: string) => end(value, "reject"),
+    deliver: (...entries: ReturnType<typeof single>[]) => {
+      started.broker.connection.deliver(...entries);
+      return started.advance(5);
+    },
+    reconnect: () => {
+      started.broker.connection.close();
+      return started.broker.reconnect();
+    },
+  };
+}
+
+function fail(): never {
+  throw new Error("not now");
+}
+
+describe("with ordering", () => {
+  it("acknowledges a key's later entry only after all of its earlier batch", async () => {
+    const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 4 });
+    await deliver(keyed(0, ["a1", "b1"]), keyed(1, ["a2", "c1"]), keyed(2, ["c2"]), keyed(3, ["d1"]));
+    for (const value of ["a1", "a2", "c1", "c2", "d1"]) await succeed(value);
+    expect(connection.acked).toEqual(["1:0[2]", "1:3"]);
+    await succeed("b1");
+    expect(connection.acked.slice(2)).toEqual(["1:0", "1:1", "1:2"]);
+  });
+
+  it("also waits for a batch whose message of that key another consumer has acknowledged", async () => {
+    const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 2 });
+    await deliver(keyed(0, ["a1", "b1"], { ackSet: [2] }), keyed(1, ["a2"]));
+    await succeed("a2");
+    expect(connection.acked).toEqual([]);
+    await succeed("b1");
+    expect(connection.acked).toContain("1:1");
+  });
+
+  it("aborts a call on a disconnect, waits for it, and repeats it without using an attempt", async () => {
+    const test = await startManual({ ordering: "key", concurrency: 2 });
+    await test.deliver(keyed(0, ["a1"]), keyed(1, ["a2"]));
+    await test.reconnect();
+    await test.deliver(keyed(0, ["a1"]), keyed(1, ["a2"]));
+    expect([test.contextOf("a1")?.signal.aborted, test.calls]).toEqual([true, ["a1/1"]]);
+    await test.fail("a1");
+    await test.succeed("a1");
+    expect([test.calls, test.failures]).toEqual([["a1/1", "a1/1", "a2/1"], []]);
+  });
+
+  it("sends no acknowledgement from before a disconnect", async () => {
+    const test = await startManual({ ordering: "key", consumer: { acknowledgmentGroupTimeMs: 100 } });
+    await test.deliver(keyed(0, ["a1"]), keyed(1, ["a2"]));
+    await test.succeed("a1");
+    const connection = await test.reconnect();
+    await test.succeed("a2");
+    await test.advance(1000);
+    expect(connection.acked).toEqual([]);
+  });
+
+  it("stops when it loses the Failover role", async () => {
+    const { deliver, succeed, connection, calls, contextOf } = await startManual({ ordering: "topic" });
+    await deliver(single(0, "a"), single(1, "b"));
+    connection.setActive(false);
+    await succeed("a");
+    expect([calls, contextOf("a")?.signal.aborted, connection.acked]).toEqual([["a/1"], true, []]);
+  });
+
+  it("rewinds after it gains the Failover role, once the last acknowledgements of another have arrived", async () => {
+    const { deliver, advance, connection, calls } = await startManual({ ordering: "topic" });
+    connection.setActive(true);
+    await deliver(single(0, "a", { consumerEpoch: 0 }));
+    await advance(100);
+    expect([calls, connection.redeliveries]).toMatchObject([[], [{ consumerEpoch: 1 }]]);
+    await deliver(single(0, "a", { consumerEpoch: 1 }));
+    expect(calls).toEqual(["a/1"]);
+  });
+
+  it("continues with other keys behind a failing key's long backlog", async () => {
+    const { deliver, fail, calls } = await startManual({ ordering: "key" });
+    await deliver(keyed(0, texts("a", 2000)), keyed(1, ["b0"]));
+    await fail("a0");
+    expect(calls).toEqual(["a0/1", "b0/1"]);
+  });
+});
+
+describe("attempts", () => {
+  it("retries a batched message in process, and ignores the count that its neighbours raised", async () => {
+    const test = await startManual({ retry: { mode: "nack" } });
+    await test.deliver(batch(0, ["a", "b"], { redeliveryCount: 7 }));
+    await test.fail("a");
+    await test.succeed("b");
+    await test.advance(1000);
+    expect([test.calls, test.connection.redeliveries]).toEqual([["a/1", "b/1", "a/2"], []]);
+    expect(test.contextOf("a")?.message.redeliveryCount).toBe(8);
+  });
+
+  it.each([1, 2])("does not repeat a call that outlasts a reconnect, with a concurrency of %i", async (concurrency) => {
+    const test = await startManual({ concurrency, retry: { mode: "nack" } });
+    await test.deliver(single(0, "a"));
+    const connection = await test.reconnect();
+    await test.deliver(single(0, "a"));
+    await test.succeed("a");
+    expect([test.calls, connection.acked[0]]).toEqual([["a/1"], "1:0"]);
+    // As after an administrator has reset the subscription.
+    await test.reconnect();
+    await test.deliver(single(0, "a"));
+    expect(test.calls).toEqual(["a/1", "a/1"]);
+  });
+
+  it("gives each attempt the bytes as they were sent", async () => {
+    const seen: string[] = [];
+    const handler = (bytes: Buffer): void => {
+      seen.push(bytes.toString());
+      bytes.fill("x");
+      fail();
+    };
+    const { advance } = await start(["abc"], { schema: Schema.bytes, handler } as unknown as Options);
+    await advance(1500);
+    expect(seen).toEqual(["abc", "abc"]);
+  });
+
+  it("does not run the ack timeout during a backoff", async () => {
+    const retry = { mode: "inline", minDelayMs: 10_000 } as const;
+    const { advance, connection } = await start(["a"], { retry, consumer: { ackTimeoutMs: 1000 }, handler: fail });
+    await advance(9000);
+    expect(connection.redeliveries).toEqual([]);
+  });
+});
+
+describe("close()", () => {
+  it("finishes a started batch, with its retries, and starts no other", async () => {
+    const test = await startManual({});
+    await test.deliver(batch(0, ["a", "b"]), batch(1, ["c", "d"]));
+    const closed = test.worker.close();
+    await test.succeed("a");
+    await test.fail("b");
+    await test.advance(1000);
+    await test.succeed("b");
+    await closed;
+    expect([test.calls, test.connection.acked.at(-1)]).toEqual([["a/1", "b/1", "b/2"], "1:0"]);
+  });
+
+  it("runs the earlier messages that the rest of a started batch waits for", async () => {
+    const { deliver, succeed, worker, calls } = await startManual({ ordering: "key", concurrency: 2 });
+    await deliver(keyed(0, ["a1"]), keyed(1, ["a2"]), keyed(2, ["b1", "a3"]), keyed(3, ["a4"]));
+    const closed = worker.close();
+    for (const value of ["b1", "a1", "a2", "a3"]) await succeed(value);
+    await closed;
+    expect(calls).toEqual(["a1/1", "b1/1", "a2/1", "a3/1"]);
+  });
+
+  it("starts no call that the timeout would interrupt", async () => {
+    const { deliver, succeed, advance, worker, calls } = await startManual({});
+    await deliver(batch(0, ["a", "b"]));
+    const closed = worker.close({ timeoutMs: 5000 });
+    await advance(3000);
+    await succeed("a");
+    await closed;
+    expect(calls).toEqual(["a/1"]);
+  });
+
+  it.each([{ maxAttempts: 2 }, { minDelayMs: 60_000 }])(
+    "leaves a retry to the next instance with %o",
+    async (retry) => {
+      const { deliver, succeed, fail, worker } = await startManual({ retry: { mode: "inline", ...retry } });
+      await deliver(batch(0, ["a", "b"]));
+      await succeed("a");
+      await fail("b");
+      expect(await outcome(worker.close())).not.toBe("pending");
+    },
+  );
+});
+
+describe("limits", () => {
+  it("takes no more messages while those that wait for a retry fill half the byte limit", async () => {
+    const handler = vi.fn(fail);
+    const consumer = { receiverQueueSizeBytes: 10_000 };
+    const { advance } = await start(Array(50).fill("x".repeat(1000)), { ordering: "key", consumer, handler });
+    await advance(500);
+    expect(handler).toHaveBeenCalledTimes(5);
+  });
+
+  it("keeps to the rate in every second, whatever the batch sizes", async () => {
+    const times: number[] = [];
+    const handler = (values: string[]): unknown => times.push(...values.map(() => broker.clock.monotonicNow()));
+    const options = { maxMessagesPerSecond: 10, batch: { maxMessages: 50 }, handler };
+    const { broker, connection, advance } = await start(texts("a", 7), options);
+    await advance(200);
+    connection.deliver(batch(7, texts("b", 43)));
+    await advance(6000);
+    const counts = times.map((from) => times.filter((at) => at >= from && at < from + 1000).length);
+    expect([times.length, Math.max(...counts)]).toEqual([50, 10]);
+  });
+});
