@@ -105,6 +105,7 @@ export {
   type ControlledClusterFailoverOptions,
 } from "./failover/controlled-cluster-failover.ts";
 export type { Message } from "./message.ts";
+export { identityOf } from "./message-identity.ts";
 export type {
   AcknowledgedDiagnostics,
   ConnectionDiagnostics,

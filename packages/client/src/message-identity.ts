@@ -58,6 +58,12 @@ export function isIdentity(value: unknown): value is string {
   return typeof value === "string" && ID.test(value);
 }
 
+export function withoutIdentity(properties: Properties): Properties {
+  if (properties[IDENTITY_PROPERTY] === undefined) return properties;
+  const { [IDENTITY_PROPERTY]: _, ...others } = properties;
+  return others;
+}
+
 /** Removes the properties that retrying and dead-lettering add. */
 export function withoutFailureProperties(properties: Properties): Record<string, string> {
   return Object.fromEntries(Object.entries(properties).filter(([name]) => !FAILURE_PROPERTY.test(name)));
@@ -105,8 +111,11 @@ function digestWithContent(fields: readonly unknown[], { key, isNull, properties
   return digest([...fields, key, isNull, sorted], data);
 }
 
+let hashes: ReturnType<typeof crypto> | undefined;
+
 function digest(fields: readonly unknown[], data?: Uint8Array): string {
-  const hash = crypto().createHash("sha256").update(JSON.stringify(fields));
+  hashes ??= crypto();
+  const hash = hashes.createHash("sha256").update(JSON.stringify(fields));
   if (data !== undefined) hash.update(data);
   return hash.digest().toString("hex", 0, ID_LENGTH / 2);
 }

@@ -18,8 +18,18 @@ export interface ProducerMessage<T> {
   readonly key?: string | Uint8Array | undefined;
   /** Overrides `key` for Key_Shared ordering. */
   readonly orderingKey?: Uint8Array | undefined;
-  /** Application-defined key-value pairs. */
+  /** Application-defined key-value pairs. `PULSEWIRE_ID` is dropped, so forwarded properties never pass on an id. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
+  /**
+   * Determines the handler's `context.id`: messages with the same key on one topic have the same id, on any partition.
+   * The broker still stores and delivers each of them. A non-empty string, such as the id of an outbox row.
+   */
+  readonly idempotencyKey?: string | undefined;
+  /**
+   * Keeps the id of a message that you republish: pass its `context.id` or {@link identityOf}. Never take it from an
+   * untrusted caller. Cannot be combined with `idempotencyKey`.
+   */
+  readonly messageIdentity?: string | undefined;
   /** When the event occurred, as a Date or milliseconds since the epoch. The broker does not use it. */
   readonly eventTime?: number | Date | undefined;
   /**

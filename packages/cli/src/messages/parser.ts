@@ -1,4 +1,5 @@
 import type { ProducerMessage } from "@pulsewire/client";
+import { storedIdentityOf } from "@pulsewire/client/internal";
 import { domainOf, formatJson, isRecord, memberText } from "@pulsewire/protocol/internal";
 import { type Properties, parseTime } from "../arguments.ts";
 import { messageOf } from "../errors.ts";
@@ -82,12 +83,16 @@ export class Parser {
     if (key !== undefined && encoded.key !== undefined && !Buffer.from(key).equals(encoded.key)) {
       this.#warn("the line's key is replaced, because the topic's schema takes it from value.key");
     }
+    const properties = propertiesOf(fields["properties"]);
+    // Publishing a printed dead letter replays it. Any other line is a new message.
+    const isDeadLetter = properties?.["REAL_TOPIC"] !== undefined;
     return {
       value: encoded.value,
       schema: codec === this.#topicCodec ? undefined : codec.schema,
       key: encoded.key ?? key,
       orderingKey: bytesOf(fields, "orderingKeyBase64"),
-      properties: propertiesOf(fields["properties"]),
+      properties,
+      messageIdentity: isDeadLetter ? storedIdentityOf(String(fields["topic"]), properties) : undefined,
       eventTime: eventTimeOf(fields["eventTime"]),
     };
   }

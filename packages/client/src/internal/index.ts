@@ -15,11 +15,11 @@ export { followRedirects, isPermissionDenied, reasonIn } from "../lookup/http-re
 export { topicSchemaOfJson } from "../lookup/schema-json.ts";
 export { ServiceHosts } from "../lookup/service-hosts.ts";
 export {
-  IDENTITY_PROPERTY,
   identityOf,
   identityOfKey,
   storedIdentityOf,
   withoutFailureProperties,
+  withoutIdentity,
 } from "../message-identity.ts";
 export { OptionReader } from "../options/option-reader.ts";
 export { BY_FIRST_MESSAGE } from "../producer/producer-options.ts";

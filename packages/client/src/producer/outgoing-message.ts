@@ -3,6 +3,7 @@ import { toInt64 } from "@pulsewire/protocol";
 import { type Clock, reasonOf } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
+import { formatIdentity, IDENTITY_PROPERTY, identityOfKey, isIdentity } from "../message-identity.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { type ValueEncryptionFields, valueEncryptionFields } from "../security/crypto/encrypted-value.ts";
 import type { OriginalEntry } from "../security/crypto/frame-encryption.ts";
@@ -231,6 +232,8 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
   for (const key in properties) {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away, which beats Object.keys()
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
+    // Properties may come from another message or from an HTTP or WebSocket caller.
+    if (key === IDENTITY_PROPERTY) continue;
     const value = properties[key];
     if (typeof value !== "string") throw invalid(`properties.${key}`, value, "a string");
     pairs ??= [];
@@ -238,6 +241,21 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
     outgoing.sizeBytes += utf8Length(key) + utf8Length(value);
   }
   outgoing.properties = pairs;
+}
+
+/** Stores the id that the publisher chose, if any. @param topic a full name @throws InvalidMessageError */
+export function setIdentity<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, topic: string): void {
+  const { idempotencyKey: key, messageIdentity } = message;
+  if (key === undefined && messageIdentity === undefined) return;
+  if (key !== undefined) {
+    if (typeof key !== "string" || key === "") throw invalid("idempotencyKey", key, "a non-empty string");
+    if (messageIdentity !== undefined) throw invalid("idempotencyKey", key, "omitted when messageIdentity is set");
+  }
+  const id = key === undefined ? messageIdentity : identityOfKey("publisher", topic, key);
+  if (!isIdentity(id)) throw invalid("messageIdentity", id, "an id from context.id or identityOf()");
+  const value = formatIdentity(id, topic);
+  outgoing.properties = [...(outgoing.properties ?? []), { key: IDENTITY_PROPERTY, value }];
+  outgoing.sizeBytes += IDENTITY_PROPERTY.length + utf8Length(value);
 }
 
 /** Like `Buffer.byteLength`. For a short ASCII string, a loop is faster than that native call. */

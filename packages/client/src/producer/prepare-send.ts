@@ -2,7 +2,7 @@ import type { ClientContext } from "../core/client-context.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { batchNameOf, type MessageBatcher } from "./message-batcher.ts";
-import { createOutgoingMessage, type OutgoingMessage, type ValueEncoder } from "./outgoing-message.ts";
+import { createOutgoingMessage, type OutgoingMessage, setIdentity, type ValueEncoder } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 import { promiseOf, type SendResult } from "./send-result.ts";
 
@@ -34,6 +34,7 @@ export function prepareMessage<T, V>(
 ): OutgoingMessage {
   // The signature of `send` guarantees that a message without its own schema matches the producer's.
   const outgoing = createOutgoingMessage(message, options.schema as ValueEncoder<unknown>, context);
+  setIdentity(outgoing, message, options.topic);
   const original = options.encryption?.original;
   if (original !== undefined) outgoing.original = original;
   const batcher = options.batcher as MessageBatcher<unknown> | undefined;

@@ -8,6 +8,8 @@ const OTHER_NAMES: Readonly<Record<keyof ProducerMessage<unknown>, readonly stri
   key: ["partitionKey"],
   orderingKey: [],
   properties: ["headers"],
+  idempotencyKey: ["jobId"],
+  messageIdentity: [],
   eventTime: ["eventTimestamp", "timestamp"],
   sequenceId: [],
   deliverAt: ["deliverAtTime"],

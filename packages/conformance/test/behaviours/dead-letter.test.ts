@@ -127,6 +127,7 @@ onEachBroker("dead-lettering", (behaviour) => {
       REAL_SUBSCRIPTION: "s",
       ORIGIN_MESSAGE_ID: origin,
       ORIGIN_MESSAGE_IDY_TIME: origin,
+      PULSEWIRE_ID: expect.any(String),
     });
     expect(deadLetter.producerName).toMatch(new RegExp(`^${topic}-s-[a-z]{5}-[a-z]{5}-DLQ$`));
     await expect(consumer.receive({ timeoutMs: 1000 })).rejects.toMatchObject({ code: "TIMEOUT" });
@@ -234,6 +235,7 @@ onEachBroker("reconsumeLater", (behaviour) => {
       ORIGIN_MESSAGE_ID: origin,
       ORIGIN_MESSAGE_IDY_TIME: origin,
       DELAY_TIME: "2000",
+      PULSEWIRE_ID: expect.any(String),
     };
     let message = await consumer.receive({ timeoutMs: 10_000 });
     for (const times of [1, 2]) {

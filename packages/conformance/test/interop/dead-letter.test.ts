@@ -1,4 +1,5 @@
 // @module-tag long
+import { identityOf } from "@pulsewire/client";
 import { expect } from "vitest";
 import { withPeer } from "../../src/interop/with-peer.ts";
 
@@ -27,12 +28,14 @@ withPeer("java", "retry and dead letter topics shared with the java client", (be
       properties: { orig: "1" },
     });
 
+    const ids: string[] = [];
     for (const times of [0, 1, 2, 3]) {
       const known = times === 0 ? {} : { RECONSUMETIMES: String(times) };
       if (times % 2 === 0) {
         const consumer = await subscribe();
         const message = await consumer.receive({ timeoutMs: TIMEOUT_MS });
         expect(message.properties).toMatchObject({ orig: "1", ...known });
+        ids.push(identityOf(message));
         await consumer.reconsumeLater(message, 100);
         await consumer.close();
       } else {
@@ -52,9 +55,11 @@ withPeer("java", "retry and dead letter topics shared with the java client", (be
       REAL_SUBSCRIPTION: "s",
       ORIGIN_MESSAGE_ID: origin,
       ORIGIN_MESSAGE_IDY_TIME: origin,
+      PULSEWIRE_ID: expect.any(String),
     };
     const ours = await dead.receive({ timeoutMs: TIMEOUT_MS });
     expect([ours.data.toString(), ours.key, ours.eventTime, ours.properties]).toEqual(["x", "k", 1234, expected]);
+    expect(ids).toEqual([identityOf(ours), identityOf(ours)]);
     const [their] = await theirDead.receive(1, TIMEOUT_MS);
     expect([their?.key, their?.eventTime, their?.properties]).toEqual(["k", 1234, expected]);
     await theirDead.close();

@@ -1,4 +1,4 @@
-import { type Consumer, type Message, type PulsarClient, Schema } from "@pulsewire/client";
+import { type Consumer, identityOf, type Message, type PulsarClient, Schema } from "@pulsewire/client";
 import { describe, expect } from "vitest";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
@@ -259,11 +259,13 @@ onEachBroker(
         });
         const producer = await client.createProducer({ topic, schema });
         await producer.send({ key: "a", value: { id: 7 } });
-        await consumer.reconsumeLater(await receive(consumer, 1), 100);
+        const first = await receive(consumer, 1);
+        await consumer.reconsumeLater(first, 100);
         await consumer.reconsumeLater(await receive(consumer, 1), 100);
         const letters = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s", schema });
         const [letter] = await receive(letters, 1);
         expect([letter?.value?.id, letter?.properties["REAL_TOPIC"]]).toEqual([7, topic]);
+        expect([letter && identityOf(letter)]).toEqual(first.map(identityOf));
         await expect(client.createProducer({ topic, schema: Schema.string })).rejects.toMatchObject({
           code: "INCOMPATIBLE_SCHEMA",
         });

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Logger } from "@pulsewire/client";
+import { identityOfKey } from "@pulsewire/client/internal";
 import type { Request } from "express";
 import type { PublishResult } from "../broker/publisher.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -91,7 +92,7 @@ export class Idempotency {
     key: string,
     topic: string,
     payload: Uint8Array,
-    publish: () => Promise<PublishResult>,
+    publish: (messageIdentity: string) => Promise<PublishResult>,
     scope?: string,
   ): Promise<IdempotentResult> {
     if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
@@ -101,10 +102,12 @@ export class Idempotency {
     const earlier = scope === undefined ? undefined : await this.#findUnscoped(unscoped, topic, fingerprint);
     const known = earlier ?? (await this.#store.add(name, { fingerprint }, this.#leaseMs));
     if (known !== undefined) return this.#replay(known, fingerprint);
+    // With the fingerprint, a key that is reused after its record has gone cannot get a different message skipped.
+    const id = identityOfKey("request", topic, JSON.stringify([scope, key, fingerprint]));
     let result: PublishResult;
     try {
       const renew = (): Promise<void> => this.#store.set(name, { fingerprint }, this.#leaseMs);
-      result = await withRenewal(publish, renew, this.#leaseMs / 3);
+      result = await withRenewal(() => publish(id), renew, this.#leaseMs / 3);
     } catch (error) {
       await this.#release(name, topic);
       throw error;

@@ -72,7 +72,8 @@ class PublishRoute {
     const topic = typeof chosen === "string" ? chosen : await chosen;
     const value = await this.#valueOf(request);
     const message = await this.#buildMessage(request);
-    const publish = (): Promise<PublishResult> => this.#publisher.publish(topic, value, message, { timeoutMs });
+    const publish = (messageIdentity?: string): Promise<PublishResult> =>
+      this.#publisher.publish(topic, value, { ...message, messageIdentity }, { timeoutMs });
     if (wait === "none") {
       publish().catch((error: unknown) => this.#reportError(error, request));
       response.status(status).json({ topic });

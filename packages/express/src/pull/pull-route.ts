@@ -1,4 +1,5 @@
 import type { Logger, Message } from "@pulsewire/client";
+import { withoutIdentity } from "@pulsewire/client/internal";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import { requireAllowed } from "../http/authorization.ts";
@@ -125,7 +126,14 @@ function toJson({
   isNull,
 }: Message<Uint8Array>): object {
   const payload = isNull ? null : data.toString("base64");
-  return { messageId: messageId.toString(), key, properties, publishTime, redeliveryCount, data: payload };
+  return {
+    messageId: messageId.toString(),
+    key,
+    properties: withoutIdentity(properties),
+    publishTime,
+    redeliveryCount,
+    data: payload,
+  };
 }
 
 function ackIdsOf(request: Request): readonly string[] {

@@ -1,4 +1,5 @@
 import { type EncryptedDataKey, type EncryptionContext, type Message, PulsarError } from "@pulsewire/client";
+import { withoutIdentity } from "@pulsewire/client/internal";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
 import { type EncryptionContextJson, formatDelivery, formatTimestamp } from "@pulsewire/protocol/websocket";
 import type { Peer } from "../peer/peer.ts";
@@ -69,7 +70,7 @@ function toText(message: Message<Uint8Array>, messageId: string): string {
   return formatDelivery({
     messageId,
     payload: data.toString("base64"),
-    properties,
+    properties: withoutIdentity(properties),
     publishTime: formatTimestamp(publishTime),
     redeliveryCount,
     eventTime: eventTime === undefined ? undefined : formatTimestamp(eventTime),

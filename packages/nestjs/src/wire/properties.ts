@@ -1,3 +1,5 @@
+import { withoutIdentity } from "@pulsewire/client/internal";
+
 /**
  * Message properties of the request-reply protocol. They are a public contract, so a service in any language can reply.
  * Payloads have no envelope.
@@ -36,5 +38,5 @@ export function isReserved(name: string): boolean {
 }
 
 export function withoutReserved(properties: Readonly<Record<string, string>>): Record<string, string> {
-  return Object.fromEntries(Object.entries(properties).filter(([name]) => !isReserved(name)));
+  return Object.fromEntries(Object.entries(withoutIdentity(properties)).filter(([name]) => !isReserved(name)));
 }

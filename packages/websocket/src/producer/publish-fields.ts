@@ -66,7 +66,7 @@ export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
   }
   return {
     key,
-    properties,
+    properties: properties && withoutIdentity(properties),
     replicationClusters,
     eventTime: eventTime === undefined ? undefined : formatEventTime(toMs("eventTime", eventTime)),
     deliverAt: deliverAt === undefined ? undefined : toMs("deliverAt", deliverAt),
@@ -79,6 +79,11 @@ export function encryptedFields({
   param,
 }: EncryptedPayload): Pick<PublishJson, "payload" | "encryptionParam"> {
   return { payload: toBase64(payload), encryptionParam: toBase64(param) };
+}
+
+/** Apache Pulsar's WebSocket service would store a forwarded id, and two messages would share it. */
+function withoutIdentity({ PULSEWIRE_ID: _, ...others }: Readonly<Record<string, string>>): Record<string, string> {
+  return others;
 }
 
 function checkProperties(properties: Readonly<Record<string, string>>): void {

@@ -58,3 +58,7 @@ describe("validation before sending", () => {
     expect(() => encodeValue("a", wrongSchema)).toThrow(refused);
   });
 });
+
+it("does not forward another message's id", () => {
+  expect(toPublishFields({ value: "", properties: { a: "1", PULSEWIRE_ID: "id" } }).properties).toEqual({ a: "1" });
+});

@@ -1,10 +1,8 @@
 import type { Message } from "@pulsewire/client";
+import { withoutFailureProperties } from "@pulsewire/client/internal";
 import type { Codec } from "../../messages/codec.ts";
 
 export type DeadLetter = Message<Codec>;
-
-/** Left on a replayed message, these would count against its retries and hide the cause of its next failure. */
-const FAILURE_PROPERTY = /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|pw-reason)$/;
 
 export function failureOf({
   properties,
@@ -19,6 +17,10 @@ export function failureOf({
   };
 }
 
-export function propertiesWithoutFailure({ properties }: DeadLetter): Record<string, string> {
-  return Object.fromEntries(Object.entries(properties).filter(([name]) => !FAILURE_PROPERTY.test(name)));
+/** Drops the failure's properties, which would count against the retries and hide the cause of the next failure. */
+export function replayPropertiesOf(message: DeadLetter): Record<string, string> {
+  const { originId } = failureOf(message);
+  const properties = withoutFailureProperties(message.properties);
+  // For consumers in other languages, which know a message by its position. A second replay keeps the first value.
+  return originId === null ? properties : { REPLAYED_MESSAGE_ID: originId, ...properties };
 }

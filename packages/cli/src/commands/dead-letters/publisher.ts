@@ -1,9 +1,9 @@
-import { type Producer, Schema } from "@pulsewire/client";
+import { identityOf, type Producer, Schema } from "@pulsewire/client";
 import type { Context } from "../../context.ts";
 import { CommandError } from "../../errors.ts";
 import { keyOf } from "../../messages/printer.ts";
 import { requireRetained } from "../../messages/retention.ts";
-import { type DeadLetter, failureOf, propertiesWithoutFailure } from "./failure.ts";
+import { type DeadLetter, failureOf, replayPropertiesOf } from "./failure.ts";
 
 export interface TargetFlags {
   readonly to?: string;
@@ -51,8 +51,9 @@ export class Publisher {
     const producer = this.#producers.get(topic) ?? client.createProducer(options, { signal });
     this.#producers.set(topic, producer);
     const value = isNull ? null : data;
-    const properties = propertiesWithoutFailure(message);
+    const properties = replayPropertiesOf(message);
     const key = keyOf(message);
-    await (await producer).send({ value, key, orderingKey, eventTime, properties, encryptionContext, schema });
+    const copy = { value, key, orderingKey, eventTime, properties, encryptionContext, schema };
+    await (await producer).send({ ...copy, messageIdentity: identityOf(message) });
   }
 }

@@ -1,4 +1,5 @@
 import type { Message } from "../../message.ts";
+import { identityOf } from "../../message-identity.ts";
 import type { ProducerMessage } from "../../producer-message.ts";
 
 /** Properties added to dead and retry letters. The names match the Java client's. */
@@ -18,7 +19,7 @@ export interface MessageOrigin {
   readonly subscription: string;
 }
 
-/** Copies a message's payload, key, ordering key, event time and properties for another topic. */
+/** Copies a message's id, payload, key, ordering key, event time and properties for another topic. */
 export function copyMessage<T>(
   message: Message<T>,
   origin: MessageOrigin,
@@ -31,6 +32,7 @@ export function copyMessage<T>(
     key: keyBytes === undefined || keyBytes.equals(Buffer.from(key ?? "", "utf8")) ? key : keyBytes,
     orderingKey,
     eventTime,
+    messageIdentity: identityOf(message),
     properties: { ...originOf(message, origin), ...message.properties, ...extraProperties },
   };
 }

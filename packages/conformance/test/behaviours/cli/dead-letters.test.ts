@@ -30,7 +30,12 @@ onEachBroker("pulsewire dead-letters", (behaviour) => {
     const filters = ["--reason", "bad c", "--origin", topic, "-p", "own=kept"];
     expect(await cliJson(context, "dead-letters", "replay", dlq, ...filters)).toMatchObject([{ replayed: 1 }]);
     const { value, key, properties, schemaVersion } = await consumer.receive();
-    expect([value, key, properties, schemaVersion?.length]).toEqual(["c", "c", { own: "kept" }, 8]);
+    expect([value, key, schemaVersion?.length]).toEqual(["c", "c", 8]);
+    expect(properties).toEqual({
+      own: "kept",
+      PULSEWIRE_ID: expect.any(String),
+      REPLAYED_MESSAGE_ID: expect.any(String),
+    });
     // The last entry is acknowledged, so the backlog ends before the topic does.
     await eventually(async () => expect(await backlogOf(context, dlq, "on hold")).toBe(2));
     expect(await cliJson(context, "dead-letters", "list", dlq)).toMatchObject([
