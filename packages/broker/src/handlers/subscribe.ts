@@ -5,6 +5,7 @@ import {
   type MessageIdData,
   ServerError,
   SubType,
+  schemaTypeToWire,
   TopicName,
 } from "@pulsewire/protocol";
 import { EARLIEST, LATEST } from "../position/position.ts";
@@ -100,6 +101,7 @@ function requestOf({ connection }: Session, body: CommandSubscribe): SubscribeRe
     metadata: propertiesOf(body.metadata),
     subscriptionProperties: propertiesOf(body.subscriptionProperties),
     schema: schemaOf(body.schema),
+    isAutoConsume: body.schema?.type === schemaTypeToWire("AUTO_CONSUME"),
     keySharedMeta: body.keySharedMeta,
     consumerEpoch: body.consumerEpoch,
   };

@@ -77,14 +77,17 @@ export class NonPersistentTopic implements Topic, ProducerContext {
     if (request.readCompacted) {
       throw new ServerFailure(ServerError.NotAllowedError, "readCompacted only valid on persistent topics");
     }
-    const isIdle = this.attachedProducers.count === 0 && this.#consumerCount === 0 && this.#rate.messages === 0;
+    const isIdle =
+      this.attachedProducers.count === 0 &&
+      this.#rate.messages === 0 &&
+      this.schema.hasOnlyAutoConsumers(this.subscriptions);
     this.schema.checkConsumer(request.schema, this.policies, isIdle, request.connection.role);
     const limit = this.policies.maxConsumersPerTopic ?? 0;
     if (limit > 0 && this.#consumerCount >= limit) {
       throw new ServerFailure(ServerError.ConsumerBusy, "Topic reached max consumers limit");
     }
     this.lastUsedMs = this.core.clock.now();
-    return this.#subscriptionOf(request.subscription).addConsumer(request);
+    return this.schema.track(await this.#subscriptionOf(request.subscription).addConsumer(request), request);
   }
 
   createSubscription(

@@ -152,10 +152,12 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
   async subscribe(request: SubscribeRequest): Promise<AttachedConsumer> {
     this.#checkOpen();
     const isIdle =
-      this.attachedProducers.count === 0 && this.topicSubscriptions.consumerCount === 0 && this.ledger.sizeBytes === 0;
+      this.attachedProducers.count === 0 &&
+      this.ledger.sizeBytes === 0 &&
+      this.schema.hasOnlyAutoConsumers(this.subscriptions);
     this.schema.checkConsumer(request.schema, this.policies, isIdle, request.connection.role);
     this.lastUsedMs = this.core.clock.now();
-    return this.topicSubscriptions.subscribe(request, this.policies);
+    return this.schema.track(await this.topicSubscriptions.subscribe(request, this.policies), request);
   }
 
   createSubscription(

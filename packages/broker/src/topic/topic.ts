@@ -79,6 +79,7 @@ export interface SubscribeRequest {
   readonly metadata: Readonly<Record<string, string>>;
   readonly subscriptionProperties: Readonly<Record<string, string>>;
   readonly schema: SchemaInfo | undefined;
+  readonly isAutoConsume?: boolean;
   readonly keySharedMeta: KeySharedMeta | undefined;
   readonly consumerEpoch: number | bigint | undefined;
 }
