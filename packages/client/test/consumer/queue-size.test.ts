@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Permits } from "../../src/consumer/receiving/permits.ts";
+import { PrefetchBudget } from "../../src/consumer/receiving/prefetch-budget.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, single, texts } from "./entries.ts";
 
@@ -50,9 +51,50 @@ describe("receiverQueueSizeBytes", () => {
     await takeAll(consumer);
     expect(connection.permits).toBe(2);
   });
+
+  it("grants no permits while the queued messages exceed it, even if the latest are small", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ receiverQueueSize: 200, receiverQueueSizeBytes: 1000 });
+    const { connection } = broker;
+    for (let entry = 0; entry < 200; entry++) connection.deliver(single(entry, "x".repeat(entry === 110 ? 2000 : 1)));
+    for (let count = 0; count < 110; count++) await consumer.receive();
+    expect(connection.permits).toBe(0);
+    await consumer.receive();
+    expect(connection.permits).toBe(111);
+  });
+
+  it("gives a queue what the others leave, and at least a quarter of an equal share", () => {
+    const [budget, idle, busy] = [new PrefetchBudget(800), {}, {}];
+    budget.reserve(busy, 10);
+    const available = [50, 800, 0].map((bytes) => {
+      budget.reserve(idle, bytes);
+      return budget.availableTo(busy);
+    });
+    expect(available).toEqual([750, 100, 800]);
+  });
 });
 
 describe("auto-scaled receiver queue", () => {
+  it("shrinks when traffic slows down, and grows again", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ receiverQueueSize: 256, autoScaledReceiverQueueSizeEnabled: true });
+    const { connection } = broker;
+    let entry = 0;
+    const permitsAfter = async (gapMs: number): Promise<number> => {
+      for (let count = 0; count < 600; count++) {
+        const waiting = consumer.receive();
+        if (gapMs > 0) await broker.clock.advance(gapMs);
+        expect(connection.permits).toBeGreaterThan(0);
+        connection.deliver(single(entry++, "a"));
+        await waiting;
+      }
+      return connection.permits;
+    };
+    expect(await permitsAfter(0)).toBeGreaterThan(128);
+    expect(await permitsAfter(50)).toBeLessThanOrEqual(32);
+    expect(await permitsAfter(0)).toBeGreaterThan(128);
+  });
+
   it("doubles when the application waits after the broker has used all permits", () => {
     let nowMs = 0;
     const size = new Permits(

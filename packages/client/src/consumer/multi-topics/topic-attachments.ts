@@ -25,6 +25,7 @@ import { patternRetryTopic } from "../dead-letter/retry-topics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import { settleAll } from "../promises.ts";
+import { PrefetchBudget } from "../receiving/prefetch-budget.ts";
 import type { ConsumerSet } from "./consumer-set.ts";
 import type { FanInQueue } from "./fan-in-queue.ts";
 import { type PartitionFactory, toPartitionOptions } from "./partition-factory.ts";
@@ -63,12 +64,16 @@ export class TopicAttachments<T> {
   readonly #ended: AbortController = new AbortController();
   /** Topics that share a signal also share its link to `#ended`, because an abort visits every link. */
   readonly #links: WeakMap<AbortSignal, AbortSignal> = new WeakMap();
+  readonly #prefetchBudget: PrefetchBudget | undefined;
   #isPaused: boolean;
 
   constructor(options: TopicAttachmentsOptions<T>) {
     this.#options = options;
     this.#isPattern = options.options.selection.kind === "pattern";
     this.#isPaused = options.options.startPaused;
+    const { autoScaledReceiverQueueSizeEnabled: isAutoScaled, receiverQueueSizeBytes } = options.options;
+    // A queue of a fixed size keeps all its permits while idle, so idle topics would use up a shared limit.
+    this.#prefetchBudget = isAutoScaled ? new PrefetchBudget(receiverQueueSizeBytes) : undefined;
     // Each subscribing partition adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.#ended.signal);
   }
@@ -338,7 +343,10 @@ export class TopicAttachments<T> {
     const { options, context, owner, queue, emit, onChange } = this.#options;
     const consumer: PartitionConsumer<T> = factory.create(
       {
-        options: toPartitionOptions(options, addition, partition, this.#isPaused),
+        options: {
+          ...toPartitionOptions(options, addition, partition, this.#isPaused),
+          prefetchBudget: this.#prefetchBudget,
+        },
         context,
         partitionIndex: partition.partitionIndex,
         owner,

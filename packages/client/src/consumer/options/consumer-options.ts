@@ -107,12 +107,12 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   readonly receiverQueueSize?: number | undefined;
   /**
    * Approximate limit on prefetched bytes across a topic's partitions, estimated from recent message sizes. Default 64
-   * MiB, at least 1.
+   * MiB, at least 1. With `autoScaledReceiverQueueSizeEnabled`, all topics share it, including the retry topic.
    */
   readonly receiverQueueSizeBytes?: number | undefined;
   /**
    * Starts with a queue size of 1 and doubles it, up to `receiverQueueSize`, whenever the application has to wait.
-   * Saves memory on low-traffic consumers. Default false.
+   * Halves it again, down to 32, while a queue lasts over a second. Saves memory on low-traffic consumers. Default false.
    */
   readonly autoScaledReceiverQueueSizeEnabled?: boolean | undefined;
   /** Limit on prefetched messages, split evenly across a topic's partitions. Default 50 000, at least 1. */

@@ -10,6 +10,7 @@ import { DEFAULT_MAX_RECONSUME_TIMES, readDeadLetterPolicy } from "../dead-lette
 import type { ConsumerInterceptor } from "../interceptors.ts";
 import { type ResolvedBatchReceivePolicy, readBatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
+import type { PrefetchBudget } from "../receiving/prefetch-budget.ts";
 import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE } from "../subscription/key-shared-policy.ts";
 import { hasGeneratedName } from "../subscription/role-prefix.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
@@ -36,6 +37,8 @@ interface Computed {
   readonly retriesUndecryptable?: boolean | undefined;
   /** Set if `receiverQueueSize` is the default, and a larger queue would keep no messages from other consumers. */
   readonly growsReceiverQueue?: boolean | undefined;
+  /** Set on the partitions of a consumer with auto-scaled queues. */
+  readonly prefetchBudget?: PrefetchBudget | undefined;
   /** Set if Pulsewire made up the subscription's name. */
   readonly hasGeneratedName?: boolean | undefined;
 }

@@ -11,7 +11,11 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 
 type QueueLimits = Pick<
   ResolvedConsumerOptions<never>,
-  "receiverQueueSize" | "receiverQueueSizeBytes" | "autoScaledReceiverQueueSizeEnabled" | "growsReceiverQueue"
+  | "receiverQueueSize"
+  | "receiverQueueSizeBytes"
+  | "autoScaledReceiverQueueSizeEnabled"
+  | "growsReceiverQueue"
+  | "prefetchBudget"
 >;
 
 /** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
@@ -22,6 +26,9 @@ const FAST_TURNOVER_MS = 250;
 
 /** The same for the default queue. One that lasts longer already covers the broker's next read. */
 const DEFAULT_QUEUE_TURNOVER_MS = 50;
+
+/** An auto-scaled queue that takes this long between two FLOWs has more permits than it needs. */
+const SLOW_FLOW_MS = 500;
 
 /** A fast application empties the default queue before the broker has read more, so that queue may grow to this size. */
 const MAX_GROWN_SIZE = 8000;
@@ -43,13 +50,18 @@ const MIN_SIZE_FOR_CHUNKS = 32;
  * An application that keeps up hides that, by releasing each permit before the next frame is read, so a fast turnover
  * counts too. With `growsReceiverQueue`, the queue starts at `receiverQueueSize` and only a fast turnover counts.
  *
+ * Permits cannot be taken back when sizes jump. So an auto-scaled queue halves again when it turns over slowly, and no
+ * queue grants permits while its messages exceed the byte limit, whatever the estimate.
+ *
  * Methods return the number of permits to send now. Never send 0: the broker would close the connection.
  */
 export class Permits {
   readonly #options: QueueLimits;
   readonly #clock: Pick<Clock, "monotonicNow">;
   readonly #maxSize: number;
+  readonly #queuedBytes: () => number;
   #scaled: number;
+  #lastFlowMs = Number.POSITIVE_INFINITY;
   /** Messages received since `#turnoverStartMs`. */
   #received = 0;
   #turnoverStartMs = Number.NEGATIVE_INFINITY;
@@ -64,7 +76,8 @@ export class Permits {
   #returned = 0;
   #isPaused = false;
 
-  constructor(options: QueueLimits, clock: Pick<Clock, "monotonicNow">) {
+  constructor(options: QueueLimits, clock: Pick<Clock, "monotonicNow">, queuedBytes: () => number = () => 0) {
+    this.#queuedBytes = queuedBytes;
     this.#clock = clock;
     this.#options = options;
     const { receiverQueueSize, autoScaledReceiverQueueSizeEnabled: isAutoScaled } = options;
@@ -77,9 +90,14 @@ export class Permits {
   /** The current number of messages to prefetch. */
   get targetSize(): number {
     const { receiverQueueSize, receiverQueueSizeBytes } = this.#options;
-    const fitting = Math.max(1, receiverQueueSizeBytes / this.#messageBytes);
+    const fitting = Math.max(1, this.#limitBytes / this.#messageBytes);
     const grown = Math.max(receiverQueueSize, (receiverQueueSizeBytes * GROWN_BYTES_SHARE) / this.#largestMessageBytes);
     return Math.floor(Math.min(this.#scaled, fitting, grown));
+  }
+
+  get #limitBytes(): number {
+    const { receiverQueueSizeBytes, prefetchBudget } = this.#options;
+    return Math.min(receiverQueueSizeBytes, prefetchBudget?.availableTo(this) ?? receiverQueueSizeBytes);
   }
 
   /** Permits held by the broker or by queued messages. */
@@ -94,6 +112,10 @@ export class Permits {
 
   onAttached(largestMessageBytes: number): void {
     if (!this.#hasSeenMessage) this.#messageBytes = largestMessageBytes;
+  }
+
+  onDetached(): void {
+    this.#options.prefetchBudget?.reserve(this, 0);
   }
 
   /** @param isLast whether this entry used the broker's last permit */
@@ -134,17 +156,26 @@ export class Permits {
 
   /** Applies {@link targetSize}. After shrinking, excess permits are withheld as they are released. */
   resize(): number {
+    return this.#applySize() ? this.#grant() : 0;
+  }
+
+  /** Returns whether the size changed. */
+  #applySize(): boolean {
     const queueSize = this.targetSize;
-    if (queueSize === this.#queueSize) return 0;
-    this.#returned += queueSize - this.#queueSize;
+    const change = queueSize - this.#queueSize;
+    this.#returned += change;
     this.#queueSize = queueSize;
     this.#threshold = Math.max(1, queueSize >> 1);
-    return this.#grant();
+    if (this.#hasSeenMessage) {
+      const bytes = Math.max(this.#queuedBytes(), Math.ceil(queueSize * this.#messageBytes));
+      this.#options.prefetchBudget?.reserve(this, bytes);
+    }
+    return change !== 0;
   }
 
   /** Resets for a new SUBSCRIBE, which voids earlier permits. @param waiting number of pending receives */
   restart(waiting = 0): number {
-    this.resize();
+    this.#applySize();
     this.#returned = this.#queueSize;
     if (this.#queueSize === 0) return this.#demand(waiting);
     return this.#grant();
@@ -175,10 +206,19 @@ export class Permits {
   }
 
   #grant(): number {
-    const returned = this.#returned;
-    if (returned < this.#threshold || this.#isPaused) return 0;
-    this.#returned = 0;
-    return returned;
+    if (this.#returned < this.#threshold || this.#isPaused || this.#queuedBytes() > this.#limitBytes) return 0;
+    if (this.#options.autoScaledReceiverQueueSizeEnabled && this.#scaled > MIN_SIZE_FOR_CHUNKS) this.#shrinkIfSlow();
+    const granted = Math.max(0, this.#returned);
+    this.#returned -= granted;
+    return granted;
+  }
+
+  #shrinkIfSlow(): void {
+    const lastMs = this.#lastFlowMs;
+    this.#lastFlowMs = this.#clock.monotonicNow();
+    if (this.#lastFlowMs - lastMs < SLOW_FLOW_MS) return;
+    this.#scaled = Math.max(MIN_SIZE_FOR_CHUNKS, this.#scaled >> 1);
+    this.#applySize();
   }
 }
 

@@ -65,7 +65,8 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.#deliveries = deliveries;
     const { options, clock, autoAcknowledge } = partition;
     this.filterFrom(start);
-    this.#permits = new Permits(options, clock);
+    // A batch that is being collected has its own limit.
+    this.#permits = new Permits(options, clock, () => (this.#releasedEarly > 0 ? 0 : this.#queuedBytes));
     if (options.startPaused) this.#permits.pause();
     const hasPermits = (): boolean => this.#permits.inUse > this.#prefetched && this.#parked.length === 0;
     this.#rewind = new RewindCheck(clock, hasPermits, () => deliveries.redeliverAll());
@@ -148,6 +149,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   /** Drops prefetched messages, which the broker will redeliver. */
   detach(): void {
     this.#isAttached = false;
+    this.#permits.onDetached();
     this.limitCheck?.stop();
     this.#rewind.clear();
     this.#drop();
@@ -166,7 +168,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
 
   /** Called when a receive starts waiting. */
   onWaiting(): void {
-    this.#flow(this.#permits.onWaiting(this.queue.waiting));
+    if (this.#isAttached) this.#flow(this.#permits.onWaiting(this.queue.waiting));
   }
 
   /** Releases the permits of the queued messages, so that a batch can grow beyond the receiver queue. */
