@@ -198,6 +198,7 @@ export class PulsarClient {
       reconnectLimiter: createReconnectLimiter(clock),
       operationTimeoutMs,
       memoryLimiter: new Limiter(this.#options.memoryLimitBytes),
+      deadLetterLimiter: new Limiter(this.#options.memoryLimitBytes),
       forceClose: this.#forceClose.signal,
       clusterEpoch: () => clusters.epoch,
       serviceUrl: () => clusters.serviceUrl,

@@ -88,7 +88,7 @@ export interface ClientSettings extends ProxyOptions {
    * counters. Default 0 (disabled).
    */
   readonly statsIntervalMs?: number | undefined;
-  /** Maximum bytes of pending messages across all producers. Default 64 MiB; 0 means unlimited. */
+  /** Maximum bytes of pending messages across the application's producers. Default 64 MiB; 0 means unlimited. */
   readonly memoryLimitBytes?: number | undefined;
 }
 

@@ -3,15 +3,16 @@ import {
   type Int64,
   type MessageId,
   ProducerAccessMode,
+  type SchemaInfo,
   schemaInfoToWire,
   toBigInt,
 } from "@pulsewire/protocol";
-import { onAbort } from "@pulsewire/protocol/internal";
+import { onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { SessionStateName } from "../core/client-context.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
-import { registerSchema } from "../schema/register-schema.ts";
+import { registerSchema, requestAfterRejection } from "../schema/register-schema.ts";
 import { Session } from "../session/session.ts";
 import type { AttachAttempt, Attachment } from "../session/session-types.ts";
 import { type ProducerStatistics, ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
@@ -252,7 +253,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
         if (session.connection === connection) this.#pipeline.onSendError(error);
       },
     });
-    const success = await registerSchema(schema.info, (info) =>
+    const register = (info: SchemaInfo | undefined): Promise<CommandProducerSuccess> =>
       connection.request(
         "PRODUCER",
         {
@@ -272,8 +273,13 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
           initialSubscriptionName,
         },
         { timeoutMs: attempt.timeoutMs, signal: attempt.signal, onQueued: attempt.onQueued, topic, producerName },
-      ),
-    ).catch(async (error: unknown) => {
+      );
+    const success = await registerSchema(schema.info, (info) => register(info)).catch(async (error: unknown) => {
+      const { findAcceptedSchema } = this.#settings.options;
+      if (findAcceptedSchema !== undefined && hasCode(error, "INCOMPATIBLE_SCHEMA")) {
+        const accepted = await untilAborted(attempt.signal, () => findAcceptedSchema(topic));
+        return requestAfterRejection(() => register(accepted));
+      }
       // The client adds the hint to a first attempt's error, and a scalable producer follows the migration.
       const mayBeMigrated = !attempt.isFirst && connection.features.supportsScalableTopics === true;
       if (mayBeMigrated && properties[MANAGED] === undefined)

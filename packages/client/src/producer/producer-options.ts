@@ -1,3 +1,4 @@
+import type { SchemaInfo } from "@pulsewire/protocol";
 import { COMPRESSION_TYPES, type CompressionType, toInt64 } from "@pulsewire/protocol";
 import { isScalable, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../options/option-reader.ts";
@@ -151,6 +152,8 @@ export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDef
   readonly ordersBatchesByFirstMessage: boolean;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
+  /** Returns the schema to attach with if the topic rejects `schema`. Every message must then set its own. */
+  readonly findAcceptedSchema?: ((topic: string) => Promise<SchemaInfo | undefined>) | undefined;
 };
 
 /** The options of a producer of any value type, for code that only handles encoded messages. */

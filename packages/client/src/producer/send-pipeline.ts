@@ -21,6 +21,7 @@ import {
 import type { Session } from "../session/session.ts";
 import type { ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
+import { hasCode } from "../util/has-code.ts";
 import { type Batch, Batcher, batchMemory } from "./batching.ts";
 import { FlowControl } from "./flow-control.ts";
 import { HeldMessages } from "./held-messages.ts";
@@ -260,26 +261,30 @@ export class SendPipeline {
     this.#held = held;
     this.startTimeout(message);
     held.add(message);
-    const release = (handle: () => void): void => {
-      if (this.#held === held) this.#releaseHeld({ message, handle });
-    };
     ready.then(
-      (value) => release(() => send(value)),
-      (error: unknown) => release(() => this.#rejectMessage(message, error)),
+      (value) => {
+        if (this.#held === held) this.#releaseHeld((next) => (next === message ? send(value) : this.#accept(next)));
+      },
+      (error: unknown) => {
+        // Otherwise each held message with a rejected schema would ask the broker again.
+        const isRejectedSchema = hasCode(error, "INCOMPATIBLE_SCHEMA");
+        if (this.#held !== held) return;
+        this.#releaseHeld((next) => {
+          if (next === message || (isRejectedSchema && next.schema === message.schema))
+            this.#rejectMessage(next, error);
+          else this.#accept(next);
+        });
+      },
     );
     return held;
   }
 
-  /** @param first replaces the usual handling for the message that the others waited for */
-  #releaseHeld(first?: { readonly message: OutgoingMessage; readonly handle: () => void }): void {
+  #releaseHeld(handle = (message: OutgoingMessage): void => this.#accept(message)): void {
     const held = this.#held;
     if (held === undefined) return;
     this.#held = undefined;
     this.flowControl.deferUnblocking(() => {
-      for (const message of held.takeAll()) {
-        if (message === first?.message) first.handle();
-        else this.#accept(message);
-      }
+      for (const message of held.takeAll()) handle(message);
       held.notifyDrained();
     });
   }

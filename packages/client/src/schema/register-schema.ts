@@ -20,14 +20,18 @@ export function registerSchema<I extends InfoWithFallback | undefined, R>(
   return response.catch(async (error: unknown) => {
     if (!isIncompatible(error)) throw error;
     try {
-      return await request(fallback).catch((stale: unknown) => {
-        // Apache Pulsar frees a producer id only after it has sent the error. Until then it repeats that error, once.
-        if (String(stale).includes("already failed to register")) return request(fallback);
-        throw stale;
-      });
+      return await requestAfterRejection(() => request(fallback));
     } catch (second) {
       throw isIncompatible(second) ? error : second;
     }
+  });
+}
+
+/** Apache Pulsar frees a producer id only after it has sent an error. Until then it repeats that error, once. */
+export function requestAfterRejection<R>(request: () => Promise<R>): Promise<R> {
+  return request().catch((stale: unknown) => {
+    if (String(stale).includes("already failed to register")) return request();
+    throw stale;
   });
 }
 

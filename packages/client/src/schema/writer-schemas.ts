@@ -1,10 +1,11 @@
-import type { SchemaDecoder } from "@pulsewire/protocol";
+import type { MessageMetadata, SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { SchemaSerializationError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import { isFinal } from "../session/retry-policy.ts";
 import { waitForSchema } from "./prepare-schema.ts";
 import type { Schema } from "./schema.ts";
+import { SchemaPropertyCache } from "./schema-property.ts";
 
 // A producer can put arbitrary bytes in a message's schema version. Real versions are eight bytes long.
 const MAX_VERSIONS = 1000;
@@ -35,9 +36,19 @@ export function createWriterSchemas<T>(options: WriterSchemasOptions<T>): Writer
 export class WriterSchemas<T> {
   readonly #options: WriterSchemasOptions<T>;
   readonly #versions: Map<string, WriterSchema<T>> = new Map();
+  readonly #carried: SchemaPropertyCache<WriterSchema<T>> = new SchemaPropertyCache(
+    (info) => new WriterSchema(() => this.#decoderFor(info)),
+  );
 
   constructor(options: WriterSchemasOptions<T>) {
     this.#options = options;
+  }
+
+  /** Like {@link of}, but also finds the schema that a retry or dead letter carries in a property. */
+  ofEntry(metadata: MessageMetadata): WriterSchema<T> | undefined {
+    const carried = this.#carried.of(metadata);
+    carried?.refresh();
+    return carried ?? this.of(metadata.schemaVersion);
   }
 
   /** Returns the writer schema for a message's version, or undefined to use the consumer's own schema. */
@@ -63,12 +74,16 @@ export class WriterSchemas<T> {
     this.#versions.clear();
   }
 
+  async #decoderFor(writer: SchemaInfo): Promise<SchemaDecoder<T>> {
+    const { schema, signal } = this.#options;
+    return (await waitForSchema(schema.forWriter?.(writer), this.#options, signal)) ?? schema;
+  }
+
   async #load(version: Uint8Array): Promise<SchemaDecoder<T>> {
-    const { schema, topic, lookup, operationTimeoutMs: timeoutMs, logger, signal } = this.#options;
+    const { topic, lookup, operationTimeoutMs: timeoutMs, logger } = this.#options;
     try {
       const found = await retry(() => lookup.schema(topic, version), { ...this.#options, timeoutMs });
-      if (found !== undefined)
-        return (await waitForSchema(schema.forWriter?.(found.info), this.#options, signal)) ?? schema;
+      if (found !== undefined) return await this.#decoderFor(found.info);
     } catch (error) {
       logger.warn("failed to load the writer schema", { topic, version: numberOf(version), error });
       throw error;

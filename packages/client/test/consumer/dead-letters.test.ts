@@ -3,6 +3,7 @@ import { expect, it, vi } from "vitest";
 import { resolveConsumerOptions } from "../../src/consumer/options/resolve-consumer-options.ts";
 import { createConsumer } from "../../src/create/create-consumer.ts";
 import { TimeoutError } from "../../src/errors.ts";
+import { Limiter } from "../../src/util/limiter.ts";
 import { TOPIC } from "../test-kit.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, single } from "./entries.ts";
@@ -33,6 +34,26 @@ it("withholds a redelivered message while its dead letter is in flight", async (
   deliver(2);
   expect(values(await takeAll(consumer))).toEqual(["b"]);
   expect(connection.permits).toBe(2);
+});
+
+it("redelivers a message while too many automatic dead letters are pending", async () => {
+  const broker = new FakeConsumerBroker();
+  const lookup = new Deferred<never>();
+  const deadLetterLimiter = new Limiter(1);
+  Object.assign(broker.context, { deadLetterLimiter });
+  Object.assign(broker.context.lookup, { schema: () => lookup.promise });
+  await broker.subscribe({
+    subscriptionType: "Shared",
+    deadLetterPolicy: { maxRedeliverCount: 1 },
+    negativeAckRedeliveryDelayMs: 100,
+  });
+  const exhausted = { metadata: { schemaVersion: new Uint8Array(8) }, redeliveryCount: 2 };
+  broker.connection.deliver(single(0, "a", exhausted), single(1, "b", exhausted));
+  await broker.clock.advance(500);
+  expect(broker.connection.redeliveries).toHaveLength(1);
+  lookup.reject(new TimeoutError("timed out"));
+  await broker.clock.advance(500);
+  expect(deadLetterLimiter.used).toBe(0);
 });
 
 it("warns without a logger if dead letters have no subscription", async () => {

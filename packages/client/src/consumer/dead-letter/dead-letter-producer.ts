@@ -1,8 +1,12 @@
+import type { SchemaInfo } from "@pulsewire/protocol";
 import type { Message } from "../../message.ts";
 import type { ProducerMessage } from "../../producer-message.ts";
+import { formatSchemaProperty, SCHEMA_PROPERTY } from "../../schema/schema-property.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
 import { DeadLetterEncryption } from "../../security/crypto/dead-letter-encryption.ts";
+import { hasCode } from "../../util/has-code.ts";
 import { ReceivedMessage } from "../receiving/received-message.ts";
+import { passthroughSchema } from "./dead-letter-schema.ts";
 import { LazyProducer, type LazyProducerSettings } from "./lazy-producer.ts";
 
 /**
@@ -13,11 +17,17 @@ export class DeadLetterProducer {
   readonly #producer: LazyProducer;
   readonly #encrypting: LazyProducer;
   readonly #hasOwnKeys: boolean;
+  readonly #isBatching: boolean;
+  readonly #reader: SchemaInfo | undefined;
+  /** The schemas that the topic has rejected, each formatted as a property. */
+  readonly #rejected: WeakMap<SchemaInfo, string> = new WeakMap();
 
-  constructor(settings: LazyProducerSettings, dataKeys: DataKeys | undefined) {
+  constructor(settings: LazyProducerSettings, dataKeys: DataKeys | undefined, reader: SchemaInfo | undefined) {
     const { options } = settings;
     this.#producer = new LazyProducer(settings);
     this.#hasOwnKeys = options.encryptionKeys !== undefined;
+    this.#isBatching = options.batchingEnabled !== false;
+    this.#reader = reader?.type === "AUTO_CONSUME" ? undefined : reader;
     this.#encrypting = new LazyProducer({
       ...settings,
       encryption: new DeadLetterEncryption(dataKeys),
@@ -31,8 +41,33 @@ export class DeadLetterProducer {
     });
   }
 
-  /** Resolves once the copy is persisted. Rejects like `createProducer` and `send`. */
-  async send<T>(copy: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
+  /**
+   * Resolves once the copy is persisted. Rejects like `createProducer` and `send`.
+   *
+   * The topic may reject the writer's schema: it sees versions in the order that messages fail, and may be shared or
+   * hold a reader's schema. The copy then carries the schema in a property.
+   *
+   * @param writer undefined if the message has no schema, and so was decoded with the consumer's
+   */
+  async send<T>(copy: ProducerMessage<Uint8Array>, message: Message<T>, writer: SchemaInfo | undefined): Promise<void> {
+    const { [SCHEMA_PROPERTY]: _, ...properties }: Record<string, string> = copy.properties ?? {};
+    const info = writer ?? this.#reader;
+    if (info === undefined || !this.#rejected.has(info)) {
+      try {
+        return await this.#send({ ...copy, properties, schema: passthroughSchema(info) }, message);
+      } catch (error) {
+        if (info === undefined || !hasCode(error, "INCOMPATIBLE_SCHEMA")) throw error;
+        if (!this.#rejected.has(info)) this.#rejected.set(info, formatSchemaProperty(info));
+      }
+    }
+    const property = writer && this.#rejected.get(writer);
+    if (property !== undefined) properties[SCHEMA_PROPERTY] = property;
+    // Consumers load one schema per entry, and a message with a delivery time is never batched.
+    const deliverAfterMs = copy.deliverAfterMs ?? (this.#isBatching ? 0 : undefined);
+    await this.#send({ ...copy, properties, deliverAfterMs, schema: passthroughSchema(undefined) }, message);
+  }
+
+  async #send<T>(copy: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
     const { encryptionContext } = message;
     // Ciphertext that this consumer could not decrypt is unreadable without its original data keys.
     const keepsKeys = encryptionContext !== undefined && (encryptionContext.isDecryptionFailed || !this.#hasOwnKeys);

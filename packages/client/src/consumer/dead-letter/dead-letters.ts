@@ -1,3 +1,4 @@
+import type { SchemaInfo } from "@pulsewire/protocol";
 import {
   deadLetterTopicOf,
   parentTopicOf,
@@ -6,11 +7,11 @@ import {
   warnOnce,
   withoutSegment,
 } from "@pulsewire/protocol/internal";
-import { IncompatibleSchemaError, InvalidMessageError, PulsarError, type PulsarErrorCode } from "../../errors.ts";
+import { InvalidMessageError, MemoryBufferIsFullError, PulsarError, type PulsarErrorCode } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { MESSAGE_OVERHEAD_BYTES } from "../../producer/outgoing-message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
-import type { ProducerMessage } from "../../producer-message.ts";
-import type { Schema } from "../../schema/schema.ts";
+import { SchemaPropertyCache } from "../../schema/schema-property.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
 import type { NegativeAcks } from "../acknowledgement/negative-acks.ts";
 import { EntryMap, type EntryPosition, MessageMap } from "../entry-map.ts";
@@ -21,7 +22,7 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import { copyMessage, DEAD_LETTER_PROPERTIES, reconsumeTimesOf } from "./dead-letter-message.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { DeadLetterProducer } from "./dead-letter-producer.ts";
-import { passthroughSchema, writerSchemaOf } from "./dead-letter-schema.ts";
+import { findSchema } from "./dead-letter-schema.ts";
 import { listenerFailures, reasonProperty } from "./failure-reason.ts";
 
 /** Limit on entries with a locally tracked redelivery count. */
@@ -51,6 +52,8 @@ export class DeadLetters<T> {
   /** Entries whose dead letter failed. They are redelivered even if the rest of their batch is dead-lettered. */
   readonly #failed: EntryMap<true> = new EntryMap();
   readonly #retryLetters: DeadLetterProducer;
+  /** Producers recognise a schema by its identity. */
+  readonly #carriedSchemas: SchemaPropertyCache<SchemaInfo> = new SchemaPropertyCache((info) => info);
 
   constructor(
     partition: PartitionContext<T>,
@@ -142,34 +145,19 @@ export class DeadLetters<T> {
       [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(times),
       [DEAD_LETTER_PROPERTIES.delayTime]: String(delayMs),
     };
-    const copy = { ...copyMessage(message, origin, extraProperties), schema };
+    const copy = copyMessage(message, origin, extraProperties);
     if (times > this.#maxRedeliverCount) {
-      await this.#sendDeadLetter(copy, message);
+      await this.#deadLetters.send(copy, message, schema);
       this.#logExhausted(message);
-    } else await this.#retryLetters.send({ ...copy, deliverAfterMs: delayMs }, message);
+    } else await this.#retryLetters.send({ ...copy, deliverAfterMs: delayMs }, message, schema);
   }
 
   /** Publishes a message to the dead letter topic. Rejects like {@link sendLater}. */
   async sendNow(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
     const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
-    const copy = {
-      ...copyMessage(message, { topic: withoutSegment(message.topic), subscription }, properties),
-      schema,
-    };
-    await this.#sendDeadLetter(copy, message);
-  }
-
-  /** Topics with different schemas can share a dead letter topic, which only accepts the first of them. */
-  async #sendDeadLetter(copy: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
-    try {
-      await this.#deadLetters.send(copy, message);
-    } catch (error) {
-      // A producer with a schema would label the copy with it.
-      const isSchemaless = passthroughSchema(this.#partition.options.schema.info).info === undefined;
-      if (!(error instanceof IncompatibleSchemaError) || !isSchemaless || copy.schema === undefined) throw error;
-      await this.#deadLetters.send({ ...copy, schema: undefined }, message);
-    }
+    const copy = copyMessage(message, { topic: withoutSegment(message.topic), subscription }, properties);
+    await this.#deadLetters.send(copy, message, schema);
   }
 
   /** @param drain false to abandon in-flight dead letters, leaving the originals on the subscription */
@@ -216,8 +204,13 @@ export class DeadLetters<T> {
   async #publishAndAcknowledge(message: ReceivedMessage<T>): Promise<void> {
     const { options, context, signal } = this.#partition;
     const { topic } = options;
+    const { deadLetterLimiter: limiter } = context;
+    const bytes = message.size + MESSAGE_OVERHEAD_BYTES;
     try {
-      await this.sendNow(message, reasonProperty(listenerFailures.get(message)));
+      if (limiter?.tryAcquire(bytes) === false) {
+        throw new MemoryBufferIsFullError(`pending dead letters have reached ${limiter.limit} bytes`, { topic });
+      }
+      await this.sendNow(message, reasonProperty(listenerFailures.get(message))).finally(() => limiter?.release(bytes));
     } catch (error) {
       if (signal.aborted || this.#partition.isStale(message)) return;
       this.#logFailure(error);
@@ -253,10 +246,13 @@ export class DeadLetters<T> {
     else logger.warn(text, { code, topic, subscription, messageId: messageId.toString() });
   }
 
-  async #schemaOf(message: Message<T>): Promise<Schema<Uint8Array> | undefined> {
-    const { topic } = this.#partition.options;
-    if (!isMessage(message)) throw new InvalidMessageError("expected a received message", { topic });
-    return writerSchemaOf(message, this.#partition.context.lookup);
+  /** Returns the message's writer schema, which may differ from the consumer's. */
+  async #schemaOf(message: Message<T>): Promise<SchemaInfo | undefined> {
+    const { options, context } = this.#partition;
+    if (!isMessage(message)) throw new InvalidMessageError("expected a received message", { topic: options.topic });
+    const { metadata } = ReceivedMessage.entryOf(message);
+    if (!metadata.schemaVersion?.length) return this.#carriedSchemas.of(metadata);
+    return findSchema(context.lookup, message.topic, metadata.schemaVersion);
   }
 
   #deadLetterOptions(policy: DeadLetterPolicy): ProducerOptions {
@@ -285,14 +281,11 @@ export class DeadLetters<T> {
   #createProducer(options: ProducerOptions): DeadLetterProducer {
     const { context, signal } = this.#partition;
     const { schema, dataKeys } = this.#partition.options;
-    return new DeadLetterProducer(
-      { context, signal, options: { ...options, schema: passthroughSchema(schema.info) } },
-      dataKeys,
-    );
+    return new DeadLetterProducer({ context, signal, options }, dataKeys, schema.info);
   }
 }
 
-function isMessage<T>(value: Message<T>): boolean {
+function isMessage<T>(value: Message<T>): value is ReceivedMessage<T> {
   return typeof value === "object" && value !== null && ReceivedMessage.entryOf(value) !== undefined;
 }
 

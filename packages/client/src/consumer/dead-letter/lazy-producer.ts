@@ -1,9 +1,12 @@
+import type { SchemaInfo } from "@pulsewire/protocol";
 import type { Producer } from "../../producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../producer/producer-options.ts";
 import type { ProducerMessage } from "../../producer-message.ts";
 import type { DeadLetterEncryption } from "../../security/crypto/dead-letter-encryption.ts";
 import type { OriginalEntry } from "../../security/crypto/frame-encryption.ts";
+import { Limiter } from "../../util/limiter.ts";
 import type { ConsumerContext } from "../consumer-context.ts";
+import { findSchema, passthroughSchema } from "./dead-letter-schema.ts";
 
 export interface LazyProducerSettings {
   readonly context: ConsumerContext;
@@ -29,7 +32,7 @@ export class LazyProducer {
    * @param original the original entry, used for encryption
    */
   async send(copy: ProducerMessage<Uint8Array>, original?: OriginalEntry): Promise<void> {
-    const producer = await this.#getProducer();
+    const producer = await this.#getProducer(copy.schema?.info);
     // For example, the topic was terminated. It may have been recreated by the next send.
     if (producer.state === "failed") this.#producer = undefined;
     const { encryption } = this.#settings;
@@ -43,9 +46,9 @@ export class LazyProducer {
     await producer?.close({ drain });
   }
 
-  #getProducer(): Promise<Producer<Uint8Array>> {
+  #getProducer(schema: SchemaInfo | undefined): Promise<Producer<Uint8Array>> {
     if (this.#producer !== undefined) return this.#producer;
-    const created = this.#create();
+    const created = this.#create(schema);
     this.#producer = created;
     created.catch(() => {
       if (this.#producer === created) this.#producer = undefined;
@@ -53,10 +56,23 @@ export class LazyProducer {
     return created;
   }
 
-  async #create(): Promise<Producer<Uint8Array>> {
+  async #create(schema: SchemaInfo | undefined): Promise<Producer<Uint8Array>> {
     const { options, context, signal, encryption } = this.#settings;
-    const resolved = resolveProducerOptions(options);
-    const own = encryption === undefined ? resolved : { ...resolved, encryption };
-    return context.createProducer(own, context, signal);
+    const own = {
+      ...resolveProducerOptions({ blockIfQueueFull: true, ...options, schema: passthroughSchema(schema) }),
+      encryption,
+      // A topic accepts its own schema under every policy.
+      findAcceptedSchema: (topic: string) => findSchema(context.lookup, topic),
+    };
+    const unlimited = {
+      ...context,
+      // Changes with a cluster switch.
+      get serviceConnector() {
+        return context.serviceConnector;
+      },
+      // Copies must not compete with the application's sends. The caller limits them, as it holds their originals.
+      memoryLimiter: new Limiter(0),
+    };
+    return context.createProducer(own, unlimited, signal);
   }
 }

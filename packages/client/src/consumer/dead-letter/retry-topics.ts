@@ -1,4 +1,5 @@
 import {
+  classicNameOf,
   deadLetterTopicOf,
   isDeadLetterOrRetryTopic,
   isScalable,
@@ -22,6 +23,18 @@ type RetryOptions = Pick<ResolvedConsumerOptions<unknown>, "selection" | "retryE
 export function patternRetryTopic({ selection, retryEnable, deadLetterPolicy }: RetryOptions): string | undefined {
   const topic = selection.kind === "pattern" && retryEnable ? deadLetterPolicy?.retryLetterTopic : undefined;
   return topic && parseTopic(topic).toString();
+}
+
+/** Whether a partition or segment holds the subscription's retries. */
+export function isRetryPartition(
+  options: RetryOptions & Pick<ResolvedConsumerOptions<unknown>, "topic" | "subscription" | "javaRetryTopics">,
+): boolean {
+  const { topic, subscription, retryEnable, deadLetterPolicy, javaRetryTopics = [] } = options;
+  if (!retryEnable) return false;
+  const parentOf = (name: string): string => parentTopicOf(fullName(classicNameOf(name)));
+  const parent = parentOf(topic);
+  if (parent.endsWith(retryTopicOf("", subscription))) return true;
+  return [deadLetterPolicy?.retryLetterTopic, ...javaRetryTopics].some((name) => name && parentOf(name) === parent);
 }
 
 /** Whether a pattern consumer skips a match because it holds the subscription's own dead letters or retries. */

@@ -9,6 +9,8 @@ import {
   SubType,
   schemaInfoToWire,
 } from "@pulsewire/protocol";
+import { autoConsume } from "../../schema/auto/auto-consume.ts";
+import { isRetryPartition } from "../dead-letter/retry-topics.ts";
 import type { SubscriptionType } from "../options/consumer-options.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import type { KeySharedPolicy } from "./key-shared-policy.ts";
@@ -35,7 +37,9 @@ export function toSubscribe<T>(
   protocolVersion: number,
 ): Omit<CommandSubscribe, "requestId" | "subscription"> {
   const { start, startMessageRollbackDurationSec } = state;
-  const { info } = options.schema;
+  // A retry topic holds the writers' schemas, so the reader's is neither registered there nor checked. Unlike no schema,
+  // AUTO_CONSUME still lets a consumer that declares one join the empty topic.
+  const { info } = options.schema.info !== undefined && isRetryPartition(options) ? autoConsume : options.schema;
   return {
     topic: options.topic,
     subType: SubType[options.subscriptionType],

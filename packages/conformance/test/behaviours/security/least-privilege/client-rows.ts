@@ -146,7 +146,7 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
     });
   }
 
-  behaviour("warns without a logger if a dead letter topic lacks its subscription or schema", async (context) => {
+  behaviour("warns without a logger if a dead letter topic lacks its subscription", async (context) => {
     const { admin } = context;
     const scene = new Scene(context, await Scene.createNamespace(context));
     const { subscription } = scene;
@@ -173,9 +173,8 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
       negativeAckRedeliveryDelayMs: 100,
       messageListener: (message, own) => own.negativeAcknowledge(message),
     });
-    await expectWarning("auto updating is disabled");
-    await uploadStringSchema(scene, deadLetterTopic);
     await expectWarning("initial subscription");
+    await uploadStringSchema(scene, deadLetterTopic);
     await scene.create({ topic: deadLetterTopic, subscription });
     const letters = await client.subscribe({ topic: deadLetterTopic, subscription, schema: Schema.string });
     expect((await letters.receive()).value).toBe("tea");

@@ -1,0 +1,57 @@
+import { isSchemaType, type MessageMetadata, type SchemaInfo } from "@pulsewire/protocol";
+
+/** Holds the writer schema of a retry or dead letter whose topic rejects that schema. */
+export const SCHEMA_PROPERTY = "pw-schema";
+
+export function formatSchemaProperty({ type, schemaData, properties }: SchemaInfo): string {
+  return JSON.stringify({ type, definitionBase64: Buffer.from(schemaData).toString("base64"), properties });
+}
+
+/** Returns undefined for an invalid value, which any producer can set. */
+function parseSchemaProperty(text: string): SchemaInfo | undefined {
+  try {
+    const { type, definitionBase64, properties } = JSON.parse(text);
+    const strings = [type, definitionBase64, ...Object.values(properties)];
+    if (strings.some((value) => typeof value !== "string") || !isSchemaType(type)) return undefined;
+    if (type.startsWith("AUTO")) return undefined;
+    return { name: "", type, schemaData: Buffer.from(definitionBase64, "base64"), properties };
+  } catch {
+    return undefined;
+  }
+}
+
+/** A schema version takes precedence, because an application may forward the properties with another value. */
+function schemaPropertyOf({ schemaVersion, properties }: MessageMetadata): string | undefined {
+  return schemaVersion?.length ? undefined : properties?.find(({ key }) => key === SCHEMA_PROPERTY)?.value;
+}
+
+const MAX_CACHED = 1000;
+const MAX_CACHED_CHARACTERS = 4 * 1024 * 1024;
+
+/** Caches what is built from a schema property. Bounded, because producers choose the values. */
+export class SchemaPropertyCache<V> {
+  readonly #values: Map<string, V> = new Map();
+  readonly #build: (info: SchemaInfo) => V;
+  #characters = 0;
+
+  constructor(build: (info: SchemaInfo) => V) {
+    this.#build = build;
+  }
+
+  /** Returns undefined unless the entry has a valid schema property. */
+  of(metadata: MessageMetadata): V | undefined {
+    const text = schemaPropertyOf(metadata);
+    if (text === undefined) return undefined;
+    const known = this.#values.get(text);
+    const info = known === undefined ? parseSchemaProperty(text) : undefined;
+    if (info === undefined) return known;
+    if (this.#values.size >= MAX_CACHED || this.#characters >= MAX_CACHED_CHARACTERS) {
+      this.#values.clear();
+      this.#characters = 0;
+    }
+    const value = this.#build(info);
+    this.#values.set(text, value);
+    this.#characters += text.length;
+    return value;
+  }
+}
