@@ -8,6 +8,7 @@ import {
   TopicName,
 } from "@pulsewire/protocol";
 import { ServerFailure } from "../server-failure.ts";
+import { pendingAckLogPath } from "../subscription/recorded-pending-acks.ts";
 import { checkMayUse } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
@@ -52,6 +53,7 @@ export function onPartitionedMetadata(session: Session, body: CommandPartitioned
 
 /** @throws ServerFailure TopicNotFound with an empty message */
 function partitionsOf({ core }: Session, topic: TopicName, mayCreate: boolean): number {
+  if (core.storage.metadata.get(pendingAckLogPath(topic.toString())) !== undefined) return 0;
   try {
     return core.topics.partitionsOrCreate(topic, mayCreate);
   } catch (error) {

@@ -5,10 +5,12 @@ import type { PendingAcks } from "../transaction/pending-acks.ts";
 import type { TxnId } from "../transaction/txn-id.ts";
 import type { Consumer } from "./consumer/consumer.ts";
 import type { Cursor } from "./cursor/cursor.ts";
+import type { SubscriptionCore } from "./dispatch/dispatch-source.ts";
 import type { Dispatcher } from "./dispatch/dispatcher.ts";
 import { toPosition } from "./protocol-positions.ts";
 
 export interface AcknowledgementTarget {
+  readonly core: SubscriptionCore;
   readonly cursor: Cursor;
   readonly dispatcher: Dispatcher | undefined;
   readonly pendingAcks: PendingAcks;
@@ -41,6 +43,13 @@ function applyIndividual(target: AcknowledgementTarget, consumer: Consumer, id: 
     cursor.acknowledge(ledgerId, entryId);
     dispatcher?.onAcknowledged(consumer, ledgerId, entryId, 0, true);
     consumer.acked.add(1, consumer.lastAckedMs);
+    return;
+  }
+  const { batchIndexAckEnabled, transactionCoordinatorEnabled } = target.core.config;
+  if (!batchIndexAckEnabled && transactionCoordinatorEnabled && isIndividualOnly(consumer)) {
+    // Pulsar copies the indexes to its pending acknowledgements, which filter deliveries but never move the cursor.
+    cursor.withhold(ledgerId, entryId, ackSet);
+    if (cursor.isConsumed(ledgerId, entryId)) dispatcher?.onAcknowledged(consumer, ledgerId, entryId, 0, true);
     return;
   }
   const acked = cursor.acknowledgeBatch(ledgerId, entryId, ackSet);

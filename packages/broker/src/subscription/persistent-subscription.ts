@@ -338,7 +338,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     if (ackSet.length === 0) this.cursor.acknowledge(ledgerId, entryId);
     else this.cursor.commitBatch(ledgerId, entryId, ackSet);
     // A batch acknowledged in parts is still pending on its consumer, which blocks its key on Key_Shared.
-    if (this.cursor.isAcknowledged(ledgerId, entryId)) {
+    if (this.cursor.isConsumed(ledgerId, entryId)) {
       this.#dispatcher?.onAcknowledged(undefined, ledgerId, entryId, 0, true);
     }
   }

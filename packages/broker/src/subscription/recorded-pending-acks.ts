@@ -1,3 +1,4 @@
+import { pendingAckLogsOf } from "@pulsewire/protocol/internal";
 import type { Position } from "../position/position.ts";
 import type { JsonValue, MetadataStore } from "../storage/storage.ts";
 import { PendingAcks, type PendingAcksOwner } from "../transaction/pending-acks.ts";
@@ -11,6 +12,11 @@ interface PendingRecord {
   readonly batchSize: number;
 }
 
+/** Pulsar creates a topic for a subscription's first transactional acknowledgement. This document stands for it. */
+export function pendingAckLogPath(name: string): string {
+  return `/pending-ack-logs/${encodeURIComponent(name)}`;
+}
+
 /**
  * Stores pending acknowledgements, because open transactions survive a topic unload. Each has its own numbered
  * document, so the cost of storing one does not depend on how many are pending.
@@ -19,6 +25,7 @@ export class RecordedPendingAcks extends PendingAcks {
   /** Undefined while nothing is to be stored. */
   #metadata: MetadataStore | undefined;
   readonly #prefix: string;
+  readonly #logPath: string;
   readonly #pathsByTxn = new Map<string, string[]>();
   #nextNumber = 0;
 
@@ -27,6 +34,7 @@ export class RecordedPendingAcks extends PendingAcks {
     super(owner);
     this.#metadata = metadata;
     this.#prefix = `/pending-acks/${encodeURIComponent(cursorPath)}`;
+    this.#logPath = pendingAckLogPath(pendingAckLogsOf(owner.topic, owner.subscription)[0]);
   }
 
   override individual(txn: TxnId, position: Position, words: Words, batchSize: number): void {
@@ -49,6 +57,7 @@ export class RecordedPendingAcks extends PendingAcks {
   /** Deletes all documents and disables further writes. */
   delete(): void {
     for (const path of this.#metadata?.list(this.#prefix) ?? []) this.#metadata?.delete(path);
+    this.#metadata?.delete(this.#logPath);
     this.#metadata = undefined;
   }
 
@@ -86,6 +95,7 @@ export class RecordedPendingAcks extends PendingAcks {
 
   #store(txn: TxnId, fields: Record<string, JsonValue>): void {
     if (this.#metadata === undefined) return;
+    if (this.#metadata.get(this.#logPath) === undefined) this.#metadata.put(this.#logPath, {});
     const path = `${this.#prefix}/${this.#nextNumber++}`;
     this.#metadata.put(path, { mostBits: String(txn.mostBits), leastBits: String(txn.leastBits), ...fields });
     const key = formatTxnId(txn);

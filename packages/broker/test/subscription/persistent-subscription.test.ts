@@ -364,7 +364,10 @@ describe("stored transactional acknowledgements", () => {
 
   it("are written once each", async () => {
     const { put } = await acknowledgeInTransactions(20);
-    expect(put.mock.calls.map(([, document]) => document)).toMatchObject(Array(20).fill({ individual: { length: 1 } }));
+    // The first document stands for the log itself.
+    expect(put.mock.calls.slice(1).map(([, document]) => document)).toMatchObject(
+      Array(20).fill({ individual: { length: 1 } }),
+    );
   });
 
   it("are deleted with their transaction or subscription, also after a reload", async () => {

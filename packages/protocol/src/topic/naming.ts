@@ -86,6 +86,16 @@ export function restPathOf(name: string): string {
   return `${domainOf(name)}/${tenant}/${namespace}/${encodeURIComponent(rest.join("/"))}`;
 }
 
+/**
+ * Returns the names that the log of a subscription's transactional acknowledgements may have. Newer brokers use the
+ * first, in which the subscription is form-encoded.
+ */
+export function pendingAckLogsOf(topic: string, subscription: string): [string, ...string[]] {
+  const encoded = new URLSearchParams({ "": subscription }).toString().slice(1);
+  const nameOf = (part: string): string => `${topic}-${part}__transaction_pending_ack`;
+  return encoded === subscription ? [nameOf(encoded)] : [nameOf(encoded), nameOf(subscription)];
+}
+
 // Users have messages stored under the names below, so they must never change.
 
 /** Keeps a partition suffix, as the Java client does, so each partition has its own dead letter topic. */

@@ -25,6 +25,8 @@ export class Cursor {
   readonly #onLedgerDone: () => void;
   readonly #deleted: EntryRanges;
   readonly #batches: PositionMap<AckSet>;
+  /** Takes precedence over `#batches`. As in Pulsar, it survives a reset but not an unload. */
+  readonly #withheld = new PositionMap<AckSet>();
   #markDelete: Position;
   #readPosition: Position;
   // Caches one closed ledger's entry count, because consecutive acks usually target the same ledger.
@@ -51,6 +53,10 @@ export class Cursor {
     this.#deleted = known?.deleted ?? new EntryRanges();
     this.#batches = known?.batches ?? new PositionMap();
     this.#readPosition = after(this.#markDelete);
+    // A batch that was stranded while the setting was off is delivered again, so that it can be acknowledged.
+    this.#batches.forEach((set, ledgerId, entryId) => {
+      if (batchIndexAckEnabled && set.isEmpty) this.#batches.delete(ledgerId, entryId);
+    });
   }
 
   get markDeletePosition(): Position {
@@ -84,15 +90,21 @@ export class Cursor {
     return this.#deleted.size > 0 && this.#deleted.has(ledgerId, entryId);
   }
 
+  /** Whether none of an entry's messages is left to deliver. The entry may still be in the backlog. */
+  isConsumed(ledgerId: number, entryId: number): boolean {
+    return this.isAcknowledged(ledgerId, entryId) || this.ackSetOf(ledgerId, entryId)?.isEmpty === true;
+  }
+
   /** Returns the remaining messages of a partially acknowledged batch, or undefined for any other entry. */
   ackSetOf(ledgerId: number, entryId: number): AckSet | undefined {
-    return this.#batches.get(ledgerId, entryId);
+    return this.#withheld.get(ledgerId, entryId) ?? this.#batches.get(ledgerId, entryId);
   }
 
   /** Returns true if the entry was newly acknowledged. */
   acknowledge(ledgerId: number, entryId: number): boolean {
     if (!this.#canAcknowledge(ledgerId, entryId)) return false;
     if (this.#batches.size > 0) this.#batches.delete(ledgerId, entryId);
+    if (this.#withheld.size > 0) this.#withheld.delete(ledgerId, entryId);
     const done = this.#markDelete;
     if (ledgerId === done.ledgerId && entryId === done.entryId + 1) {
       this.#advanceTo({ ledgerId, entryId });
@@ -109,15 +121,26 @@ export class Cursor {
     return this.#batchIndexAckEnabled ? this.commitBatch(ledgerId, entryId, words) : 0;
   }
 
-  /** Like {@link acknowledgeBatch}, for a transaction. Pulsar tracks its indexes whatever the setting. */
+  /** Stops delivering the batch indexes whose bits are 0, without acknowledging them. */
+  withhold(ledgerId: number, entryId: number, words: Words): void {
+    if (!this.#canAcknowledge(ledgerId, entryId)) return;
+    const set = this.ackSetOf(ledgerId, entryId)?.clone() ?? this.newAckSet(ledgerId, entryId);
+    if (set !== undefined && set.ackWords(words) > 0) this.#withheld.set(ledgerId, entryId, set);
+  }
+
+  /**
+   * Like {@link acknowledgeBatch}, for a transaction. Without batch index acknowledgement, Pulsar still tracks these
+   * indexes, but keeps the entry in the backlog after the last one.
+   */
   commitBatch(ledgerId: number, entryId: number, words: Words): number {
     if (!this.#canAcknowledge(ledgerId, entryId)) return 0;
+    this.#withheld.get(ledgerId, entryId)?.ackWords(words);
     const known = this.#batches.get(ledgerId, entryId);
     const set = known ?? this.newAckSet(ledgerId, entryId);
     if (set === undefined) return 0;
     const acked = set.ackWords(words);
     if (acked === 0) return 0;
-    if (set.isEmpty) this.acknowledge(ledgerId, entryId);
+    if (set.isEmpty && this.#batchIndexAckEnabled) this.acknowledge(ledgerId, entryId);
     else {
       if (known === undefined) this.#batches.set(ledgerId, entryId, set);
       this.#onChange();
@@ -145,6 +168,7 @@ export class Cursor {
   moveTo(position: Position): void {
     if (comparePositions(position, this.#markDelete) <= 0) return;
     this.#advanceTo(position);
+    if (this.#withheld.size > 0) this.#withheld.deleteUpTo(position);
     if (comparePositions(this.#readPosition, this.#markDelete) <= 0) this.#readPosition = after(this.#markDelete);
     this.#onChange();
   }

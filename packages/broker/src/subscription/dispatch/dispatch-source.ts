@@ -62,7 +62,7 @@ export function takeNext(host: DispatchHost, reader: EntryReader, maxRead: Posit
     const { ledgerId, entryId } = entry.position;
     if (comparePositions(entry.position, maxRead) > 0) return undefined;
     cursor.advanceReadPosition(ledgerId, entryId + 1);
-    if (cursor.isAcknowledged(ledgerId, entryId)) continue;
+    if (cursor.isConsumed(ledgerId, entryId)) continue;
     if (isHeldByTransactions(host, entry.position)) continue;
     if (isDeliverable(host, entry)) return entry;
   }

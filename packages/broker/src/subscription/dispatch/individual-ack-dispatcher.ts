@@ -202,7 +202,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   /** Reads an entry in the replay set. Returns undefined if it is no longer deliverable. */
   protected readReplayed(position: Position): Entry | undefined {
     const { cursor, topic } = this.host;
-    if (cursor.isAcknowledged(position.ledgerId, position.entryId)) return undefined;
+    if (cursor.isConsumed(position.ledgerId, position.entryId)) return undefined;
     if (isHeldByTransactions(this.host, position)) return undefined;
     const entry = topic.ledger.read(position);
     return entry !== undefined && isDeliverable(this.host, entry) ? entry : undefined;

@@ -113,8 +113,10 @@ describe("a shared subscription", () => {
     expect(consumer.consumerStats(1).unackedMessages).toBe(0);
   });
 
-  it("redelivers whole batches when batch index acknowledgement is off", async () => {
-    const { topic, subscription } = openSubscription({ config: { batchIndexAckEnabled: false } });
+  it("redelivers whole batches when batch index acknowledgement and transactions are off", async () => {
+    const { topic, subscription } = openSubscription({
+      config: { batchIndexAckEnabled: false, transactionCoordinatorEnabled: false },
+    });
     const { client, consumer } = await attach(subscription, 100);
     const batch = topic.publish("batch", { numMessagesInBatch: 10 });
     await settle();
