@@ -80,13 +80,32 @@ export class AckTracker {
     if (entry.batchSize <= 1) return this.acknowledgeEntry(entry.ledger, entry.entry);
     const batch = this.#batchOf(entry);
     if (!batch.set.ack(batchIndex)) return this.#pendingReceipt();
-    if (batch.set.isEmpty) {
-      this.#openBatches.delete(batch.ledger, batch.entry);
-      return this.acknowledgeEntry(batch.ledger, batch.entry);
-    }
+    if (batch.set.isEmpty) return this.#complete(batch);
     if (!this.#sendsBatchIndexes) return DONE;
     this.#pending.addBatch(batch);
     return this.#scheduleFlush();
+  }
+
+  /** Adds the acknowledgements in a broker's `ack_set`, which must be final. */
+  merge(entry: AckableEntry, ackSet: readonly Int64[]): void {
+    const batch = this.#batchOf(entry);
+    if (batch.set.ackWords(ackSet) > 0 && batch.set.isEmpty) void this.#complete(batch);
+  }
+
+  /** A broker without batch index acknowledgement does not add up the parts of a batch that transactions commit. */
+  onCommitted(locations: readonly MessageLocation[]): void {
+    for (const { entry, batchIndex } of locations) {
+      if (entry.batchSize <= 1) continue;
+      const batch = this.#batchOf(entry);
+      if (batch.set.ack(batchIndex) && batch.set.isEmpty) void this.#complete(batch);
+    }
+    // A delayed ACK could undo a seek that follows the commit.
+    this.flush();
+  }
+
+  #complete({ ledger, entry }: BatchAcks): Promise<void> {
+    this.#openBatches.delete(ledger, entry);
+    return this.acknowledgeEntry(ledger, entry);
   }
 
   acknowledgeAt({ entry, batchIndex, entries }: MessageLocation): Promise<void> {
@@ -286,7 +305,6 @@ export class AckTracker {
     if (entry.batchAcks !== undefined) return entry.batchAcks;
     let batch = this.openBatch(entry.ledger, entry.entry);
     if (batch === undefined) {
-      // Ignore the broker's `ack_set`: it may include acknowledgements from a transaction that later aborts.
       batch = { ledger: entry.ledger, entry: entry.entry, set: AckSet.ofSize(entry.batchSize), isUnsent: false };
       this.#openBatches.set(entry.ledger, entry.entry, batch);
     }

@@ -9,7 +9,7 @@ import {
 import type { Deferred } from "@pulsewire/protocol/internal";
 import { EntryMap, type EntryPosition } from "../entry-map.ts";
 
-/** This consumer's acknowledgements within one batch. */
+/** The final acknowledgements within one batch that this consumer knows of. */
 export interface BatchAcks {
   readonly ledger: Int64;
   readonly entry: Int64;

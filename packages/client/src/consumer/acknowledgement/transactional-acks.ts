@@ -91,6 +91,12 @@ export class TransactionalAcks<T> {
     };
     const { positionEpoch } = this.#partition.source;
     const { clusterEpoch } = this.#partition;
+    if (!isCumulative && locations.some(({ entry }) => entry.batchSize > 1)) {
+      const onCommitted = (): void => {
+        if (positionEpoch === this.#partition.source.positionEpoch) this.#acks.onCommitted(locations);
+      };
+      work.join(onCommitted, () => ({ onCommitted }));
+    }
     const acknowledge = async (): Promise<void> => {
       try {
         // The topic includes the partition suffix, as the coordinator expects.

@@ -15,6 +15,7 @@ import {
 import { largePayloads } from "../../compression/off-thread.ts";
 import { ResumableDecompression } from "../../compression/resumable-decompression.ts";
 import { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
+import { AckSetCheck } from "../acknowledgement/ack-set-check.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
 import type { PartitionContext } from "../partition-context.ts";
@@ -37,6 +38,8 @@ export interface MessageFrame {
   readonly buffer: Uint8Array;
   readonly start: number;
   readonly end: number;
+  /** {@link AckSetCheck.started} when the frame arrived, or later. */
+  checksBefore?: number;
   /** Kept between calls while a large payload is decompressed. `payload` stays undefined if that fails. */
   large?: { readonly whole: CollectedMessage | undefined; readonly payload?: Uint8Array | undefined };
 }
@@ -52,6 +55,7 @@ const NOTHING: readonly never[] = [];
 export class EntryDecoder<T> {
   readonly decryption: EntryDecryption;
   readonly decompression: ResumableDecompression;
+  readonly ackSetCheck: AckSetCheck;
   readonly #partition: PartitionContext<T>;
   readonly #acks: AckTracker;
   readonly #discard: Discard;
@@ -70,6 +74,7 @@ export class EntryDecoder<T> {
     this.#discard = discard;
     this.#chunks = chunks;
     this.#sink = sink;
+    this.ackSetCheck = new AckSetCheck(partition);
     const { options, context, signal } = partition;
     this.decryption = new EntryDecryption({ ...options, requestOptions: { ...context, signal } });
     this.decompression = new ResumableDecompression(context.clock, signal);
@@ -79,8 +84,8 @@ export class EntryDecoder<T> {
    * Decodes one frame into the sink.
    *
    * @param loadFailure the rejection of the previous call's promise
-   * @returns a promise if a codec, key or writer schema must load first, or a large payload is being decompressed. Call
-   * again once it settles.
+   * @returns a promise if a codec, key or writer schema must load first, an `ack_set` is being checked, or a large
+   * payload is being decompressed. Call again once it settles.
    */
   decode(frame: MessageFrame, filter: StartFilter | undefined, loadFailure?: Error): Promise<unknown> | undefined {
     const { message, buffer, start, end } = frame;
@@ -92,6 +97,8 @@ export class EntryDecoder<T> {
       if (loadFailure !== undefined) throw loadFailure;
       const permits = permitsOf(entry.metadata, message.ackSet);
       if (this.#shouldSkip(message, entry.metadata, permits)) return undefined;
+      const hasFinalAcks = this.#hasFinalAcks(frame, entry.metadata);
+      if (typeof hasFinalAcks !== "boolean") return hasFinalAcks;
       // `message.value` is synchronous, so the writer schema must be loaded before delivery.
       const loading = source.writers?.of(entry.metadata.schemaVersion)?.loading;
       if (loading !== undefined) return loading;
@@ -126,12 +133,22 @@ export class EntryDecoder<T> {
           frame.large = { whole, payload };
         });
       }
-      this.#decodePayload(frame, entry, codec, filter, whole === undefined ? permits : 1, whole);
+      this.#decodePayload(frame, entry, codec, filter, whole === undefined ? permits : 1, hasFinalAcks, whole);
     } catch (error) {
       const permits = permitsOfRawEntry(message, buffer, start, end);
       this.#reject(toUnreadable(message, error, permits, source.topic), entry, whole?.chunks);
     }
     return undefined;
+  }
+
+  /** Whether the frame's `ack_set` has final acknowledgements that this consumer does not know of. */
+  #hasFinalAcks(frame: MessageFrame, { numMessagesInBatch = 0 }: MessageMetadata): boolean | Promise<void> {
+    const { ackSet, messageId } = frame.message;
+    if (ackSet === undefined || ackSet.length === 0 || numMessagesInBatch <= 1) return false;
+    const known = this.#acks.openBatch(messageId.ledgerId, messageId.entryId);
+    if (known?.set.clone().ackWords(ackSet) === 0) return false;
+    frame.checksBefore ??= this.ackSetCheck.started;
+    return this.ackSetCheck.isFinal(frame.checksBefore);
   }
 
   #isLarge({ uncompressedSize = 0 }: MessageMetadata): boolean {
@@ -175,6 +192,7 @@ export class EntryDecoder<T> {
     codec: CompressionCodec,
     filter: StartFilter | undefined,
     permits: number,
+    hasFinalAcks: boolean,
     collected?: CollectedMessage,
   ): void {
     const { source, acknowledgesSkipped } = this.#partition;
@@ -216,6 +234,7 @@ export class EntryDecoder<T> {
       metadata.numMessagesInBatch === undefined
         ? [new ReceivedMessage(received, -1, metadata.nullValue === true, 0, 0, received.payload.length)]
         : this.#readBatch(received, firstIndex);
+    if (hasFinalAcks && message.ackSet !== undefined) this.#acks.merge(received, message.ackSet);
     this.#sink.onDecoded(messages, permits - messages.length);
   }
 

@@ -1,0 +1,71 @@
+import { domainOf, pendingAckLogsOf } from "@pulsewire/protocol/internal";
+import type { Connection } from "../../connection/connection.ts";
+import { PulsarError } from "../../errors.ts";
+import type { PartitionContext } from "../partition-context.ts";
+
+/** The releases whose name for the log is known. With another name, the log would always seem to be missing. */
+const KNOWN_BROKERS = /^Pulsar Server\s*(3|4|5\.0)\./;
+
+/** Messages wait for a check, so a slow metadata store must not hold them up for long or often. */
+const TIMEOUT_MS = 5000;
+const PAUSE_MS = 60_000;
+
+/**
+ * Checks whether the acknowledgements in a broker's `ack_set` are final.
+ *
+ * With transactions on and batch index acknowledgement off, a broker delivers only the rest of a batch, but keeps the
+ * entry until a consumer acknowledges all of it. Doing so loses messages if the `ack_set` includes acknowledgements of a
+ * transaction that later aborts, and the set does not say. But the broker creates a subscription's pending
+ * acknowledgement log before it accepts the first of those. If there is no log, every set received so far is final.
+ */
+export class AckSetCheck {
+  /** The number of checks started. A check covers only the frames that arrived before it. */
+  started = 0;
+  readonly #partition: PartitionContext<unknown>;
+  #lastPassed = 0;
+  #pausedUntilMs = Number.NEGATIVE_INFINITY;
+
+  constructor(partition: PartitionContext<unknown>) {
+    this.#partition = partition;
+  }
+
+  /**
+   * Returns whether a frame's set is known to be final, or a promise after which to ask again.
+   *
+   * @param checksBefore {@link started} when the frame arrived, or later
+   */
+  isFinal(checksBefore: number): boolean | Promise<void> {
+    if (this.#lastPassed > checksBefore) return true;
+    const { connection, clock, isDurable, options } = this.#partition;
+    const canCheck =
+      isDurable &&
+      domainOf(options.topic) === "persistent" &&
+      connection?.isOpen === true &&
+      connection.features.supportsGetPartitionedMetadataWithoutAutoCreation === true &&
+      KNOWN_BROKERS.test(connection.serverVersion ?? "");
+    return canCheck && clock.monotonicNow() >= this.#pausedUntilMs && this.#check(connection);
+  }
+
+  async #check(connection: Connection): Promise<void> {
+    const { clock, options, subscriptionName } = this.#partition;
+    const number = ++this.started;
+    const names = pendingAckLogsOf(options.topic, subscriptionName.current);
+    const missing = await Promise.all(names.map((name) => this.#isMissing(connection, name)));
+    if (!missing.includes(false)) this.#lastPassed = Math.max(this.#lastPassed, number);
+    else if (connection.isOpen) this.#pausedUntilMs = clock.monotonicNow() + PAUSE_MS;
+  }
+
+  /** Asks the topic's owner, because another broker's cache may be out of date. */
+  async #isMissing(connection: Connection, topic: string): Promise<boolean> {
+    const { signal, context } = this.#partition;
+    try {
+      const body = { topic, metadataAutoCreationEnabled: false };
+      await connection.request("PARTITIONED_METADATA", body, { topic, signal, timeoutMs: TIMEOUT_MS });
+    } catch (error) {
+      const code = PulsarError.isPulsarError(error) ? error.code : undefined;
+      if (code === "TOPIC_NOT_FOUND" || code === "INVALID_TOPIC_NAME") return true;
+      context.logger.debug("failed to look up the pending acknowledgement log", { topic, code });
+    }
+    return false;
+  }
+}
