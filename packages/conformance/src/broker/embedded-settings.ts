@@ -25,7 +25,11 @@ const renamed: Readonly<Record<string, keyof BrokerConfig>> = {
 };
 
 /** Settings that are applied to Apache Pulsar only. */
-const apacheOnly: ReadonlySet<string> = new Set(["metadataStoreSessionTimeoutMillis", "delayedDeliveryTickTimeMillis"]);
+const apacheOnly: ReadonlySet<string> = new Set([
+  "metadataStoreSessionTimeoutMillis",
+  "delayedDeliveryTickTimeMillis",
+  "webSocketServiceEnabled",
+]);
 
 /** Translates Apache Pulsar's settings. The embedded broker rejects any that it does not know. */
 export function toEmbeddedConfig(settings: Settings): Partial<BrokerConfig> {
@@ -34,6 +38,7 @@ export function toEmbeddedConfig(settings: Settings): Partial<BrokerConfig> {
     if (apacheOnly.has(setting)) continue;
     const duration = durations[setting];
     if (duration !== undefined) config[duration[0]] = Number(value) * duration[1];
+    else if (setting === "brokerEntryMetadataInterceptors") config["brokerEntryMetadataEnabled"] = value !== "";
     else config[renamed[setting] ?? setting] = value;
   }
   return config;

@@ -1,7 +1,20 @@
+import type { Settings } from "@pulsewire/apache-pulsar";
 import type { OwnBrokerOptions } from "../broker/broker-adapter.ts";
+
+/** Apache Pulsar 4.0's own values for the features that the launcher and the embedded broker change. */
+const defaults = {
+  acknowledgmentAtBatchIndexLevelEnabled: false,
+  transactionCoordinatorEnabled: false,
+  webSocketServiceEnabled: false,
+  brokerDeleteInactiveTopicsEnabled: true,
+  exposingBrokerEntryMetadataToClientEnabled: false,
+  brokerEntryMetadataInterceptors: "",
+} as const;
 
 /** The brokers that test files share, besides the one with every feature that `onEachBroker` uses. */
 export const profiles = {
+  defaults: { config: defaults },
+  transactions: { config: { ...defaults, transactionCoordinatorEnabled: true } },
   secured: {
     tls: { authenticate: true },
     authorization: true,
@@ -15,3 +28,11 @@ export const profiles = {
 } as const satisfies Record<string, OwnBrokerOptions>;
 
 export type Profile = keyof typeof profiles;
+
+/** Returns the settings of the profile that `PULSEWIRE_PROFILE` chooses for the broker of `onEachBroker`. */
+export function sharedSettings(env: NodeJS.ProcessEnv = process.env): Settings {
+  const value = env["PULSEWIRE_PROFILE"] || undefined;
+  if (value === undefined) return {};
+  if (value === "defaults" || value === "transactions") return profiles[value].config;
+  throw new Error(`PULSEWIRE_PROFILE must be defaults or transactions, got "${value}"`);
+}

@@ -8,9 +8,11 @@ import {
 } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { BrokerName } from "../broker/broker-adapter.ts";
+import { toEmbeddedConfig } from "../broker/embedded-settings.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
 import { startPulsarProxy } from "../pulsar-proxy/pulsar-proxy.ts";
 import { report, usesProxy } from "./environment.ts";
+import { sharedSettings } from "./profiles.ts";
 
 /** A broker that all test files share. */
 export interface ProvidedBroker {
@@ -31,7 +33,7 @@ export async function provideBroker(name: BrokerName): Promise<ProvidedBroker> {
 }
 
 async function provideEmbedded(): Promise<ProvidedBroker> {
-  const broker = await EmbeddedBroker.start();
+  const broker = await EmbeddedBroker.start({ config: toEmbeddedConfig(sharedSettings()) });
   const { serviceUrl, webServiceUrl: adminUrl } = broker;
   return {
     state: { kind: "started", name: "embedded", version: pulsarVersion, serviceUrl, adminUrl },
@@ -57,7 +59,7 @@ async function provideApachePulsar(): Promise<ProvidedBroker> {
       ? `using the broker at ${process.env["PULSAR_SERVICE_URL"]}`
       : `starting Apache Pulsar ${chooseVersion()}`,
   );
-  const pulsar = await acquireShared(quickStart);
+  const pulsar = await acquireShared({ ...quickStart, config: sharedSettings() });
   const { serviceUrl, adminUrl, logFile } = pulsar;
   const kind = pulsar.isExternal ? "external" : "started";
   const version = await pulsar.admin.brokers.getVersion();
