@@ -30,9 +30,9 @@ export const profiles = {
 export type Profile = keyof typeof profiles;
 
 /** Returns the settings of the profile that `PULSEWIRE_PROFILE` chooses for the broker of `onEachBroker`. */
-export function sharedSettings(env: NodeJS.ProcessEnv = process.env): Settings {
+export function sharedSettings(env: NodeJS.ProcessEnv = process.env): Settings | undefined {
   const value = env["PULSEWIRE_PROFILE"] || undefined;
-  if (value === undefined) return {};
+  if (value === undefined) return undefined;
   if (value === "defaults" || value === "transactions") return profiles[value].config;
   throw new Error(`PULSEWIRE_PROFILE must be defaults or transactions, got "${value}"`);
 }

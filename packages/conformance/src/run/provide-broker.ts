@@ -33,7 +33,7 @@ export async function provideBroker(name: BrokerName): Promise<ProvidedBroker> {
 }
 
 async function provideEmbedded(): Promise<ProvidedBroker> {
-  const broker = await EmbeddedBroker.start({ config: toEmbeddedConfig(sharedSettings()) });
+  const broker = await EmbeddedBroker.start({ config: toEmbeddedConfig(sharedSettings() ?? {}) });
   const { serviceUrl, webServiceUrl: adminUrl } = broker;
   return {
     state: { kind: "started", name: "embedded", version: pulsarVersion, serviceUrl, adminUrl },

@@ -4,6 +4,7 @@ import type {
   BrokerAdapter,
   BrokerName,
   BrokerUnderTest,
+  Capability,
   ClusterBroker,
   OwnBroker,
   OwnBrokerOptions,
@@ -13,7 +14,8 @@ import { createAdapter } from "../broker/create-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
 import { knownFailure } from "../known-failures/known-failures.ts";
 import { whySkippedBehindProxy } from "../pulsar-proxy/skipped.ts";
-import type { Profile } from "../run/profiles.ts";
+import { whySkippedOnProfile } from "../run/needed-settings.ts";
+import { type Profile, sharedSettings } from "../run/profiles.ts";
 import { type BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
 /** Declares one test. `timeoutMs` defaults to 60,000. `vitest.config.ts` describes the tags. */
@@ -83,7 +85,7 @@ function brokerGroup(
   start: () => Promise<OwnBroker>,
   declare: DeclareGroup,
 ): void {
-  group(title, adapter, adapter.missing("own-instance"), tags, () => {
+  group(title, adapter, whyNotStarted(adapter, "own-instance"), tags, () => {
     const broker = groupFixture(start, (started) => started.close());
     declare(declarer(title, adapter, broker), adapter.name);
   });
@@ -96,7 +98,7 @@ export function onOwnCluster(
   declare: (behaviour: DeclareBehaviour<ClusterUnderTest>) => void,
 ): void {
   forEachAdapter(title, minVersion, (adapter) => {
-    group(title, adapter, adapter.missing("cluster"), ["long-on-pulsar"], () => {
+    group(title, adapter, whyNotStarted(adapter, "cluster"), ["long-on-pulsar"], () => {
       const own = groupFixture(
         () => adapter.startCluster(options),
         (cluster) => cluster.close(),
@@ -109,6 +111,11 @@ export function onOwnCluster(
       );
     });
   });
+}
+
+function whyNotStarted(adapter: BrokerAdapter, capability: Capability): string | undefined {
+  if (sharedSettings() !== undefined) return "PULSEWIRE_PROFILE changes only the shared broker";
+  return adapter.missing(capability);
 }
 
 function firstRunning(cluster: OwnCluster): ClusterBroker {
@@ -174,7 +181,7 @@ function declarer<B extends BehaviourBroker>(
       await context.begin();
       await body(context);
     };
-    const skipReason = whySkippedBehindProxy(title, name);
+    const skipReason = whySkippedBehindProxy(title, name) ?? whySkippedOnProfile(adapter.name, title, name);
     if (skipReason !== undefined) it.skip(`${name} (skipped: ${skipReason})`, { tags }, run);
     else if (failure === undefined) it(name, { timeout: timeoutMs, tags }, run);
     else it.fails(`${name} (known failure: ${failure})`, { timeout: timeoutMs, tags }, run);
