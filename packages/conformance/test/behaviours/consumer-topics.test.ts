@@ -144,7 +144,8 @@ onEachBroker("a multi-topic consumer", (behaviour) => {
   behaviour("continues after a topic is unloaded", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const topics = [newTopic(), newTopic()];
-    const consumer = await client.subscribe({ topics, ...earliest });
+    // An acknowledgement that is still on its way during the unload would be lost.
+    const consumer = await client.subscribe({ topics, ...earliest, ackReceiptEnabled: true });
     for (const topic of topics) await publish(client, topic, ["before"]);
     await consumer.acknowledge(await receive(consumer, 2));
     await admin.topics.unload(topics[0] ?? "");

@@ -20,8 +20,11 @@ import type { ConsumerPlan } from "./plan-consumers.ts";
 import type { Gated } from "./start-gate.ts";
 
 const RETRY_PAUSE_MS = 1000;
-/** A shorter pause keeps the consumer, because leaving moves keys to other instances. */
-const LEAVE_AFTER_MS = 1000;
+/**
+ * A shorter pause keeps the consumer, because leaving moves keys to other instances. It differs from Apache Pulsar's
+ * failover delay of a second: if the active consumer leaves just as that ends, the next one gets no messages.
+ */
+const LEAVE_AFTER_MS = 1300;
 
 /** The state of one of a server's consumers. */
 export type PulsarConsumerState = Pick<Consumer<unknown>, "topic" | "subscription" | "state">;

@@ -1,0 +1,119 @@
+import { once } from "node:events";
+import { Controller } from "@nestjs/common";
+import { Ctx, Payload } from "@nestjs/microservices";
+import { Schema, type WorkerSettings } from "@pulsewire/client";
+import { type PulsarContext, PulsarEvent } from "@pulsewire/nestjs";
+import { Deferred } from "@pulsewire/protocol/internal";
+import { expect } from "vitest";
+import { backlogOf } from "../../src/suite/backlog.ts";
+import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { startNestService } from "../../src/suite/nest-service.ts";
+import { onProfile } from "../../src/suite/on-each-broker.ts";
+
+type Context = BehaviourContext<BehaviourBroker>;
+type Settings = Pick<WorkerSettings, "ordering" | "retry">;
+type Handler = (value: string, call: { readonly id: string; readonly signal: AbortSignal }) => unknown;
+
+const SOON = { timeout: 20_000 };
+const quiet = { logger: { debug() {}, info() {}, warn() {}, error() {} } };
+const common = { subscription: "s", schema: Schema.string, concurrency: 1 } as const;
+
+const instances = {
+  "a worker": (context: Context, settings: Settings, handler: Handler) =>
+    context.connect(quiet).createWorker({ ...common, ...settings, topic: context.topic, handler }),
+  "a Nest handler": async (context: Context, settings: Settings, handler: Handler) => {
+    @Controller()
+    class Accounts {
+      @PulsarEvent(context.topic, { ...common, ...settings })
+      update(@Payload() value: string, @Ctx() call: PulsarContext): unknown {
+        return handler(value, call);
+      }
+    }
+    return (await startNestService(context, [Accounts], { retry: {} })).server;
+  },
+};
+
+/** Sends each list as one batch. A value's first letter is its key. */
+async function send({ connect, topic }: Pick<Context, "connect" | "topic">, ...batches: string[][]): Promise<void> {
+  const producer = await connect().createProducer({ topic, schema: Schema.string, batchingMaxPublishDelayMs: 60_000 });
+  for (const values of batches) {
+    await Promise.all([...values.map((value) => producer.send({ key: value.slice(0, 1), value })), producer.flush()]);
+  }
+}
+
+function untilHandled(context: Context): Promise<void> {
+  return expect.poll(() => backlogOf(context, context.topic, "s"), SOON).toBe(0);
+}
+
+function fail(): never {
+  throw new Error("the bank is busy");
+}
+
+for (const profile of ["defaults", "transactions"] as const) {
+  onProfile(`on the ${profile} profile`, profile, (behaviour) => {
+    for (const [name, start] of Object.entries(instances)) {
+      for (const mode of ["retryTopic", "nack", "inline"] as const) {
+        behaviour(`${name} repeats nothing after a restart within a batch (${mode})`, async (context) => {
+          const [started, release] = [new Deferred<void>(), new Deferred<void>()];
+          const applied: string[] = [];
+          const idsOfC: string[] = [];
+          const handler: Handler = async (value, { id }) => {
+            if (value === "b") started.resolve();
+            if (value === "b") await release.promise;
+            if (value === "c" && idsOfC.push(id) === 1) fail();
+            applied.push(value);
+          };
+          const settings = { retry: { mode, minDelayMs: 20 } };
+          const first = await start(context, settings, handler);
+          await send(context, ["a", "b", "c", "d"], ["e", "f"]);
+          await started.promise;
+          const closed = first.close();
+          release.resolve();
+          await closed;
+          expect(applied).not.toContain("e");
+          await start(context, settings, handler);
+          await untilHandled(context);
+          await expect.poll(() => applied.toSorted().join(""), SOON).toBe("abcdef");
+          expect(idsOfC).toEqual([expect.any(String), idsOfC[0]]);
+        });
+      }
+
+      behaviour(`${name} applies the newest update last after it leaves a batch unfinished`, async (context) => {
+        const applied: string[] = [];
+        const settings = { ordering: "key", retry: { minDelayMs: 600_000 } } as const;
+        const first = await start(context, settings, (value) => (value === "b1" ? fail() : applied.push(value)));
+        await send(context, ["a1", "b1"], ["a2"]);
+        await expect.poll(() => applied, SOON).toContain("a2");
+        await first.close();
+        await context.admin.topics.unload(context.topic);
+        await start(context, settings, (value) => applied.push(value));
+        await untilHandled(context);
+        expect([applied.includes("b1"), applied.findLast((value) => value !== "b1")]).toEqual([true, "a2"]);
+      });
+
+      behaviour(`${name} is aborted by an unload, which uses no attempt`, async (context) => {
+        const calls: string[] = [];
+        await start(context, { ordering: "key", retry: { maxAttempts: 1 } }, async (value, { signal }) => {
+          if (calls.push(value) === 1) await once(signal, "abort").then(fail);
+        });
+        await send(context, ["a1"], ["a2"]);
+        await expect.poll(() => calls, SOON).toEqual(["a1"]);
+        await context.admin.topics.unload(context.topic);
+        await expect.poll(() => calls, SOON).toEqual(["a1", "a1", "a2"]);
+      });
+
+      behaviour(`${name} continues with the other partitions while one fails`, async (context) => {
+        const { connect, topic, admin } = context;
+        await admin.topics.createPartitionedTopic(topic, 2);
+        const calls: string[] = [];
+        await start(context, { ordering: "topic", retry: { minDelayMs: 600_000 } }, (value) => {
+          if (calls.push(value) === 1) fail();
+        });
+        await send({ connect, topic: `${topic}-partition-0` }, ["a1", "a2"]);
+        await expect.poll(() => calls, SOON).toEqual(["a1"]);
+        await send({ connect, topic: `${topic}-partition-1` }, ["b1", "b2"]);
+        await expect.poll(() => calls, SOON).toEqual(["a1", "b1", "b2"]);
+      });
+    }
+  });
+}
