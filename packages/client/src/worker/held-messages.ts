@@ -7,6 +7,7 @@ import { keyOf } from "../consumer/receiving/listener-loop.ts";
 import type { Invalidation } from "../consumer/receiving/message-taker.ts";
 import type { ReceivedEntry, ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
+import { BusyMap } from "../util/busy-map.ts";
 import type { HandlingOptions } from "./handling-options.ts";
 import { classOf, HeldEntry, type HeldPartition, Job, remove } from "./job.ts";
 
@@ -42,7 +43,7 @@ export class HeldMessages {
   /** Returns the entry of a queued message, if an earlier message of its batch was taken. */
   entryOf(message: Message<unknown>): HeldEntry | undefined {
     const received = receivedOf(message);
-    const last = this.partitions.get(received.source)?.entries.at(-1);
+    const last = this.partitions.get(received.source)?.taking;
     return last?.received === received ? last : undefined;
   }
 
@@ -88,7 +89,7 @@ export class HeldMessages {
     const { losses, moves } = partition.epoch;
     const isMove = cause === "seek" || cause === "clusterSwitch";
     partition.epoch = { losses: losses + Number(cause !== "rewind"), moves: moves + Number(isMove) };
-    partition.batchByKey.clear();
+    partition.batchByKey = new BusyMap();
     const entries = [...partition.entries];
     for (const entry of entries) {
       entry.mayReturn = true;
@@ -105,12 +106,23 @@ export class HeldMessages {
     if (partition === undefined) {
       const incoming = all.partitionOf(message) as IncomingPartition<unknown>;
       const epoch = { losses: 0, moves: 0 };
-      partition = { consumer, incoming, entries: [], batchByKey: new Map(), highest: undefined, epoch };
+      partition = {
+        consumer,
+        incoming,
+        entries: [],
+        batchByKey: new BusyMap(),
+        highest: undefined,
+        taking: undefined,
+        epoch,
+      };
       this.partitions.set(received.source, partition);
     }
     // A redelivery may have dropped the rest of the previous batch from the queue.
-    const previous = partition.entries.at(-1);
+    const previous = partition.taking;
     if (previous !== undefined && isComplete(previous)) this.#close(previous);
+    // Most batches are complete before the next entry is taken, so their keys are never indexed.
+    else if (previous?.isRevoked === false)
+      for (const key of previous.keys ?? []) partition.batchByKey.set(key, previous);
     const entry = new HeldEntry(partition, received);
     if (partition.highest === undefined || compareEntries(received, partition.highest) > 0) {
       partition.highest = { ledger: received.ledger, entry: received.entry };
@@ -118,6 +130,7 @@ export class HeldMessages {
       for (const other of otherDeliveries(entry)) other.mayReturn = entry.mayReturn = true;
     }
     partition.entries.push(entry);
+    partition.taking = entry;
     this.bytes += received.payload.length;
     if (this.#options.ordering === "key" && received.ackSet !== undefined) addAllKeys(entry);
     return entry;
@@ -128,6 +141,7 @@ export class HeldMessages {
     const complete = [first];
     for (const entry of complete) {
       remove(entries, entry);
+      if (entry.partition.taking === entry) entry.partition.taking = undefined;
       this.bytes -= entry.received.payload.length;
       for (const key of entry.keys ?? []) if (batchByKey.get(key) === entry) batchByKey.delete(key);
       for (const later of entry.blocked?.splice(0) ?? []) {
@@ -157,16 +171,14 @@ function otherDeliveries(entry: HeldEntry): HeldEntry[] {
 }
 
 function addKey(entry: HeldEntry, key: unknown): void {
-  const { batchByKey } = entry.partition;
-  const earlier = batchByKey.get(key);
-  if (key === undefined || earlier === entry) return;
+  if (key === undefined) return;
+  const earlier = entry.partition.batchByKey.get(key);
   if (earlier !== undefined && earlier.blocked?.at(-1) !== entry) {
     earlier.blocked ??= [];
     earlier.blocked.push(entry);
     entry.blockers += 1;
   }
-  if (entry.received.batchSize <= 1) return;
-  batchByKey.set(key, entry);
+  if (entry.received.batchSize <= 1 || entry.keys?.at(-1) === key) return;
   entry.keys ??= [];
   entry.keys.push(key);
 }

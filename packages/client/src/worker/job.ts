@@ -4,6 +4,7 @@ import type { Consumer } from "../consumer/consumer.ts";
 import type { IncomingPartition } from "../consumer/receiving/incoming.ts";
 import type { ReceivedEntry, ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
+import type { BusyMap } from "../util/busy-map.ts";
 
 /** A partition from which the scheduler has taken messages. */
 export interface HeldPartition {
@@ -12,8 +13,10 @@ export interface HeldPartition {
   readonly incoming: IncomingPartition<unknown>;
   /** The entries with work left, oldest delivery first. */
   readonly entries: HeldEntry[];
-  /** For each key, the latest of those entries that is a producer's batch. Only kept with `ordering: "key"`. */
-  readonly batchByKey: Map<unknown, HeldEntry>;
+  /** The one that was delivered last, whose rest may still be in the receiver queue. */
+  taking: HeldEntry | undefined;
+  /** For each key, the latest of the others that is a producer's batch. Only kept with `ordering: "key"`. */
+  batchByKey: BusyMap<unknown, HeldEntry>;
   /** The highest position so far. Only an entry up to here can be a redelivery. */
   highest: Pick<ReceivedEntry<unknown>, "ledger" | "entry"> | undefined;
   /** Replaced each time the broker takes the messages back. */
@@ -131,7 +134,8 @@ export function classOf(message: Message<unknown>): typeof ReceivedMessage {
 /** For lists that gain and lose a value per message, where a Set is slow. Returns the value's index, or -1. */
 export function remove<T>(list: T[], value: T): number {
   const index = list.indexOf(value);
-  if (index === 0) list.shift();
+  if (index === list.length - 1) list.pop();
+  else if (index === 0) list.shift();
   else if (index > 0) list.splice(index, 1);
   return index;
 }

@@ -1,8 +1,9 @@
+import { BusyMap } from "../util/busy-map.ts";
 import { type Job, remove } from "./job.ts";
 
 /** A queue for each key or partition. Only its first job may run. */
 export class Lanes {
-  readonly #lanes: Map<unknown, Job[]> = new Map();
+  readonly #lanes: BusyMap<unknown, Job[]> = new BusyMap();
 
   get(lane: unknown): readonly Job[] | undefined {
     return this.#lanes.get(lane);

@@ -225,7 +225,7 @@ export class Scheduler implements MessageTaker {
     const { calls, messages, isBlocking } = this.#limits;
     if (isBlocking && this.#held.count - (this.#drain?.parked.filter(isUnstarted).flat().length ?? 0) >= messages)
       return false;
-    return this.#drain?.hasTime() ?? this.#ready.length + this.#calls.length < calls;
+    return this.#drain?.hasTime() ?? (this.#ready.length === 0 && this.#calls.length < calls);
   }
 
   get #isFull(): boolean {
@@ -302,7 +302,7 @@ export class Scheduler implements MessageTaker {
     const ready = this.#ready.peek();
     if (ready === undefined || this.#isPaused || this.#calls.length >= this.#plan.options.concurrency) return false;
     const nowMs = this.#clock.monotonicNow();
-    const jobs = (ready.every(isWaiting) ? ready : ready.filter(isWaiting)) as Jobs;
+    const jobs = (ready.length === 1 && isWaiting(ready[0]) ? ready : ready.filter(isWaiting)) as Jobs;
     if (jobs.length > 0 && (nowMs > this.#sliceEndMs || !this.#isWithinRate(ready))) return false;
     this.#ready.shift();
     if (jobs.length === 0 || this.#source?.incoming.queue.closedWith !== undefined) return true;

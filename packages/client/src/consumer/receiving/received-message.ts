@@ -268,13 +268,15 @@ export class ReceivedMessage<T> implements Message<T> {
   }
 
   #decode(): T | null {
-    const { source, writer } = this.#entry;
+    const { source, writer, payload } = this.#entry;
     try {
       const decoder = writer === undefined ? source.schema : writer.decoder;
       if (decoder.join !== undefined && (this.hasKey || !this.isNull)) {
         return decoder.join({ key: this.keyBytes ?? null, value: this.isNull ? null : this.data });
       }
-      return this.isNull ? null : decoder.decode(this.data);
+      // Text keeps no reference to its bytes, so it needs no copy.
+      const isText = source.schema.info?.type === "JSON" || source.schema.info?.type === "STRING";
+      return this.isNull ? null : decoder.decode(isText ? payload.subarray(this.#start, this.#end) : this.data);
     } catch (cause) {
       const message = `failed to decode message ${this.messageId.toString()} with the schema: ${reasonOf(cause)}`;
       throw new SchemaSerializationError(message, { topic: source.topic, cause });
