@@ -1,13 +1,15 @@
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
+import { Controller } from "@nestjs/common";
+import { Ctx } from "@nestjs/microservices";
 import { type Consumer, identityOf } from "@pulsewire/client";
 import { createPulsar } from "@pulsewire/express";
-import { PulsarRecord } from "@pulsewire/nestjs";
+import { type PulsarContext, PulsarEvent, PulsarRecord } from "@pulsewire/nestjs";
 import express from "express";
 import { firstValueFrom } from "rxjs";
 import { expect } from "vitest";
 import { cliJson, runCli } from "../../src/cli/run-cli.ts";
-import { connectNestClient } from "../../src/suite/nest-service.ts";
+import { connectNestClient, startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { JsonSession } from "../../src/websocket/json-session.ts";
 import { serveGateway } from "../../src/websocket/serve-gateway.ts";
@@ -51,6 +53,43 @@ onEachBroker("a message's identity", (behaviour) => {
     60_000,
     ["slow", "long-on-pulsar"],
   );
+
+  for (const mode of ["retryTopic", "nack", "inline"] as const) {
+    behaviour(
+      `is the same in each ${mode} attempt of a worker, a batch handler and a NestJS handler`,
+      async (context) => {
+        const { connect, topic } = context;
+        const client = connect();
+        const retry = { mode, maxAttempts: 2, minDelayMs: 1 };
+        const seen: string[] = [];
+        const fail = (...ids: string[]): never => {
+          seen.push(...ids);
+          throw new Error("failed");
+        };
+
+        @Controller()
+        class Orders {
+          @PulsarEvent(topic)
+          handle(@Ctx() { id }: PulsarContext): void {
+            fail(id);
+          }
+        }
+        await startNestService(context, [Orders], { retry });
+        await client.createWorker({ topic, subscription: "one", retry, handler: (_, { id }) => fail(id) });
+        const batch = { maxMessages: 2, maxWaitMs: 10 };
+        await client.createWorker({ topic, subscription: "many", retry, batch, handler: (_, { ids }) => fail(...ids) });
+        const topics = ["service", "one", "many"].map((subscription) => `${topic}-${subscription}-DLQ`);
+        const dead = await client.subscribe({ topics, subscription: "s" });
+        const message = { value: Buffer.from("1") };
+        await (await client.createProducer({ topic })).sendMany([message, message]);
+        for (let count = 0; count < 6; count++) seen.push(await nextId(dead));
+        // Each of three subscriptions has two attempts and a dead letter.
+        expect([...new Set(seen)].map((id) => seen.filter((each) => each === id).length)).toEqual([9, 9]);
+      },
+      60_000,
+      ["long-on-pulsar"],
+    );
+  }
 
   behaviour("follows a publisher's key across partitions, but not across topics", async (context) => {
     const { admin, connect, topic, newTopic } = context;
