@@ -16,6 +16,8 @@ const consume = { ...orders, kind: "consume", stored: 1_000_000 } as const;
 const texts = { format: "bytes", textBytes: 1024 } as const;
 const small = { format: "bytes", textBytes: 100 } as const;
 
+export const CONSUME_JSON: Case = { ...consume, name: "consume-json" };
+
 export const CASES: readonly Case[] = [
   { ...produce, name: "produce-json" },
   { ...produce, name: "produce-json-send-many", listSize: 250 },
@@ -28,7 +30,7 @@ export const CASES: readonly Case[] = [
   { ...produce, ...small, name: "produce-100-bytes-10000-open", openSends: 10_000 },
   { ...produce, name: "await-1-caller", kind: "await", openSends: 1 },
   { ...produce, name: "await-32-callers", kind: "await", openSends: 32 },
-  { ...consume, name: "consume-json" },
+  CONSUME_JSON,
   { ...consume, name: "consume-json-unbatched", batched: false, stored: 200_000 },
   { ...consume, name: "consume-avro", format: "avro" },
   { ...consume, name: "consume-protobuf", format: "protobuf" },

@@ -22,6 +22,8 @@ export interface Job {
   readonly openSends: number;
   /** For `produce`, a client that can publish a list with one call sends lists of this size. The others ignore it. */
   readonly listSize?: number | undefined;
+  /** For `work`, the option of Pulsewire's worker. */
+  readonly ordering?: "key";
   /** Warm-up ends at whichever limit is reached first. 0 means unlimited. */
   readonly warmUpMessages: number;
   readonly warmUpSeconds: number;

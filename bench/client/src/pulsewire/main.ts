@@ -8,7 +8,7 @@ import { serveJobs } from "../serve-jobs.ts";
 const { PulsarClient, Schema } = (await import(process.argv[2] ?? "@pulsewire/client")) as typeof Pulsewire;
 
 await serveJobs(async (job) => {
-  const { topic, subscription } = job;
+  const { topic, subscription, ordering } = job;
   const schema = schemaOf(job.format, Schema);
   await using client = new PulsarClient({ serviceUrl: job.serviceUrl });
   const open = async () => {
@@ -40,7 +40,7 @@ await serveJobs(async (job) => {
     },
     listen: (onValue) =>
       job.kind === "work"
-        ? client.createWorker({ topic, subscription, schema, concurrency: 100, handler: onValue })
+        ? client.createWorker({ topic, subscription, schema, ordering, concurrency: 100, handler: onValue })
         : client.subscribe({
             topic,
             subscription,
