@@ -100,7 +100,7 @@ export class EntryDecoder<T> {
       const hasFinalAcks = this.#hasFinalAcks(frame, entry.metadata);
       if (typeof hasFinalAcks !== "boolean") return hasFinalAcks;
       // `message.value` is synchronous, so the writer schema must be loaded before delivery.
-      const loading = source.writers?.of(entry.metadata.schemaVersion)?.loading;
+      const loading = source.writers?.ofEntry(entry.metadata)?.loading;
       if (loading !== undefined) return loading;
       const { encryptionKeys } = entry.metadata;
       if (encryptionKeys !== undefined && encryptionKeys.length > 0) {
@@ -226,7 +226,7 @@ export class EntryDecoder<T> {
       metadata,
       brokerEntryMetadata: entry.brokerEntryMetadata,
       payload: toBuffer(large?.payload ?? decompressPayload(codec, entry.payload, size, maxSize)),
-      writer: source.writers?.of(metadata.schemaVersion),
+      writer: source.writers?.ofEntry(metadata),
       chunks,
       batchAcks: undefined,
     };
