@@ -112,6 +112,14 @@ describe("with ordering", () => {
     await fail("a0");
     expect(calls).toEqual(["a0/1", "b0/1"]);
   });
+
+  it("takes little behind a running call, until that call seems stuck", async () => {
+    const { deliver, advance, worker, calls } = await startManual({ ordering: "key", concurrency: 2 });
+    await deliver(...texts("a", 300).map((value, entry) => keyed(entry, [value])), keyed(300, ["b0"]));
+    expect(worker.statistics().totalMsgsReceived).toBe(101);
+    await advance(1000);
+    expect(calls).toEqual(["a0/1", "b0/1"]);
+  });
 });
 
 describe("attempts", () => {
@@ -156,6 +164,17 @@ describe("attempts", () => {
     await advance(9000);
     expect(connection.redeliveries).toEqual([]);
   });
+
+  it("leaves the retry of a call that outlasts the ack timeout to its redelivery", async () => {
+    const test = await startManual({ consumer: { ackTimeoutMs: 1000 } });
+    await test.deliver(single(0, "a"));
+    await test.advance(2000);
+    await test.fail("a");
+    await test.advance(10_000);
+    expect(test.calls).toEqual(["a/1"]);
+    await test.deliver(single(0, "a", { redeliveryCount: 1 }));
+    expect(test.calls).toEqual(["a/1", "a/2"]);
+  });
 });
 
 describe("close()", () => {
@@ -178,6 +197,29 @@ describe("close()", () => {
     for (const value of ["b1", "a1", "a2", "a3"]) await succeed(value);
     await closed;
     expect(calls).toEqual(["a1/1", "b1/1", "a2/1", "a3/1"]);
+  });
+
+  it.each([
+    ["gives up a batch that cannot finish in time", 1000, 2],
+    ["continues a batch after one slow call", 0, 3],
+  ])("%s", async (_, firstCallMs, expected) => {
+    const { deliver, succeed, advance, worker, calls } = await startManual({ retry: { mode: "nack" } });
+    await deliver(batch(0, texts("a", 100)));
+    await advance(firstCallMs);
+    await succeed("a0");
+    void worker.close();
+    await advance(1000);
+    await succeed("a1");
+    expect(calls).toHaveLength(expected);
+  });
+
+  it("makes a last attempt rather than repeat many messages", async () => {
+    const handler: Options["handler"] = (value, { attempt }) => value === "bad" && attempt === 1 && fail();
+    const { worker, advance, connection } = await start([], { ordering: "key", retry: { maxAttempts: 2 }, handler });
+    connection.deliver(keyed(0, ["a", "bad"]), keyed(1, texts("a", 100)));
+    await advance(100);
+    await Promise.all([worker.close(), advance(1000)]);
+    expect(connection.acked.slice(-2)).toEqual(["1:0", "1:1"]);
   });
 
   it("starts no call that the timeout would interrupt", async () => {
@@ -210,6 +252,24 @@ describe("limits", () => {
     await advance(500);
     expect(handler).toHaveBeenCalledTimes(5);
   });
+
+  it.each<Options>([{ ordering: "key" }, { retry: { mode: "nack" } }])(
+    "does not count the finished rest of a failed message's batch with %o",
+    async (options) => {
+      const seen: (string | null)[] = [];
+      const handler = (value: string | null): unknown => seen.push(value) && value === "bad" && fail();
+      const { advance, connection } = await start([], {
+        ...options,
+        consumer: { receiverQueueSizeBytes: 10_000 },
+        handler,
+      });
+      connection.deliver(...texts("", 20).map((_, entry) => keyed(entry, ["x".repeat(1000), "bad"])));
+      await advance(500);
+      expect(seen.splice(0).filter((value) => value !== "bad")).toHaveLength(20);
+      await advance(1000);
+      expect(seen[0]).toBe("bad");
+    },
+  );
 
   it("keeps to the rate in every second, whatever the batch sizes", async () => {
     const times: number[] = [];

@@ -14,6 +14,8 @@ export interface HandlingPlan {
   readonly readsNonPersistent: boolean;
   /** Set if each call takes several messages. */
   readonly batch?: BatchOptions | undefined;
+  /** Set if handlers settle their messages. They may do so through the consumer, so only the broker can count attempts. */
+  readonly isManual?: boolean | undefined;
   /** Delays of the `retryTopic` mode up to this length pass in process, before the copy is published. */
   readonly maxLocalDelayMs?: number | undefined;
 }
@@ -24,7 +26,7 @@ export interface HeldLimits {
   readonly calls: number;
   /** The messages of those calls. */
   readonly messages: number;
-  /** Further messages, which wait for their key, a retry, a copy or an earlier acknowledgement. */
+  /** Further messages, which wait for their key, a retry or a copy. */
   readonly waiting: number;
   readonly waitingBytes: number;
   /** Without `ordering`, an inline retry keeps its place among `messages`, so that later messages wait. */

@@ -1,6 +1,8 @@
 import type { AsyncResource } from "node:async_hooks";
+import type { Int64, MessageId } from "@pulsewire/protocol";
 import type { Timer } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
+import { compareEntries } from "../consumer/entry-map.ts";
 import type { IncomingPartition } from "../consumer/receiving/incoming.ts";
 import type { ReceivedEntry, ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
@@ -10,15 +12,18 @@ import type { BusyMap } from "../util/busy-map.ts";
 export interface HeldPartition {
   /** The consumer that the application sees, which may have other partitions. */
   readonly consumer: Consumer<unknown>;
+  readonly topic: string;
   readonly incoming: IncomingPartition<unknown>;
   /** The entries with work left, oldest delivery first. */
   readonly entries: HeldEntry[];
   /** The one that was delivered last, whose rest may still be in the receiver queue. */
-  taking: HeldEntry | undefined;
+  taking?: { readonly entry: HeldEntry; readonly received: ReceivedEntry<unknown> } | undefined;
   /** For each key, the latest of the others that is a producer's batch. Only kept with `ordering: "key"`. */
   batchByKey: BusyMap<unknown, HeldEntry>;
   /** The highest position so far. Only an entry up to here can be a redelivery. */
-  highest: Pick<ReceivedEntry<unknown>, "ledger" | "entry"> | undefined;
+  highest?: HeldEntry;
+  /** The last one delivered, even if it is complete. */
+  latest?: HeldEntry;
   /** Replaced each time the broker takes the messages back. */
   epoch: Epoch;
 }
@@ -34,7 +39,21 @@ export interface Epoch {
 /** One delivery of an entry: a message or a producer's batch. A broker may only be able to redeliver it whole. */
 export class HeldEntry {
   readonly partition: HeldPartition;
-  readonly received: ReceivedEntry<unknown>;
+  readonly ledger: Int64;
+  readonly entry: Int64;
+  readonly batchSize: number;
+  readonly bytes: number;
+  /** Rises each time that the partition's deliveries go back. Within one pass, no entry repeats. */
+  readonly pass: number;
+  /**
+   * Whether the broker's redelivery count is a count of attempts. It also rises when a neighbour in a batch fails, a
+   * chunk is missing, or the key reader is down.
+   */
+  readonly isCountedByBroker: boolean;
+  /** The jobs whose messages keep the whole payload in memory. */
+  sharers = 0;
+  /** Released jobs that their handler has yet to settle. */
+  unsettled = 0;
   /** Those that were taken and are not yet released. */
   readonly jobs: Job[] = [];
   readonly #epoch: Epoch;
@@ -44,18 +63,25 @@ export class HeldEntry {
   /** Whether a message is finished, and would be repeated if the rest were left to another instance. */
   hasProgress = false;
   /** The messages that have a copy on the retry or dead letter topic. */
-  copied: Job[] | undefined;
+  copied: string[] | undefined;
   /** Earlier batches that share a key with this entry and are not wholly acknowledged. */
   blockers = 0;
   /** The entries that count this one as a blocker. */
   blocked: HeldEntry[] | undefined;
   /** Finished messages whose acknowledgement waits for the blockers. */
-  withheld: Job[] | undefined;
+  withheld: MessageId[] | undefined;
   keys: unknown[] | undefined;
 
   constructor(partition: HeldPartition, received: ReceivedEntry<unknown>) {
     this.partition = partition;
-    this.received = received;
+    const { ledger, entry, batchSize, chunks, metadata, payload } = received;
+    const { latest } = partition;
+    this.ledger = ledger;
+    this.entry = entry;
+    this.batchSize = batchSize;
+    this.bytes = payload.length;
+    this.pass = latest === undefined ? 0 : latest.pass + Number(compareEntries(received, latest) <= 0);
+    this.isCountedByBroker = batchSize <= 1 && chunks === undefined && !metadata.encryptionKeys?.length;
     this.#epoch = partition.epoch;
   }
 
@@ -69,15 +95,6 @@ export class HeldEntry {
 
   get isMoved(): boolean {
     return this.#epoch.moves !== this.partition.epoch.moves;
-  }
-
-  /**
-   * Whether the broker's redelivery count is a count of attempts. It also rises when a neighbour in a batch fails, a
-   * chunk is missing, or the key reader is down.
-   */
-  get isCountedByBroker(): boolean {
-    const { batchSize, chunks, metadata } = this.received;
-    return batchSize <= 1 && chunks === undefined && !metadata.encryptionKeys?.length;
   }
 }
 
@@ -103,10 +120,16 @@ export class Job {
   isSuspect = false;
   /** Whether the request for its schema has failed, so it may be valid although it cannot be decoded. */
   lacksSchema = false;
+  /** Whether the message was copied out of its batch for a long wait. */
+  isIsolated = false;
+  /** Whether the call has outlasted the ack timeout, so another instance may have the message. */
+  isOverdue = false;
   /** The first acknowledgement, negative acknowledgement or copy wins. */
   isSettled = false;
   /** A copy that the handler has started, and may not be waiting for. */
   storing: Promise<unknown> | undefined;
+  /** Set while the entry counts this job as unsettled. */
+  onSettled: (() => void) | undefined;
   /** A later delivery of the same message, which waits for this job's result. */
   redelivery: Job | undefined;
 
@@ -129,6 +152,10 @@ export type Jobs = readonly [Job, ...Job[]];
 /** NestJS may use a client from another copy of the package, whose messages only its own class can read. */
 export function classOf(message: Message<unknown>): typeof ReceivedMessage {
   return message.constructor as typeof ReceivedMessage;
+}
+
+export function receivedEntryOf(message: Message<unknown>): ReceivedEntry<unknown> {
+  return classOf(message).entryOf(message as ReceivedMessage<unknown>);
 }
 
 /** For lists that gain and lose a value per message, where a Set is slow. Returns the value's index, or -1. */

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
+import { MAX_UNSENT } from "../consumer/acknowledgement/ack-tracker.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import { callListener, isListenerObserved } from "../consumer/diagnostics.ts";
@@ -9,9 +10,9 @@ import type { Message } from "../message.ts";
 import { RingQueue } from "../util/ring-queue.ts";
 import { inRootContext, newRootScope, newScope } from "../util/root-context.ts";
 import { type HandlingPlan, type HeldLimits, heldLimitsOf } from "./consumer-options.ts";
-import { Drain } from "./drain.ts";
+import { CallTimes, Drain } from "./drain.ts";
 import type { HeldMessages } from "./held-messages.ts";
-import { type Job, type Jobs, remove } from "./job.ts";
+import { type Job, type Jobs, receivedEntryOf, remove } from "./job.ts";
 import { Lanes } from "./lanes.ts";
 import { MessageBatches } from "./message-batches.ts";
 import { ABANDONED, DUPLICATE, isFinal, type Outcome } from "./outcome.ts";
@@ -21,6 +22,10 @@ import { Settlement, type SettlementServices } from "./settlement.ts";
 
 /** Handlers that never wait for I/O yield this often. Otherwise acknowledgements and a lost partition would wait too. */
 const TIME_SLICE_MS = 20;
+
+/** Jobs that may wait behind running calls, unless those are retries or seem stuck. */
+const MAX_BEHIND_CALLS = 100;
+const STUCK_AFTER_MS = 1000;
 
 /** Calls the application's handlers. */
 export interface Dispatch {
@@ -59,6 +64,7 @@ export class Scheduler implements MessageTaker {
   readonly #settlement: Settlement;
   readonly #held: HeldMessages;
   readonly #lanes: Lanes = new Lanes();
+  readonly #times: CallTimes = new CallTimes();
   readonly #batches: MessageBatches<Job> | undefined;
   readonly #ready: RingQueue<Jobs> = new RingQueue();
   readonly #calls: Call[] = [];
@@ -71,6 +77,7 @@ export class Scheduler implements MessageTaker {
   #rateTimer: Timer | undefined;
   /** The call whose wait for the rate limit has just ended. */
   #reserved: Jobs | undefined;
+  #stuckTimer: Timer | undefined;
   #sliceTimer: Timer | undefined;
   #sliceEndMs = Number.POSITIVE_INFINITY;
   #isPaused = false;
@@ -108,7 +115,7 @@ export class Scheduler implements MessageTaker {
   get unfinishedBatches(): string[] {
     const entries = [...this.#held.partitions.values()].flatMap((partition) => partition.entries);
     const started = entries.filter(({ hasProgress }) => hasProgress);
-    return started.map(({ received: { source, ledger, entry } }) => `${source.topic} ${ledger}:${entry}`);
+    return started.map(({ partition, ledger, entry }) => `${partition.topic} ${ledger}:${entry}`);
   }
 
   /** Can be called again after {@link reset}. */
@@ -144,7 +151,7 @@ export class Scheduler implements MessageTaker {
       this.#batches.flush();
       this.#advance();
     }
-    const drain = this.#drain ?? new Drain(this.#clock, this.#lanes, this.#plan.options.retry.maxAttempts);
+    const drain = this.#drain ?? new Drain(this.#plan, this.#clock, this.#lanes, this.#held, this.#times);
     this.#drain = drain;
     drain.limitTo(this.#isPaused || this.isInHandler ? 0 : timeoutMs);
     this.#source?.consumer.pause();
@@ -175,7 +182,7 @@ export class Scheduler implements MessageTaker {
 
   onRevoked(source: object, cause: Invalidation): void {
     for (const entry of this.#held.revoke(source, cause)) {
-      for (const job of entry.copied ?? []) this.#settlement.attempts.finish(job);
+      this.#settlement.attempts.onRevoked(entry);
       for (const job of entry.jobs.filter(({ state }) => state === "waiting" || state === "delayed")) this.#drop(job);
     }
     const lost = this.#calls.filter(({ jobs }) => this.keepsOrder && jobs[0].entry.isLost);
@@ -199,6 +206,12 @@ export class Scheduler implements MessageTaker {
       this.#isAdvancing = false;
     }
     if (this.#drain !== undefined) this.#endIfDrained(this.#drain);
+    else if (this.#hasLongLanes) this.#stuckTimer ??= this.#clock.setTimeout(this.#onStuck, STUCK_AFTER_MS);
+  };
+
+  readonly #onStuck = (): void => {
+    this.#stuckTimer = undefined;
+    this.#advance();
   };
 
   #take(): void {
@@ -230,8 +243,21 @@ export class Scheduler implements MessageTaker {
 
   get #isFull(): boolean {
     const { messages, waiting, waitingBytes } = this.#limits;
-    const { count, bytes } = this.#held;
-    return count >= messages + waiting || (count > messages && bytes >= waitingBytes);
+    const { count, bytes, withheldAcks } = this.#held;
+    if (count >= messages + waiting || (count > messages && bytes >= waitingBytes)) return true;
+    return withheldAcks >= MAX_UNSENT || this.#hasLongLanes;
+  }
+
+  /** A lane that moves must stay short, because another instance only gets its key once it is empty. */
+  get #hasLongLanes(): boolean {
+    if (this.#lanes.queued < MAX_BEHIND_CALLS) return false;
+    const sinceMs = this.#clock.monotonicNow() - STUCK_AFTER_MS;
+    let queued = 0;
+    for (const { jobs, running } of this.#calls) {
+      if (jobs[0].attempt === 1 && running.startedAtMs > sinceMs)
+        queued += (this.#lanes.get(jobs[0].lane)?.length ?? 1) - 1;
+    }
+    return queued >= MAX_BEHIND_CALLS;
   }
 
   /** The rest of a producer's batch is in memory anyway, so the limits do not keep it out. */
@@ -248,13 +274,16 @@ export class Scheduler implements MessageTaker {
     if (ackTimeoutMs) job.entry.partition.incoming.setAside(job.received);
     const earlier = this.keepsOrder && job.lane !== undefined ? undefined : this.#held.earlierDeliveryOf(job);
     // An ack timeout asks for a second call while the first one is running.
-    if (earlier === undefined || (ackTimeoutMs && earlier.state === "running")) this.#enqueue(job);
+    const isRetriable = earlier !== undefined && earlier.attempt < this.#plan.options.retry.maxAttempts;
+    const isOverdue = isRetriable && this.#calls.some((call) => this.#isOverdue(call) && call.jobs.includes(earlier));
+    if (earlier === undefined || isOverdue) this.#enqueue(job);
     else earlier.redelivery = job;
   }
 
   #enqueue(job: Job): void {
     job.state = "waiting";
     if (this.#lanes.join(job)) this.#prepare(job);
+    else if (this.#lanes.get(job.lane)?.[0]?.attempt !== 1) this.#held.isolate(job);
   }
 
   /** Called when a job gets the turn in its lane. */
@@ -275,7 +304,7 @@ export class Scheduler implements MessageTaker {
         job.scope = newScope();
       });
     }
-    job.lacksSchema = job.entry.received.writer?.refresh() === true;
+    job.lacksSchema = receivedEntryOf(job.received).writer?.refresh() === true;
     const outcome = this.#services.dispatch.screen(job.message);
     if (outcome === undefined) this.#makeReady(job);
     else this.#screen(job, outcome);
@@ -345,6 +374,11 @@ export class Scheduler implements MessageTaker {
     this.#reserved = undefined;
   }
 
+  #isOverdue({ running }: Call): boolean {
+    const { ackTimeoutMs = 0 } = this.#plan.consumer;
+    return ackTimeoutMs > 0 && !this.keepsOrder && this.#clock.monotonicNow() - running.startedAtMs >= ackTimeoutMs;
+  }
+
   #startAckTimeout(job: Job): void {
     if (!this.#plan.consumer.ackTimeoutMs) return;
     job.entry.partition.incoming.handOver(job.received);
@@ -380,10 +414,14 @@ export class Scheduler implements MessageTaker {
     const isStopped = running.reason instanceof StoppingError || running.isInterrupted;
     const outcome = isStopped && result.kind !== "done" ? ABANDONED : result;
     running.end();
-    this.#drain?.onCallEnded(running.startedAtMs);
+    this.#times.add(this.#clock.monotonicNow() - running.startedAtMs);
     let settled: Promise<void> | undefined;
     for (const job of jobs) {
-      if (this.#plan.consumer.ackTimeoutMs) job.entry.partition.incoming.setAside(job.received);
+      if (this.#plan.consumer.ackTimeoutMs) {
+        job.entry.partition.incoming.setAside(job.received);
+        job.isOverdue = this.#isOverdue(call);
+        job.entry.mayReturn ||= this.#calls.some((other) => this.#isOverdue(other));
+      }
       // Only a message that has failed alone may become a dead letter.
       job.isSuspect = jobs.length > 1 && isFinal(outcome, job.attempt, this.#plan.options.retry.maxAttempts);
       if (!job.isSuspect) settled = this.#settle(job, outcome);
@@ -420,6 +458,7 @@ export class Scheduler implements MessageTaker {
     else if (job.dueAtMs === undefined) {
       // The handler settles the message later.
       this.#startAckTimeout(job);
+      this.#held.awaitSettlement(job, this.#clock);
       this.#release(job);
     } else if (job.entry.isRevoked) this.#drop(job);
     else this.#delay(job);
@@ -435,6 +474,7 @@ export class Scheduler implements MessageTaker {
       this.#advance();
     };
     job.state = "delayed";
+    this.#held.isolate(job);
     this.#clock.clearTimeout(job.timer);
     if (job.needsCopy && this.#drain !== undefined) publish(delayMs);
     else job.timer = this.#clock.setTimeout(onDue, delayMs, true);
@@ -464,8 +504,8 @@ export class Scheduler implements MessageTaker {
   #endIfDrained(drain: Drain): void {
     if (this.#ready.length + this.#settling > 0 || this.#calls.some(({ isAwaited }) => isAwaited)) return;
     if (this.#held.jobs.some((job) => job.state === "delayed" && drain.needs(job))) return;
-    for (const timer of [this.#rateTimer, this.#sliceTimer]) this.#clock.clearTimeout(timer);
-    this.#rateTimer = this.#sliceTimer = undefined;
+    for (const timer of [this.#rateTimer, this.#sliceTimer, this.#stuckTimer]) this.#clock.clearTimeout(timer);
+    this.#rateTimer = this.#sliceTimer = this.#stuckTimer = undefined;
     this.#sliceEndMs = Number.POSITIVE_INFINITY;
     drain.limitTo(0);
     drain.ended.resolve();

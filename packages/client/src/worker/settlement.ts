@@ -1,3 +1,4 @@
+import type { MessageId } from "@pulsewire/protocol";
 import { type Clock, deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
 import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
@@ -8,7 +9,7 @@ import type { Message } from "../message.ts";
 import { Attempts } from "./attempts.ts";
 import type { HandlingPlan } from "./consumer-options.ts";
 import { HeldMessages } from "./held-messages.ts";
-import { classOf, type Job } from "./job.ts";
+import { classOf, type HeldPartition, type Job } from "./job.ts";
 import type { MessageStatistics } from "./message-statistics.ts";
 import { type Failure, isFinal, type Outcome } from "./outcome.ts";
 
@@ -51,8 +52,8 @@ export class Settlement {
     this.#plan = plan;
     this.#services = services;
     this.#keepsOrder = plan.options.ordering !== "none";
-    this.held = new HeldMessages(plan.options, (job) => this.#send(job));
-    this.attempts = new Attempts(plan.options.subscription);
+    this.held = new HeldMessages(plan.options, (partition, message) => this.#send(partition, message));
+    this.attempts = new Attempts(plan);
   }
 
   /** Acts on an attempt's outcome, unless the handler has settled the job. Never rejects. */
@@ -80,17 +81,15 @@ export class Settlement {
     job.entry.mayReturn = true;
     this.attempts.remember(job);
     job.entry.partition.incoming.abandon?.(job.received);
+    job.onSettled?.();
   }
 
-  /** Retries in process where the broker would break the order, miscount or repeat a batch's other messages. */
   nack(job: Job, delayMs: number = this.#backoffMs(job)): void {
     const { entry, received } = job;
     checkDelay("negativeAcknowledge", delayMs);
     this.#postpone(job, Math.max(MIN_NACK_DELAY_MS, delayMs));
     this.#services.statistics.count(job.message, "retried");
-    const isByBroker =
-      entry.isCountedByBroker || isOrdered(this.#plan.options.subscriptionType) || isNonPersistent(received.topic);
-    if (job.state !== "released" && (this.#keepsOrder || !isByBroker)) {
+    if (this.#redeliversInProcess(job)) {
       job.received = classOf(received).redeliver(received);
       return;
     }
@@ -128,7 +127,7 @@ export class Settlement {
       reports.onDeadLetterFailed(received, error);
       return false;
     }
-    this.#onCopied(job);
+    this.attempts.onCopied(job);
     void this.#acknowledge(job);
     statistics.count(job.message, "deadLettered");
     reports.onDeadLetter(received, deadLetterTopic ?? deadLetterTopicOf(received.topic, options.subscription), reason);
@@ -152,7 +151,7 @@ export class Settlement {
     }
     const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
     const delayMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : this.#backoffMs(job);
-    if (retry.mode === "nack") return this.nack(job, delayMs);
+    if (retry.mode === "nack" || job.isOverdue) return this.nack(job, delayMs);
     this.#postpone(job, delayMs);
     job.needsCopy = retry.mode === "retryTopic";
     if (job.needsCopy && delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
@@ -166,7 +165,7 @@ export class Settlement {
     const properties = { [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(job.attempt - 2) };
     try {
       await job.entry.partition.consumer.reconsumeLater(job.received, delayMs, { properties });
-      this.#onCopied(job);
+      this.attempts.onCopied(job);
     } catch (error) {
       job.entry.mayReturn = true;
       this.attempts.remember(job);
@@ -176,17 +175,19 @@ export class Settlement {
     }
   }
 
-  #onCopied(job: Job): void {
-    job.entry.hasProgress = true;
-    job.entry.copied ??= [];
-    job.entry.copied.push(job);
-    this.attempts.finish(job);
-  }
-
   #postpone(job: Job, delayMs: number): void {
     job.attempt += 1;
     job.dueAtMs = this.#services.clock.monotonicNow() + delayMs;
     job.resetValue();
+  }
+
+  /** True where the broker would break the order, miscount, or repeat a batch's other messages. */
+  #redeliversInProcess({ state, isOverdue, attempt, entry }: Job): boolean {
+    const { retry, subscriptionType } = this.#plan.options;
+    if (state === "released" || isOverdue) return false;
+    // A handler that keeps asking may be waiting for a later message.
+    if (this.#keepsOrder) return attempt <= retry.maxAttempts;
+    return !entry.isCountedByBroker && !isOrdered(subscriptionType) && !isNonPersistent(entry.partition.topic);
   }
 
   #backoffMs({ attempt }: Job): number {
@@ -204,19 +205,21 @@ export class Settlement {
     // An earlier update may be repeated, so this one must be repeated too.
     if (this.#keepsOrder && job.entry.isLost) return undefined;
     this.attempts.finish(job);
-    return this.held.acknowledge(job);
+    const receipt = this.held.acknowledge(job);
+    job.onSettled?.();
+    return receipt;
   }
 
-  #send({ received, entry: { partition } }: Job): Promise<void> {
+  #send(partition: HeldPartition, message: Message<unknown> | MessageId): Promise<void> {
     const { consumer, epoch } = partition;
-    const receipt = consumer.acknowledge(received);
+    const receipt = consumer.acknowledge(message);
     // Without receipts, every acknowledgement returns the same resolved promise.
     if (receipt === this.#lastReceipt && this.#plan.consumer.ackReceiptEnabled !== true) return receipt;
     this.#lastReceipt = receipt;
     receipt.catch((error: unknown) => {
       if (partition.epoch !== epoch) return;
-      this.#services.reports.onSettleFailed(received.topic, error);
-      if (!this.#keepsOrder) consumer.negativeAcknowledge(received);
+      this.#services.reports.onSettleFailed(partition.topic, error);
+      if (!this.#keepsOrder) consumer.negativeAcknowledge(message);
     });
     return receipt;
   }

@@ -1,7 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { Invalidation } from "../../src/consumer/acknowledgement/deliveries.ts";
 import type { ConsumerSettings } from "../../src/consumer/options/consumer-options.ts";
+import type { Invalidation } from "../../src/consumer/receiving/message-taker.ts";
 import { outcome } from "../test-kit.ts";
 import { FakeCoordinators, openTransaction } from "../transaction/transaction-fixture.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
@@ -27,7 +27,7 @@ async function setUp(options: Partial<ConsumerSettings<string>> = {}) {
     broker.connection.close();
     return broker.reconnect();
   };
-  const events: Record<Invalidation, () => unknown> = {
+  const events: Record<Exclude<Invalidation, "standby">, () => unknown> = {
     rewind: () => consumer.redeliverUnacknowledgedMessages(),
     disconnect,
     seek: () => consumer.seek("earliest"),

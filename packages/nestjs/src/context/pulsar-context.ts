@@ -116,8 +116,8 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
   }
 
   /**
-   * Requests redelivery. With `ordering`, later messages wait for it, unless the handler has already returned. Otherwise,
-   * on Exclusive and Failover subscriptions, all unacknowledged messages are redelivered too.
+   * Requests redelivery. With `ordering`, later messages wait for it, unless the handler has already returned or
+   * this is its last attempt. Otherwise, on Exclusive and Failover, all unacknowledged messages are redelivered too.
    *
    * @param delayMs redelivery delay, minimum 100. Defaults to the retry backoff.
    */

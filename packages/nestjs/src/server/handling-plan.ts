@@ -21,6 +21,7 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     deadLetterTopic:
       (deadLetter || undefined)?.topic ?? (isPattern ? undefined : sharedDeadLetterTopicOf(topic, subscription)),
     readsNonPersistent: readsNonPersistent(plan),
+    isManual: options.ackMode === "manual",
   };
 }
 

@@ -247,7 +247,8 @@ export class MessageDispatch implements Dispatch {
     const completed = this.#completed.of(job);
     const handle = async (handler: EventRegistration): Promise<Outcome> => {
       const outcome = completed.has(handler) ? DONE : await this.#handleEvent(handler, job.message, delivery, data);
-      if (outcome.kind === "done") completed.add(handler);
+      // If the attempt has moved on, this handler may be the one that asked for a retry.
+      if (outcome.kind === "done" && job.attempt === delivery.attempt) completed.add(handler);
       return outcome;
     };
     const outcome = worstOf(await Promise.all(handlers.map(handle)));

@@ -78,12 +78,12 @@ export class ReceivedMessage<T> implements Message<T> {
     ]);
   }
 
-  readonly #entry: ReceivedEntry<T>;
+  #entry: ReceivedEntry<T>;
   readonly #batchIndex: number;
   readonly #isNull: boolean;
-  readonly #metadataStart: number;
-  readonly #start: number;
-  readonly #end: number;
+  #metadataStart: number;
+  #start: number;
+  #end: number;
   #value: T | null | typeof NOT_DECODED = NOT_DECODED;
   #data: Buffer | undefined = undefined;
   #metadata: SingleMessageMetadata | undefined = undefined;
@@ -126,6 +126,24 @@ export class ReceivedMessage<T> implements Message<T> {
   static reset<T>(message: ReceivedMessage<T>): void {
     message.#value = NOT_DECODED;
     message.#data = undefined;
+  }
+
+  /** Copies a message out of its batch, so that holding it does not keep the batch in memory. */
+  static isolate<T>(message: ReceivedMessage<T>): void {
+    const { payload, metadata } = message.#entry;
+    const [orderingKey, schemaVersion] = [metadata.orderingKey, metadata.schemaVersion].map(
+      (view) => view && new Uint8Array(view),
+    );
+    const offset = message.#metadataStart;
+    message.#entry = {
+      ...message.#entry,
+      payload: Buffer.from(new Uint8Array(payload.subarray(offset, message.#end)).buffer),
+      metadata: { ...metadata, orderingKey, schemaVersion },
+    };
+    message.#metadata = undefined;
+    message.#metadataStart = 0;
+    message.#start -= offset;
+    message.#end -= offset;
   }
 
   /** Returns the message as the broker would deliver it after a negative acknowledgement. */
