@@ -17,7 +17,8 @@ export const IDENTITY_PROPERTY = "PULSEWIRE_ID";
 
 const ID_LENGTH = 32;
 const ID = /^[\da-f]{32}$/;
-const FAILURE_PROPERTY = /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|pw-reason)$/;
+const FAILURE_PROPERTY =
+  /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|pw-reason|pw-schema)$/;
 const COPY_SUFFIX = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`);
 
 type Properties = Message<unknown>["properties"];

@@ -44,9 +44,8 @@ export class Publisher {
   async publish(message: DeadLetter): Promise<void> {
     const { client, signal } = this.#context;
     const topic = this.targetOf(message);
-    const { data, isNull, schemaVersion, orderingKey, eventTime, encryptionContext } = message;
-    // Without a version, the codec is only a guess from the topic's latest schema.
-    const schema = (schemaVersion?.length && encryptionContext === undefined && message.value?.schema) || Schema.bytes;
+    const { data, isNull, orderingKey, eventTime, encryptionContext } = message;
+    const schema = message.value?.schema ?? Schema.bytes;
     const options = { topic, schema, batchingEnabled: false, chunkingEnabled: true, blockIfQueueFull: true };
     const producer = this.#producers.get(topic) ?? client.createProducer(options, { signal });
     this.#producers.set(topic, producer);
