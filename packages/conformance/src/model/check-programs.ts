@@ -1,7 +1,6 @@
 import { randomInt } from "node:crypto";
 import fc from "fast-check";
 import { report } from "../run/environment.ts";
-import type { Program } from "./program.ts";
 
 const RANDOM_MS = Number(process.env["PULSEWIRE_MODEL_MINUTES"] ?? 0) * 60_000;
 const SEEDS = process.env["PULSEWIRE_MODEL_SEEDS"]?.split(",").map(Number);
@@ -19,10 +18,10 @@ function* chooseSeeds(fixed: number): Generator<number> {
   for (const end = realMs() + RANDOM_MS; realMs() < end; ) yield randomInt(2 ** 31);
 }
 
-interface Check {
+interface Check<Program> {
   /** Describes the run in its report. */
   readonly name: string;
-  readonly programs: fc.Arbitrary<Program>;
+  readonly programs: fc.Arbitrary<Program> | ((seed: number) => fc.Arbitrary<Program>);
   readonly fixedSeeds: number;
   readonly workers: number;
   readonly run: (program: Program, seed: number) => Promise<void>;
@@ -31,13 +30,20 @@ interface Check {
 }
 
 /** Runs the fixed seeds, or those that the environment asks for. Rejects with every failure, the first one shrunk. */
-export async function checkPrograms({ name, programs, fixedSeeds, workers, run, onWorkerDone }: Check): Promise<void> {
+export async function checkPrograms<Program>({
+  name,
+  programs,
+  fixedSeeds,
+  workers,
+  run,
+  onWorkerDone,
+}: Check<Program>): Promise<void> {
   const seeds = chooseSeeds(fixedSeeds);
   const failures: string[] = [];
   let shrinking: { readonly seed: number; readonly until: number } | undefined;
   let passed = 0;
   const check = async (seed: number): Promise<void> => {
-    const property = fc.asyncProperty(programs, async (program) => {
+    const property = fc.asyncProperty(typeof programs === "function" ? programs(seed) : programs, async (program) => {
       // Only the first failure is shrunk. A candidate that is not run counts as passing.
       if (shrinking !== undefined && (shrinking.seed !== seed || realMs() > shrinking.until)) return;
       await run(program, seed).catch((error: unknown) => {

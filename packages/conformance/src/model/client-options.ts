@@ -27,6 +27,11 @@ import {
 export const SUBSCRIPTION = "s";
 /** Of a worker. */
 export const MAX_ATTEMPTS = 3;
+/** Of a consumer. */
+export const MAX_REDELIVERIES = 2;
+export const BATCH_MESSAGES = 3;
+export const NACK_DELAY_MS = 100;
+export const ACK_TIMEOUT_MS = 1000;
 
 const { publicKey, privateKey } = createRsaKeyPair();
 const keys = new MemoryCryptoKeyReader({
@@ -60,6 +65,7 @@ export function producerOptions(context: Context, topic: string, spec: ProducerS
   return {
     topic,
     schema: schemaOf(context),
+    properties: { spec: JSON.stringify(spec) },
     sendTimeoutMs: program.client.sendTimeoutMs,
     maxPendingMessages: spec.maxPending,
     blockIfQueueFull: spec.blocks,
@@ -94,11 +100,11 @@ export function consumerOptions(context: Context): ConsumerOptions<unknown> {
     ...deliveryOptions(context),
     subscriptionInitialPosition: "Earliest",
     receiverQueueSize: spec.queueSize,
-    batchReceivePolicy: { maxNumMessages: 3, timeoutMs: spec.batchWaitMs },
-    negativeAckRedeliveryDelayMs: 100,
+    batchReceivePolicy: { maxNumMessages: BATCH_MESSAGES, timeoutMs: spec.batchWaitMs },
+    negativeAckRedeliveryDelayMs: NACK_DELAY_MS,
     startMessageIdInclusive: !isScalable(program),
-    ...(spec.hasAckTimeout && { ackTimeoutMs: 1000, ackTimeoutTickMs: 100 }),
-    ...(spec.onFailure === "deadLetter" && { deadLetterPolicy: { ...topics, maxRedeliverCount: 2 } }),
+    ...(spec.hasAckTimeout && { ackTimeoutMs: ACK_TIMEOUT_MS, ackTimeoutTickMs: 100 }),
+    ...(spec.onFailure === "deadLetter" && { deadLetterPolicy: { ...topics, maxRedeliverCount: MAX_REDELIVERIES } }),
     ...(spec.onFailure === "retry" && {
       retryEnable: true,
       deadLetterPolicy: { ...topics, maxRedeliverCount: 100_000 },
@@ -125,7 +131,7 @@ export function workerOptions(context: Context): WorkerSettings<unknown> {
     deadLetter: { topic: `${topic}-dead` },
     consumer: {
       ...deliveryOptions(context),
-      ...(queueSize < 1000 && { receiverQueueSize: queueSize }),
+      ...(queueSize < 1000 ? { receiverQueueSize: queueSize } : { properties: {} }),
     },
   };
 }
@@ -152,6 +158,8 @@ function deliveryOptions(context: Context): NonNullable<WorkerSettings<unknown>[
   return {
     cryptoKeyReader: keyReaderOf(context),
     cryptoFailureAction: program.producers.some(({ encryption }) => encryption === "unreadable") ? "DISCARD" : "FAIL",
+    // Without a queue, each pending receive has a permit.
+    properties: { queueSize: String(spec.queueSize || spec.concurrency * BATCH_MESSAGES) },
     ackReceiptEnabled: spec.ackReceipt,
     acknowledgmentGroupTimeMs: spec.ackGroupMs,
     batchIndexAckEnabled: spec.batchIndexAck,

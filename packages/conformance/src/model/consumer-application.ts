@@ -1,7 +1,8 @@
+import { ok } from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Consumer, type Message, MessageId } from "@pulsewire/client";
 import { type Application, RESULT } from "./application.ts";
-import { consumerOptions } from "./client-options.ts";
+import { BATCH_MESSAGES, consumerOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { codeOf } from "./failures.ts";
 import type { Tracked } from "./model.ts";
@@ -27,6 +28,8 @@ export class ConsumerApplication implements Application {
   #running: { readonly stop: AbortController; readonly done: Promise<unknown> } | undefined;
   /** Holds listener calls back while the application is stopped. */
   #gate: { readonly opened: Promise<void>; readonly open: () => void } | undefined;
+  /** The messages whose listener calls are running. */
+  readonly #listening = new Set<Message<unknown>>();
   #failures = 0;
   #onHung: () => void = () => {};
   readonly #hung = new Promise<void>((resolve) => {
@@ -156,6 +159,11 @@ export class ConsumerApplication implements Application {
       throw new UserCodeError("the message is incomplete");
     }
     try {
+      const { concurrency, type } = this.#context.program.consumer;
+      const isSameKey = ({ key, topic }: Message<unknown>) =>
+        key !== undefined && key === message.key && topic === message.topic;
+      ok(type !== "Key_Shared" || ![...this.#listening].some(isSameKey), "two listener calls have the same key");
+      ok(this.#listening.add(message).size <= concurrency, "too many listener calls are running");
       const deliveries = this.#report([message]);
       await this.#gate?.opened;
       await this.#handle(deliveries);
@@ -163,6 +171,8 @@ export class ConsumerApplication implements Application {
       // The client negatively acknowledges the message.
       if (error instanceof UserCodeError) throw error;
       this.#context.fail(error);
+    } finally {
+      this.#listening.delete(message);
     }
   }
 
@@ -184,15 +194,21 @@ export class ConsumerApplication implements Application {
     });
     for (let idleRounds = 0; !signal.aborted; ) {
       let messages: Message<unknown>[] | undefined;
+      const limitMs = ack === "list" ? batchWaitMs : (timeoutMs ?? Number.POSITIVE_INFINITY);
+      const dueMs = performance.now() + limitMs;
+      const isEarly = (): boolean => model.isUndisturbed && !signal.aborted && performance.now() < dueMs - 1;
       try {
-        const limitMs = ack === "list" ? batchWaitMs : (timeoutMs ?? Number.POSITIVE_INFINITY);
         pending = calls.watch(this.#service, "receive", limitMs, next());
         messages = await pending;
       } catch (error) {
+        ok(codeOf(error) !== "TIMEOUT" || !isEarly(), "receive() timed out early");
         if (timeoutMs !== undefined && codeOf(error) === "TIMEOUT" && this.#isOpen) continue;
         if (error !== signal.reason && codeOf(error) !== "TIMEOUT") model.failures.ofCall("receive", error);
       }
       if (messages === undefined) return;
+      ok(messages.length <= BATCH_MESSAGES, `batchReceive() returned ${messages.length} messages`);
+      const isFull = ack !== "list" || messages.length >= Math.min(BATCH_MESSAGES, program.consumer.queueSize);
+      ok(isFull || !isEarly(), "batchReceive() returned before it was full or due");
       // An idle application polls less and less often, which keeps long waits cheap.
       idleRounds = messages.length === 0 ? idleRounds + 1 : 0;
       if (idleRounds > 2) await sleep(Math.min(2 ** idleRounds, 2 * pollIntervalMs(program)));
@@ -240,7 +256,10 @@ export class ConsumerApplication implements Application {
       } else succeeded.push({ message, m });
     }
     const list = succeeded.map(({ message }) => message);
-    const acknowledged = this.#acknowledge(succeeded).catch((error: unknown) => this.#recover(list, error));
+    const acknowledged = this.#acknowledge(succeeded).then(
+      () => this.#context.check(() => succeeded.map(({ m }) => model.acknowledgementResolved(m))),
+      (error: unknown) => this.#recover(list, error),
+    );
     if (ack === "transaction" || forwards) await acknowledged;
     for (const { m } of succeeded) model.processed(m);
     // An abort redelivers at once, so a long fault would otherwise cause thousands of attempts.

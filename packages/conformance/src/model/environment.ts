@@ -1,4 +1,4 @@
-import type { Program, StepOf } from "./program.ts";
+import type { Layout, LayoutChange } from "./program.ts";
 
 /** The broker and the machine that a program runs on. */
 export interface Environment {
@@ -13,7 +13,7 @@ export interface Environment {
   /** Set if the process runs this program alone, on virtual time. */
   readonly simulation?: Simulation;
   /** Creates the topic if it is partitioned or scalable. */
-  createTopic(topic: string, program: Program): Promise<void>;
+  createTopic(topic: string, layout: Layout): Promise<void>;
   /** Whether everything is acknowledged, optionally except for entries that the transaction buffer still hides. */
   isBacklogEmpty(topic: string, ignoresHidden: boolean): Promise<boolean>;
   /** Whether the broker has stopped dispatching through a fault of its own. */
@@ -24,7 +24,7 @@ export interface Environment {
   /** Calls `onStopping` as the broker goes down, and resolves when it is back. */
   restart(onStopping: () => void): Promise<void>;
   /** Resolves with a description of the change. */
-  changeLayout(topic: string, step: StepOf<"split">): Promise<string>;
+  changeLayout(topic: string, step: LayoutChange): Promise<string>;
   /** Describes the topic's cursors for a failure report. */
   describe(topic: string): Promise<string>;
   /** Frees the broker's memory after the program. */

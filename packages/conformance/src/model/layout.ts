@@ -1,10 +1,10 @@
 import { type PulsarAdmin, PulsarAdminError } from "@pulsewire/admin";
 import { createScalable } from "../suite/scalable-traffic.ts";
-import type { Program, StepOf } from "./program.ts";
+import type { Layout, LayoutChange } from "./program.ts";
 
 /** Creates a program's scalable topic, or the classic topic that it will migrate. */
-export async function createScalableTopic(admin: PulsarAdmin, topic: string, program: Program): Promise<void> {
-  const { segments, partitions } = program;
+export async function createScalableTopic(admin: PulsarAdmin, topic: string, layout: Layout): Promise<void> {
+  const { segments, partitions } = layout;
   const classic = topic.replace("topic:", "persistent:");
   if (segments) await createScalable(admin, topic, segments);
   else if (partitions > 0) await admin.topics.createPartitionedTopic(classic, partitions);
@@ -12,7 +12,7 @@ export async function createScalableTopic(admin: PulsarAdmin, topic: string, pro
 }
 
 /** Performs the step if the layout allows it. Otherwise it migrates a classic topic, or splits a segment. */
-export async function changeLayout(admin: PulsarAdmin, topic: string, { op, index }: StepOf<"split">): Promise<string> {
+export async function changeLayout(admin: PulsarAdmin, topic: string, { op, index }: LayoutChange): Promise<string> {
   const { scalableTopics } = admin;
   const metadata = await scalableTopics.getMetadata(topic).catch((error: unknown) => {
     if (!(error instanceof PulsarAdminError && error.code === "NOT_FOUND")) throw error;

@@ -1,9 +1,12 @@
 import { ok } from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import type { Message, MessageId } from "@pulsewire/client";
+import type { CommandAck } from "@pulsewire/protocol";
+import { ACK_TIMEOUT_MS, MAX_REDELIVERIES, NACK_DELAY_MS } from "./client-options.ts";
 import { type Closing, codeOf, Failures } from "./failures.ts";
 import { createValue } from "./payload.ts";
 import {
+  hasBatchIndexAck,
   hasDeadLetters,
   isScalable,
   isShared,
@@ -13,11 +16,15 @@ import {
   type Program,
   type StepOf,
 } from "./program.ts";
+import { covers, entryOf } from "./wire.ts";
 
 /** Apache Pulsar delivers a delayed message up to one tick of its timer early. */
 export const DELAY_TICK_MS = 100;
 /** Programs for scalable topics run on the shared broker, whose tick is this many times longer. */
 const SHARED_TICK_FACTOR = 10;
+/** In the simulation, a frame reaches the broker within this time. */
+const MAX_LATENCY_MS = 50;
+const DEFAULT_ACK_GROUP_MS = 100;
 
 export interface ModelTransaction {
   /** "unknown" lasts from the call of `commit()` until a result or a delivery shows the outcome. */
@@ -49,6 +56,10 @@ export interface Tracked {
   state: "due" | "received" | "processed" | "settled";
   /** The id of its first delivery. */
   id?: MessageId;
+  /** The monotonic times of its deliveries from the original topic. */
+  readonly receivedAtMs: number[];
+  processedAtMs?: number;
+  isAcknowledgedOnWire?: boolean;
   hasFailed?: boolean;
   mayBeStoredTwice?: boolean;
   mayBeRedelivered?: boolean;
@@ -60,6 +71,8 @@ export interface Tracked {
 /** Says what must arrive, what may arrive and in which order. Its methods throw when a guarantee is broken. */
 export class Model {
   readonly messages: Tracked[] = [];
+  /** The entries that the broker has sent to a consumer or reader. */
+  readonly deliveredEntries: Set<string> = new Set();
   readonly failures: Failures;
   readonly #program: Program;
   /** By `mostBits:leastBits`. */
@@ -92,6 +105,11 @@ export class Model {
 
   get hadFault(): boolean {
     return this.#hadFault;
+  }
+
+  /** Whether times and counts are exact, because only the application's own requests have caused redeliveries. */
+  get isUndisturbed(): boolean {
+    return this.#program.broker === "simulated" && !this.#hadFault && !this.#hasRewound && !this.#hasReleasedChunks;
   }
 
   /** Whether a transaction may be hiding the messages behind its own. */
@@ -133,6 +151,7 @@ export class Model {
       transaction,
       source,
       sentAt,
+      receivedAtMs: [],
       send: "pending",
       state: "due",
     };
@@ -145,6 +164,7 @@ export class Model {
     ok(m.timedOutBefore === undefined, `#${m.n} was confirmed although #${m.timedOutBefore?.n} timed out before it`);
     m.send = "stored";
     if (id.entryId >= 0) m.receipt = { id, at: Date.now() };
+    this.#checkPosition(m);
   }
 
   /** @param closing names what was closing at the call */
@@ -153,6 +173,10 @@ export class Model {
     ok(outcome !== "rejected" || m.id === undefined, `#${m.n} was delivered although send() rejected`);
     m.send = outcome === "rejected" ? "rejected" : "unknown";
     if (outcome !== "timedOut") return;
+    const isOverdue = (x: Tracked): boolean =>
+      x.producer === m.producer && Date.now() - x.sentAt >= this.#program.client.sendTimeoutMs - 1;
+    const isExact = this.#program.broker === "simulated" && m.transaction === undefined;
+    ok(!isExact || this.messages.some(isOverdue), `#${m.n} timed out before the send timeout`);
     for (const later of this.messages.slice(m.n + 1)) {
       const hasSamePartition = this.#program.partitions === 0 || (m.spec.key !== null && later.spec.key === m.spec.key);
       const isBehind = later.producer === m.producer && later.transaction === m.transaction && hasSamePartition;
@@ -209,6 +233,9 @@ export class Model {
     }
     ok(!m.isFinished, `#${m.n} was redelivered although it was acknowledged before a draining close`);
     m.id ??= id;
+    this.#checkPosition(m);
+    this.#checkRedeliveryDelay(m, id);
+    m.receivedAtMs.push(performance.now());
     this.#checkOnlyResult(m);
     // Apache Pulsar can dispatch an entry from a Key_Shared replay queue twice. A requested redelivery would be counted.
     const { broker, consumer } = this.#program;
@@ -249,6 +276,25 @@ export class Model {
 
   processed(m: Tracked): void {
     if (m.state === "received") m.state = "processed";
+    m.processedAtMs = performance.now();
+  }
+
+  /** An acknowledgement of the subscription is on the wire. */
+  acknowledgementSent(command: CommandAck): void {
+    for (const m of this.messages) {
+      const id = m.id ?? m.receipt?.id;
+      if (id === undefined || !covers(command, id)) continue;
+      m.isAcknowledgedOnWire = true;
+      const mayBeUnseen = !isExpected(m) || m.mayBeStoredTwice || this.#lackedSchema;
+      ok(m.id !== undefined || mayBeUnseen, `#${m.n} is acknowledged although the application has not seen it`);
+    }
+  }
+
+  /** `acknowledge()` has resolved. With `ackReceiptEnabled`, that means that the broker has it. */
+  acknowledgementResolved(m: Tracked): void {
+    const { ackReceipt, batchIndexAck } = this.#program.consumer;
+    const isDue = ackReceipt && this.isUndisturbed && (batchIndexAck || m.producer.batching === "off") && !m.hasFailed;
+    ok(!isDue || m.isAcknowledgedOnWire, `acknowledging #${m.n} resolved before the broker was told`);
   }
 
   /** An acknowledgement may fail with its connection, or conflict with that of another delivery. */
@@ -270,6 +316,7 @@ export class Model {
   deadLettered(message: Message<unknown>): void {
     const m = this.identify(message);
     this.#duringSeek?.add(m);
+    const mayTimeOut = this.#program.consumer.hasAckTimeout || this.#program.client.memoryLimitBytes > 0;
     // Redeliveries are counted per entry, so a failing message can take the rest of its batch along.
     const sharesCount = m.producer.batching !== "off" && this.#requests.length > 0;
     const mayHaveFailed = m.hasFailed || m.mayBeRedelivered || sharesCount || this.#lackedSchema;
@@ -278,6 +325,9 @@ export class Model {
     if (isWorker(this.#program)) {
       ok(m.hasFailed || this.#lackedSchema, `#${m.n} is a dead letter although no handler failed on it`);
       ok(message.properties["pw-reason"], `the dead letter of #${m.n} has no reason`);
+    } else if (this.isUndisturbed && isShared(this.#program) && m.producer.batching === "off" && !mayTimeOut) {
+      const count = m.receivedAtMs.length;
+      ok(count === MAX_REDELIVERIES + 1, `#${m.n} is a dead letter after ${count} deliveries`);
     }
     // It may be the copy of a delivery from before a seek.
     m.mayBeRedelivered ||= this.#hasRewound;
@@ -288,7 +338,8 @@ export class Model {
   /** The application asks for one message again, or for all that it has not acknowledged. */
   redeliveryRequested(id?: MessageId): void {
     this.#requests.push(id);
-    const { ack, count, batchIndexAck } = this.#program.consumer;
+    const { ack, count } = this.#program.consumer;
+    const batchIndexAck = hasBatchIndexAck(this.#program);
     // Without batch index acknowledgement, only this consumer knows which part of a batch is done, and only until the rest
     // is acknowledged. The rest of a list, or a dead letter, is acknowledged after this request.
     // So is a copy from an earlier request, which only an ordered subscription can recognize and drop.
@@ -320,7 +371,7 @@ export class Model {
     for (const m of this.messages) {
       m.mayBeStoredTwice ||=
         (m.send === "pending" || m.send === "unknown") && !deduplicates && m.transaction === undefined;
-      m.mayBeRedelivered ||= m.state !== "settled" || kind === "restart";
+      m.mayBeRedelivered ||= this.#isInFlight(m) || kind === "restart";
       m.isFinished &&= kind === "close";
     }
   }
@@ -332,7 +383,7 @@ export class Model {
     const isAlone = consumer.count === 1 && broker === "simulated" && !this.#hasRewound;
     const mustAcknowledge = how === "drain" && isAlone && this.#hadOnlyCloses;
     for (const m of mustAcknowledge ? this.messages : []) {
-      const isKnownToBroker = m.producer.batching === "off" || consumer.batchIndexAck;
+      const isKnownToBroker = m.producer.batching === "off" || hasBatchIndexAck(this.#program);
       m.isFinished ||= m.state === "processed" && isKnownToBroker && !m.hasFailed && !mayRepeat(m) && !m.source;
     }
     this.fault("close");
@@ -418,7 +469,54 @@ export class Model {
     }
     ok(hasValue(m, value), `#${m.n} has the wrong value`);
     ok((message.key ?? null) === m.spec.key, `#${m.n} has the wrong key`);
+    ok(message.eventTime === eventTimeOf(m), `#${m.n} has the wrong event time`);
     return m;
+  }
+
+  /** Whether the broker may have delivered the message, and may not have its acknowledgement yet. */
+  #isInFlight(m: Tracked): boolean {
+    const { broker, consumer } = this.#program;
+    if (m.state === "settled") return false;
+    if (broker !== "simulated" || this.failures.isDisrupted || this.#hasRewound) return true;
+    const id = m.id ?? m.receipt?.id;
+    if (id === undefined) return true;
+    if (!this.deliveredEntries.has(entryOf(id))) return false;
+    const sentByMs =
+      performance.now() - (m.source === undefined ? consumer.ackGroupMs : DEFAULT_ACK_GROUP_MS) - MAX_LATENCY_MS;
+    // An acknowledgement can wait for the rest of its batch, and that of an ordered worker also for earlier entries.
+    const waitsForEarlier = isWorker(this.#program) && this.#program.worker.isOrdered;
+    return this.messages.some((other) => {
+      const otherId = other.id ?? other.receipt?.id;
+      const isAwaited =
+        otherId !== undefined && (isSameEntry(id, otherId) || (waitsForEarlier && otherId.isBefore(id)));
+      return isAwaited && (other.hasFailed || mayRepeat(other) || (other.processedAtMs ?? Infinity) > sentByMs);
+    });
+  }
+
+  /** A receipt names the position that consumers see. The key decides the partition and, if asked, the batch. */
+  #checkPosition(m: Tracked): void {
+    const { key } = m.spec;
+    const id = m.receipt?.id;
+    if (id === undefined || this.#program.broker !== "simulated") return;
+    const isSame = m.id === undefined || m.id.equals(id) || m.mayBeStoredTwice;
+    ok(isSame, `#${m.n} has the receipt ${id.toString()}, but arrived as ${m.id?.toString()}`);
+    // Java's hash of a single character is its code.
+    const isRouted = key === null || id.partitionIndex < 0 || id.partitionIndex === key.charCodeAt(0) % 2;
+    ok(isRouted, `#${m.n} is in the wrong partition for its key`);
+    const isMixed = (other: Tracked): boolean =>
+      !!other.receipt && isSameEntry(other.receipt.id, id) && other.spec.key !== key;
+    ok(m.producer.batching === "Default" || !this.messages.some(isMixed), `#${m.n} shares its entry with another key`);
+  }
+
+  /** A request covers an entry or a partition, so its delay counts from the first delivery of any such message. */
+  #checkRedeliveryDelay(m: Tracked, id: MessageId): void {
+    const { onFailure, ack } = this.#program.consumer;
+    if (m.receivedAtMs.length === 0 || !this.isUndisturbed || ack === "transaction") return;
+    if (onFailure !== "nack" && onFailure !== "deadLetter" && onFailure !== "ackTimeout") return;
+    const covered = this.messages.filter((x) => x.id && (!isShared(this.#program) || isSameEntry(x.id, id)));
+    const waitedMs = performance.now() - Math.min(...covered.flatMap((x) => x.receivedAtMs));
+    const mayNack = onFailure !== "ackTimeout" || this.#lateRequests.length > 0;
+    ok(waitedMs >= (mayNack ? NACK_DELAY_MS : ACK_TIMEOUT_MS) - 1, `#${m.n} was redelivered after ${waitedMs} ms`);
   }
 
   /** A transaction that sends and acknowledges gives each stored message one result. */
@@ -484,6 +582,8 @@ export const isExpected = (m: Tracked): boolean =>
 /** Avro records are instances of a generated class. */
 export const hasValue = (m: Tracked, value: unknown): boolean =>
   isDeepStrictEqual(typeof value === "object" && !Buffer.isBuffer(value) ? { ...value } : value, m.value);
+
+export const eventTimeOf = ({ n }: Tracked): number | undefined => (n % 2 === 0 ? undefined : n);
 
 const mayRepeat = (m: Tracked): boolean => m.mayBeRedelivered === true || m.mayBeStoredTwice === true;
 const isRetry = (message: Message<unknown>): boolean => "RECONSUMETIMES" in message.properties;

@@ -6,7 +6,9 @@ import { type FrameAction, type ProxiedFrame, pass } from "../fault-proxy/frame-
 import { interleaveSends } from "../fault-proxy/interleave-sends.ts";
 import type { ProxiedConnection } from "../fault-proxy/proxied-connection.ts";
 import type { Context } from "./context.ts";
+import { FrameChecks } from "./frame-checks.ts";
 import type { StepOf } from "./program.ts";
+import { entryOf } from "./wire.ts";
 
 const LOGS_FRAMES = process.env["PULSEWIRE_MODEL_FRAMES"] === "1";
 const DIRECTIONS = ["toBroker", "toClient"] as const;
@@ -24,7 +26,6 @@ interface Loss extends StepOf<"loseCommand"> {
 export class Network {
   readonly #context: Context;
   readonly #proxy: FaultProxy;
-  readonly #deliveredEntries = new Set<string>();
   /** Connections that pass nothing more. */
   readonly #dead = new WeakSet<ProxiedConnection>();
   readonly #expired = new WeakSet<ProxiedConnection>();
@@ -41,15 +42,15 @@ export class Network {
   constructor(context: Context, proxy: FaultProxy) {
     this.#context = context;
     this.#proxy = proxy;
-    proxy.onFrame((frame) => this.#onFrame(frame));
+    const checks = context.environment.simulation && new FrameChecks(context);
+    proxy.onFrame((frame) => {
+      context.check(() => checks?.check(frame));
+      return this.#onFrame(frame);
+    });
     if (context.program.interleavesProducers) proxy.onFrame(interleaveSends());
     proxy.onConnection((connection) => {
       this.#applyStall(connection);
     });
-  }
-
-  get deliveredEntries(): number {
-    return this.#deliveredEntries.size;
   }
 
   cut(step: StepOf<"cut">): void {
@@ -112,11 +113,8 @@ export class Network {
       model.fault("disconnect");
       return { kind: "cut", bytes: 0 };
     }
-    if (LOGS_FRAMES) this.#context.log(`  ${connection.id} ${type} ${JSON.stringify(command.body, toLoggable)}`);
-    if (command.type === "MESSAGE") {
-      const { ledgerId, entryId } = command.body.messageId;
-      this.#deliveredEntries.add(`${ledgerId}:${entryId}`);
-    }
+    logFrame(frame, this.#context.log);
+    if (command.type === "MESSAGE") model.deliveredEntries.add(entryOf(command.body.messageId));
     if (command.type === "PRODUCER") this.#fencedProducers.delete(`${connection.id}/${command.body.producerId}`);
     const isDeadLetter = command.type === "PRODUCER" && command.body.topic.endsWith("-dead");
     for (const trigger of this.#triggers) {
@@ -175,6 +173,10 @@ function refuse({ type, command }: ProxiedFrame, how: Loss["how"]): Buffer | und
   if (how === "lost" || (how === "AuthorizationError" && type === "GET_LAST_MESSAGE_ID")) return undefined;
   const response = errorResponseFor(type, command.body, new ServerFailure(ServerError[how], "refused by the program"));
   return response && encodeCommand(response.type, response.body);
+}
+
+export function logFrame({ connection, command }: ProxiedFrame, log: (event: string) => void): void {
+  if (LOGS_FRAMES) log(`  ${connection.id} ${command.type} ${JSON.stringify(command.body, toLoggable)}`);
 }
 
 function toLoggable(key: string, value: unknown): unknown {

@@ -9,14 +9,19 @@ const CHUNK_EXPIRY_MS = 300;
 /** Outlasts any wait for a restart. */
 export const NO_TIMEOUT_MS = 3_600_000;
 
-type Generated<A> = A extends fc.Arbitrary<infer T> ? T : never;
+export type Generated<A> = A extends fc.Arbitrary<infer T> ? T : never;
 export type Program = Omit<Generated<typeof anyProgram>, "steps"> & {
   readonly steps: readonly Step[];
   /** "simulated" is the embedded broker on virtual time. */
   readonly broker: BrokerName | "simulated";
   /** Set for a scalable topic: its initial segments. With 0, it starts as a classic topic that a step may migrate. */
   readonly segments?: number;
+  /** Only the simulation varies them. By default, both are on. */
+  readonly brokerSettings?: BrokerSettings;
 };
+export type BrokerSettings = Generated<typeof brokerSettings>;
+export type Layout = Pick<Program, "segments"> & { readonly partitions: number };
+export type LayoutChange = Pick<StepOf<"split">, "op" | "index">;
 export type Step = Generated<typeof step> | Generated<typeof layoutStep>;
 export type StepOf<Op extends Step["op"]> = Step extends infer S
   ? S extends { op: infer Ops }
@@ -29,11 +34,16 @@ export type MessageSpec = Generated<typeof message>;
 export type ProducerSpec = Generated<typeof producer>;
 
 // Every choice shrinks to its first value, so that one is the simplest. Repeating a value makes it more likely.
-const pick = fc.constantFrom;
-const flag = pick(false, true);
-const seldom = pick(false, false, false, true);
-const weighted = <T>(weight: number, arbitrary: fc.Arbitrary<T>) => ({ weight, arbitrary });
+export const pick = fc.constantFrom;
+export const flag = pick(false, true);
+export const seldom = pick(false, false, false, true);
+export const weighted = <T>(weight: number, arbitrary: fc.Arbitrary<T>) => ({ weight, arbitrary });
 const around = (bytes: number) => fc.integer({ min: bytes - 200, max: bytes + 20 });
+
+export const brokerSettings = fc.record({
+  batchIndexAckEnabled: pick(true, false),
+  transactionCoordinatorEnabled: pick(true, false),
+});
 
 const message = fc.record({
   bytes: fc.oneof(
@@ -226,8 +236,13 @@ export function isShared({ consumer: { type } }: Program): boolean {
   return type === "Shared" || type === "Key_Shared";
 }
 
-export function isScalable(program: Program): boolean {
+export function isScalable(program: Layout): boolean {
   return program.segments !== undefined;
+}
+
+/** Whether the broker learns which messages of a batch are acknowledged. */
+export function hasBatchIndexAck({ consumer, brokerSettings }: Program): boolean {
+  return consumer.batchIndexAck && brokerSettings?.batchIndexAckEnabled !== false;
 }
 
 export function isWorker({ consumer }: Program): boolean {

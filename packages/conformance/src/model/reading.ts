@@ -1,4 +1,4 @@
-import { ok } from "node:assert/strict";
+import { deepEqual, ok } from "node:assert/strict";
 import {
   type Message,
   MessageId,
@@ -103,10 +103,13 @@ export class Reading {
     );
     if (table === undefined) return undefined;
     if (!isStale) model.checkTable(table, initial);
+    const mirror = new Map<string, unknown>();
+    table.forEachAndListen(({ key, value }) => (value === null ? mirror.delete(key) : mirror.set(key, value)));
     return new Reading(context, service, table, async () => {
       const readable = model.readable();
       await service.call("refresh", (call) => table.refresh(call), PROGRESS_TIMEOUTS);
       if (!isStale) model.checkTable(table, readable);
+      deepEqual(mirror, new Map(table), "a table view's listener has missed a change");
       return true;
     });
   }
@@ -130,6 +133,7 @@ export class Reading {
       ...(step.how === "listener" && { readerListener: onMessage }),
       topic: context.topic,
       receiverQueueSize: step.queueSize,
+      properties: { queueSize: String(step.queueSize) },
       startMessageIdInclusive: step.isInclusive,
     };
     const reader: (Reader<unknown> & Seekable) | undefined = await service.attempt(

@@ -3,6 +3,7 @@ import { PulsarAdmin } from "@pulsewire/admin";
 import type { OwnBroker } from "../broker/broker-adapter.ts";
 import { reportTopic } from "../suite/topic-report.ts";
 import { isBacklogEmpty, isCursorStalled } from "./admin.ts";
+import type { Deployment } from "./deployment/program.ts";
 import { changeLayout, createScalableTopic } from "./layout.ts";
 import { isScalable, type Program } from "./program.ts";
 import type { RestartBarrier } from "./restart-barrier.ts";
@@ -16,7 +17,7 @@ const STUCK_AFTER_MS = 60_000;
  * @param barrier needed if the program restarts the broker
  */
 export async function runOnRealTime(
-  program: Program,
+  program: Program | Deployment,
   { serviceUrl, adminUrl }: Pick<OwnBroker, "serviceUrl" | "adminUrl">,
   barrier?: RestartBarrier,
 ): Promise<void> {

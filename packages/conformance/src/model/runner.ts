@@ -7,6 +7,8 @@ import { namespaceOf } from "./admin.ts";
 import { Calls } from "./calls.ts";
 import { SUBSCRIPTION } from "./client-options.ts";
 import type { Context } from "./context.ts";
+import type { Deployment } from "./deployment/program.ts";
+import { runDeployment } from "./deployment/runner.ts";
 import type { Environment } from "./environment.ts";
 import { at, Instance } from "./instance.ts";
 import { Model } from "./model.ts";
@@ -44,7 +46,8 @@ const NEEDS_PRODUCERS: readonly Step["op"][] = [
 ];
 
 /** Runs a program on new topics. Rejects with the broken guarantee, the broker's state and a log of events. */
-export async function runProgram(program: Program, environment: Environment): Promise<void> {
+export async function runProgram(program: Program | Deployment, environment: Environment): Promise<void> {
+  if ("instances" in program) return await runDeployment(program, environment);
   await using proxy = await startFaultProxy({ target: environment.serviceUrl });
   await new Runner(program, environment, proxy).run();
 }
@@ -141,7 +144,7 @@ class Runner implements Context {
   }
 
   get #progress(): number {
-    return this.model.progress + this.#network.deliveredEntries;
+    return this.model.progress + this.model.deliveredEntries.size;
   }
 
   /** Waits for a step, but rejects as soon as it is stuck or anything fails in the background. */

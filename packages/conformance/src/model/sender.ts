@@ -1,3 +1,4 @@
+import { ok } from "node:assert/strict";
 import {
   type BulkProducer,
   type MessageId,
@@ -8,7 +9,7 @@ import {
 } from "@pulsewire/client";
 import { producerOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
-import type { ModelTransaction, Tracked } from "./model.ts";
+import { eventTimeOf, type ModelTransaction, type Tracked } from "./model.ts";
 import { withReuse } from "./payload.ts";
 import type { MessageSpec, ProducerSpec } from "./program.ts";
 import { type CloseMethod, CREATE_TIMEOUTS, type Service } from "./service.ts";
@@ -24,6 +25,7 @@ export class Sender {
   readonly #spec: ProducerSpec;
   readonly #context: Context;
   readonly #service: Service;
+  readonly #sent: Tracked[] = [];
   #isClosing = false;
 
   private constructor(context: Context, service: Service, spec: ProducerSpec, producer: BulkProducer<unknown>) {
@@ -66,6 +68,7 @@ export class Sender {
   ): Promise<void> {
     const { model, calls, check } = this.#context;
     const m = model.sending(spec, this.#spec, { transaction: transaction?.model, source });
+    this.#sent.push(m);
     const closing = this.#closing(isAwaited);
     const sent = calls.run(this.#service, `sending #${m.n}`, this.#limitMs, ({ signal }) =>
       this.#publish(m, undefined, { transaction: transaction?.real, signal }),
@@ -110,8 +113,14 @@ export class Sender {
   }
 
   async flush(): Promise<void> {
+    const { model } = this.#context;
+    const earlier = [...this.#sent];
     const flushed = this.#context.calls.run(this.#service, "flush", this.#limitMs, (call) => this.producer.flush(call));
-    await flushed.catch((error: unknown) => this.#context.model.failures.ofCall("flush", error));
+    await flushed.catch((error: unknown) => model.failures.ofCall("flush", error));
+    if (!model.isUndisturbed || model.failures.isDisrupted) return;
+    await new Promise((resolve) => setImmediate(resolve));
+    const left = earlier.find((m) => m.send === "pending" && m.transaction === undefined);
+    ok(left === undefined, `flush() resolved while #${left?.n} is pending`);
   }
 
   close(how: CloseMethod): Promise<void> {
@@ -147,5 +156,10 @@ export class Sender {
 }
 
 function fieldsOf(m: Tracked): Omit<ProducerMessage<unknown>, "value"> & { readonly properties: { n: string } } {
-  return { key: m.spec.key ?? undefined, deliverAt: m.deliverAt, properties: { n: String(m.n) } };
+  return {
+    key: m.spec.key ?? undefined,
+    deliverAt: m.deliverAt,
+    eventTime: eventTimeOf(m),
+    properties: { n: String(m.n) },
+  };
 }

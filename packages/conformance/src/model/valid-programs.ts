@@ -2,6 +2,8 @@ import fc from "fast-check";
 import {
   anyProgram,
   BATCH_BYTES,
+  brokerSettings,
+  type Generated,
   isDisruptive,
   isScalable,
   isShared,
@@ -20,6 +22,26 @@ const MAX_REAL_WAIT_MS = 4000;
 
 export function programs(broker: Program["broker"]): fc.Arbitrary<Program> {
   return anyProgram.map((program) => finish({ ...program, broker }));
+}
+
+/** Each simulated program has its own broker, so the broker's settings vary too. */
+export function simulatedPrograms(drafts: fc.Arbitrary<Generated<typeof anyProgram>>): fc.Arbitrary<Program> {
+  return fc.tuple(drafts, brokerSettings).map(([draft, settings]) => {
+    const { steps, consumer } = draft;
+    const acksInTransactions = consumer.ack === "transaction" || consumer.onFailure === "abort";
+    const hasTransactions = acksInTransactions || steps.some(({ op }) => op === "sendInTransaction");
+    // Without batch index acknowledgement, a batch stays in the backlog unless one consumer sees all its commits.
+    const faults = ["close", "cut", "unload", "restart", "seek"];
+    const mayMissCommits = consumer.count > 1 || steps.some((one) => isDisruptive(one) || faults.includes(one.op));
+    return finish({
+      ...draft,
+      broker: "simulated",
+      brokerSettings: {
+        batchIndexAckEnabled: settings.batchIndexAckEnabled || (acksInTransactions && mayMissCommits),
+        transactionCoordinatorEnabled: settings.transactionCoordinatorEnabled || hasTransactions,
+      },
+    });
+  });
 }
 
 /**
@@ -74,7 +96,6 @@ function withValidWorker(program: Program): Program {
   consumer.queueSize ||= 1;
   worker.isOrdered &&= consumer.type !== "Shared";
   worker.hasBatches &&= !worker.isOrdered;
-  if (worker.isOrdered && !isShared(program)) consumer.concurrency = 1;
   if (worker.retryMode === "retryTopic" && consumer.topics !== "one") worker.retryMode = "nack";
   const canNack = isShared(program) && consumer.topics !== "polledPattern";
   if (worker.isOrdered || (worker.retryMode === "nack" && !canNack)) worker.retryMode = "inline";

@@ -12,7 +12,7 @@ import type { Sender } from "./sender.ts";
 import { type CloseMethod, CREATE_TIMEOUTS, type Service } from "./service.ts";
 import { misbehave, UserCodeError } from "./user-code.ts";
 
-type Attempt = Omit<WorkerContext<unknown>, "message">;
+type Attempt = Pick<WorkerContext<unknown>, "attempt" | "signal">;
 
 const handlerStore = new AsyncLocalStorage<true>();
 

@@ -4,13 +4,14 @@ import { simulate } from "./simulate.ts";
 import { equal } from "node:assert/strict";
 import { checkPrograms } from "../model/check-programs.ts";
 import type { Program } from "../model/program.ts";
-import { programs } from "../model/valid-programs.ts";
+import type { Deployment } from "../model/deployment/program.ts";
+import { programsOf } from "./kinds.ts";
 
-const FIXED_SEEDS = 300;
+const FIXED_SEEDS = 540;
 /** One program in this many runs twice, to check that its seed replays it exactly. */
 const REPLAY_INTERVAL = 25;
 
-async function run(program: Program, seed: number): Promise<void> {
+async function run(program: Program | Deployment, seed: number): Promise<void> {
   if (seed % REPLAY_INTERVAL !== 0) return await simulate(program, seed);
   const logs = [[], []] as string[][];
   for (const log of logs) await simulate(program, seed, (event) => log.push(event));
@@ -20,7 +21,7 @@ async function run(program: Program, seed: number): Promise<void> {
 try {
   await checkPrograms({
     name: "the simulation",
-    programs: programs("simulated"),
+    programs: programsOf,
     fixedSeeds: FIXED_SEEDS,
     workers: 1,
     run,

@@ -7,6 +7,8 @@ import { compressionRegistry } from "@pulsewire/protocol";
 import { seededRandom } from "../fault-proxy/random-faults.ts";
 import { namespaceOf } from "../model/admin.ts";
 import { SUBSCRIPTION } from "../model/client-options.ts";
+import type { Deployment } from "../model/deployment/program.ts";
+import { loadSchemas } from "../model/deployment/values.ts";
 import type { Simulation } from "../model/environment.ts";
 import { formats } from "../model/payload.ts";
 import { MAX_MESSAGE_BYTES, type Program, pollIntervalMs } from "../model/program.ts";
@@ -17,6 +19,7 @@ const LOW_SIZES = { minBytes: 2048, bytesPerTurn: 4096 };
 
 // Loading a module takes real time, which a program must never wait for.
 await Promise.all([compressionRegistry.load("ZSTD"), formats.avro.schema.load?.(), formats.json.schema.load?.()]);
+await loadSchemas();
 
 // Most errors are expected, and their stacks are a tenth of the run time.
 if (process.env["PULSEWIRE_MODEL_SEEDS"] === undefined) Error.stackTraceLimit = 0;
@@ -33,7 +36,11 @@ for (const event of ["uncaughtException", "unhandledRejection", "warning"]) {
  * Runs a program on a new embedded broker, on virtual time and over sockets in memory. The same program and seed always
  * give the same run. Only one can run at a time.
  */
-export async function simulate(program: Program, seed: number, onEvent = (_event: string): void => {}): Promise<void> {
+export async function simulate(
+  program: Program | Deployment,
+  seed: number,
+  onEvent = (_event: string): void => {},
+): Promise<void> {
   const random = seededRandom(seed);
   const simulation: Simulation = {
     countSocketsTo: (url) => countSocketsTo(Number(url.slice(url.lastIndexOf(":") + 1))),
@@ -45,7 +52,7 @@ export async function simulate(program: Program, seed: number, onEvent = (_event
   };
   current = simulation;
   resetNetwork(random);
-  Object.assign(largePayloads, program.client.hasLargeMessages ? LOW_SIZES : DEFAULT_SIZES);
+  Object.assign(largePayloads, "client" in program && program.client.hasLargeMessages ? LOW_SIZES : DEFAULT_SIZES);
   largePayloads.postToWorker = (job, respond) => {
     const timer = schedule(() => void runCompressionJob(job).then(respond), performance.now() + 150 * random() ** 3);
     return () => clearTimeout(timer as never);
@@ -56,13 +63,14 @@ export async function simulate(program: Program, seed: number, onEvent = (_event
   );
 }
 
-async function run(program: Program, random: () => number, simulation: Simulation): Promise<void> {
+async function run(program: Program | Deployment, random: () => number, simulation: Simulation): Promise<void> {
   await using broker = await EmbeddedBroker.start({
     clock: remoteClock,
-    config: { maxMessageSizeBytes: MAX_MESSAGE_BYTES },
+    config: { maxMessageSizeBytes: MAX_MESSAGE_BYTES, ...program.brokerSettings },
   });
-  broker.createNamespace(namespaceOf(program.deduplication), {
-    deduplicationEnabled: program.deduplication,
+  const deduplicationEnabled = "instances" in program || program.deduplication;
+  broker.createNamespace(namespaceOf(deduplicationEnabled), {
+    deduplicationEnabled,
     retentionPolicies: { retentionTimeInMinutes: -1, retentionSizeInMB: -1 },
   });
   const subscriptionOf = async (topic: string) => broker.topics.get(topic).subscription(SUBSCRIPTION);
@@ -71,7 +79,7 @@ async function run(program: Program, random: () => number, simulation: Simulatio
     topicName: "t",
     random,
     toleranceMs: 50,
-    stuckAfterMs: 200_000 + 3 * pollIntervalMs(program),
+    stuckAfterMs: 200_000 + ("instances" in program ? 0 : 3 * pollIntervalMs(program)),
     simulation,
     createTopic: async (topic) => {
       if (program.partitions > 0) broker.createPartitionedTopic(topic, program.partitions);

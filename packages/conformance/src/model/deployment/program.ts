@@ -1,0 +1,191 @@
+import fc from "fast-check";
+import { brokerSettings, flag, type Generated, pick, seldom, weighted } from "../program.ts";
+
+export const CLOSE_TIMEOUT_MS = 60_000;
+export const HANDLER_TIMEOUT_MS = 2000;
+export const LARGE_BYTES = 8000;
+export const QUEUE_BYTES: number = 8 * LARGE_BYTES;
+/** Long enough to show whether other keys continue meanwhile. */
+const SLOW_WORK_MS = 7000;
+/** A draining close cannot wait for this retry. */
+const LONG_DELAY_MS = 70_000;
+/** These wait behind one slow update of their key. */
+const HOT_UPDATES = 120;
+
+/** A program in which instances of one worker join, leave and crash while they apply updates to a store. */
+export type Deployment = Omit<Generated<typeof anyDeployment>, "steps"> & {
+  readonly steps: readonly Step[];
+  /** Set for a scalable topic: its initial segments. */
+  readonly segments?: number;
+};
+export type Step = Generated<typeof step> | Generated<typeof layoutStep> | Generated<typeof flood>;
+export type UpdateSpec = Generated<typeof update>;
+export type InstanceSpec = Generated<typeof instance>;
+
+const rarely = <T>(usual: T, odds: number, ...others: T[]): fc.Arbitrary<T> =>
+  fc.oneof({ withCrossShrink: true }, weighted(odds, fc.constant(usual)), weighted(1, pick(...others)));
+const index = fc.nat(5);
+
+const update = fc.record({
+  key: pick("a", "b", "c", "d", "e"),
+  usesSecondTopic: seldom,
+  workMs: fc.oneof({ withCrossShrink: true }, weighted(60, pick(0, 5, 30, 30, 200)), weighted(1, pick(SLOW_WORK_MS))),
+  /** The number of calls that throw. */
+  failures: rarely<number | "all" | "nonRetriable">(0, 6, 1, 1, 2, "all", "nonRetriable"),
+  bytes: rarely(10, 30, LARGE_BYTES),
+});
+
+const instance = fc.record({
+  /** A broker orders Failover consumers by name. */
+  name: pick("m", "a", "z"),
+  /** The fields of its schema, compared with the publisher's. */
+  fields: pick("same", "fewer", "more"),
+  isSlow: seldom,
+  /** How long its handler takes to return once its signal has aborted. */
+  cleanupMs: pick(0, 0, 1500),
+});
+
+const publish = fc.record({
+  op: pick("publish"),
+  updates: fc.array(update, { minLength: 1, maxLength: 14, size: "max" }),
+  /** With a gap, they are sent three at a time while the following steps run. */
+  gapMs: pick(0, 0, 10, 300),
+});
+const pause = fc.record({ op: pick("sleep"), ms: pick(20, 3, 100, 100, 400, 1200, 6000) });
+
+const gracefulStep = fc.oneof(
+  weighted(8, publish),
+  weighted(7, pause),
+  weighted(3, fc.record({ op: pick("join"), instance })),
+  // "restart" stops an instance and then starts one. "deploy" replaces each instance, and starts the new one first.
+  weighted(
+    6,
+    fc.record({ op: pick("leave", "restart", "restart", "deploy"), how: pick("worker", "client"), index, instance }),
+  ),
+  weighted(1, fc.record({ op: pick("settle") })),
+  weighted(1, fc.record({ op: pick("storeOutage"), ms: pick(300, 3000) })),
+);
+
+const step = fc.oneof(
+  weighted(26, gracefulStep),
+  weighted(3, fc.record({ op: pick("leave", "restart"), how: pick("crash", "crash", "force"), index, instance })),
+  weighted(4, fc.record({ op: pick("cut"), at: pick("now", "now", "ACK", "SEND", "SEND_RECEIPT"), index })),
+  // The longest outlasts the send timeout of a retry or dead letter.
+  weighted(1, fc.record({ op: pick("outage"), ms: pick(300, 3000, 40_000), index })),
+  weighted(3, fc.record({ op: pick("unload", "unload", "unload", "restartBroker"), index })),
+  weighted(1, fc.record({ op: pick("pause", "pause", "resume"), index })),
+);
+
+const layoutStep = fc.record({ op: pick("split", "merge"), index });
+
+/** Publishes several times as many bytes as an instance may hold, while the store is down. */
+const flood = fc.record({
+  op: pick("flood"),
+  outageMs: pick(3000, 300),
+  workMs: pick(0, 30),
+  /** Small updates make the receiver queue grow first. */
+  startsSmall: seldom,
+});
+
+const stepsOf = (one: fc.Arbitrary<Step>, maxLength = 12): fc.Arbitrary<Step[]> =>
+  fc.array(one, { maxLength, size: "max" });
+
+const anyDeployment = fc.record({
+  steps: fc
+    .tuple(publish, fc.oneof(stepsOf(gracefulStep), stepsOf(step), stepsOf(step)))
+    .map(([first, rest]): Step[] => [first, ...rest]),
+  instances: fc.array(instance, { minLength: 1, maxLength: 2 }),
+  topics: pick("one", "one", "list", "pattern"),
+  partitions: pick(0, 0, 1, 3),
+  schema: pick("json", "avro", "bytes"),
+  /** Whether an earlier release has created the retry and dead letter topics, with a field that is now gone. */
+  hasOldTopics: seldom,
+  brokerSettings,
+  producer: fc.record({ batching: pick("off", "Default", "Default", "KeyBased"), chunks: seldom, suppliesIds: seldom }),
+  worker: fc.record({
+    ordering: pick("none", "none", "key", "topic"),
+    type: pick("Shared", "Shared", "Key_Shared", "Failover"),
+    concurrency: pick(1, 2, 4),
+    batchSize: pick(undefined, undefined, 6),
+    retryMode: pick("inline", "nack", "retryTopic"),
+    maxAttempts: pick(3, 3, 4, 1),
+    retryDelayMs: pick(100, 100, 600, 1500, LONG_DELAY_MS),
+    hasTimeout: seldom,
+    maxMessagesPerSecond: rarely<number | undefined>(undefined, 3, 4, 20, 2.5),
+    queueSize: pick(undefined, undefined, 2),
+    ackGroupMs: pick(undefined, undefined, 0, 100),
+    ackReceipt: flag,
+  }),
+});
+
+export function deployments(): fc.Arbitrary<Deployment> {
+  const flooded = fc
+    .tuple(anyDeployment, flood, stepsOf(pause, 1))
+    .map(([program, first, rest]) => ({ ...program, steps: [first, ...rest] }));
+  const hotKey = fc.tuple(anyDeployment, update).map(([program, spec]): Deployment => {
+    const queued = { ...spec, bytes: 10, workMs: 0, failures: 0 } as const;
+    const updates = [
+      { ...queued, workMs: SLOW_WORK_MS } as const,
+      ...Array.from({ length: HOT_UPDATES }, () => queued),
+    ];
+    return { ...program, steps: [{ op: "publish", updates, gapMs: 0 }, ...program.steps.slice(0, 3)] };
+  });
+  return fc.oneof(weighted(27, anyDeployment), weighted(2, flooded), weighted(1, hotKey)).map(withValidOptions);
+}
+
+/** These run on real time and on a shared broker, so waits are short and nothing is unloaded or restarted. */
+export function scalableDeployments(): fc.Arbitrary<Deployment> {
+  return fc.tuple(anyDeployment, pick(1, 2), index, layoutStep).map(([program, segments, at, change]) => {
+    const steps = program.steps.slice(0, 8).flatMap((one): Step[] => {
+      if (one.op === "outage" || one.op === "unload" || one.op === "restartBroker") return [];
+      if (one.op === "sleep" && one.ms > 400) return [{ ...one, ms: 400 }];
+      if (one.op === "publish") return [{ ...one, updates: one.updates.map(withShortWork) }];
+      // A crashed instance keeps its segments for a minute, unless one of its name takes them.
+      return [one.op === "leave" ? { ...one, op: "restart" } : one];
+    });
+    steps.splice(1 + (at % steps.length), 0, change);
+    return withValidOptions({
+      ...program,
+      steps,
+      segments,
+      partitions: 0,
+      topics: "one",
+      hasOldTopics: false,
+      brokerSettings: { batchIndexAckEnabled: true, transactionCoordinatorEnabled: true },
+      producer: { ...program.producer, chunks: false },
+      worker: { ...program.worker, retryDelayMs: 100, hasTimeout: false, maxMessagesPerSecond: undefined },
+    });
+  });
+}
+
+const withShortWork = (spec: UpdateSpec): UpdateSpec => (spec.workMs > 30 ? { ...spec, workMs: 30 } : spec);
+
+/** Replaces the combinations that the API rejects or the guide warns of. */
+function withValidOptions(program: Deployment): Deployment {
+  const worker = { ...program.worker };
+  const producer = { ...program.producer };
+  let { steps, instances } = program;
+  if (worker.ordering !== "none") {
+    worker.type = worker.ordering === "key" ? "Key_Shared" : "Failover";
+    worker.retryMode = "inline";
+    worker.batchSize = undefined;
+  }
+  if (worker.retryMode === "retryTopic" && program.topics === "pattern") worker.retryMode = "nack";
+  if (worker.retryMode === "nack" && worker.type === "Failover") worker.type = "Shared";
+  if (worker.type === "Key_Shared" && producer.batching === "Default" && program.segments === undefined) {
+    // The broker routes a batch by its first key, so batches with several keys need a single instance.
+    instances = instances.slice(0, 1);
+    steps = steps.flatMap((one): Step[] => (one.op === "join" ? [] : ["how" in one ? { ...one, op: "restart" } : one]));
+  }
+  if (isFlooded(program)) producer.chunks = false;
+  return { ...program, steps, instances, worker, producer };
+}
+
+export function isFlooded({ steps }: Deployment): boolean {
+  return steps[0]?.op === "flood";
+}
+
+/** Returns the delay that follows a failed attempt. */
+export function retryDelayMs({ worker }: Deployment, attempt: number): number {
+  return worker.retryDelayMs * Math.min(2 ** (attempt - 1), 3);
+}

@@ -1,0 +1,275 @@
+import type { Message, MessageId } from "@pulsewire/client";
+import type { CommandAck } from "@pulsewire/protocol";
+import type { Environment } from "../environment.ts";
+import { covers, entryOf } from "../wire.ts";
+import { CLOSE_TIMEOUT_MS, type Deployment, retryDelayMs, type UpdateSpec } from "./program.ts";
+import { schemaOf, toValue } from "./values.ts";
+
+/** The seven promises of docs/workers.md. */
+export type WorkerPromise = "order" | "restart" | "identity" | "attempts" | "storage" | "isolation" | "limits";
+
+/** A reconnect, a Failover switch and a tick of the broker's delayed delivery all fit into this time. */
+export const QUIET_MS = 4000;
+
+export interface Update {
+  readonly n: number;
+  readonly spec: UpdateSpec;
+  readonly topic: string;
+  readonly text: string;
+  readonly calls: Call[];
+  /** Its first `context.id`. */
+  id?: string | undefined;
+  position?: MessageId;
+  deadLetters: number;
+  /** An instance lost it before it was safe, and the backlog has not been zero since. */
+  mayRepeat: boolean;
+  /** Its attempt count was on the broker, or on its way there, during a fault. */
+  mayLoseCount: boolean;
+}
+
+/** One update's part in a handler call. */
+export interface Call {
+  readonly update: Update;
+  readonly instance: { readonly lostAtMs: readonly number[] };
+  readonly attempt: number;
+  readonly startMs: number;
+  /** "exhausted" is a failure that must end in a dead letter. */
+  result: "running" | "applied" | "failed" | "exhausted" | "aborted";
+  /** A handler can outlast its signal. */
+  hasReturned?: boolean;
+  endMs: number;
+  /** Orders the calls that end at the same time. */
+  endIndex: number;
+}
+
+const isFinal = ({ result }: Call): boolean => result === "applied" || result === "exhausted";
+const isApplied = ({ result }: Call): boolean => result === "applied";
+const isRunning = ({ result }: Call): boolean => result === "running";
+const isFailure = ({ result }: Call): boolean => result === "failed" || result === "exhausted";
+const lastWriteOf = ({ calls }: Update): Call | undefined =>
+  calls.filter(isApplied).sort((a, b) => b.endIndex - a.endIndex)[0];
+export const failuresOf = ({ calls }: Update): number => calls.filter(isFailure).length;
+
+/** The user's database. It records what the handlers of all instances do, and checks the promises against that. */
+export class Store {
+  readonly updates: Update[] = [];
+  /** The first violation of each promise. The program continues, so that one does not hide the others. */
+  readonly violations: Map<WorkerPromise, string> = new Map();
+  downUntilMs = 0;
+  readonly #program: Deployment;
+  readonly #toleranceMs: number;
+  readonly #log: (event: string) => void;
+  #endedCalls = 0;
+
+  constructor(program: Deployment, { toleranceMs }: Environment, log: (event: string) => void) {
+    this.#program = program;
+    this.#toleranceMs = toleranceMs;
+    this.#log = log;
+  }
+
+  get unfinished(): Update[] {
+    return this.updates.filter(
+      ({ calls, deadLetters }) => calls.some(isRunning) || (deadLetters === 0 && !calls.some(isApplied)),
+    );
+  }
+
+  /** How long an acknowledgement may take to reach the broker. */
+  get acknowledgementMs(): number {
+    return (this.#program.worker.ackGroupMs ?? 0) + this.#toleranceMs;
+  }
+
+  check(promise: WorkerPromise, holds: boolean, problem: string): void {
+    if (holds || this.violations.has(promise)) return;
+    this.#log(`VIOLATION: ${problem}`);
+    this.violations.set(promise, problem);
+  }
+
+  add(spec: UpdateSpec, topic: string): Update {
+    const n = this.updates.length;
+    const text = `${n},`.padEnd(spec.bytes, "x");
+    const update = { n, spec, topic, text, calls: [], deadLetters: 0, mayRepeat: false, mayLoseCount: false };
+    this.updates.push(update);
+    return update;
+  }
+
+  identify(message: Message<unknown>, id: string | undefined): Update {
+    const update = this.updates[Number(message.properties["n"])] as Update;
+    update.position ??= message.messageId;
+    update.id ??= id;
+    this.check("identity", typeof id === "string", `#${update.n} has no id`);
+    this.check("identity", id === update.id, `#${update.n} had the id ${update.id}, and now has ${id}`);
+    const twin = this.updates.find((other) => other !== update && other.id === id);
+    this.check("identity", twin === undefined, `#${update.n} has the same id as #${twin?.n}`);
+    return update;
+  }
+
+  begin(update: Update, instance: Call["instance"], attempt: number): Call {
+    const startMs = performance.now();
+    const call: Call = { update, instance, attempt, startMs, result: "running", endMs: Infinity, endIndex: Infinity };
+    const isRepeat = update.calls.some((other) => isFinal(other) || isRunning(other));
+    this.check("restart", !isRepeat || update.mayRepeat, `#${update.n} runs again without a reason`);
+    this.#checkAttempt(call);
+    for (const other of this.#laneOf(update)) {
+      const isOvertaken = this.#precedes(other, update) && !other.calls.some(isFinal);
+      this.check("order", !isOvertaken, `#${update.n} overtakes #${other.n}`);
+      // Only a timeout frees the lane of a handler that has not returned.
+      const overlaps = other.calls.some((one) => one.instance === instance && !one.hasReturned && !isFailure(one));
+      this.check("order", !overlaps, `#${update.n} starts while #${other.n} is running`);
+    }
+    update.calls.push(call);
+    return call;
+  }
+
+  end(call: Call, result: Call["result"]): void {
+    call.result = result;
+    call.endMs = performance.now();
+    call.endIndex = this.#endedCalls++;
+  }
+
+  deadLettered(message: Message<unknown>, id: string): void {
+    const update = this.identify(message, id);
+    const { n, calls, text, spec } = update;
+    this.#log(`dead letter #${n}`);
+    const isExhausted = calls.some(({ result }) => result === "exhausted");
+    this.check("attempts", isExhausted, `#${n} is a dead letter after ${failuresOf(update)} failed calls`);
+    const exhausted = calls.filter(({ result }) => result === "exhausted").length;
+    this.check("attempts", ++update.deadLetters <= exhausted || update.mayRepeat, `#${n} has a dead letter too many`);
+    const sent = schemaOf(this.#program, "same").encode(toValue(this.#program, text));
+    this.check("storage", message.data.equals(sent) && message.key === spec.key, `the dead letter of #${n} is altered`);
+  }
+
+  /** A crash must not lose a message, so only a finished or copied one may be acknowledged. */
+  acknowledged(command: CommandAck): void {
+    for (const update of this.updates) {
+      if (update.position === undefined || !covers(command, update.position)) continue;
+      const isDone = update.calls.some(isFinal) || this.#mayHaveCopy(update);
+      this.check("restart", isDone, `#${update.n} is acknowledged before it is finished`);
+    }
+  }
+
+  /** An instance has lost the entries that were delivered to it. Only those that are not yet safe may repeat. */
+  lost(entries: ReadonlyMap<string, unknown>, mayLoseCounts: boolean): void {
+    const affected = this.updates.filter((update) => {
+      const wasHeld = update.position === undefined || entries.has(entryOf(update.position));
+      return (wasHeld || this.#mayHaveCopy(update)) && !this.#isSafe(update);
+    });
+    for (const update of affected) {
+      update.mayRepeat = true;
+      update.mayLoseCount ||= mayLoseCounts;
+    }
+  }
+
+  /** A broker that restarts may lose recent cursor updates. */
+  brokerRestarted(): void {
+    for (const update of this.updates) update.mayRepeat = update.mayLoseCount = true;
+  }
+
+  /** Whether a draining close must leave a message unfinished, because its retry is too late or its last. */
+  hasRetryBeyondClose(instance: Call["instance"]): boolean {
+    return this.updates.some(({ calls }) => {
+      const last = calls.findLast((call) => call.instance === instance && call.result !== "aborted");
+      if (last?.result !== "failed" || this.#program.worker.retryMode === "retryTopic") return false;
+      const { worker } = this.#program;
+      return last.attempt + 1 === worker.maxAttempts || worker.retryDelayMs > CLOSE_TIMEOUT_MS;
+    });
+  }
+
+  /** Call when every instance has had a free slot for {@link QUIET_MS}. Only a failure's own lane may still wait. */
+  checkQuiet(): void {
+    const isBusy = ({ calls }: Update): boolean =>
+      calls.some((call) => isRunning(call) || (call.result === "failed" && this.#waitMs(call) > -QUIET_MS));
+    const { ordering, retryMode, type } = this.#program.worker;
+    // Without ordering, an inline retry keeps its slot.
+    if (ordering === "none" && retryMode === "inline" && this.updates.some(isBusy)) return;
+    for (const update of this.unfinished) {
+      // On Key_Shared, a key runs one message at a time, also across topics and without ordering.
+      const hasSameKey = ({ spec }: Update): boolean => spec.key === update.spec.key;
+      const lane = type === "Key_Shared" ? this.updates.filter(hasSameKey) : this.#laneOf(update);
+      const { n, calls } = update;
+      if (isBusy(update) || lane.some(isBusy)) continue;
+      if (calls.some(isFinal)) this.check("storage", false, `the dead letter of #${n} is not stored`);
+      else this.check("isolation", false, `#${n} waits although nothing of its key or partition is running or failing`);
+    }
+  }
+
+  /** Call when everything is finished and the backlog is zero. */
+  settled(): void {
+    for (const update of this.updates) {
+      update.mayRepeat = false;
+      const write = lastWriteOf(update);
+      for (const newer of write === undefined ? [] : this.#laneOf(update)) {
+        // A dead letter has left the order.
+        const last = newer.deadLetters > 0 ? undefined : lastWriteOf(newer);
+        if (!write || !last || !this.#precedes(update, newer) || last.endIndex > write.endIndex) continue;
+        // No client can stop a write before the news of the loss has reached it.
+        const isNear = (ms: number): boolean => Math.abs(write.endMs - ms) < Math.min(this.#toleranceMs, 500);
+        const isRace = write.instance !== last.instance && isNear(last.endMs) && write.instance.lostAtMs.some(isNear);
+        this.check("order", isRace, `the store ends with #${update.n} in place of the newer #${newer.n}`);
+      }
+    }
+  }
+
+  #checkAttempt({ update, attempt, instance }: Call): void {
+    const { n, calls } = update;
+    const { retryMode, maxAttempts, type } = this.#program.worker;
+    const failures = failuresOf(update);
+    this.check("attempts", attempt <= failures + 1, `#${n} has attempt ${attempt} after ${failures} failed calls`);
+    this.check("storage", attempt <= maxAttempts || update.mayRepeat, `#${n} is retried after its last attempt`);
+    const previous = calls.findLast(isFailure);
+    if (previous === undefined || maxAttempts === 1 || calls.some(isFinal) || update.mayLoseCount) return;
+    const hasMoved = calls.some((call) => call.instance !== instance);
+    if (hasMoved && (update.mayRepeat || retryMode !== "retryTopic")) return;
+    const isNext = attempt === previous.attempt + 1;
+    this.check("attempts", isNext, `#${n} has attempt ${attempt} after attempt ${previous.attempt}`);
+    // A broker ignores delays on Failover, and a closing instance hands a short one over to the broker.
+    if (retryMode === "retryTopic" && (type === "Failover" || hasMoved)) return;
+    const earlyMs = this.#waitMs(previous);
+    this.check("attempts", earlyMs <= this.#toleranceMs, `#${n} is retried ${earlyMs} ms early`);
+  }
+
+  #waitMs({ endMs, attempt }: Call): number {
+    return endMs + retryDelayMs(this.#program, attempt) - performance.now();
+  }
+
+  #mayHaveCopy(update: Update): boolean {
+    return this.#program.worker.retryMode === "retryTopic" && failuresOf(update) > 0;
+  }
+
+  /** Whether its acknowledgement must have arrived. That can wait for its entry, and with ordering for earlier ones. */
+  #isSafe(update: Update): boolean {
+    const { position } = update;
+    const { worker, brokerSettings } = this.#program;
+    const isOrdered = worker.ordering !== "none";
+    const awaited = this.updates.filter((other) => {
+      if (other === update || position === undefined) return true;
+      if (other.position === undefined) return false;
+      if (entryOf(other.position) === entryOf(position)) return isOrdered || !brokerSettings.batchIndexAckEnabled;
+      return isOrdered && this.#sharesPartition(other, update) && other.position.isBefore(position);
+    });
+    return awaited.every(({ calls, mayRepeat, deadLetters }) => {
+      const last = calls.at(-1);
+      if (last === undefined || mayRepeat || !(isApplied(last) || deadLetters > 0)) return false;
+      return performance.now() - last.endMs > this.acknowledgementMs * (isApplied(last) ? 1 : 3);
+    });
+  }
+
+  /** Returns the updates that must stay in order with this one, including itself. */
+  #laneOf(update: Update): Update[] {
+    const { ordering } = this.#program.worker;
+    if (ordering === "none") return [];
+    // Only a key keeps its order across segments.
+    if (ordering === "key" || this.#program.segments !== undefined)
+      return this.updates.filter(({ topic, spec }) => topic === update.topic && spec.key === update.spec.key);
+    return this.updates.filter((other) => this.#sharesPartition(other, update));
+  }
+
+  #sharesPartition(a: Update, b: Update): boolean {
+    if (a.position === undefined || b.position === undefined || a.topic !== b.topic) return false;
+    return this.#program.partitions === 0 || a.position.partitionIndex === b.position.partitionIndex;
+  }
+
+  /** Key-based batching stores different keys in another order than they were sent. */
+  #precedes(a: Update, b: Update): boolean {
+    return a.spec.key === b.spec.key ? a.n < b.n : b.position !== undefined && !!a.position?.isBefore(b.position);
+  }
+}

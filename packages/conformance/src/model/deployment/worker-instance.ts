@@ -1,0 +1,360 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  type ClientOptions,
+  type Message,
+  type Producer,
+  PulsarClient,
+  type Worker,
+  type WorkerContext,
+  type WorkerSettings,
+} from "@pulsewire/client";
+import { type FaultProxy, startFaultProxy } from "../../fault-proxy/fault-proxy.ts";
+import { type FrameAction, type ProxiedFrame, pass } from "../../fault-proxy/frame-hook.ts";
+import { SUBSCRIPTION } from "../client-options.ts";
+import type { Environment } from "../environment.ts";
+import { codeOf } from "../failures.ts";
+import { logFrame } from "../network.ts";
+import { entryOf } from "../wire.ts";
+import {
+  CLOSE_TIMEOUT_MS,
+  type Deployment,
+  HANDLER_TIMEOUT_MS,
+  type InstanceSpec,
+  isFlooded,
+  LARGE_BYTES,
+  QUEUE_BYTES,
+  retryDelayMs,
+} from "./program.ts";
+import { type Call, failuresOf, type Store } from "./store.ts";
+import { schemaOf, takeText } from "./values.ts";
+
+/** The state that the instances of a deployment share. */
+export interface Shared {
+  readonly program: Deployment;
+  readonly environment: Environment;
+  readonly topic: string;
+  readonly store: Store;
+  readonly log: (event: string) => void;
+  /** Called when a handler starts or ends, and at each fault. */
+  readonly onActivity: () => void;
+}
+
+class NonRetriableError extends Error {}
+
+export function connect({ environment, log }: Shared, options: ClientOptions): PulsarClient {
+  const report = (text: string): void => void (text.includes("failed attempt") || log(`logged: ${text}`));
+  const logger = { debug: () => {}, info: () => {}, warn: report, error: report };
+  const backoff = { initialMs: 20, maxMs: 500, unreachableMaxMs: 500 };
+  return new PulsarClient({ ...options, logger, backoff }, { random: environment.random });
+}
+
+/** One process of the application: a client with a worker, behind a proxy of its own. */
+export class WorkerInstance {
+  readonly name: string;
+  /** The times at which it lost a connection or a partition. */
+  readonly lostAtMs: number[] = [];
+  worker: Worker | undefined;
+  /** The next frame of this type ends the connection. */
+  cutsAt: string | undefined;
+  readonly #shared: Shared;
+  readonly #spec: InstanceSpec;
+  readonly #proxy: FaultProxy;
+  readonly #client: PulsarClient;
+  readonly #running = new Set<readonly Call[]>();
+  readonly #startTimes: number[] = [];
+  /** For each consumer on the wire, the entries that it got, with the bytes that it still holds. */
+  readonly #delivered = new Map<string, Map<string, number>>();
+  /** When each entry was lost, unless it has been delivered again. */
+  readonly #lostEntries = new Map<string, number>();
+  #audit: Producer<Uint8Array> | undefined;
+  #outages = 0;
+  #lastMessageMs = 0;
+  #lastSendMs = Number.NEGATIVE_INFINITY;
+  #state: "running" | "closing" | "closed" | "crashed" = "running";
+
+  private constructor(shared: Shared, spec: InstanceSpec, name: string, proxy: FaultProxy) {
+    this.name = name;
+    this.#shared = shared;
+    this.#spec = spec;
+    this.#proxy = proxy;
+    this.#client = connect(shared, {
+      serviceUrl: proxy.serviceUrl,
+      ...(isFlooded(shared.program) && { memoryLimitBytes: 4 * LARGE_BYTES }),
+    });
+    proxy.onFrame((frame) => this.#onFrame(frame));
+    proxy.onConnection(({ id, closed }) => void closed.then(() => this.#state === "running" && this.#lose(`${id}/`)));
+  }
+
+  static async create(shared: Shared, spec: InstanceSpec, name: string): Promise<WorkerInstance> {
+    return new WorkerInstance(shared, spec, name, await startFaultProxy({ target: shared.environment.serviceUrl }));
+  }
+
+  /** Whether it has a reason to leave messages waiting. */
+  get isBusy(): boolean {
+    if (this.#state !== "running") return this.#state === "closing";
+    return (
+      this.#outages > 0 ||
+      this.worker?.isPaused !== false ||
+      this.#running.size >= this.#shared.program.worker.concurrency
+    );
+  }
+
+  async start(): Promise<void> {
+    const { program, topic, store } = this.#shared;
+    const { batchSize } = program.worker;
+    const options = this.#options();
+    this.#log("starts");
+    if (isFlooded(program)) this.#audit = await this.#client.createProducer({ topic: `${topic}-audit` });
+    try {
+      this.worker = await (batchSize === undefined
+        ? this.#client.createWorker({
+            ...options,
+            handler: (value, context) => this.#handle([value], [context.message], [context.id], context),
+          })
+        : this.#client.createWorker({
+            ...options,
+            batch: { maxMessages: batchSize, maxWaitMs: 30 },
+            handler: (values, context) => this.#handle(values, context.messages, context.ids ?? [], context),
+          }));
+    } catch (error) {
+      store.check("storage", codeOf(error) === "INVALID_CONFIGURATION", `${this.name} cannot start`);
+      throw error;
+    }
+  }
+
+  cut(): void {
+    this.#log("is disconnected");
+    this.#lose("");
+    this.#proxy.cutAll();
+  }
+
+  async outage(ms: number): Promise<void> {
+    this.#proxy.refuse(++this.#outages > 0);
+    this.cut();
+    await sleep(ms);
+    this.#proxy.refuse(--this.#outages > 0);
+    this.#shared.onActivity();
+  }
+
+  async stop(how: "worker" | "client" | "force" | "crash"): Promise<void> {
+    const { store, program, onActivity } = this.#shared;
+    if (this.#state === "closed" || this.#state === "crashed") return;
+    this.#log(`stops (${how})`);
+    const startMs = performance.now();
+    this.#state = how === "crash" ? "crashed" : "closing";
+    if (how === "crash") {
+      this.#proxy.refuse(true);
+      this.cut();
+      for (const calls of this.#running) this.#end(calls, "aborted");
+    }
+    if (how === "force") this.#lose("");
+    const options = how === "crash" || how === "force" ? { drain: false } : { timeoutMs: CLOSE_TIMEOUT_MS };
+    // The broker redelivers as soon as it has closed a consumer, which is before close() resolves.
+    this.#proxy.onFrame(({ command, connection }) => {
+      if (command.type !== "CLOSE_CONSUMER") return pass;
+      const consumer = `${connection.id}/${command.body.consumerId}/`;
+      const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
+      const cannotFinish = this.worker?.isPaused === true || store.hasRetryBeyondClose(this);
+      const isLate = performance.now() - startMs > CLOSE_TIMEOUT_MS / 2;
+      if (isLate || (cannotFinish && needsWholeEntries && program.producer.batching !== "off")) this.#lose(consumer);
+      this.#delivered.delete(consumer);
+      return pass;
+    });
+    if (how === "worker") await this.worker?.close(options);
+    await this.#client.close(options);
+    store.check("restart", this.#running.size === 0, "a handler outlasts close(), and its signal has not aborted");
+    if (this.#state === "closing") this.#state = "closed";
+    this.#log("has stopped");
+    onActivity();
+    await this.#proxy.close();
+  }
+
+  #options(): WorkerSettings<unknown> {
+    const { program, topic } = this.#shared;
+    const { worker } = program;
+    const selections = {
+      one: { topic },
+      list: { topics: [topic, `${topic}2`] },
+      pattern: { topicsPattern: `${topic}2?` },
+    };
+    return {
+      ...selections[program.topics],
+      subscription: SUBSCRIPTION,
+      subscriptionType: worker.type,
+      schema: schemaOf(program, this.#spec.fields),
+      ordering: worker.ordering,
+      concurrency: worker.concurrency,
+      maxMessagesPerSecond: worker.maxMessagesPerSecond,
+      handlerTimeoutMs: worker.hasTimeout ? HANDLER_TIMEOUT_MS : 0,
+      nonRetriable: [NonRetriableError],
+      retry: {
+        mode: worker.retryMode,
+        maxAttempts: worker.maxAttempts,
+        minDelayMs: worker.retryDelayMs,
+        maxDelayMs: retryDelayMs(program, Infinity),
+      },
+      consumer: {
+        consumerName: this.name,
+        ackReceiptEnabled: worker.ackReceipt,
+        ...(worker.ackGroupMs !== undefined && { acknowledgmentGroupTimeMs: worker.ackGroupMs }),
+        ...(worker.queueSize !== undefined && { receiverQueueSize: worker.queueSize }),
+        ...(isFlooded(program) && { receiverQueueSizeBytes: QUEUE_BYTES }),
+      },
+    };
+  }
+
+  /** A handler as the guide asks for: it passes its signal on, and writes nothing once that has aborted. */
+  async #handle(
+    values: readonly unknown[],
+    messages: readonly Message<unknown>[],
+    ids: readonly string[],
+    { attempt, signal }: Pick<WorkerContext<unknown>, "attempt" | "signal">,
+  ): Promise<void> {
+    const { store, onActivity } = this.#shared;
+    if (this.#state === "crashed") return;
+    onActivity();
+    const calls = messages.map((message, index) => {
+      const update = store.identify(message, ids[index]);
+      this.#log(`runs #${update.n} (${message.key}, ${message.messageId.toString()}), attempt ${attempt}`);
+      store.check("attempts", takeText(values[index]) === update.text, `#${update.n} has an altered value`);
+      return store.begin(update, this, attempt);
+    });
+    this.#running.add(calls);
+    this.#checkStart(calls);
+    const onAbort = (): void => this.#end(calls, codeOf(signal.reason) === "TIMEOUT" ? "failed" : "aborted");
+    if (signal.aborted) onAbort();
+    signal.addEventListener("abort", onAbort);
+    const updates = calls.map(({ update }) => update);
+    const workMs = Math.max(...updates.map(({ spec }) => spec.workMs)) + (this.#spec.isSlow ? 150 : 0);
+    if (workMs > 0) await sleep(workMs, undefined, { signal }).catch(() => {});
+    if (signal.aborted && this.#spec.cleanupMs > 0) await sleep(this.#spec.cleanupMs);
+    for (const call of calls) call.hasReturned = true;
+    signal.throwIfAborted();
+    if (updates.length === 1 && updates[0]?.spec.failures === "nonRetriable") {
+      this.#end(calls, "exhausted");
+      throw new NonRetriableError("the update is invalid");
+    }
+    const fails =
+      performance.now() < store.downUntilMs ||
+      updates.some((update) => typeof update.spec.failures === "string" || failuresOf(update) < update.spec.failures);
+    this.#end(calls, fails ? "failed" : "applied");
+    if (fails) throw new Error("the store refused the update");
+  }
+
+  #end(calls: readonly Call[], result: Call["result"]): void {
+    if (!this.#running.delete(calls)) return;
+    this.#shared.onActivity();
+    for (const call of calls) {
+      // Only a message that has failed alone may become a dead letter.
+      const isLast =
+        result === "failed" && calls.length === 1 && call.attempt >= this.#shared.program.worker.maxAttempts;
+      this.#shared.store.end(call, isLast ? "exhausted" : result);
+      this.#log(`${call.result} #${call.update.n}`);
+      this.#checkOwner(call, "still ran");
+    }
+  }
+
+  #checkStart(calls: readonly Call[]): void {
+    const { store, program } = this.#shared;
+    const { concurrency, maxMessagesPerSecond = Infinity, batchSize = 1 } = program.worker;
+    const nowMs = performance.now();
+    store.check("restart", this.#state !== "closed", "a handler starts after close()");
+    store.check("limits", this.worker?.isPaused !== true, "a handler starts while the worker is paused");
+    store.check("limits", this.#running.size <= concurrency, `${this.#running.size} handlers are running`);
+    store.check("limits", calls.length <= batchSize, `a batch has ${calls.length} messages`);
+    for (const call of calls) {
+      this.#checkOwner(call, "started");
+      this.#startTimes.push(nowMs);
+    }
+    // Timers count whole milliseconds.
+    const rate = this.#startTimes.filter((ms) => nowMs - ms < 998).length;
+    store.check("limits", rate <= Math.ceil(maxMessagesPerSecond), `${rate} messages start within a second`);
+  }
+
+  #checkOwner({ update: { n, position } }: Call, verb: string): void {
+    const { store, program, environment } = this.#shared;
+    if (program.worker.ordering === "none" || position === undefined) return;
+    const lateMs = performance.now() - (this.#lostEntries.get(entryOf(position)) ?? Infinity);
+    store.check("order", lateMs <= environment.toleranceMs, `${this.name} ${verb} #${n} ${lateMs} ms after losing it`);
+  }
+
+  /** The application's own sends, one at a time, while the store is down. */
+  async sendAudits(): Promise<void> {
+    const { store } = this.#shared;
+    for (let sent = 0; sent < 100 && this.#state === "running"; sent++) {
+      await this.#audit?.send({ value: Buffer.alloc(LARGE_BYTES) }).catch((error: unknown) => {
+        store.check("limits", this.#state !== "running", `the application's own send failed: ${String(error)}`);
+      });
+      await sleep(sent / 4);
+    }
+  }
+
+  #onFrame(frame: ProxiedFrame): FrameAction {
+    const { command, connection, direction, bytes } = frame;
+    const { store, program } = this.#shared;
+    const [first] = program.steps;
+    logFrame(frame, (line) => this.#log(line));
+    if (["PRODUCER", "SEND", "SEND_RECEIPT"].includes(command.type)) this.#lastSendMs = performance.now();
+    if (command.type === this.cutsAt) {
+      this.cutsAt = undefined;
+      this.#log(`is disconnected in ${command.type}`);
+      this.#lose("");
+      return { kind: "cut", bytes: 0 };
+    }
+    if (!("consumerId" in command.body)) return pass;
+    const consumer = `${connection.id}/${command.body.consumerId}/`;
+    const entries = this.#delivered.get(consumer) ?? new Map<string, number>();
+    this.#delivered.set(consumer, entries);
+    if (command.type === "MESSAGE") {
+      entries.set(entryOf(command.body.messageId), bytes.length);
+      this.#lostEntries.delete(entryOf(command.body.messageId));
+      this.#lastMessageMs = performance.now();
+      if (first?.op === "flood" && !first.startsSmall) this.#checkHeldBytes([...this.#delivered.values()]);
+    } else if (command.type === "FLOW") {
+      // Permits cannot be taken back when messages get larger, but a full consumer must grant no more.
+      const hasAll = performance.now() - this.#lastMessageMs > store.acknowledgementMs;
+      if (first?.op === "flood" && hasAll) this.#checkHeldBytes([entries]);
+    } else if (command.type === "ACK") {
+      store.acknowledged(command.body);
+      for (const id of command.body.messageId ?? []) entries.set(entryOf(id), 0);
+    } else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES") {
+      for (const entry of command.body.messageIds?.map(entryOf) ?? entries.keys()) entries.set(entry, 0);
+    } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);
+    else if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive) this.#lose(consumer);
+    return pass;
+  }
+
+  #checkHeldBytes(consumers: readonly ReadonlyMap<string, number>[]): void {
+    const { store, program } = this.#shared;
+    const { concurrency, batchSize = 1, retryMode, ackGroupMs } = program.worker;
+    // The wire does not show that the client has let go of a message whose request it still delays.
+    if (ackGroupMs === 100 || retryMode === "nack") return;
+    let heldBytes = 0;
+    for (const entries of consumers) for (const bytes of entries.values()) heldBytes += bytes;
+    const settling = store.updates.filter(({ calls }) => calls.some((call) => performance.now() - call.endMs < 25));
+    // Half a receiver queue may wait in the worker, and a partition may get one entry more.
+    const queueBytes = 1.5 * QUEUE_BYTES;
+    const messages = (concurrency + 1) * batchSize + 2 * this.#delivered.size + settling.length;
+    store.check("limits", heldBytes <= queueBytes + messages * LARGE_BYTES, `${this.name} holds ${heldBytes} bytes`);
+  }
+
+  /** @param prefix selects all consumers, those of a connection, or one */
+  #lose(prefix: string): void {
+    const { store, program, onActivity } = this.#shared;
+    const nowMs = performance.now();
+    const { retryMode } = program.worker;
+    const isCopying = retryMode === "retryTopic" && nowMs - this.#lastSendMs < store.acknowledgementMs;
+    onActivity();
+    for (const [consumer, entries] of this.#delivered) {
+      if (!consumer.startsWith(prefix) || entries.size === 0) continue;
+      this.lostAtMs.push(nowMs);
+      store.lost(entries, retryMode === "nack" || isCopying);
+      for (const entry of entries.keys()) this.#lostEntries.set(entry, nowMs);
+      this.#delivered.delete(consumer);
+    }
+  }
+
+  #log(event: string): void {
+    this.#shared.log(`${this.name} ${event}`);
+  }
+}
