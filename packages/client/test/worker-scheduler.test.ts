@@ -271,6 +271,17 @@ describe("limits", () => {
     },
   );
 
+  it("leaves no more permits with the broker than messages of 1 MiB fit, even after many small ones", async () => {
+    const { advance, connection } = await start([], { handler() {} });
+    let most = 0;
+    for (let round = 0, entry = 0; round < 30; round++) {
+      most = Math.max(most, connection.permits);
+      connection.deliver(...Array.from({ length: connection.permits }, () => single(entry++, "a")));
+      await advance(1);
+    }
+    expect(most).toBe(64);
+  });
+
   it("keeps to the rate in every second, whatever the batch sizes", async () => {
     const times: number[] = [];
     const handler = (values: string[]): unknown => times.push(...values.map(() => broker.clock.monotonicNow()));

@@ -39,6 +39,9 @@ const GROWN_BYTES_SHARE = 1 / 8;
 /** Apache Pulsar's Shared dispatcher stalls on chunks if its consumers have only a few permits. */
 const MIN_SIZE_FOR_CHUNKS = 32;
 
+/** A worker leaves no more permits with the broker than messages of this size fit its byte limit. */
+const LARGE_MESSAGE_BYTES = 1024 * 1024;
+
 /**
  * Tracks a consumer's flow control permits. Each permit lets the broker send one message.
  *
@@ -60,6 +63,7 @@ export class Permits {
   readonly #clock: Pick<Clock, "monotonicNow">;
   readonly #maxSize: number;
   readonly #queuedBytes: () => number;
+  readonly #prefetched: (() => number) | undefined;
   #scaled: number;
   #lastFlowMs = Number.POSITIVE_INFINITY;
   /** Messages received since `#turnoverStartMs`. */
@@ -76,7 +80,14 @@ export class Permits {
   #returned = 0;
   #isPaused = false;
 
-  constructor(options: QueueLimits, clock: Pick<Clock, "monotonicNow">, queuedBytes: () => number = () => 0) {
+  /** @param prefetched counts the queued messages. If given, a large queue is filled in small steps. */
+  constructor(
+    options: QueueLimits,
+    clock: Pick<Clock, "monotonicNow">,
+    queuedBytes: () => number = () => 0,
+    prefetched?: () => number,
+  ) {
+    this.#prefetched = prefetched;
     this.#queuedBytes = queuedBytes;
     this.#clock = clock;
     this.#options = options;
@@ -207,10 +218,20 @@ export class Permits {
 
   #grant(): number {
     if (this.#returned < this.#threshold || this.#isPaused || this.#queuedBytes() > this.#limitBytes) return 0;
+    const step = this.#nextStep();
+    if (step === 0) return 0;
     if (this.#options.autoScaledReceiverQueueSizeEnabled && this.#scaled > MIN_SIZE_FOR_CHUNKS) this.#shrinkIfSlow();
-    const granted = Math.max(0, this.#returned);
+    const granted = Math.max(0, Math.min(step, this.#returned));
     this.#returned -= granted;
     return granted;
+  }
+
+  /** Returns the most permits to grant now. */
+  #nextStep(): number {
+    if (this.#prefetched === undefined) return Number.POSITIVE_INFINITY;
+    const max = Math.max(MIN_SIZE_FOR_CHUNKS, Math.floor(this.#options.receiverQueueSizeBytes / LARGE_MESSAGE_BYTES));
+    const atBroker = this.inUse - this.#prefetched();
+    return atBroker > max / 2 ? 0 : max - atBroker;
   }
 
   #shrinkIfSlow(): void {

@@ -66,7 +66,9 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     const { options, clock, autoAcknowledge } = partition;
     this.filterFrom(start);
     // A batch that is being collected has its own limit.
-    this.#permits = new Permits(options, clock, () => (this.#releasedEarly > 0 ? 0 : this.#queuedBytes));
+    const queuedBytes = (): number => (this.#releasedEarly > 0 ? 0 : this.#queuedBytes);
+    const fillsInSteps = partition.taker !== undefined && options.autoScaledReceiverQueueSizeEnabled;
+    this.#permits = new Permits(options, clock, queuedBytes, fillsInSteps ? () => this.#prefetched : undefined);
     if (options.startPaused) this.#permits.pause();
     const hasPermits = (): boolean => this.#permits.inUse > this.#prefetched && this.#parked.length === 0;
     this.#rewind = new RewindCheck(clock, hasPermits, () => deliveries.redeliverAll());
