@@ -19,6 +19,7 @@ const ID_LENGTH = 32;
 const ID = /^[\da-f]{32}$/;
 const FAILURE_PROPERTY =
   /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|pw-reason|pw-schema)$/;
+const RETRY_ENDING = new RegExp(`-${RETRY_SUFFIX}$`);
 const COPY_SUFFIX = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`);
 
 type Properties = Message<unknown>["properties"];
@@ -39,8 +40,10 @@ export function storedIdentityOf(topic: string, properties: Properties): string 
   const id = stored.slice(0, ID_LENGTH);
   const sentTo = stored.slice(ID_LENGTH + 1);
   if (!isIdentity(id)) return undefined;
-  if (sentTo === wholeTopicOf(topic)) return id;
-  // Other clients copy the property unchanged to their retry and dead letter topics.
+  const name = wholeTopicOf(topic);
+  if (sentTo === name) return id;
+  // Other clients copy the property unchanged to their retry and dead letter topics, which several origins may share.
+  if (sentTo.replace(RETRY_ENDING, `-${DEAD_LETTER_SUFFIX}`) === name) return id;
   const origin = originOf(topic, properties);
   return origin !== undefined && origin === (originOf(sentTo, properties) ?? sentTo) ? id : undefined;
 }

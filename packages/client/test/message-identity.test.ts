@@ -52,6 +52,13 @@ it("reads a stored id on its topic and in another client's copies, but not from 
   expect([...own, ...others].filter((topic) => idOf({ topic, properties }) === id)).toEqual(own);
 });
 
+it("keeps an id when another client dead-letters from a retry topic that several topics share", () => {
+  const id = idOf({});
+  const properties = { ...origin, PULSEWIRE_ID: formatIdentity(id, `${topic}2-s-RETRY`) };
+  expect(idOf({ topic: `${topic}2-s-DLQ`, properties })).toBe(id);
+  expect(idOf({ topic: `${topic}2-other-DLQ`, properties })).not.toBe(id);
+});
+
 it("matches another client's copies only if their origin and content are equal", () => {
   const retry = { topic: `${topic}-s-RETRY`, properties: { ...origin, a: "1", b: "2", RECONSUMETIMES: "1" } };
   const dead = { topic: `${topic}-s-DLQ`, publishTime: 2000, properties: { b: "2", a: "1", ...origin } };
