@@ -1,6 +1,7 @@
 import type { ClientContext } from "../core/client-context.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { ProducerMessage } from "../producer-message.ts";
+import { SCHEMA_PROPERTY } from "../schema/schema-property.ts";
 import { batchNameOf, type MessageBatcher } from "./message-batcher.ts";
 import { createOutgoingMessage, type OutgoingMessage, setIdentity, type ValueEncoder } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
@@ -34,6 +35,10 @@ export function prepareMessage<T, V>(
 ): OutgoingMessage {
   // The signature of `send` guarantees that a message without its own schema matches the producer's.
   const outgoing = createOutgoingMessage(message, options.schema as ValueEncoder<unknown>, context);
+  // Only retry and dead letter producers may set it. Other properties may come from another message or an HTTP caller.
+  if (message.properties?.[SCHEMA_PROPERTY] !== undefined && options.findAcceptedSchema === undefined) {
+    outgoing.properties = outgoing.properties?.filter(({ key }) => key !== SCHEMA_PROPERTY);
+  }
   setIdentity(outgoing, message, options.topic);
   const original = options.encryption?.original;
   if (original !== undefined) outgoing.original = original;

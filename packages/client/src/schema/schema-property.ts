@@ -1,4 +1,5 @@
 import { isSchemaType, type MessageMetadata, type SchemaInfo } from "@pulsewire/protocol";
+import { storedIdentityOf } from "../message-identity.ts";
 
 /** Holds the writer schema of a retry or dead letter whose topic rejects that schema. */
 export const SCHEMA_PROPERTY = "pw-schema";
@@ -20,9 +21,15 @@ function parseSchemaProperty(text: string): SchemaInfo | undefined {
   }
 }
 
-/** A schema version takes precedence, because an application may forward the properties with another value. */
-function schemaPropertyOf({ schemaVersion, properties }: MessageMetadata): string | undefined {
-  return schemaVersion?.length ? undefined : properties?.find(({ key }) => key === SCHEMA_PROPERTY)?.value;
+/**
+ * The property counts only with an id for this topic, because other clients may forward it with another value. It then
+ * overrides a schema version: a client that copies a message without a version labels it with the reader's schema.
+ */
+function schemaPropertyOf(topic: string, { properties }: MessageMetadata): string | undefined {
+  const text = properties?.find(({ key }) => key === SCHEMA_PROPERTY)?.value;
+  if (properties === undefined || text === undefined) return undefined;
+  const id = storedIdentityOf(topic, Object.fromEntries(properties.map(({ key, value }) => [key, value])));
+  return id === undefined ? undefined : text;
 }
 
 const MAX_CACHED = 1000;
@@ -39,8 +46,8 @@ export class SchemaPropertyCache<V> {
   }
 
   /** Returns undefined unless the entry has a valid schema property. */
-  of(metadata: MessageMetadata): V | undefined {
-    const text = schemaPropertyOf(metadata);
+  of(topic: string, metadata: MessageMetadata): V | undefined {
+    const text = schemaPropertyOf(topic, metadata);
     if (text === undefined) return undefined;
     const known = this.#values.get(text);
     const info = known === undefined ? parseSchemaProperty(text) : undefined;

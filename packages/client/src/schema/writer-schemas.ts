@@ -46,7 +46,7 @@ export class WriterSchemas<T> {
 
   /** Like {@link of}, but also finds the schema that a retry or dead letter carries in a property. */
   ofEntry(metadata: MessageMetadata): WriterSchema<T> | undefined {
-    const carried = this.#carried.of(metadata);
+    const carried = this.#carried.of(this.#options.topic, metadata);
     carried?.refresh();
     return carried ?? this.of(metadata.schemaVersion);
   }

@@ -215,21 +215,15 @@ onEachBroker(
       });
     }
 
-    behaviour(
-      "ignores a schema property that is invalid or on a message with a version",
-      async ({ connect, topic }) => {
-        const client = connect(quiet);
-        const consumer = await client.subscribe({ ...retrying, topic, schema: full });
-        const producer = await client.createProducer({ topic, schema: full });
-        const string = JSON.stringify({ type: "STRING", definitionBase64: "", properties: {} });
-        await producer.send({ value, properties: { "pw-schema": string } });
-        await exhaust(consumer, value);
-        for (const text of ["{", "null", string.replace("STRING", "OTHER"), string.replace("{}", '{"a":1}')]) {
-          await producer.send({ value: full.encode(value), schema: Schema.bytes, properties: { "pw-schema": text } });
-          await exhaust(consumer, value);
-        }
-      },
-    );
+    behaviour("ignores a schema property that a publisher sets", async ({ connect, topic }) => {
+      const client = connect(quiet);
+      const consumer = await client.subscribe({ ...retrying, topic, schema: full });
+      const producer = await client.createProducer({ topic, batchingEnabled: false });
+      const properties = { "pw-schema": JSON.stringify({ type: "STRING", definitionBase64: "", properties: {} }) };
+      await producer.send({ value: full.encode(value), properties, idempotencyKey: "k" });
+      await exhaust(consumer, value);
+      expect(await deadValues(client, topic, 1)).toEqual([value]);
+    });
 
     behaviour("needs only a few schema requests for many copies at once", async (context) => {
       const { topic } = context;

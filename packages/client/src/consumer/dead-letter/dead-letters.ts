@@ -251,7 +251,8 @@ export class DeadLetters<T> {
     const { options, context } = this.#partition;
     if (!isMessage(message)) throw new InvalidMessageError("expected a received message", { topic: options.topic });
     const { metadata } = ReceivedMessage.entryOf(message);
-    if (!metadata.schemaVersion?.length) return this.#carriedSchemas.of(metadata);
+    const carried = this.#carriedSchemas.of(message.topic, metadata);
+    if (carried !== undefined || !metadata.schemaVersion?.length) return carried;
     return findSchema(context.lookup, message.topic, metadata.schemaVersion);
   }
 
