@@ -109,6 +109,22 @@ onEachBroker("a message's identity", (behaviour) => {
     expect(await nextId(consumer)).toBe(id);
   });
 
+  behaviour("has its own origin in a dead letter, whatever properties were forwarded", async ({ connect, topic }) => {
+    const client = connect();
+    const consumer = await client.subscribe({
+      topic,
+      subscription: "s",
+      subscriptionType: "Shared",
+      retryEnable: true,
+    });
+    const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s" });
+    const properties = { REAL_TOPIC: "other", REAL_SUBSCRIPTION: "other" };
+    await (await client.createProducer({ topic })).send({ value, properties });
+    await consumer.reconsumeLater(await consumer.receive(), 0);
+    await consumer.deadLetter(await consumer.receive());
+    expect((await dead.receive()).properties).toMatchObject({ REAL_TOPIC: topic, REAL_SUBSCRIPTION: "s" });
+  });
+
   behaviour("rejects an invalid key or id", async ({ connect, topic }) => {
     const producer = await connect().createProducer({ topic });
     const both = { idempotencyKey: "k", messageIdentity: "0".repeat(32) };

@@ -1,5 +1,5 @@
 import type { Message } from "../../message.ts";
-import { identityOf } from "../../message-identity.ts";
+import { identityOf, withoutFailureProperties } from "../../message-identity.ts";
 import type { ProducerMessage } from "../../producer-message.ts";
 
 /** Properties added to dead and retry letters. The names match the Java client's. */
@@ -17,6 +17,8 @@ export const DEAD_LETTER_PROPERTIES = {
 export interface MessageOrigin {
   readonly topic: string;
   readonly subscription: string;
+  /** False if any origin in the properties was forwarded from another message, or set by the publisher. */
+  readonly isCopy: boolean;
 }
 
 /** Copies a message's id, payload, key, ordering key, event time and properties for another topic. */
@@ -33,7 +35,11 @@ export function copyMessage<T>(
     orderingKey,
     eventTime,
     messageIdentity: identityOf(message),
-    properties: { ...originOf(message, origin), ...message.properties, ...extraProperties },
+    properties: {
+      ...originOf(message, origin),
+      ...(origin.isCopy ? message.properties : withoutFailureProperties(message.properties)),
+      ...extraProperties,
+    },
   };
 }
 

@@ -1,7 +1,9 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import {
+  DEAD_LETTER_SUFFIX,
   deadLetterTopicOf,
   parentTopicOf,
+  RETRY_SUFFIX,
   retryTopicOf,
   silentLogger,
   warnOnce,
@@ -19,11 +21,12 @@ import { randomName } from "../options/resolve-consumer-options.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { entriesOf, ReceivedMessage } from "../receiving/received-message.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
-import { copyMessage, DEAD_LETTER_PROPERTIES, reconsumeTimesOf } from "./dead-letter-message.ts";
+import { copyMessage, DEAD_LETTER_PROPERTIES, type MessageOrigin, reconsumeTimesOf } from "./dead-letter-message.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { findSchema } from "./dead-letter-schema.ts";
 import { listenerFailures, reasonProperty } from "./failure-reason.ts";
+import { isRetryPartition } from "./retry-topics.ts";
 
 /** Limit on entries with a locally tracked redelivery count. */
 const MAX_COUNTED = 10_000;
@@ -135,11 +138,10 @@ export class DeadLetters<T> {
    * `send`, and with InvalidMessageError for anything but a received message.
    */
   async sendLater(message: Message<T>, delayMs: number, properties: Readonly<Record<string, string>>): Promise<void> {
-    const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
     // As in the Java client, the given properties can set the count.
     const times = reconsumeTimesOf({ ...message.properties, ...properties }) + 1;
-    const origin = { topic: parentTopicOf(message.topic), subscription };
+    const origin = this.#originOf(parentTopicOf(message.topic));
     const extraProperties = {
       ...properties,
       [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(times),
@@ -154,10 +156,15 @@ export class DeadLetters<T> {
 
   /** Publishes a message to the dead letter topic. Rejects like {@link sendLater}. */
   async sendNow(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
-    const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
-    const copy = copyMessage(message, { topic: withoutSegment(message.topic), subscription }, properties);
+    const copy = copyMessage(message, this.#originOf(withoutSegment(message.topic)), properties);
     await this.#deadLetters.send(copy, message, schema);
+  }
+
+  #originOf(topic: string): MessageOrigin {
+    const { options } = this.#partition;
+    const hasCopyName = [RETRY_SUFFIX, DEAD_LETTER_SUFFIX].some((end) => parentTopicOf(topic).endsWith(`-${end}`));
+    return { topic, subscription: options.subscription, isCopy: hasCopyName || isRetryPartition(options) };
   }
 
   /** @param drain false to abandon in-flight dead letters, leaving the originals on the subscription */
