@@ -251,7 +251,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
         return;
       }
     }
-    const frame = { message, buffer, start, end };
+    const frame = { message, buffer, start, end, checksBefore: this.#decoder.ackSetCheck.started };
     if (this.#parked.length > 0) this.#parked.push(frame);
     else if (!this.#decode(frame)) this.#parked.push(frame);
   }
