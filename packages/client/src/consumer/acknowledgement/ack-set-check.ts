@@ -1,6 +1,6 @@
-import { domainOf, pendingAckLogsOf } from "@pulsewire/protocol/internal";
+import { domainOf, pendingAckLogsOf, warnOnce } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
-import { PulsarError } from "../../errors.ts";
+import { AuthorizationError, PulsarError } from "../../errors.ts";
 import type { PartitionContext } from "../partition-context.ts";
 
 /** The releases whose name for the log is known. With another name, the log would always seem to be missing. */
@@ -9,6 +9,10 @@ const KNOWN_BROKERS = /^Pulsar Server\s*(3|4|5\.0)\./;
 /** Messages wait for a check, so a slow metadata store must not hold them up for long or often. */
 const TIMEOUT_MS = 5000;
 const PAUSE_MS = 60_000;
+
+const DENIED =
+  "handled batches may be redelivered after a topic unload, unless the broker has " +
+  "acknowledgmentAtBatchIndexLevelEnabled=true: set that, or grant the role consume on the namespace";
 
 /**
  * Checks whether the acknowledgements in a broker's `ack_set` are final.
@@ -64,6 +68,8 @@ export class AckSetCheck {
     } catch (error) {
       const code = PulsarError.isPulsarError(error) ? error.code : undefined;
       if (code === "TOPIC_NOT_FOUND" || code === "INVALID_TOPIC_NAME") return true;
+      if (error instanceof AuthorizationError)
+        warnOnce(context.logger, "PULSEWIRE_BATCH_CHECK_DENIED", DENIED, { topic });
       context.logger.debug("failed to look up the pending acknowledgement log", { topic, code });
     }
     return false;
