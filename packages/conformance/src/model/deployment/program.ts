@@ -76,6 +76,12 @@ const step = fc.oneof(
   weighted(1, fc.record({ op: pick("pause", "pause", "resume"), index })),
 );
 
+const interruption = fc.oneof(
+  fc.record({ op: pick("restart"), how: pick("crash", "force"), index, instance }),
+  fc.record({ op: pick("cut"), at: pick("now"), index }),
+  fc.record({ op: pick("join"), instance }),
+);
+
 const layoutStep = fc.record({ op: pick("split", "merge"), index });
 
 /** Publishes several times as many bytes as an instance may hold, while the store is down. */
@@ -130,7 +136,27 @@ export function deployments(): fc.Arbitrary<Deployment> {
     ];
     return { ...program, steps: [{ op: "publish", updates, gapMs: 0 }, ...program.steps.slice(0, 3)] };
   });
-  return fc.oneof(weighted(27, anyDeployment), weighted(2, flooded), weighted(1, hotKey)).map(withValidOptions);
+  // An instance loses a producer's batch halfway, on a broker that cannot store its progress.
+  const interrupted = fc.tuple(anyDeployment, fc.array(update, { minLength: 4, maxLength: 8 }), interruption).map(
+    ([program, specs, fault]): Deployment => ({
+      ...program,
+      instances: program.instances.slice(0, 1),
+      brokerSettings: { ...program.brokerSettings, batchIndexAckEnabled: false },
+      producer: { ...program.producer, batching: "Default" },
+      steps: [
+        // Waits for a Failover consumer to become active.
+        { op: "sleep", ms: 1200 },
+        { op: "publish", updates: specs.map((spec) => ({ ...spec, workMs: 200 })), gapMs: 0 },
+        { op: "sleep", ms: 400 },
+        { op: "sleep", ms: 100 },
+        fault,
+        ...program.steps.slice(0, 4),
+      ],
+    }),
+  );
+  return fc
+    .oneof(weighted(22, anyDeployment), weighted(5, interrupted), weighted(3, flooded), weighted(1, hotKey))
+    .map(withValidOptions);
 }
 
 /** These run on real time and on a shared broker, so waits are short and nothing is unloaded or restarted. */
@@ -177,7 +203,11 @@ function withValidOptions(program: Deployment): Deployment {
     instances = instances.slice(0, 1);
     steps = steps.flatMap((one): Step[] => (one.op === "join" ? [] : ["how" in one ? { ...one, op: "restart" } : one]));
   }
-  if (isFlooded(program)) producer.chunks = false;
+  if (isFlooded(program)) {
+    // The held bytes are measured on the wire, which needs whole messages and prompt acknowledgements.
+    producer.chunks = false;
+    worker.ackGroupMs = undefined;
+  }
   return { ...program, steps, instances, worker, producer };
 }
 

@@ -159,7 +159,6 @@ class Runner implements Shared {
           await this.#settle();
         }
         store.downUntilMs = performance.now() + step.outageMs;
-        for (const one of this.#instances) void one.sendAudits();
         return await this.#publish(keys.map((key) => ({ ...spec, key })));
       }
       case "sleep":

@@ -79,7 +79,7 @@ export class WorkerInstance {
     this.#proxy = proxy;
     this.#client = connect(shared, {
       serviceUrl: proxy.serviceUrl,
-      ...(isFlooded(shared.program) && { memoryLimitBytes: 4 * LARGE_BYTES }),
+      ...(isFlooded(shared.program) && { memoryLimitBytes: 1.5 * LARGE_BYTES }),
     });
     proxy.onFrame((frame) => this.#onFrame(frame));
     proxy.onConnection(({ id, closed }) => void closed.then(() => this.#state === "running" && this.#lose(`${id}/`)));
@@ -278,15 +278,19 @@ export class WorkerInstance {
     store.check("order", lateMs <= environment.toleranceMs, `${this.name} ${verb} #${n} ${lateMs} ms after losing it`);
   }
 
-  /** The application's own sends, one at a time, while the store is down. */
-  async sendAudits(): Promise<void> {
-    const { store } = this.#shared;
-    for (let sent = 0; sent < 100 && this.#state === "running"; sent++) {
-      await this.#audit?.send({ value: Buffer.alloc(LARGE_BYTES) }).catch((error: unknown) => {
-        store.check("limits", this.#state !== "running", `the application's own send failed: ${String(error)}`);
-      });
-      await sleep(sent / 4);
-    }
+  /** The application's own send. It fits the memory limit, because only one is pending at a time. */
+  async #sendAudit(): Promise<void> {
+    const audit = this.#audit;
+    if (audit === undefined) return;
+    this.#audit = undefined;
+    await audit.send({ value: Buffer.alloc(LARGE_BYTES) }).catch((error: unknown) => {
+      this.#shared.store.check(
+        "limits",
+        this.#state !== "running",
+        `the application's own send failed: ${String(error)}`,
+      );
+    });
+    this.#audit = audit;
   }
 
   #onFrame(frame: ProxiedFrame): FrameAction {
@@ -295,6 +299,8 @@ export class WorkerInstance {
     const [first] = program.steps;
     logFrame(frame, (line) => this.#log(line));
     if (["PRODUCER", "SEND", "SEND_RECEIPT"].includes(command.type)) this.#lastSendMs = performance.now();
+    // A retry or dead letter is pending now.
+    if (command.type === "SEND") void this.#sendAudit();
     if (command.type === this.cutsAt) {
       this.cutsAt = undefined;
       this.#log(`is disconnected in ${command.type}`);
@@ -309,7 +315,8 @@ export class WorkerInstance {
       entries.set(entryOf(command.body.messageId), bytes.length);
       this.#lostEntries.delete(entryOf(command.body.messageId));
       this.#lastMessageMs = performance.now();
-      if (first?.op === "flood" && !first.startsSmall) this.#checkHeldBytes([...this.#delivered.values()]);
+      const check = (): void => this.#checkHeldBytes([...this.#delivered.values()]);
+      if (first?.op === "flood" && !first.startsSmall) setTimeout(check, store.acknowledgementMs);
     } else if (command.type === "FLOW") {
       // Permits cannot be taken back when messages get larger, but a full consumer must grant no more.
       const hasAll = performance.now() - this.#lastMessageMs > store.acknowledgementMs;
@@ -326,9 +333,9 @@ export class WorkerInstance {
 
   #checkHeldBytes(consumers: readonly ReadonlyMap<string, number>[]): void {
     const { store, program } = this.#shared;
-    const { concurrency, batchSize = 1, retryMode, ackGroupMs } = program.worker;
+    const { concurrency, batchSize = 1, retryMode } = program.worker;
     // The wire does not show that the client has let go of a message whose request it still delays.
-    if (ackGroupMs === 100 || retryMode === "nack") return;
+    if (retryMode === "nack") return;
     let heldBytes = 0;
     for (const entries of consumers) for (const bytes of entries.values()) heldBytes += bytes;
     const settling = store.updates.filter(({ calls }) => calls.some((call) => performance.now() - call.endMs < 25));
