@@ -5,6 +5,7 @@ import {
   isNonPersistent,
   parentTopicOf,
   RETRY_SUFFIX,
+  subscriptionInCopyTopic,
 } from "@pulsewire/protocol/internal";
 import type { Message } from "./message.ts";
 import { crypto } from "./util/on-demand.cjs";
@@ -20,7 +21,6 @@ const ID = /^[\da-f]{32}$/;
 const FAILURE_PROPERTY =
   /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|pw-reason|pw-schema)$/;
 const RETRY_ENDING = new RegExp(`-${RETRY_SUFFIX}$`);
-const COPY_SUFFIX = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`);
 
 type Properties = Message<unknown>["properties"];
 
@@ -98,8 +98,7 @@ function originOf(
 ): string | undefined {
   if (real === undefined) return undefined;
   const origin = wholeTopicOf(real);
-  const name = wholeTopicOf(topic);
-  const named = name.startsWith(origin) ? COPY_SUFFIX.exec(name.slice(origin.length))?.[1] : undefined;
+  const named = subscriptionInCopyTopic(wholeTopicOf(topic), origin);
   // Not every client records the subscription.
   return named !== undefined && named === (subscription ?? named) ? origin : undefined;
 }

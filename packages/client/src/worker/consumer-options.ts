@@ -1,6 +1,5 @@
 import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
 import type { ConsumerOptions, ConsumerSettings } from "../consumer/options/consumer-options.ts";
-import { DEFAULT_RECEIVER_QUEUE_BYTES } from "../consumer/options/resolve-consumer-options.ts";
 import { asListener, type MessageTaker } from "../consumer/receiving/message-taker.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
@@ -20,32 +19,9 @@ export interface HandlingPlan {
   readonly maxLocalDelayMs?: number | undefined;
 }
 
-/** How much a scheduler takes from the receiver queue. */
-export interface HeldLimits {
-  /** Calls that are running or ready to start. */
-  readonly calls: number;
-  /** The messages of those calls. */
-  readonly messages: number;
-  /** Further messages, which wait for their key, a retry or a copy. */
-  readonly waiting: number;
-  readonly waitingBytes: number;
-  /** Without `ordering`, an inline retry keeps its place among `messages`, so that later messages wait. */
-  readonly isBlocking: boolean;
-}
-
-export function heldLimitsOf({ options: { concurrency, ordering, retry }, batch, consumer }: HandlingPlan): HeldLimits {
-  // One more batch fills while the others run.
-  const calls = batch === undefined ? concurrency : concurrency + 1;
-  const bytes = consumer.receiverQueueSizeBytes ?? DEFAULT_RECEIVER_QUEUE_BYTES;
-  return {
-    calls,
-    messages: calls * (batch?.maxMessages ?? 1),
-    // Messages leave for the retry topic within a second. In the other modes they can stay for all their attempts.
-    waiting: retry.mode === "retryTopic" ? 1000 : 10_000,
-    // With `ordering: "topic"`, at most one entry of each partition waits.
-    waitingBytes: ordering === "topic" ? Number.POSITIVE_INFINITY : bytes / 2,
-    isBlocking: ordering === "none" && retry.mode === "inline",
-  };
+/** Returns how many messages keep the handlers busy. One more batch fills while the others run. */
+export function activeMessagesOf({ options: { concurrency }, batch }: HandlingPlan): number {
+  return batch === undefined ? concurrency : (concurrency + 1) * batch.maxMessages;
 }
 
 export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): ConsumerOptions<unknown> {
@@ -59,7 +35,7 @@ export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): Con
     // Prefetches just enough to keep handlers busy, leaving the rest to other instances. A non-persistent topic
     // drops what does not fit, so its queue must hold a whole burst.
     autoScaledReceiverQueueSizeEnabled: !readsNonPersistent,
-    receiverQueueSize: Math.max(readsNonPersistent ? 10_000 : 1000, heldLimitsOf(plan).messages * 2),
+    receiverQueueSize: Math.max(readsNonPersistent ? 10_000 : 1000, activeMessagesOf(plan) * 2),
     // Finished work is repeated if the broker moves the partition before the acknowledgement arrives.
     acknowledgmentGroupTimeMs: 1,
     ...consumer,

@@ -7,6 +7,7 @@ import type { IncomingPartition } from "../consumer/receiving/incoming.ts";
 import type { ReceivedEntry, ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
 import type { BusyMap } from "../util/busy-map.ts";
+import type { RunningCall } from "./running-call.ts";
 
 /** A partition from which the scheduler has taken messages. */
 export interface HeldPartition {
@@ -148,6 +149,13 @@ export class Job {
 
 /** The jobs of one handler call. */
 export type Jobs = readonly [Job, ...Job[]];
+
+export interface Call {
+  readonly jobs: Jobs;
+  readonly running: RunningCall;
+  /** False for a handler that is itself waiting for the close. */
+  isAwaited: boolean;
+}
 
 /** NestJS may use a client from another copy of the package, whose messages only its own class can read. */
 export function classOf(message: Message<unknown>): typeof ReceivedMessage {

@@ -1,6 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
-import { MAX_UNSENT } from "../consumer/acknowledgement/ack-tracker.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import { callListener, isListenerObserved } from "../consumer/diagnostics.ts";
@@ -9,10 +8,11 @@ import type { Invalidation, MessageTaker } from "../consumer/receiving/message-t
 import type { Message } from "../message.ts";
 import { RingQueue } from "../util/ring-queue.ts";
 import { inRootContext, newRootScope, newScope } from "../util/root-context.ts";
-import { type HandlingPlan, type HeldLimits, heldLimitsOf } from "./consumer-options.ts";
+import { activeMessagesOf, type HandlingPlan } from "./consumer-options.ts";
 import { CallTimes, Drain } from "./drain.ts";
+import { HeldLimits } from "./held-limits.ts";
 import type { HeldMessages } from "./held-messages.ts";
-import { type Job, type Jobs, receivedEntryOf, remove } from "./job.ts";
+import { type Call, type Job, type Jobs, receivedEntryOf, remove } from "./job.ts";
 import { Lanes } from "./lanes.ts";
 import { MessageBatches } from "./message-batches.ts";
 import { ABANDONED, DUPLICATE, isFinal, type Outcome } from "./outcome.ts";
@@ -22,10 +22,6 @@ import { Settlement, type SettlementServices } from "./settlement.ts";
 
 /** Handlers that never wait for I/O yield this often. Otherwise acknowledgements and a lost partition would wait too. */
 const TIME_SLICE_MS = 20;
-
-/** Jobs that may wait behind running calls, unless those are retries or seem stuck. */
-const MAX_BEHIND_CALLS = 100;
-const STUCK_AFTER_MS = 1000;
 
 /** Calls the application's handlers. */
 export interface Dispatch {
@@ -40,13 +36,6 @@ export interface Dispatch {
 export interface SchedulerServices extends SettlementServices {
   readonly rate: RateLimit | undefined;
   readonly dispatch: Dispatch;
-}
-
-interface Call {
-  readonly jobs: Jobs;
-  readonly running: RunningCall;
-  /** False for a handler that is itself waiting for the close. */
-  isAwaited: boolean;
 }
 
 const current: AsyncLocalStorage<Call> = new AsyncLocalStorage();
@@ -77,7 +66,6 @@ export class Scheduler implements MessageTaker {
   #rateTimer: Timer | undefined;
   /** The call whose wait for the rate limit has just ended. */
   #reserved: Jobs | undefined;
-  #stuckTimer: Timer | undefined;
   #sliceTimer: Timer | undefined;
   #sliceEndMs = Number.POSITIVE_INFINITY;
   #isPaused = false;
@@ -88,9 +76,10 @@ export class Scheduler implements MessageTaker {
     this.#plan = plan;
     this.#services = services;
     this.#clock = services.clock;
-    this.#limits = heldLimitsOf(plan);
     this.#settlement = new Settlement(plan, services);
     this.#held = this.#settlement.held;
+    const workload = { held: this.#held, lanes: this.#lanes, calls: this.#calls };
+    this.#limits = new HeldLimits(plan, workload, services.clock, this.#advance);
     if (plan.batch === undefined) return;
     this.#batches = new MessageBatches(plan.batch, services.clock, services.rate, (jobs) => {
       this.#ready.push(jobs);
@@ -176,7 +165,7 @@ export class Scheduler implements MessageTaker {
   /** Aborts the running calls. Their messages stay in the backlog. */
   abort(reason: StoppingError): void {
     void this.drain(0);
-    for (const { running } of [...this.#calls]) running.abort(reason);
+    for (const { running } of this.#calls) running.abort(reason);
     for (const source of this.#held.partitions.keys()) this.onRevoked(source, "close");
   }
 
@@ -206,12 +195,6 @@ export class Scheduler implements MessageTaker {
       this.#isAdvancing = false;
     }
     if (this.#drain !== undefined) this.#endIfDrained(this.#drain);
-    else if (this.#hasLongLanes) this.#stuckTimer ??= this.#clock.setTimeout(this.#onStuck, STUCK_AFTER_MS);
-  };
-
-  readonly #onStuck = (): void => {
-    this.#stuckTimer = undefined;
-    this.#advance();
   };
 
   #take(): void {
@@ -224,7 +207,7 @@ export class Scheduler implements MessageTaker {
         continue;
       }
       // Waiting makes an auto-scaled receiver queue grow.
-      if (source.isWatched || this.#isFull) return;
+      if (source.isWatched || this.#limits.areReached()) return;
       source.isWatched = true;
       const onQueued = (): void => {
         source.isWatched = false;
@@ -235,29 +218,14 @@ export class Scheduler implements MessageTaker {
   }
 
   get #hasRoom(): boolean {
-    const { calls, messages, isBlocking } = this.#limits;
-    if (isBlocking && this.#held.count - (this.#drain?.parked.filter(isUnstarted).flat().length ?? 0) >= messages)
-      return false;
-    return this.#drain?.hasTime() ?? (this.#ready.length === 0 && this.#calls.length < calls);
-  }
-
-  get #isFull(): boolean {
-    const { messages, waiting, waitingBytes } = this.#limits;
-    const { count, bytes, withheldAcks } = this.#held;
-    if (count >= messages + waiting || (count > messages && bytes >= waitingBytes)) return true;
-    return withheldAcks >= MAX_UNSENT || this.#hasLongLanes;
-  }
-
-  /** A lane that moves must stay short, because another instance only gets its key once it is empty. */
-  get #hasLongLanes(): boolean {
-    if (this.#lanes.queued < MAX_BEHIND_CALLS) return false;
-    const sinceMs = this.#clock.monotonicNow() - STUCK_AFTER_MS;
-    let queued = 0;
-    for (const { jobs, running } of this.#calls) {
-      if (jobs[0].attempt === 1 && running.startedAtMs > sinceMs)
-        queued += (this.#lanes.get(jobs[0].lane)?.length ?? 1) - 1;
+    const { options, batch } = this.#plan;
+    // Without `ordering`, an inline retry keeps its slot, so that later messages wait.
+    if (!this.keepsOrder && options.retry.mode === "inline") {
+      const unneeded = this.#drain?.parked.filter(([job]) => !job.entry.isStarted).flat().length ?? 0;
+      if (this.#held.count - unneeded >= activeMessagesOf(this.#plan)) return false;
     }
-    return queued >= MAX_BEHIND_CALLS;
+    if (this.#drain !== undefined) return this.#drain.hasTime();
+    return this.#ready.length === 0 && (batch !== undefined || this.#calls.length < options.concurrency);
   }
 
   /** The rest of a producer's batch is in memory anyway, so the limits do not keep it out. */
@@ -265,7 +233,7 @@ export class Scheduler implements MessageTaker {
     // A partition's receiver queue serves as its lane, so a blocked partition cannot crowd out the others.
     if (this.#plan.options.ordering === "topic" && this.#lanes.get(next.topic) !== undefined) return false;
     if (this.#drain !== undefined) return this.#held.entryOf(next)?.isStarted === true;
-    return !this.#isFull || this.#held.entryOf(next) !== undefined;
+    return !this.#limits.areReached() || this.#held.entryOf(next) !== undefined;
   };
 
   #add(job: Job): void {
@@ -348,7 +316,9 @@ export class Scheduler implements MessageTaker {
       // With ordering, the redelivery would come after later messages.
       if (!this.keepsOrder) this.#startAckTimeout(job);
     }
-    void (jobs[0].scope ?? newRootScope()).runInAsyncScope(isListenerObserved() ? this.#trace : this.#run, this, call);
+    void (jobs[0].scope ?? newRootScope()).runInAsyncScope(() =>
+      isListenerObserved() ? this.#trace(call) : this.#run(call),
+    );
     return true;
   }
 
@@ -442,7 +412,9 @@ export class Scheduler implements MessageTaker {
     this.#settling += 1;
     const settled = this.#settlement.conclude(job, outcome);
     this.#settling -= 1;
-    return settled === undefined ? void this.#onSettled(job) : this.#await(job, settled, () => this.#onSettled(job));
+    if (settled !== undefined) return this.#await(job, settled, () => this.#onSettled(job));
+    this.#onSettled(job);
+    return undefined;
   }
 
   async #await<T>(job: Job, work: Promise<T>, next: (result: T) => void): Promise<void> {
@@ -504,8 +476,9 @@ export class Scheduler implements MessageTaker {
   #endIfDrained(drain: Drain): void {
     if (this.#ready.length + this.#settling > 0 || this.#calls.some(({ isAwaited }) => isAwaited)) return;
     if (this.#held.jobs.some((job) => job.state === "delayed" && drain.needs(job))) return;
-    for (const timer of [this.#rateTimer, this.#sliceTimer, this.#stuckTimer]) this.#clock.clearTimeout(timer);
-    this.#rateTimer = this.#sliceTimer = this.#stuckTimer = undefined;
+    for (const timer of [this.#rateTimer, this.#sliceTimer]) this.#clock.clearTimeout(timer);
+    this.#rateTimer = this.#sliceTimer = undefined;
+    this.#limits.stopTimer();
     this.#sliceEndMs = Number.POSITIVE_INFINITY;
     drain.limitTo(0);
     drain.ended.resolve();
@@ -514,8 +487,4 @@ export class Scheduler implements MessageTaker {
 
 function isWaiting({ state }: Job): boolean {
   return state === "waiting";
-}
-
-function isUnstarted([{ entry }]: Jobs): boolean {
-  return !entry.isStarted;
 }
