@@ -249,7 +249,7 @@ class Runner implements Shared {
     this.onActivity();
     for (let round = 1; ; round++) {
       await sleep(Math.min(50 * round ** 2, environment.simulation ? 20_000 : 300));
-      if (store.unfinished.length === 0 && (await this.#isBacklogEmpty())) return store.settled();
+      if (store.unfinished.length === 0 && (await this.#isBacklogEmpty())) return await store.settled();
       const isStuck = performance.now() - this.#activeAtMs > environment.stuckAfterMs + retryDelayMs(program, Infinity);
       store.check("restart", !isStuck, store.unfinished.length > 0 ? "an update is stranded" : "a backlog is stranded");
       if (isStuck || store.updates.some(({ calls }) => calls.length > MAX_CALLS_PER_UPDATE))

@@ -1,8 +1,9 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Message, MessageId } from "@pulsewire/client";
 import type { CommandAck } from "@pulsewire/protocol";
 import type { Environment } from "../environment.ts";
 import { covers, entryOf } from "../wire.ts";
-import { CLOSE_TIMEOUT_MS, type Deployment, retryDelayMs, type UpdateSpec } from "./program.ts";
+import { CLOSE_TIMEOUT_MS, type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, type UpdateSpec } from "./program.ts";
 import { schemaOf, toValue } from "./values.ts";
 
 /** The seven promises of docs/workers.md. */
@@ -55,6 +56,7 @@ export class Store {
   readonly updates: Update[] = [];
   /** The first violation of each promise. The program continues, so that one does not hide the others. */
   readonly violations: Map<WorkerPromise, string> = new Map();
+  readonly #pendingChecks: Promise<void>[] = [];
   downUntilMs = 0;
   readonly #program: Deployment;
   readonly #toleranceMs: number;
@@ -107,13 +109,16 @@ export class Store {
     const startMs = performance.now();
     const call: Call = { update, instance, attempt, startMs, result: "running", endMs: Infinity, endIndex: Infinity };
     const isRepeat = update.calls.some((other) => isFinal(other) || isRunning(other));
-    this.check("restart", !isRepeat || update.mayRepeat, `#${update.n} runs again without a reason`);
+    if (isRepeat) this.#needsLoss(update, "restart", `#${update.n} runs again without a reason`);
     this.#checkAttempt(call);
+    const timeoutMs = this.#program.worker.hasTimeout ? HANDLER_TIMEOUT_MS : Infinity;
     for (const other of this.#laneOf(update)) {
       const isOvertaken = this.#precedes(other, update) && !other.calls.some(isFinal);
       this.check("order", !isOvertaken, `#${update.n} overtakes #${other.n}`);
       // Only a timeout frees the lane of a handler that has not returned.
-      const overlaps = other.calls.some((one) => one.instance === instance && !one.hasReturned && !isFailure(one));
+      const overlaps = other.calls.some(
+        (one) => one.instance === instance && !one.hasReturned && startMs - one.startMs < timeoutMs - 1,
+      );
       this.check("order", !overlaps, `#${update.n} starts while #${other.n} is running`);
     }
     update.calls.push(call);
@@ -193,7 +198,8 @@ export class Store {
   }
 
   /** Call when everything is finished and the backlog is zero. */
-  settled(): void {
+  async settled(): Promise<void> {
+    await Promise.all(this.#pendingChecks);
     for (const update of this.updates) {
       update.mayRepeat = false;
       const write = lastWriteOf(update);
@@ -202,7 +208,7 @@ export class Store {
         const last = newer.deadLetters > 0 ? undefined : lastWriteOf(newer);
         if (!write || !last || !this.#precedes(update, newer) || last.endIndex > write.endIndex) continue;
         // No client can stop a write before the news of the loss has reached it.
-        const isNear = (ms: number): boolean => Math.abs(write.endMs - ms) < Math.min(this.#toleranceMs, 500);
+        const isNear = (ms: number): boolean => Math.abs(write.endMs - ms) < this.#noticeMs;
         const isRace = write.instance !== last.instance && isNear(last.endMs) && write.instance.lostAtMs.some(isNear);
         this.check("order", isRace, `the store ends with #${update.n} in place of the newer #${newer.n}`);
       }
@@ -220,11 +226,24 @@ export class Store {
     const hasMoved = calls.some((call) => call.instance !== instance);
     if (hasMoved && (update.mayRepeat || retryMode !== "retryTopic")) return;
     const isNext = attempt === previous.attempt + 1;
-    this.check("attempts", isNext, `#${n} has attempt ${attempt} after attempt ${previous.attempt}`);
+    const problem = `#${n} has attempt ${attempt} after attempt ${previous.attempt}`;
+    if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem);
+    else this.check("attempts", isNext, problem);
     // A broker ignores delays on Failover, and a closing instance hands a short one over to the broker.
     if (retryMode === "retryTopic" && (type === "Failover" || hasMoved)) return;
     const earlyMs = this.#waitMs(previous);
     this.check("attempts", earlyMs <= this.#toleranceMs, `#${n} is retried ${earlyMs} ms early`);
+  }
+
+  /** The new owner of a partition can get its messages just before the previous one hears of its loss. */
+  #needsLoss(update: Update, promise: WorkerPromise, problem: string): void {
+    if (update.mayRepeat) return;
+    this.#pendingChecks.push(sleep(this.#noticeMs).then(() => this.check(promise, update.mayRepeat, problem)));
+  }
+
+  /** How long the news of a loss may take to reach an instance. */
+  get #noticeMs(): number {
+    return Math.min(this.#toleranceMs, 500);
   }
 
   #waitMs({ endMs, attempt }: Call): number {
