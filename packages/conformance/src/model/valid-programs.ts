@@ -131,8 +131,11 @@ function withValidConsumer(program: Program): Program {
 
 function withValidSteps(program: Program): Program {
   const { count, ack, onFailure } = program.consumer;
+  const { batchIndexAckEnabled = true, transactionCoordinatorEnabled = true } = program.brokerSettings ?? {};
+  // Such a broker withholds the acknowledged part of an unfinished batch, even after a seek.
+  const withholds = isShared(program) && transactionCoordinatorEnabled && !batchIndexAckEnabled;
   // A seek cannot cancel the acknowledgements of another consumer, of a stored id or of a transaction.
-  const canSeekNow = count === 1 && ack !== "id" && ack !== "transaction" && onFailure !== "abort";
+  const canSeekNow = count === 1 && ack !== "id" && ack !== "transaction" && onFailure !== "abort" && !withholds;
   const steps = program.steps.map((one): Step => {
     if (one.op === "seek" && one.to === "now" && !canSeekNow) return { ...one, to: "earliest" };
     if (one.op === "close" && one.at === "deadLetter" && onFailure !== "deadLetter") return { ...one, at: "MESSAGE" };
