@@ -263,16 +263,16 @@ export class SendPipeline {
     held.add(message);
     ready.then(
       (value) => {
-        if (this.#held === held) this.#releaseHeld((next) => (next === message ? send(value) : this.#accept(next)));
+        if (this.#held === held) this.#releaseHeld((each) => (each === message ? send(value) : this.#accept(each)));
       },
       (error: unknown) => {
         // Otherwise each held message with a rejected schema would ask the broker again.
         const isRejectedSchema = hasCode(error, "INCOMPATIBLE_SCHEMA");
         if (this.#held !== held) return;
-        this.#releaseHeld((next) => {
-          if (next === message || (isRejectedSchema && next.schema === message.schema))
-            this.#rejectMessage(next, error);
-          else this.#accept(next);
+        this.#releaseHeld((each) => {
+          if (each === message || (isRejectedSchema && each.schema === message.schema))
+            this.#rejectMessage(each, error);
+          else this.#accept(each);
         });
       },
     );

@@ -19,7 +19,7 @@ async function apply({ key, version }, { message, attempt, signal }) {
 
 function loadWorker() {
   const client = new PulsarClient({ serviceUrl });
-  process.once("SIGTERM", () => client.close().then(() => process.exit()));
+  process.once("SIGTERM", () => void client.close().then(() => process.exit()));
   return async () => {
     const worker = await client.createWorker({ ...options, topic, schema: Schema.json(), handler: apply });
     // Avoids a process warning for each planned failure.

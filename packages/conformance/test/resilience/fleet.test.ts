@@ -40,24 +40,26 @@ onProfile("three instances in separate processes", "transactions", (behaviour) =
           const [d, e, f, g] = await Promise.all([load("d"), load("e"), load("f"), load("g")]);
           await Promise.all([a.start(), b.start()]);
 
-          expect(forbiddenRepeats(await step("c joins", c.start), ordering), "repeats when c joins").toEqual([]);
+          expect(forbiddenRepeats(await step("c joins", () => c.start()), ordering), "repeats when c joins").toEqual(
+            [],
+          );
           for (const { old, next } of [
             { old: a, next: d },
             { old: b, next: e },
             { old: c, next: f },
           ]) {
             const name = `${next.name} replaces ${old.name}`;
-            const writes = await step(name, () => old.stop("SIGTERM").then(next.start));
+            const writes = await step(name, () => old.stop("SIGTERM").then(() => next.start()));
             expect(forbiddenRepeats(writes, ordering, old.name), `repeats when ${name}`).toEqual([]);
           }
-          await step("d is killed", () => d.stop("SIGKILL").then(g.start));
+          await step("d is killed", () => d.stop("SIGKILL").then(() => g.start()));
           await step("the busy topic is unloaded", unload);
 
           const before = await checkStore("before the last unload");
           await unload();
           // The broker would replay old entries before it delivers these updates.
           await step("the idle topic was unloaded", async () => {});
-          await Promise.all([e, f, g].map(({ stop }) => stop("SIGTERM")));
+          await Promise.all([e, f, g].map((each) => each.stop("SIGTERM")));
           const oldKeys = new Set(before.map(({ key }) => key));
           const replayed = (await checkStore("at the end")).slice(before.length).filter(({ key }) => oldKeys.has(key));
           expect(replayed, "replayed by the last unload").toEqual([]);

@@ -83,6 +83,8 @@ export class Deliveries<T> {
         source.writers?.forget();
         break;
       case "standby":
+        // The next consumer waits for these, so that finished entries do not repeat.
+        this.acks.flush();
         this.#receiverQueue().startEpoch(this.#receiverQueue().epoch);
         break;
       case "seek":
