@@ -22,7 +22,7 @@ export interface Job {
   readonly openSends: number;
   /** For `produce`, a client that can publish a list with one call sends lists of this size. The others ignore it. */
   readonly listSize?: number | undefined;
-  /** For `work`, the option of Pulsewire's worker. */
+  /** The option of Pulsewire's worker. Its listener then uses a Key_Shared subscription. */
   readonly ordering?: "key";
   /** Warm-up ends at whichever limit is reached first. 0 means unlimited. */
   readonly warmUpMessages: number;

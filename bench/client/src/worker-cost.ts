@@ -19,6 +19,7 @@ const peers = [
   // The first one also preloads the topic.
   await variant("listener", {}),
   await variant("worker", { kind: "work" }),
+  await variant("ordered-listener", { ordering: "key" }),
   await variant("ordered-worker", { kind: "work", ordering: "key" }),
 ];
 const broker = await startBroker();
@@ -27,9 +28,11 @@ try {
   const target = { serviceUrl: broker.serviceUrl, admin };
   const { outcomes } = await measureCase(CONSUME_JSON, peers, target, { rounds: 5, seconds: 2 });
   const cells = (name: string, digits: number, figure: (outcome: Outcome) => number): string => {
-    const [own = [], listener = []] = [name, "listener"].map((each) => outcomes.get(each)?.map(figure));
+    const [own = [], listener = []] = [name, name.replace("worker", "listener")].map((each) =>
+      outcomes.get(each)?.map(figure),
+    );
     const ratios = own.map((value, round) => value / (listener[round] ?? Number.NaN));
-    return `${median(own).toFixed(digits)} | ${name === "listener" ? "–" : withSpread(ratios, 2)}`;
+    return `${median(own).toFixed(digits)} | ${name.endsWith("listener") ? "–" : withSpread(ratios, 2)}`;
   };
   const rows = [
     "| Consumer | CPU µs / message | To listener | Peak RSS MB | To listener |",

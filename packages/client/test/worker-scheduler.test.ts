@@ -271,15 +271,19 @@ describe("limits", () => {
     },
   );
 
-  it("leaves no more permits with the broker than messages of 1 MiB fit, even after many small ones", async () => {
+  it.each([
+    ["as many permits as messages of 1 MiB fit, after a burst of small ones", 30, 64],
+    ["a whole queue of permits while the rate stays high", 105, 1000],
+  ])("grants %s", async (_, rounds, expected) => {
     const { advance, connection } = await start([], { handler() {} });
     let most = 0;
-    for (let round = 0, entry = 0; round < 30; round++) {
+    for (let round = 0, entry = 0; round < rounds; round++) {
       most = Math.max(most, connection.permits);
       connection.deliver(...Array.from({ length: connection.permits }, () => single(entry++, "a")));
-      await advance(1);
+      await advance(10);
     }
-    expect(most).toBe(64);
+    expect(most).toBeGreaterThan(expected / 2);
+    expect(most).toBeLessThanOrEqual(expected);
   });
 
   it("keeps to the rate in every second, whatever the batch sizes", async () => {

@@ -45,6 +45,7 @@ await serveJobs(async (job) => {
             topic,
             subscription,
             schema,
+            subscriptionType: ordering && "Key_Shared",
             subscriptionInitialPosition: "Earliest",
             messageListener: (message, consumer) => {
               onValue(message.value);

@@ -42,6 +42,9 @@ const MIN_SIZE_FOR_CHUNKS = 32;
 /** A worker leaves no more permits with the broker than messages of this size fit its byte limit. */
 const LARGE_MESSAGE_BYTES = 1024 * 1024;
 
+/** That limit is lifted from this many messages a second, because it slows Apache Pulsar's Shared dispatcher severalfold. */
+const HIGH_RATE = 2000;
+
 /**
  * Tracks a consumer's flow control permits. Each permit lets the broker send one message.
  *
@@ -64,6 +67,7 @@ export class Permits {
   readonly #maxSize: number;
   readonly #queuedBytes: () => number;
   readonly #prefetched: (() => number) | undefined;
+  #rate = { sinceMs: Number.NEGATIVE_INFINITY, messages: 0, isHigh: false };
   #scaled: number;
   #lastFlowMs = Number.POSITIVE_INFINITY;
   /** Messages received since `#turnoverStartMs`. */
@@ -133,6 +137,7 @@ export class Permits {
   onEntry(bytes: number, messages: number, isLast: boolean): void {
     this.#isExhausted ||= isLast && this.#options.autoScaledReceiverQueueSizeEnabled;
     this.#received += messages;
+    if (this.#prefetched !== undefined) this.#measureRate(messages);
     const size = bytes / messages;
     this.#largestMessageBytes = Math.max(this.#largestMessageBytes, size);
     const isLarger = size >= this.#messageBytes || !this.#hasSeenMessage;
@@ -226,9 +231,16 @@ export class Permits {
     return granted;
   }
 
+  #measureRate(messages: number): void {
+    const nowMs = this.#clock.monotonicNow();
+    const seconds = (nowMs - this.#rate.sinceMs) / 1000;
+    if (seconds < 1) this.#rate.messages += messages;
+    else this.#rate = { sinceMs: nowMs, messages, isHigh: this.#rate.messages / seconds >= HIGH_RATE };
+  }
+
   /** Returns the most permits to grant now. */
   #nextStep(): number {
-    if (this.#prefetched === undefined) return Number.POSITIVE_INFINITY;
+    if (this.#prefetched === undefined || this.#rate.isHigh) return Number.POSITIVE_INFINITY;
     const max = Math.max(MIN_SIZE_FOR_CHUNKS, Math.floor(this.#options.receiverQueueSizeBytes / LARGE_MESSAGE_BYTES));
     const atBroker = this.inUse - this.#prefetched();
     return atBroker > max / 2 ? 0 : max - atBroker;

@@ -174,7 +174,7 @@ class Runner implements Shared {
         await this.#stop(instance, step.how);
         return await this.#join(step.instance, instance?.name);
       case "deploy":
-        for (const old of [...this.#instances]) {
+        for (const old of Array.from(this.#instances)) {
           await this.#join(step.instance);
           await this.#stop(old, step.how);
         }
