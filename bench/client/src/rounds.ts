@@ -52,7 +52,8 @@ export async function measureCase(
     openSends: each.openSends,
     listSize: each.listSize,
     warmUpMessages: 0,
-    warmUpSeconds: 0.2,
+    // A worker requests few messages at a time until its rate has been high for a second.
+    warmUpSeconds: each.kind === "work" ? 1.2 : 0.2,
     messages: 0,
     seconds,
   };

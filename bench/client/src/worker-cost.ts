@@ -12,7 +12,11 @@ const { values: flags } = parseArgs({ options: { write: { type: "boolean" } } })
 
 async function variant(name: string, changes: Partial<Job>): Promise<Peer> {
   const peer = await preparePeer("pulsewire");
-  return { ...peer, name, run: (job) => peer.run({ ...job, ...changes }) };
+  return {
+    ...peer,
+    name,
+    run: (job) => peer.run({ ...job, ...(job.kind === "consume" && { warmUpSeconds: 1.2 }), ...changes }),
+  };
 }
 
 const peers = [
