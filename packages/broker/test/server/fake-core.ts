@@ -83,7 +83,7 @@ export class FakeCore {
     };
     const authorization = options.authorization ?? new Authorization(undefined, fakes.catalog as never);
     // Only the members that handlers use exist; any other call throws a TypeError.
-    this.core = { ...parts, ...fakes, authorization } as unknown as BrokerCore;
+    this.core = { ...parts, ...fakes, authorization, storage: { metadata: new Map() } } as unknown as BrokerCore;
   }
 
   get closeReasons(): unknown[] {

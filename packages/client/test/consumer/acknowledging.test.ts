@@ -288,6 +288,20 @@ describe("acknowledgement receipts", () => {
     expect(await outcome(acknowledged)).toBe("resolved");
   });
 
+  it("are also awaited by a repeated acknowledgement", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ ackReceiptEnabled: true, acknowledgmentGroupTimeMs: 0 });
+    const answer = new Deferred<object>();
+    broker.connection.answers.set("ACK", () => answer.promise);
+    broker.connection.deliver(batch(0, texts("a", 2)));
+    const message = await consumer.receive();
+    void consumer.acknowledge(message);
+    const repeated = consumer.acknowledge(message);
+    expect(await outcome(repeated)).toBe("pending");
+    answer.resolve({});
+    expect(await outcome(repeated)).toBe("resolved");
+  });
+
   it("time out while disconnected, and the acknowledgement is still sent", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ ackReceiptEnabled: true });

@@ -77,5 +77,6 @@ it("copies each header verbatim into a single property", async () => {
     "content-type": "application/json",
     "x-trace": 'a, key=b; "c" \\n',
     "x-key": "k",
+    PULSEWIRE_ID: expect.any(String),
   });
 });

@@ -323,8 +323,13 @@ export class AckTracker {
     return settled;
   }
 
+  /** For a repeated acknowledgement. The first one may be in any group that is not yet confirmed. */
   #pendingReceipt(): Promise<void> {
-    return this.#partition.options.ackReceiptEnabled && !this.#pending.isEmpty ? this.#pending.receipt.promise : DONE;
+    if (!this.#partition.options.ackReceiptEnabled) return DONE;
+    const latest = this.#pending.isEmpty
+      ? [...this.#inFlight].findLast(({ isStale }) => !isStale)?.acks
+      : this.#pending;
+    return latest?.receipt.promise ?? DONE;
   }
 
   #onTimer(): void {

@@ -328,6 +328,8 @@ export class WorkerInstance {
       for (const entry of command.body.messageIds?.map(entryOf) ?? entries.keys()) entries.set(entry, 0);
     } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);
     else if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive) this.#lose(consumer);
+    // The broker has taken the partition and given it back, but a closing instance takes no redeliveries.
+    else if (command.type === "ACTIVE_CONSUMER_CHANGE" && this.#state === "closing") store.lost(entries, false);
     return pass;
   }
 
