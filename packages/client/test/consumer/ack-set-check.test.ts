@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { AuthorizationError, TopicNotFoundError } from "../../src/errors.ts";
+import { AuthorizationError, TimeoutError, TopicNotFoundError } from "../../src/errors.ts";
 import { TOPIC } from "../test-kit.ts";
 import { FakeConsumerBroker } from "./consumer-fixture.ts";
 import { batch } from "./entries.ts";
@@ -41,6 +41,17 @@ describe("the rest of a batch", () => {
     await broker.clock.advance(60_000);
     await handleRest(2);
     expect(connection.acked).toEqual(["1:0[1]", "1:1[1]", "1:2"]);
+  });
+
+  it("completes its entry if the first lookup times out", async () => {
+    const { broker, connection, log, handleRest } = await start();
+    log.error = new TimeoutError("no answer");
+    const handled = handleRest(0);
+    await broker.clock.advance(10);
+    log.error = new TopicNotFoundError("");
+    await broker.clock.advance(1000);
+    await handled;
+    expect([connection.acked, log.lookups.length]).toEqual([["1:0"], 2]);
   });
 
   it("does not complete its entry on an unknown broker", async () => {

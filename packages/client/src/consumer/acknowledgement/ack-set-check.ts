@@ -1,13 +1,15 @@
 import { domainOf, pendingAckLogsOf, warnOnce } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { AuthorizationError, PulsarError } from "../../errors.ts";
+import { retry } from "../../session/retry.ts";
 import type { PartitionContext } from "../partition-context.ts";
 
 /** The releases whose name for the log is known. With another name, the log would always seem to be missing. */
 const KNOWN_BROKERS = /^Pulsar Server\s*(3|4|5\.0)\./;
 
-/** Messages wait for a check, so a slow metadata store must not hold them up for long or often. */
+/** Messages wait for a check, and giving up can strand their batch. So a check is retried, but not forever. */
 const TIMEOUT_MS = 5000;
+const RETRY_MS = 60_000;
 const PAUSE_MS = 60_000;
 
 const DENIED =
@@ -64,7 +66,9 @@ export class AckSetCheck {
     const { signal, context } = this.#partition;
     try {
       const body = { topic, metadataAutoCreationEnabled: false };
-      await connection.request("PARTITIONED_METADATA", body, { topic, signal, timeoutMs: TIMEOUT_MS });
+      const ask = async (): Promise<unknown> =>
+        connection.isOpen && connection.request("PARTITIONED_METADATA", body, { topic, signal, timeoutMs: TIMEOUT_MS });
+      await retry(ask, { ...context, signal, timeoutMs: RETRY_MS });
     } catch (error) {
       const code = PulsarError.isPulsarError(error) ? error.code : undefined;
       if (code === "TOPIC_NOT_FOUND" || code === "INVALID_TOPIC_NAME") return true;
