@@ -133,11 +133,11 @@ export function isRetryTopic(name: string, subscription: string): boolean {
   return name.includes(`-${subscription}-${RETRY_SUFFIX}`);
 }
 
-const COPY_ENDING = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`);
-
 /** Returns the subscription, if `name` is a default retry or dead letter topic of `origin` or one of its partitions. */
 export function subscriptionInCopyTopic(name: string, origin: string): string | undefined {
-  return name.startsWith(origin) ? COPY_ENDING.exec(name.slice(origin.length))?.[1] : undefined;
+  // Built here, so that browser bundles can leave it out.
+  const ending = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`);
+  return name.startsWith(origin) ? ending.exec(name.slice(origin.length))?.[1] : undefined;
 }
 
 /** Whether a topic or partition holds the subscription's dead letters or retries under a default name. */
