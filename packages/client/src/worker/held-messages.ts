@@ -23,7 +23,7 @@ type Send = (partition: HeldPartition, message: Message<unknown> | MessageId) =>
  */
 export class HeldMessages {
   count = 0;
-  /** What the jobs keep in memory. */
+  /** The payload bytes that the jobs keep in memory. */
   bytes = 0;
   withheldAcks = 0;
   /** By entry source. */

@@ -105,7 +105,7 @@ export class Job {
   /** Jobs with the same lane run one at a time, in order. It is a key or a partition. */
   readonly lane: unknown;
   received: ReceivedMessage<unknown>;
-  /** What the handler gets. An interceptor may have replaced it. */
+  /** The message passed to the handler. An interceptor may have replaced it. */
   message: Message<unknown>;
   /** The async context that interceptors have left for the handler. */
   scope: AsyncResource | undefined;
