@@ -2,10 +2,13 @@ import type { PulsarAdmin } from "@pulsewire/admin";
 import { expect } from "vitest";
 import { eventually } from "./eventually.ts";
 
-/** Compacts a topic and waits for compaction to finish. */
+/** Compacts a topic and waits until readers get the result. */
 export async function compact(admin: PulsarAdmin, topic: string): Promise<void> {
   await admin.topics.triggerCompaction(topic);
   await eventually(async () => {
     expect(await admin.topics.compactionStatus(topic)).toMatchObject({ status: "SUCCESS" });
+    // Apache Pulsar reports success once its compactor has sent the acknowledgement that puts the result into use.
+    const { subscriptions } = await admin.topics.getStats(topic, { getPreciseBacklog: true });
+    expect(subscriptions["__compaction"]?.msgBacklog ?? 0).toBe(0);
   });
 }

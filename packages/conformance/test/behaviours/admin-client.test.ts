@@ -6,6 +6,7 @@ import { type MessageId, Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { subscribe } from "../../src/raw/raw-consumer.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { compact } from "../../src/suite/compact.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
@@ -255,8 +256,7 @@ onEachBroker("the admin client", (behaviour, { serviceUrl, directUrl = serviceUr
     await admin.topics.createSubscription(topic, "s", "earliest");
     await publish(context, topic, ["old", "new"]);
     expect(await admin.topics.compactionStatus(topic)).toMatchObject({ status: "NOT_RUN" });
-    await admin.topics.triggerCompaction(topic);
-    await eventually(async () => expect((await admin.topics.compactionStatus(topic)).status).toBe("SUCCESS"));
+    await compact(admin, topic);
     const reader = await connect().createReader({ topic, startMessageId: "earliest", readCompacted: true });
     expect((await reader.readNext()).data.toString()).toBe("new");
   });

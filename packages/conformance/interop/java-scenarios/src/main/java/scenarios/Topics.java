@@ -106,10 +106,19 @@ final class Topics {
     private static void compact(PulsarAdmin admin, String topic) throws Exception {
         admin.topics().triggerCompaction(topic);
         long deadline = System.currentTimeMillis() + 20_000;
-        while (!admin.topics().compactionStatus(topic).status.name().equals("SUCCESS")) {
+        while (!isCompacted(admin, topic)) {
             check(System.currentTimeMillis() < deadline, "compaction finished");
             Thread.sleep(100);
         }
+    }
+
+    /** Apache Pulsar reports success just before it puts the result into use. */
+    private static boolean isCompacted(PulsarAdmin admin, String topic) throws Exception {
+        if (!admin.topics().compactionStatus(topic).status.name().equals("SUCCESS")) {
+            return false;
+        }
+        var compactor = admin.topics().getStats(topic, true).getSubscriptions().get("__compaction");
+        return compactor == null || compactor.getMsgBacklog() == 0;
     }
 
     private static void compaction(PulsarClient client, PulsarAdmin admin, String topic) throws Exception {
