@@ -1,6 +1,7 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
-import { isJsonObject, type JsonObject, parseJsonObject, scalarText, textMap } from "./json-fields.ts";
+import { isRecord } from "../internal/option-reader.ts";
+import { type JsonObject, parseJsonObject, scalarText, textMap } from "./json-fields.ts";
 
 /** How a message was encrypted, for sessions with `cryptoFailureAction=CONSUME`. */
 export interface EncryptionContextJson {
@@ -164,10 +165,10 @@ function deliveryOf(json: JsonObject): DeliveryJson {
 }
 
 function encryptionContextOf(value: unknown): EncryptionContextJson {
-  if (!isJsonObject(value) || !isJsonObject(value["keys"])) throw missing("encryptionContext.keys");
+  if (!isRecord(value) || !isRecord(value["keys"])) throw missing("encryptionContext.keys");
   const keys: [string, { readonly keyValue: string; readonly metadata: Readonly<Record<string, string>> }][] = [];
   for (const [name, key] of Object.entries(value["keys"])) {
-    if (!isJsonObject(key) || typeof key["keyValue"] !== "string") throw missing("encryptionContext.keys.keyValue");
+    if (!isRecord(key) || typeof key["keyValue"] !== "string") throw missing("encryptionContext.keys.keyValue");
     keys.push([name, { keyValue: key["keyValue"], metadata: textMap(key["metadata"] ?? {}) ?? {} }]);
   }
   const { param, compressionType, uncompressedMessageSize, batchSize } = value as Record<string, unknown>;

@@ -1,6 +1,7 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
-import { isJsonObject, parseJsonObject, scalarText, textMap } from "./json-fields.ts";
+import { isRecord } from "../internal/option-reader.ts";
+import { parseJsonObject, scalarText, textMap } from "./json-fields.ts";
 
 /** A data key that the client has encrypted for one recipient. */
 export interface WrappedKeyJson {
@@ -21,7 +22,7 @@ export type EncryptionKeys =
  */
 export function parseEncryptionKeys(text: string): EncryptionKeys {
   const keys = Object.entries(wrappedKeys(text) ?? {});
-  const isWrapped = isJsonObject(keys[0]?.[1]) && scalarText(keys[0][1]["keyValue"]) !== undefined;
+  const isWrapped = isRecord(keys[0]?.[1]) && scalarText(keys[0][1]["keyValue"]) !== undefined;
   if (!isWrapped) return { kind: "names", names: text.split(",") };
   return { kind: "wrapped", keys: Object.fromEntries(keys.map(([name, key]) => [name, readKey(name, key)])) };
 }
@@ -32,11 +33,11 @@ function wrappedKeys(text: string): Readonly<Record<string, unknown>> | undefine
 }
 
 function readKey(name: string, key: unknown): WrappedKeyJson {
-  const keyValue = isJsonObject(key) ? scalarText(key["keyValue"]) : undefined;
+  const keyValue = isRecord(key) ? scalarText(key["keyValue"]) : undefined;
   if (name.trim() === "") throw invalidKeys("key names must not be blank");
   if (keyValue === undefined || fromBase64(keyValue) === undefined)
     throw invalidKeys(`key ${name} must have a base64 keyValue`);
-  return { keyValue, metadata: textMap(isJsonObject(key) ? key["metadata"] : undefined) };
+  return { keyValue, metadata: textMap(isRecord(key) ? key["metadata"] : undefined) };
 }
 
 function invalidKeys(reason: string): ProtocolError {

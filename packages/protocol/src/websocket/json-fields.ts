@@ -1,3 +1,4 @@
+import { isRecord } from "../internal/option-reader.ts";
 import { endOfJsonString, parseBoundedJson } from "../limits/bounded-json.ts";
 
 export type JsonObject = Readonly<Record<string, unknown>>;
@@ -9,7 +10,7 @@ export type JsonObject = Readonly<Record<string, unknown>>;
 export function parseJsonObject(text: string): JsonObject | undefined {
   try {
     const value = parseBoundedJson(text);
-    return isJsonObject(value) ? value : undefined;
+    return isRecord(value) ? value : undefined;
   } catch {
     const end = endOfObject(text);
     return end === text.length ? undefined : parseJsonObject(text.slice(0, end));
@@ -46,10 +47,6 @@ function endOfObject(text: string): number {
   return text.length;
 }
 
-export function isJsonObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 /** Coerces numbers and booleans to strings, like Pulsar's WebSocket service. Returns undefined for non-scalars. */
 export function scalarText(value: unknown): string | undefined {
   if (typeof value === "string") return value;
@@ -58,7 +55,7 @@ export function scalarText(value: unknown): string | undefined {
 
 /** Coerces an object's values to strings. Returns undefined if any is not a scalar. */
 export function textMap(value: unknown): Readonly<Record<string, string>> | undefined {
-  if (!isJsonObject(value)) return undefined;
+  if (!isRecord(value)) return undefined;
   // Avoid a copy in the common case.
   if (Object.values(value).every((member) => typeof member === "string"))
     return value as Readonly<Record<string, string>>;

@@ -1,7 +1,8 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
+import { isRecord } from "../internal/option-reader.ts";
 import { formatSendResult, readSendResult, WEBSOCKET_ERRORS, type WebSocketErrorCode } from "./error-code.ts";
-import { isJsonObject, type JsonObject, parseJsonObject, quoteNumbers, scalarText, textMap } from "./json-fields.ts";
+import { type JsonObject, parseJsonObject, quoteNumbers, scalarText, textMap } from "./json-fields.ts";
 import { parseTimestamp } from "./timestamp.ts";
 
 const STRING_FIELDS = ["payload", "context", "key", "eventTime", "encryptionParam", "compressionType"] as const;
@@ -192,7 +193,7 @@ function reportIgnored(json: JsonObject, onIgnored: (name: string, known: readon
 function withNumbersAsWritten(json: JsonObject, text: string): JsonObject {
   const { payload, context, key, properties } = json;
   let hasNumber = typeof payload === "number" || typeof context === "number" || typeof key === "number";
-  if (isJsonObject(properties)) for (const name in properties) hasNumber ||= typeof properties[name] === "number";
+  if (isRecord(properties)) for (const name in properties) hasNumber ||= typeof properties[name] === "number";
   return hasNumber && INEXACT_NUMBER.test(text) ? (parseJsonObject(quoteNumbers(text)) ?? json) : json;
 }
 
@@ -200,7 +201,7 @@ function withNumbersAsWritten(json: JsonObject, text: string): JsonObject {
 function findTypeError(json: JsonObject): PublishRefusal | PublishFatal | undefined {
   const properties = json["properties"] ?? undefined;
   if (properties !== undefined) {
-    if (!isJsonObject(properties)) return malformed("properties must be an object");
+    if (!isRecord(properties)) return malformed("properties must be an object");
     if (Object.values(properties).includes(null)) return { kind: "fatal", reason: "null value in properties" };
     if (textMap(properties) === undefined) return malformed("property values must be strings");
   }

@@ -1,4 +1,4 @@
-import { nearestName, showValue } from "@pulsewire/protocol/internal";
+import { isRecord, nearestName, showValue } from "@pulsewire/protocol/internal";
 import { type PublishJson, toBase64 } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -54,7 +54,6 @@ export function encodeValue<T>(value: T, schema: Schema<T>): Uint8Array {
 export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
   const { key, properties, eventTime, deliverAt, deliverAfterMs, replicationClusters } = message;
   if (key !== undefined && typeof key !== "string") throw invalid("key", key, "a string");
-  if (properties !== undefined) checkProperties(properties);
   if (replicationClusters !== undefined && !isStringArray(replicationClusters)) {
     throw invalid("replicationClusters", replicationClusters, "an array of cluster names");
   }
@@ -66,7 +65,7 @@ export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
   }
   return {
     key,
-    properties: properties && withoutIdentity(properties),
+    properties: properties === undefined ? undefined : toProperties(properties),
     replicationClusters,
     eventTime: eventTime === undefined ? undefined : formatEventTime(toMs("eventTime", eventTime)),
     deliverAt: deliverAt === undefined ? undefined : toMs("deliverAt", deliverAt),
@@ -81,18 +80,14 @@ export function encryptedFields({
   return { payload: toBase64(payload), encryptionParam: toBase64(param) };
 }
 
-/** Apache Pulsar's WebSocket service would store a forwarded id, and two messages would share it. */
-function withoutIdentity({ PULSEWIRE_ID: _, ...others }: Readonly<Record<string, string>>): Record<string, string> {
-  return others;
-}
-
-function checkProperties(properties: Readonly<Record<string, string>>): void {
-  if (typeof properties !== "object" || properties === null || Array.isArray(properties)) {
-    throw invalid("properties", properties, "an object");
+function toProperties(given: Readonly<Record<string, string>>): Record<string, string> {
+  if (!isRecord(given)) throw invalid("properties", given, "an object");
+  // Apache Pulsar's WebSocket service would store a forwarded id, and two messages would share it.
+  const { PULSEWIRE_ID: _, ...properties } = given;
+  for (const [name, value] of Object.entries(properties)) {
+    if (typeof value !== "string") throw invalid(`properties.${name}`, value, "a string");
   }
-  for (const name of Object.keys(properties)) {
-    if (typeof properties[name] !== "string") throw invalid(`properties.${name}`, properties[name], "a string");
-  }
+  return properties;
 }
 
 function isStringArray(value: unknown): boolean {
