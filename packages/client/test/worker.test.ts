@@ -254,18 +254,32 @@ it.each([
   );
 });
 
-it("retries a message whose schema the broker could not provide", async () => {
+async function startWithoutSchema() {
   const handler = vi.fn();
   const schema = { ...Schema.string, forWriter: () => Schema.string };
-  const { broker, connection, advance, failures } = await start([], { schema, handler });
+  const started = await start([], { schema, handler, deadLetter: false });
   const lookup = vi.fn().mockRejectedValue(new AuthorizationError("the token has expired"));
-  Object.assign(broker.context.lookup, { schema: lookup });
-  connection.deliver(single(0, "a", { metadata: { schemaVersion: new Uint8Array(8) } }));
-  await advance(10);
-  expect(failures).toMatchObject([{ attempt: 1, reason: expect.stringContaining("the token has expired") }]);
+  Object.assign(started.broker.context.lookup, { schema: lookup });
+  started.connection.deliver(single(0, "a", { metadata: { schemaVersion: new Uint8Array(8) } }));
+  await started.advance(10);
+  return { ...started, handler, lookup };
+}
+
+it("retries a message whose schema the broker could not provide", async () => {
+  const { handler, lookup, advance, failures } = await startWithoutSchema();
+  await advance(14_900);
   lookup.mockResolvedValue({ info: Schema.string.info });
-  await advance(3000);
-  expect(handler).toHaveBeenCalledExactlyOnceWith("a", expect.objectContaining({ attempt: 3 }));
+  await advance(200);
+  expect(handler).toHaveBeenCalledExactlyOnceWith("a", expect.objectContaining({ attempt: 1 }));
+  expect(failures).toEqual([]);
+});
+
+it("waits for a schema only as long as the retries would take", async () => {
+  const { advance, failures } = await startWithoutSchema();
+  await advance(14_900);
+  expect(failures).toEqual([]);
+  await advance(200);
+  expect(failures).toMatchObject([{ attempt: 1, reason: expect.stringContaining("the token has expired") }]);
 });
 
 it.each([

@@ -47,7 +47,7 @@ export class WriterSchemas<T> {
   /** Like {@link of}, but also finds the schema that a retry or dead letter carries in a property. */
   ofEntry(metadata: MessageMetadata): WriterSchema<T> | undefined {
     const carried = this.#carried.of(this.#options.topic, metadata);
-    carried?.refresh();
+    void carried?.refresh();
     return carried ?? this.of(metadata.schemaVersion);
   }
 
@@ -65,7 +65,7 @@ export class WriterSchemas<T> {
       if (this.#versions.size >= MAX_VERSIONS) this.#versions.clear();
       this.#versions.set(key, known);
     }
-    known.refresh();
+    void known.refresh();
     return known;
   }
 
@@ -97,7 +97,7 @@ export class WriterSchemas<T> {
 export class WriterSchema<T> {
   readonly #load: () => Promise<SchemaDecoder<T>>;
   #state: State<T>;
-  #isRefreshing = false;
+  #refreshing: Promise<void> | undefined;
 
   constructor(load: () => Promise<SchemaDecoder<T>>) {
     this.#load = load;
@@ -116,15 +116,18 @@ export class WriterSchema<T> {
     throw state.kind === "failed" ? state.error : new Error("the schema is still being looked up");
   }
 
-  /** Retries a transient failure in the background, without blocking delivery again. Returns false if there is none. */
-  refresh(): boolean {
-    if (this.#state.kind !== "failed" || this.#state.isFinal) return false;
-    if (this.#isRefreshing) return true;
-    this.#isRefreshing = true;
-    void this.#run().then(() => {
-      this.#isRefreshing = false;
+  /** Whether loading has failed, but may succeed later. */
+  get isUnavailable(): boolean {
+    return this.#state.kind === "failed" && !this.#state.isFinal;
+  }
+
+  /** Loads an unavailable schema again, without blocking delivery. Never rejects. */
+  refresh(): Promise<void> | undefined {
+    if (!this.isUnavailable) return undefined;
+    this.#refreshing ??= this.#run().then(() => {
+      this.#refreshing = undefined;
     });
-    return true;
+    return this.#refreshing;
   }
 
   /** Never rejects. */

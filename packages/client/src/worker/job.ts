@@ -119,8 +119,8 @@ export class Job {
   needsCopy = false;
   /** Whether it has failed in a handler's batch, and must run alone. */
   isSuspect = false;
-  /** Whether the request for its schema has failed, so it may be valid although it cannot be decoded. */
-  lacksSchema = false;
+  /** The failed requests for its schema. */
+  schemaFailures = 0;
   /** Whether the message was copied out of its batch for a long wait. */
   isIsolated = false;
   /** Whether the call has outlasted the ack timeout, so another instance may have the message. */

@@ -2,12 +2,12 @@ import { DEAD_LETTER_SUFFIX, parentTopicOf, type Random, RETRY_SUFFIX } from "@p
 import type { ConsumerOptions } from "../consumer/options/consumer-options.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
 
-/** Resolves the options of a worker's consumer, and adds the settings that `subscribe` does not offer. */
+/** Resolves the options of a worker's consumer, whose pattern skips retry and dead letter topics. */
 export function resolveWorkerConsumer(
   options: ConsumerOptions<unknown>,
   random: Random,
 ): ResolvedConsumerOptions<unknown> {
-  const resolved = { ...resolveConsumerOptions(options, random), retriesUndecryptable: true };
+  const resolved = resolveConsumerOptions(options, random);
   const { selection } = resolved;
   if (selection.kind !== "pattern") return resolved;
   // Otherwise a worker would handle the retries of other subscriptions, and two workers would pass a dead letter back

@@ -260,7 +260,16 @@ export class Scheduler implements MessageTaker {
     const isNew = job.attempt === 0;
     if (isNew && !this.#settlement.attempts.resume(job)) this.#screen(job, DUPLICATE);
     else if (isNew && job.dueAtMs !== undefined && job.dueAtMs > this.#clock.monotonicNow()) this.#delay(job);
+    else if (receivedEntryOf(job.received).writer?.isUnavailable) void this.#loadSchema(job);
     else this.#decode(job);
+  }
+
+  async #loadSchema(job: Job): Promise<void> {
+    await receivedEntryOf(job.received).writer?.refresh();
+    if (job.entry.isRevoked) return;
+    if (this.#settlement.postponeForSchema(job)) this.#delay(job);
+    else this.#decode(job);
+    this.#advance();
   }
 
   #decode(job: Job): void {
@@ -272,7 +281,6 @@ export class Scheduler implements MessageTaker {
         job.scope = newScope();
       });
     }
-    job.lacksSchema = receivedEntryOf(job.received).writer?.refresh() === true;
     const outcome = this.#services.dispatch.screen(job.message);
     if (outcome === undefined) this.#makeReady(job);
     else this.#screen(job, outcome);
@@ -280,7 +288,7 @@ export class Scheduler implements MessageTaker {
 
   /** Asynchronous, because a long lane of messages that need no call would overflow the stack. */
   #screen(job: Job, screening: Outcome | Promise<Outcome | undefined>): void {
-    void this.#await(job, Promise.resolve(screening), (outcome) => {
+    void this.#await(job, screening, (outcome) => {
       job.dueAtMs = undefined;
       if (job.entry.isRevoked) this.#drop(job);
       else if (outcome === undefined) this.#makeReady(job);
@@ -417,7 +425,7 @@ export class Scheduler implements MessageTaker {
     return undefined;
   }
 
-  async #await<T>(job: Job, work: Promise<T>, next: (result: T) => void): Promise<void> {
+  async #await<T>(job: Job, work: T | Promise<T>, next: (result: T) => void): Promise<void> {
     job.state = "settling";
     this.#settling += 1;
     next(await work);

@@ -9,7 +9,7 @@ import type { Message } from "../message.ts";
 import { Attempts } from "./attempts.ts";
 import type { HandlingPlan } from "./consumer-options.ts";
 import { HeldMessages } from "./held-messages.ts";
-import { classOf, type HeldPartition, type Job } from "./job.ts";
+import { classOf, type HeldPartition, type Job, receivedEntryOf } from "./job.ts";
 import type { MessageStatistics } from "./message-statistics.ts";
 import { type Failure, isFinal, type Outcome } from "./outcome.ts";
 
@@ -106,6 +106,16 @@ export class Settlement {
     await this.#copy(job, delayMs);
   }
 
+  /** Gives a job a due time, at no cost in attempts, if the broker may still provide its missing schema. */
+  postponeForSchema(job: Job): boolean {
+    const { retry } = this.#plan.options;
+    if (receivedEntryOf(job.received).writer?.isUnavailable !== true) return false;
+    // A broker that has lost the schema fails in the same way, so the wait must end.
+    if (++job.schemaFailures >= retry.maxAttempts) return false;
+    job.dueAtMs = this.#services.clock.monotonicNow() + redeliveryDelayMs(retry, job.schemaFailures - 1);
+    return true;
+  }
+
   /** Publishes the retry of a job that {@link Job.needsCopy}. Never rejects. */
   publishRetry(job: Job, delayMs: number): Promise<void> {
     const { reports } = this.#services;
@@ -142,7 +152,7 @@ export class Settlement {
     reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
     // An aborted transaction makes the broker redeliver.
     entry.mayReturn ||= failure.isTransient === true;
-    if (isFinal(job.lacksSchema ? { ...failure, kind: "failed" } : failure, attempt, retry.maxAttempts)) {
+    if (isFinal(failure, attempt, retry.maxAttempts)) {
       // The instance that has the message now may still succeed.
       if (entry.isLost) return this.abandon(job);
       if (await this.deadLetter(job, reason)) return;

@@ -26,7 +26,7 @@ export class WorkerReports implements HandlingReports {
     consumer.on("topicFailed", ({ topic, error }) => this.#onError(topic, "lost one of its topics", error));
     // The consumer tells a logger itself.
     if (this.#logger !== silentLogger) return;
-    consumer.on("unreadableMessage", ({ error }) => this.#onError(consumer.topic, "skipped a message", error));
+    consumer.on("unreadableMessage", ({ error }) => this.#onError(consumer.topic, "could not read a message", error));
   }
 
   onFailed({ topic, messageId }: Message<unknown>, { attempt, maxAttempts, reason, error }: FailedAttempt): void {

@@ -99,9 +99,10 @@ export class WorkerApplication implements Application {
     if (this.#running.size > 0) fail(new Error("a handler outlasts close(), and its signal has not aborted"));
   }
 
-  /** A message that cannot be decrypted stays on the subscription for the next worker. */
+  /** Without ordering, a message that cannot be decrypted stays on the subscription for the next worker. */
   get #mayHaveSkipped(): boolean {
     const { program, userCode } = this.#context;
+    if (program.worker.isOrdered) return false;
     return misbehaves(program, "keyReader") && userCode.misbehaviours > this.#misbehavioursBefore;
   }
 

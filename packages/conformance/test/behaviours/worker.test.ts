@@ -181,6 +181,45 @@ onEachBroker("a worker", (behaviour) => {
     expect([await handled.promise, calls]).toEqual(["secret", 2]);
   });
 
+  for (const ordering of ["key", "topic"] as const) {
+    behaviour(`keeps the order by ${ordering} while the key reader is down`, async ({ connect, topic }) => {
+      const client = connect(quiet);
+      const { publicKey, privateKey } = createRsaKeyPair();
+      let calls = 0;
+      const cryptoKeyReader = {
+        getPublicKey: () => ({ key: publicKey }),
+        getPrivateKey: (name: string) => (name === "old" && ++calls <= 4 ? fail() : { key: privateKey }),
+      };
+      const handled: string[] = [];
+      const handler = (value: string): number => handled.push(value);
+      await client.createWorker({ ...common, topic, retry, ordering, consumer: { cryptoKeyReader }, handler });
+      for (const value of ["old", "new"]) {
+        const options = { topic, schema: Schema.string, encryptionKeys: [value], cryptoKeyReader };
+        await (await client.createProducer(options)).send({ key: "a", value });
+      }
+      await eventually(async () => expect(handled).toEqual(["old", "new"]));
+    });
+  }
+
+  behaviour("keeps the order until an instance has a key reader", async ({ connect, topic }) => {
+    const warnings: string[] = [];
+    const client = connect({ logger: { ...quiet.logger, warn: (text) => void warnings.push(text) } });
+    const { publicKey, privateKey } = createRsaKeyPair();
+    const cryptoKeyReader = { getPublicKey: () => ({ key: publicKey }), getPrivateKey: () => ({ key: privateKey }) };
+    const handled: string[] = [];
+    const handler = (value: string): number => handled.push(value);
+    const options = { ...common, topic, retry, ordering: "key", handler } as const;
+    const first = await client.createWorker(options);
+    const plain = { topic, schema: Schema.string };
+    const encrypting = await client.createProducer({ ...plain, encryptionKeys: ["k"], cryptoKeyReader });
+    await encrypting.send({ key: "a", value: "old" });
+    await (await client.createProducer(plain)).send({ key: "a", value: "new" });
+    await eventually(async () => expect(warnings.length).toBeGreaterThan(3));
+    await first.close();
+    await client.createWorker({ ...options, consumer: { cryptoKeyReader } });
+    await eventually(async () => expect(handled).toEqual(["old", "new"]));
+  });
+
   behaviour("explains a missing retry topic", async ({ connect, topic, admin }) => {
     await admin.topics.createNonPartitionedTopic(topic);
     const options = { ...common, topic, consumer: { forceTopicCreation: false }, handler() {} };

@@ -294,6 +294,7 @@ export class ManagedConsumer implements Gated {
       onStatusChange();
     });
     consumer.on("topicFailed", ({ topic, error }) => reports.onConsumerFailed(topic, subscription, error));
+    consumer.on("unreadableMessage", ({ error }) => reports.onUnreadable(consumer.topic, error));
     this.update();
     onStatusChange();
   }

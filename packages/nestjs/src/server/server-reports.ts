@@ -82,6 +82,10 @@ export class ServerReports implements HandlingReports {
     this.#logger.warn?.(`the control topic ${topic} is unavailable; ${advice}: ${reasonOf(error)}`);
   }
 
+  onUnreadable(topic: string, error: unknown): void {
+    this.#logger.error(`a message from ${topic} could not be read: ${reasonOf(error)}`);
+  }
+
   onSettleFailed(topic: string, error: unknown): void {
     this.#logger.error(`a message from ${topic} could not be settled and will be redelivered: ${reasonOf(error)}`);
   }

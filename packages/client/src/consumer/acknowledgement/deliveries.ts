@@ -143,10 +143,10 @@ export class Deliveries<T> {
 
   /** Called for an entry that could not be read and stays on the subscription. */
   onUnreadable(unreadable: UnreadableEntry, chunks: readonly MessageId[] | undefined): void {
-    const { retriesUndecryptable, subscriptionType } = this.#partition.options;
+    const { taker, options } = this.#partition;
     this.#unacked?.add({ ...unreadable, chunks }, -1);
     // The key reader may recover. An ordered subscription is left alone, because it would redeliver everything.
-    if (unreadable.error.code !== "CRYPTO" || retriesUndecryptable !== true || isOrdered(subscriptionType)) return;
+    if (unreadable.error.code !== "CRYPTO" || taker === undefined || isOrdered(options.subscriptionType)) return;
     this.negativeAcks.add(unreadable.ledger, unreadable.entry, this.#backoffMs(unreadable.redeliveryCount));
   }
 

@@ -15,9 +15,11 @@ import {
 import { largePayloads } from "../../compression/off-thread.ts";
 import { ResumableDecompression } from "../../compression/resumable-decompression.ts";
 import { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
+import { sleep } from "../../util/sleep.ts";
 import { AckSetCheck } from "../acknowledgement/ack-set-check.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
+import { type ResolvedRedeliveryBackoff, redeliveryDelayMs } from "../options/redelivery-backoff.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import type { StartFilter } from "../subscription/start-position.ts";
 import type { ChunkCollector, CollectedMessage } from "./chunk-collector.ts";
@@ -29,6 +31,7 @@ export interface EntrySink<T> {
   /** Each message holds one permit. `permits` counts the entry's remaining permits, which can be released. */
   onDecoded(messages: readonly ReceivedMessage<T>[], permits: number): void;
   onChunk(): void;
+  reportUnreadable(entry: UnreadableEntry): void;
   onUnreadable(entry: UnreadableEntry, chunks: readonly MessageId[] | undefined): void;
 }
 
@@ -40,6 +43,7 @@ export interface MessageFrame {
   readonly end: number;
   /** {@link AckSetCheck.started} when the frame arrived, or later. */
   checksBefore?: number;
+  keyFailures?: number;
   /** Kept between calls while a large payload is decompressed. `payload` stays undefined if that fails. */
   large?: { readonly whole: CollectedMessage | undefined; readonly payload?: Uint8Array | undefined };
 }
@@ -89,7 +93,7 @@ export class EntryDecoder<T> {
    */
   decode(frame: MessageFrame, filter: StartFilter | undefined, loadFailure?: Error): Promise<unknown> | undefined {
     const { message, buffer, start, end } = frame;
-    const { source } = this.#partition;
+    const { source, taker } = this.#partition;
     let entry: Entry | undefined;
     let whole = frame.large?.whole;
     try {
@@ -107,7 +111,9 @@ export class EntryDecoder<T> {
         const opened = this.decryption.open(entry, encryptionKeys);
         if (opened.kind === "waiting") return opened.until;
         if (opened.kind === "refused") {
-          this.#reject(toUndecryptable(message, opened, permits, source.topic), entry, undefined);
+          const unreadable = toUndecryptable(message, opened, permits, source.topic);
+          if (opened.lacksKey && !opened.isDiscarded && taker?.keepsOrder) return this.#waitForKey(frame, unreadable);
+          this.#reject(unreadable, entry, undefined);
           return undefined;
         }
         entry = opened.entry;
@@ -139,6 +145,17 @@ export class EntryDecoder<T> {
       this.#reject(toUnreadable(message, error, permits, source.topic), entry, whole?.chunks);
     }
     return undefined;
+  }
+
+  /** A skipped entry would return after later updates. The whole partition waits, because a batch hides its message keys. */
+  async #waitForKey(frame: MessageFrame, unreadable: UnreadableEntry): Promise<void> {
+    const { options, clock, signal } = this.#partition;
+    const { keyFailures = 0 } = frame;
+    frame.keyFailures = keyFailures + 1;
+    this.#sink.reportUnreadable(unreadable);
+    const backoff = options.negativeAckRedeliveryBackoff as ResolvedRedeliveryBackoff;
+    await sleep(redeliveryDelayMs(backoff, keyFailures), clock, signal);
+    this.decryption.forgetFailures();
   }
 
   /** Whether the frame's `ack_set` has final acknowledgements that this consumer does not know of. */

@@ -309,14 +309,17 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   }
 
   onUnreadable(unreadable: UnreadableEntry, chunks: readonly MessageId[] | undefined): void {
-    const { ledger, entry, error, validationError, permits } = unreadable;
+    this.reportUnreadable(unreadable);
+    if (unreadable.validationError === undefined) this.#deliveries.onUnreadable(unreadable, chunks);
+    this.#releasePermits(unreadable.permits);
+  }
+
+  reportUnreadable({ ledger, entry, error, validationError }: UnreadableEntry): void {
     const { context, source, emitter } = this.#partition;
     const isAcknowledged = validationError !== undefined;
     context.logger.warn("failed to read a message", { topic: source.topic, error: error.message, isAcknowledged });
     const messageId = new MessageId(ledger, entry, source.partitionIndex);
     emitter.emit("unreadableMessage", { messageId, error, isAcknowledged });
-    if (!isAcknowledged) this.#deliveries.onUnreadable(unreadable, chunks);
-    this.#releasePermits(permits);
   }
 
   /** Called as each message is handed to the application. */

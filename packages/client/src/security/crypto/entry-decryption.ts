@@ -7,7 +7,8 @@ import type { KeyRequestOptions } from "./key-request.ts";
 
 /**
  * How a consumer handles a message it cannot decrypt: `FAIL` skips it and leaves it unacknowledged, `DISCARD`
- * acknowledges and drops it, and `CONSUME` delivers it still encrypted.
+ * acknowledges and drops it, and `CONSUME` delivers it still encrypted. With `FAIL`, an ordered worker or NestJS handler
+ * that lacks the key waits for it instead.
  */
 export type ConsumerCryptoFailureAction = "FAIL" | "DISCARD" | "CONSUME";
 
@@ -24,8 +25,8 @@ export type OpenedEntry =
   | { readonly kind: "open"; readonly entry: Entry }
   /** Retry once `until` resolves. It never rejects. */
   | { readonly kind: "waiting"; readonly until: Promise<void> }
-  /** Must not be delivered. */
-  | { readonly kind: "refused"; readonly reason: string; readonly isDiscarded: boolean };
+  /** Must not be delivered. With `lacksKey`, it may become readable later. */
+  | { readonly kind: "refused"; readonly reason: string; readonly isDiscarded: boolean; readonly lacksKey: boolean };
 
 /**
  * Decrypts the entries of one topic or partition and applies the failure action. It buffers nothing: the receiver queue
@@ -43,12 +44,12 @@ export class EntryDecryption {
   /** @param wrapped the entry's encryption keys, at least one */
   open(entry: Entry, wrapped: readonly EncryptionKeys[]): OpenedEntry {
     const { dataKeys, requestOptions } = this.#options;
-    if (dataKeys === undefined) return this.#fail(entry, "no cryptoKeyReader is configured");
+    if (dataKeys === undefined) return this.#fail(entry, "no cryptoKeyReader is configured", true);
     const dataKey = dataKeys.get(wrapped);
     if (dataKey !== undefined) return this.#decrypt(entry, dataKey);
     const id = idOf(wrapped);
     const failure = this.#failures.get(id);
-    if (failure !== undefined) return this.#fail(entry, failure);
+    if (failure !== undefined) return this.#fail(entry, failure, true);
     const failures = this.#failures;
     const until = dataKeys.load(wrapped, requestOptions).then(
       () => {},
@@ -59,7 +60,7 @@ export class EntryDecryption {
     return { kind: "waiting", until };
   }
 
-  /** Call once no entries are waiting, so that later entries retry the keys that failed. */
+  /** Makes the next entries retry the keys that failed. */
   forgetFailures(): void {
     this.#failures = new Map();
   }
@@ -75,10 +76,10 @@ export class EntryDecryption {
     }
   }
 
-  #fail(entry: Entry, reason: string): OpenedEntry {
+  #fail(entry: Entry, reason: string, lacksKey: boolean = false): OpenedEntry {
     const { cryptoFailureAction } = this.#options;
     if (cryptoFailureAction !== "CONSUME") {
-      return { kind: "refused", reason, isDiscarded: cryptoFailureAction === "DISCARD" };
+      return { kind: "refused", reason, isDiscarded: cryptoFailureAction === "DISCARD", lacksKey };
     }
     return { kind: "open", entry: { ...entry, metadata: toSealed(entry.metadata, entry.payload.length) } };
   }
