@@ -219,6 +219,22 @@ describe("acknowledgements on disconnect and close", () => {
     expect(values(await takeAll(consumer))).toEqual(["a", "b0", "b1"]);
   });
 
+  it.each([
+    { isRedelivered: false, acked: "1:0" },
+    { isRedelivered: true, acked: "1:0[1]" },
+  ])("add up by id across a reconnect until the batch is redelivered: $acked", async ({ isRedelivered, acked }) => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 0 });
+    broker.connection.deliver(batch(0, texts("a", 2)));
+    const ids = (await takeAll(consumer)).map(({ messageId }) => messageId);
+    await consumer.acknowledge(nth(ids, 0));
+    broker.connection.close();
+    const connection = await broker.reconnect();
+    if (isRedelivered) connection.deliver(batch(0, texts("a", 2)));
+    await consumer.acknowledge(nth(ids, 1));
+    expect(connection.acked).toEqual([acked]);
+  });
+
   it("are flushed by close(), excluding prefetched messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();

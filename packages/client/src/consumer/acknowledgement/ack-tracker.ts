@@ -40,6 +40,8 @@ export class AckTracker {
   readonly #partition: PartitionContext<unknown>;
   /** Partially acknowledged batches. */
   readonly #openBatches: EntryMap<BatchAcks> = new EntryMap(MAX_OPEN_BATCHES);
+  /** Those that were open at a disconnect. A redelivery removes its batch, through {@link openBatch}. */
+  readonly #earlierBatches: EntryMap<BatchAcks> = new EntryMap(MAX_OPEN_BATCHES);
   readonly #inFlight: Set<SentAcks> = new Set();
   /** Receipts of ungrouped ACKs. */
   readonly #requests: Set<Deferred<void>> = new Set();
@@ -84,6 +86,15 @@ export class AckTracker {
     if (!this.#sendsBatchIndexes) return DONE;
     this.#pending.addBatch(batch);
     return this.#scheduleFlush();
+  }
+
+  /**
+   * Returns the batch that a message id belongs to, like a message's own `batchAcks`. A broker may neither remove nor
+   * redeliver a batch that is acknowledged in two unrelated parts.
+   */
+  batchOfId(ledger: Int64, entry: Int64, batchIndex: number): BatchAcks | undefined {
+    const earlier = this.#earlierBatches.get(ledger, entry);
+    return earlier?.set.isUnacknowledged(batchIndex) ? earlier : this.openBatch(ledger, entry);
   }
 
   /** Adds the acknowledgements in a broker's `ack_set`, which must be final. */
@@ -209,6 +220,7 @@ export class AckTracker {
 
   /** Returns the batch's acknowledgements, if any, including those from earlier deliveries. */
   openBatch(ledger: Int64, entry: Int64): BatchAcks | undefined {
+    this.#earlierBatches.delete(ledger, entry);
     const batch = this.#openBatches.get(ledger, entry);
     const { cumulative } = this.#pending;
     if (batch !== undefined && cumulative?.batch === batch) batch.set.ackCumulative(cumulative.index);
@@ -241,6 +253,9 @@ export class AckTracker {
         this.#onRequestFailed(sent, new NotConnectedError("disconnected before the acknowledgement was confirmed"));
     }
     const cumulative = this.#pending.cumulative?.batch;
+    this.#openBatches.forEach((batch) => {
+      this.#earlierBatches.set(batch.ledger, batch.entry, batch);
+    });
     this.#openBatches.deleteWhere((batch) => !batch.isUnsent && batch !== cumulative);
   }
 
@@ -265,6 +280,7 @@ export class AckTracker {
     this.unseen?.clear();
     this.#highestSent = undefined;
     this.#openBatches.clear();
+    this.#earlierBatches.clear();
     for (const sent of this.#inFlight) sent.isStale = true;
     this.#drop();
   }
