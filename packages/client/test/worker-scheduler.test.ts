@@ -298,3 +298,18 @@ describe("limits", () => {
     expect([times.length, Math.max(...counts)]).toEqual([50, 10]);
   });
 });
+
+it("finishes a started batch on close, although its first message was slow three times", async () => {
+  const { worker, deliver, advance, fail, succeed, calls } = await startManual({ ordering: "topic" });
+  await deliver(batch(0, texts("a", 100)));
+  for (const _ of [1, 2]) {
+    await advance(4000);
+    await fail("a0");
+  }
+  await advance(4000);
+  void worker.close();
+  await succeed("a0");
+  expect(calls).toEqual(["a0/1", "a0/2", "a0/3", "a1/1"]);
+  for (const value of texts("a", 100).slice(1)) await succeed(value);
+  expect([calls.length, worker.state]).toEqual([102, "closed"]);
+});

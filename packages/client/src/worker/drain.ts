@@ -14,14 +14,16 @@ const MANY_WITHHELD = 100;
 export class CallTimes {
   /** The faster of the last two calls. */
   nextMs = 0;
-  /** Falls at once, and rises slowly. 0 until there have been two calls. */
+  /** Falls at once, and rises slowly. 0 until there have been two first attempts. */
   fastestMs = 0;
   #lastMs = Number.POSITIVE_INFINITY;
   #count = 0;
 
-  add(durationMs: number): void {
+  add(durationMs: number, isRetry: boolean): void {
     this.nextMs = Math.min(this.#lastMs, durationMs);
     this.#lastMs = durationMs;
+    // One message that keeps timing out says nothing about the rest of its batch.
+    if (isRetry) return;
     if (this.#count > 0) this.fastestMs += (this.nextMs - this.fastestMs) / Math.min(this.#count, 32);
     this.fastestMs = Math.min(this.fastestMs, durationMs);
     this.#count += 1;

@@ -392,7 +392,7 @@ export class Scheduler implements MessageTaker {
     const isStopped = running.reason instanceof StoppingError || running.isInterrupted;
     const outcome = isStopped && result.kind !== "done" ? ABANDONED : result;
     running.end();
-    this.#times.add(this.#clock.monotonicNow() - running.startedAtMs);
+    this.#times.add(this.#clock.monotonicNow() - running.startedAtMs, jobs[0].attempt > 1);
     let settled: Promise<void> | undefined;
     for (const job of jobs) {
       if (this.#plan.consumer.ackTimeoutMs) {
