@@ -149,10 +149,15 @@ export class WorkerInstance {
     }
     if (how === "force") this.#lose("");
     const options = how === "crash" || how === "force" ? { drain: false } : { timeoutMs: CLOSE_TIMEOUT_MS };
+    const closed = new Map<string, ReadonlyMap<string, number> | undefined>();
     // The broker redelivers as soon as it has closed a consumer, which is before close() resolves.
-    this.#proxy.onFrame(({ command, connection }) => {
+    this.#proxy.onFrame(({ command, connection, direction }) => {
       if (command.type !== "CLOSE_CONSUMER") return pass;
       const consumer = `${connection.id}/${command.body.consumerId}/`;
+      const entries = closed.get(consumer);
+      // An unload has crossed the close, so the broker has ignored the last acknowledgements.
+      if (direction === "toClient" && entries !== undefined) store.lost(entries, program.worker.retryMode === "nack");
+      closed.set(consumer, this.#delivered.get(consumer));
       const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
       const cannotFinish = this.worker?.isPaused === true || store.hasRetryBeyondClose(this);
       const isLate = performance.now() - startMs > CLOSE_TIMEOUT_MS / 2;
