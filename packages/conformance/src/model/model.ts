@@ -180,7 +180,9 @@ export class Model {
     for (const later of this.messages.slice(m.n + 1)) {
       const hasSamePartition = this.#program.partitions === 0 || (m.spec.key !== null && later.spec.key === m.spec.key);
       const isBehind = later.producer === m.producer && later.transaction === m.transaction && hasSamePartition;
-      if (isBehind && later.send === "pending") later.timedOutBefore = m;
+      // Key-based batching may have sent another key's batch first.
+      const mayBeAhead = m.producer.batching === "KeyBased" && later.spec.key !== m.spec.key;
+      if (isBehind && !mayBeAhead && later.send === "pending") later.timedOutBefore = m;
     }
   }
 

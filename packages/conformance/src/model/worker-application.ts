@@ -118,7 +118,8 @@ export class WorkerApplication implements Application {
     const retried = new WeakSet<MessageId>();
     worker.on("failed", ({ messageId, attempt, error }) => {
       log(`attempt ${attempt} of ${messageId.toString()} failed: ${String(error)}`);
-      if (attempt < MAX_ATTEMPTS) retried.add(messageId);
+      // The wait for a missing schema uses no attempts, and comes before the failure.
+      if (attempt < MAX_ATTEMPTS && codeOf(error) !== "SCHEMA_SERIALIZATION") retried.add(messageId);
       else retried.delete(messageId);
       if (codeOf(error) === "SCHEMA_SERIALIZATION") check(() => model.schemaFailed((error as Error).cause));
     });
