@@ -221,19 +221,23 @@ describe("acknowledgements on disconnect and close", () => {
 
   it.each([
     { isRedelivered: false, acked: "1:0" },
+    { isRedelivered: false, acked: "1:0", endsByMessage: true },
     { isRedelivered: true, acked: "1:0[1]" },
-  ])("add up by id across a reconnect until the batch is redelivered: $acked", async ({ isRedelivered, acked }) => {
-    const broker = new FakeConsumerBroker();
-    const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 0 });
-    broker.connection.deliver(batch(0, texts("a", 2)));
-    const ids = (await takeAll(consumer)).map(({ messageId }) => messageId);
-    await consumer.acknowledge(nth(ids, 0));
-    broker.connection.close();
-    const connection = await broker.reconnect();
-    if (isRedelivered) connection.deliver(batch(0, texts("a", 2)));
-    await consumer.acknowledge(nth(ids, 1));
-    expect(connection.acked).toEqual([acked]);
-  });
+  ])(
+    "add up by id across a reconnect until the batch is redelivered: %o",
+    async ({ isRedelivered, acked, endsByMessage }) => {
+      const broker = new FakeConsumerBroker();
+      const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 0 });
+      broker.connection.deliver(batch(0, texts("a", 2)));
+      const messages = await takeAll(consumer);
+      await consumer.acknowledge(nth(messages, 0).messageId);
+      broker.connection.close();
+      const connection = await broker.reconnect();
+      if (isRedelivered) connection.deliver(batch(0, texts("a", 2)));
+      await consumer.acknowledge(endsByMessage ? nth(messages, 1) : nth(messages, 1).messageId);
+      expect(connection.acked).toEqual([acked]);
+    },
+  );
 
   it("are flushed by close(), excluding prefetched messages", async () => {
     const broker = new FakeConsumerBroker();
@@ -302,6 +306,23 @@ describe("acknowledgement receipts", () => {
     await reactions();
     expect(connection.acked.sort()).toEqual(["1:0[2]", "1:1"]);
     expect(await outcome(acknowledged)).toBe("resolved");
+  });
+
+  it("arrive after a reconnect, if a later acknowledgement has completed the batch", async () => {
+    const broker = new FakeConsumerBroker();
+    let requests = 0;
+    broker.prepare = (connection) => {
+      connection.answers.set("ACK", () => (++requests > 1 ? {} : new Promise(() => {})));
+    };
+    const consumer = await broker.subscribe({ ackReceiptEnabled: true, acknowledgmentGroupTimeMs: 0 });
+    broker.connection.deliver(batch(0, texts("a", 2)));
+    const messages = await takeAll(consumer);
+    const first = consumer.acknowledge(nth(messages, 0));
+    await consumer.acknowledge(nth(messages, 1));
+    await reactions();
+    broker.connection.close(new NotConnectedError("reset"));
+    await broker.reconnect();
+    expect(await outcome(first)).toBe("resolved");
   });
 
   it("are also awaited by a repeated acknowledgement", async () => {

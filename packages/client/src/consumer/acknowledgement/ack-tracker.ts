@@ -80,7 +80,7 @@ export class AckTracker {
   acknowledge(entry: AckableEntry, batchIndex: number): Promise<void> {
     if (!this.#partition.isPersistent) return DONE;
     if (entry.batchSize <= 1) return this.acknowledgeEntry(entry.ledger, entry.entry);
-    const batch = this.#batchOf(entry);
+    const batch = this.#batchOf(entry, batchIndex);
     if (!batch.set.ack(batchIndex)) return this.#pendingReceipt();
     if (batch.set.isEmpty) return this.#complete(batch);
     if (!this.#sendsBatchIndexes) return DONE;
@@ -89,10 +89,10 @@ export class AckTracker {
   }
 
   /**
-   * Returns the batch that a message id belongs to, like a message's own `batchAcks`. A broker may neither remove nor
-   * redeliver a batch that is acknowledged in two unrelated parts.
+   * Returns the batch to which a message's acknowledgement adds, even after a disconnect. A broker may neither remove
+   * nor redeliver a batch that is acknowledged in two unrelated parts.
    */
-  batchOfId(ledger: Int64, entry: Int64, batchIndex: number): BatchAcks | undefined {
+  findBatch(ledger: Int64, entry: Int64, batchIndex: number): BatchAcks | undefined {
     const earlier = this.#earlierBatches.get(ledger, entry);
     return earlier?.set.isUnacknowledged(batchIndex) ? earlier : this.openBatch(ledger, entry);
   }
@@ -317,9 +317,9 @@ export class AckTracker {
     }
   }
 
-  #batchOf(entry: AckableEntry): BatchAcks {
+  #batchOf(entry: AckableEntry, batchIndex: number = -1): BatchAcks {
     if (entry.batchAcks !== undefined) return entry.batchAcks;
-    let batch = this.openBatch(entry.ledger, entry.entry);
+    let batch = this.findBatch(entry.ledger, entry.entry, batchIndex);
     if (batch === undefined) {
       batch = { ledger: entry.ledger, entry: entry.entry, set: AckSet.ofSize(entry.batchSize), isUnsent: false };
       this.#openBatches.set(entry.ledger, entry.entry, batch);

@@ -120,7 +120,7 @@ export class Acknowledger<T> {
     if (this.#partition.isStale(message)) throw this.staleError();
     if (own !== undefined && batchSize > 0) return { entry: own, batchIndex, entries: entriesOf(own) };
     if (batchIndex >= 0 && batchSize !== 1) {
-      const batchAcks = this.#acks.batchOfId(ledger, entry, batchIndex);
+      const batchAcks = this.#acks.findBatch(ledger, entry, batchIndex);
       const size = batchAcks?.set.size ?? batchSize;
       if (needsBatchSize && batchIndex >= size) {
         const text = `message id ${id.toString()} has a missing or invalid batch size`;

@@ -110,7 +110,11 @@ export class PendingAcks {
     older.#entries.forEach((_, ledger, entry) => {
       this.addEntry(ledger, entry);
     });
-    for (const batch of older.#batches) if (!batch.set.isEmpty) this.addBatch(batch);
+    for (const batch of older.#batches) {
+      // Even if a later group has completed the batch, this group's receipt needs a command to wait for.
+      if (batch.set.isEmpty) this.addEntry(batch.ledger, batch.entry);
+      else this.addBatch(batch);
+    }
     if (older.#cumulative !== undefined) this.addCumulative(older.#cumulative);
     const receipt = older.#receipt;
     if (receipt?.isSettled !== false) return;
