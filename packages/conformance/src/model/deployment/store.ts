@@ -201,7 +201,8 @@ export class Store {
   async settled(): Promise<void> {
     await Promise.all(this.#pendingChecks);
     for (const update of this.updates) {
-      update.mayRepeat = false;
+      // An instance that is retrying a repeat cannot know that the first instance has since acknowledged it.
+      update.mayRepeat &&= update.calls.at(-1)?.result === "failed";
       const write = lastWriteOf(update);
       for (const newer of write === undefined ? [] : this.#laneOf(update)) {
         // A dead letter has left the order.
