@@ -313,3 +313,15 @@ it("finishes a started batch on close, although its first message was slow three
   for (const value of texts("a", 100).slice(1)) await succeed(value);
   expect([calls.length, worker.state]).toEqual([102, "closed"]);
 });
+
+it("frees the slot of a retry that close() leaves to the next instance", async () => {
+  const { worker, deliver, fail, succeed, calls } = await startManual({ concurrency: 2 });
+  await deliver(single(0, "x"), batch(1, texts("a", 3)));
+  await fail("x");
+  await succeed("a0");
+  void worker.close();
+  expect(calls).toEqual(["x/1", "a0/1", "a1/1", "a2/1"]);
+  await succeed("a1");
+  await succeed("a2");
+  expect(worker.state).toBe("closed");
+});

@@ -86,6 +86,12 @@ export class HeldEntry {
     this.#epoch = partition.epoch;
   }
 
+  /** Whether a close should finish it. If all its calls have failed, leaving it repeats nothing. */
+  get isUnderWay(): boolean {
+    const hasOnlyFailed = this.jobs.length > 0 && this.jobs.every(({ dueAtMs }) => dueAtMs !== undefined);
+    return this.isStarted && (this.hasProgress || !hasOnlyFailed);
+  }
+
   get isRevoked(): boolean {
     return this.#epoch !== this.partition.epoch;
   }

@@ -221,7 +221,7 @@ export class Scheduler implements MessageTaker {
     const { options, batch } = this.#plan;
     // Without `ordering`, an inline retry keeps its slot, so that later messages wait.
     if (!this.keepsOrder && options.retry.mode === "inline") {
-      const unneeded = this.#drain?.parked.filter(([job]) => !job.entry.isStarted).flat().length ?? 0;
+      const unneeded = this.#drain ? this.#held.jobs.filter(({ entry }) => !entry.isUnderWay).length : 0;
       if (this.#held.count - unneeded >= activeMessagesOf(this.#plan)) return false;
     }
     if (this.#drain !== undefined) return this.#drain.hasTime();
@@ -232,7 +232,7 @@ export class Scheduler implements MessageTaker {
   readonly #accepts = (next: Message<unknown>): boolean => {
     // A partition's receiver queue serves as its lane, so a blocked partition cannot crowd out the others.
     if (this.#plan.options.ordering === "topic" && this.#lanes.get(next.topic) !== undefined) return false;
-    if (this.#drain !== undefined) return this.#held.entryOf(next)?.isStarted === true;
+    if (this.#drain !== undefined) return this.#held.entryOf(next)?.isUnderWay === true;
     return !this.#limits.areReached() || this.#held.entryOf(next) !== undefined;
   };
 
