@@ -283,7 +283,7 @@ it("has no Node dependencies", () => {
     const source = readFileSync(new URL(file, folder), "utf8");
     for (const [, from = ""] of source.matchAll(/ from "([^"]+)"/g)) {
       expect(from).toMatch(
-        /^(\.\/[\w-]+\.ts|\.\.\/(errors|base64\/base64|message-id\/message-id|(limits|schema-info)\/[\w-]+)\.ts)$/,
+        /^(\.\/[\w-]+\.ts|\.\.\/(errors|internal\/option-reader|base64\/base64|message-id\/message-id|(limits|schema-info)\/[\w-]+)\.ts)$/,
       );
     }
     expect(source).not.toMatch(/\b(Buffer|process|require)\b[.(]/);
