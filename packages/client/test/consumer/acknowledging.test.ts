@@ -239,6 +239,18 @@ describe("acknowledgements on disconnect and close", () => {
     },
   );
 
+  it("complete a batch after a reconnect, even if one of them is repeated", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 0 });
+    broker.connection.deliver(batch(0, texts("a", 3)));
+    const ids = (await takeAll(consumer)).map(({ messageId }) => messageId);
+    for (const id of ids.slice(0, 2)) await consumer.acknowledge(id);
+    broker.connection.close();
+    const connection = await broker.reconnect();
+    for (const id of ids.slice(1)) await consumer.acknowledge(id);
+    expect(connection.acked.at(-1)).toBe("1:0");
+  });
+
   it("are flushed by close(), excluding prefetched messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();

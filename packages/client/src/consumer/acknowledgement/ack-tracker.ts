@@ -40,7 +40,7 @@ export class AckTracker {
   readonly #partition: PartitionContext<unknown>;
   /** Partially acknowledged batches. */
   readonly #openBatches: EntryMap<BatchAcks> = new EntryMap(MAX_OPEN_BATCHES);
-  /** Those that were open at a disconnect. A redelivery removes its batch, through {@link openBatch}. */
+  /** Those that were open at a disconnect, until they are redelivered. */
   readonly #earlierBatches: EntryMap<BatchAcks> = new EntryMap(MAX_OPEN_BATCHES);
   readonly #inFlight: Set<SentAcks> = new Set();
   /** Receipts of ungrouped ACKs. */
@@ -218,9 +218,13 @@ export class AckTracker {
     return (compareInt64(highest.ledgerId, ledgerId) || compareInt64(highest.entryId, entryId)) >= 0;
   }
 
+  /** After a redelivery, acknowledgements no longer add to those from before the disconnect. */
+  onBatchDelivered(ledger: Int64, entry: Int64): void {
+    this.#earlierBatches.delete(ledger, entry);
+  }
+
   /** Returns the batch's acknowledgements, if any, including those from earlier deliveries. */
   openBatch(ledger: Int64, entry: Int64): BatchAcks | undefined {
-    this.#earlierBatches.delete(ledger, entry);
     const batch = this.#openBatches.get(ledger, entry);
     const { cumulative } = this.#pending;
     if (batch !== undefined && cumulative?.batch === batch) batch.set.ackCumulative(cumulative.index);
@@ -300,6 +304,7 @@ export class AckTracker {
       await Promise.allSettled([...receipts, ...this.#requests].map(({ promise }) => promise));
     }
     this.#openBatches.clear();
+    this.#earlierBatches.clear();
   }
 
   #drop(): void {

@@ -259,6 +259,7 @@ export class EntryDecoder<T> {
     const { acknowledgesSkipped } = this.#partition;
     const { batchSize, ackSet } = entry;
     const wanted = ackSet === undefined ? undefined : AckSet.fromWords(ackSet, batchSize);
+    this.#acks.onBatchDelivered(entry.ledger, entry.entry);
     const open = this.#acks.openBatch(entry.ledger, entry.entry);
     const reader = new BatchReader(entry.payload, batchSize);
     const messages: ReceivedMessage<T>[] = [];
