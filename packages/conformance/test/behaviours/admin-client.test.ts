@@ -6,6 +6,7 @@ import { type MessageId, Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { subscribe } from "../../src/raw/raw-consumer.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { compact } from "../../src/suite/compact.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
@@ -255,14 +256,9 @@ onEachBroker("the admin client", (behaviour, { serviceUrl, directUrl = serviceUr
     await admin.topics.createSubscription(topic, "s", "earliest");
     await publish(context, topic, ["old", "new"]);
     expect(await admin.topics.compactionStatus(topic)).toMatchObject({ status: "NOT_RUN" });
-    const client = connect();
-    // Apache Pulsar can report success although readers do not get the result yet.
-    await eventually(async () => {
-      await admin.topics.triggerCompaction(topic);
-      await eventually(async () => expect((await admin.topics.compactionStatus(topic)).status).toBe("SUCCESS"));
-      await using reader = await client.createReader({ topic, startMessageId: "earliest", readCompacted: true });
-      expect((await reader.readNext()).data.toString()).toBe("new");
-    });
+    await compact(admin, topic);
+    const reader = await connect().createReader({ topic, startMessageId: "earliest", readCompacted: true });
+    expect((await reader.readNext()).data.toString()).toBe("new");
   });
 
   behaviour("unloads a topic and a namespace", async (context) => {

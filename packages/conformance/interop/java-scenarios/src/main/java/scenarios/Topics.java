@@ -112,7 +112,7 @@ final class Topics {
         }
     }
 
-    /** Apache Pulsar reports success just before it puts the result into use. */
+    /** Readers get the result once the compactor's cursor has moved. */
     private static boolean isCompacted(PulsarAdmin admin, String topic) throws Exception {
         if (!admin.topics().compactionStatus(topic).status.name().equals("SUCCESS")) {
             return false;
