@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { HttpProblem } from "@pulsewire/express";
 import { type Producer, Schema } from "@pulsewire/websocket";

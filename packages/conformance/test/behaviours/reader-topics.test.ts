@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { MessageId, type PulsarClient } from "@pulsewire/client";
 import { expect } from "vitest";
 import { compact } from "../../src/suite/compact.ts";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // Pulsar 5.0.1 answers many requests about scalable topics with success although it did less, or did harm.
 import { randomUUID } from "node:crypto";
 import { type PulsarAdmin, topicPath } from "@pulsewire/admin";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { topicCommands, workerTopics } from "@pulsewire/admin";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { expect } from "vitest";
 import { type CliContext, cliJson, runCli, startCli } from "../../../src/cli/run-cli.ts";

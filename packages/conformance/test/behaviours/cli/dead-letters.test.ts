@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { MemoryCryptoKeyReader, Schema } from "@pulsewire/client";
 import { expect } from "vitest";

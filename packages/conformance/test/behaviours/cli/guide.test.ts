@@ -1,5 +1,4 @@
-// @module-tag long-on-pulsar
-// @module-tag slow
+// @module-tag long
 import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { mkdtemp, readFile, rm } from "node:fs/promises";

@@ -1,5 +1,4 @@
-// @module-tag long-on-pulsar
-// @module-tag slow
+// @module-tag long
 import { randomUUID } from "node:crypto";
 import { expect } from "vitest";
 import { type CliContext, cliJson, runCli } from "../../../src/cli/run-cli.ts";

@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { Client, LogLevel, MessageId } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
