@@ -13,6 +13,8 @@ export class MessageStatistics {
   expired = 0;
   /** Messages taken but not yet settled, including those awaiting a manual ack. */
   held = 0;
+  /** Undefined without the `circuitBreaker` option, and once the scheduler has stopped for good. */
+  breaker: "closed" | "open" | "halfOpen" | undefined;
 
   constructor(topic: string, subscription: string) {
     this.topic = topic;

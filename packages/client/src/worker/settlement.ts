@@ -29,6 +29,8 @@ export interface HandlingReports {
   /** The message will be retried. */
   onDeadLetterFailed(message: Message<unknown>, error: unknown): void;
   onSettleFailed(topic: string, error: unknown): void;
+  /** Something about the whole subscription. `text` continues a sentence that names it. */
+  onWarning(topic: string, code: `PULSEWIRE_${string}`, text: string): void;
   /** The attempts are used up, and dead-lettering is disabled or failed. */
   onExhausted?(message: Message<unknown>, reason: string): void;
 }

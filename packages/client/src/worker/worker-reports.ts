@@ -51,6 +51,10 @@ export class WorkerReports implements HandlingReports {
     this.#onError(topic, "could not settle a message, which will be redelivered", error);
   }
 
+  onWarning(topic: string, code: `PULSEWIRE_${string}`, text: string): void {
+    this.#log("warn", code, topic, text, {});
+  }
+
   #isOnlyEmitted(event: keyof WorkerEvents): boolean {
     return this.#logger === silentLogger && this.#emitter.hasListeners(event);
   }

@@ -90,6 +90,10 @@ export class ServerReports implements HandlingReports {
     this.#logger.error(`a message from ${topic} could not be settled and will be redelivered: ${reasonOf(error)}`);
   }
 
+  onWarning(topic: string, _code: string, text: string): void {
+    this.#logger.warn?.(`consumer for ${topic} ${text}`);
+  }
+
   onConsumerFailed(topic: string, subscription: string, error: unknown): void {
     this.#logger.error(`consumer for ${topic} failed permanently: ${reasonOf(error)}`);
     this.#emit("consumerFailed", { topic, subscription, error });
