@@ -19,7 +19,7 @@ export class TelemetryController {
   }
 
   /** `ordering: "key"` spreads metrics across workers and keeps each metric's values in order. */
-  @PulsarEvent(telemetryTopic, { ordering: "key", retry: { maxAttempts: 5, minDelayMs: 200 } })
+  @PulsarEvent(telemetryTopic, { ordering: "key", maxCrashes: 3, retry: { maxAttempts: 5, minDelayMs: 200 } })
   async onMeasurement(@Payload() measurement: Measurement): Promise<void> {
     // Retrying won't fix an invalid message.
     if (!isMeasurement(measurement)) throw new PulsarDeadLetterException("invalid measurement");

@@ -296,7 +296,7 @@ export class PulsarClient {
     return this.#create(
       call,
       this.#closing,
-      async (context, signal) => createWorker(planWorker(options), context, signal),
+      async (context, signal) => createWorker(planWorker(options), context, signal, this),
       options?.subscription,
     );
   }

@@ -211,6 +211,7 @@ export type { ProducerStatistics } from "./statistics/producer-statistics.ts";
 export type { Transaction, TransactionOptions, TransactionState } from "./transaction/transaction.ts";
 export type { TransactionId } from "./transaction/transaction-id.ts";
 export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "./worker/handling-options.ts";
+export type { CircuitBreakerOptions, ProtectionOptions } from "./worker/protection/protection-options.ts";
 export type { SubscriptionDeclaration, TopicDeclaration } from "./worker/topic-declaration.ts";
 export type { Worker, WorkerBatchContext, WorkerContext, WorkerEvents, WorkerFailure } from "./worker/worker.ts";
 export type { BatchWorkerOptions, WorkerOptions, WorkerSettings } from "./worker/worker-options.ts";

@@ -1,4 +1,10 @@
-export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "@pulsewire/client";
+export type {
+  BatchOptions,
+  CircuitBreakerOptions,
+  DeadLetterOptions,
+  RetryMode,
+  RetryOptions,
+} from "@pulsewire/client";
 export type { PulsarClientProxyOptions } from "./client/client-proxy-options.ts";
 export { PulsarClientProxy, type PulsarReceipt, type PulsarSendError } from "./client/pulsar-client-proxy.ts";
 export { PulsarRecord, type PulsarRecordOptions } from "./client/pulsar-record.ts";

@@ -1,5 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { printAs, untilAborted } from "@pulsewire/protocol/internal";
+import { printAs, type Timer, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
@@ -45,6 +45,9 @@ import { toSubscribe } from "./subscription/subscribe-command.ts";
 import { Unsubscriber } from "./subscription/unsubscriber.ts";
 import { toList } from "./to-list.ts";
 
+/** A consumer that resubscribes by choice stays `ready` for this long, so that health checks do not fail. */
+const RESUBSCRIBE_MS = 2000;
+
 /**
  * Consumes one topic or partition. Messages arrive through its {@link ReceiverQueue} and are acknowledged through its
  * {@link Acknowledger}. In between, {@link Deliveries} tracks them across reconnects, seeks and close.
@@ -70,6 +73,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   #isActive = true;
   /** Set once an unsubscribe has removed the consumer from the broker, so no CLOSE_CONSUMER is needed. */
   #isRemoved = false;
+  #resubscribeTimer: Timer | undefined;
 
   constructor(settings: PartitionConsumerOptions<T>) {
     const { options, context, owner } = settings;
@@ -130,7 +134,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   }
 
   protected get openState(): ConsumerState {
-    return this.#partition.session.state;
+    const { state } = this.#partition.session;
+    return state === "reconnecting" && this.#resubscribeTimer !== undefined ? "ready" : state;
   }
 
   get isActive(): boolean {
@@ -171,6 +176,33 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   async storeDeadLetter(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
     if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
     await (this.#deliveries.deadLetters as DeadLetters<T>).sendNow(message, properties);
+  }
+
+  async storeRetry(message: Message<T>, failedAttempts: number): Promise<void> {
+    if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
+    await (this.#deliveries.deadLetters as DeadLetters<T>).sendLater(message, 0, {}, failedAttempts);
+  }
+
+  shrinkPrefetch(size: number): boolean {
+    return this.#receiverQueue.shrink(size);
+  }
+
+  resubscribe(): boolean {
+    const { connection, session, consumerId, clock } = this.#partition;
+    if (connection === undefined || session.state !== "ready") return true;
+    if (!this.#deliveries.negativeAcks.isEmpty) return false;
+    const error = new NotConnectedError("resubscribing to return prefetched messages", this.errorContext);
+    this.#resubscribeTimer = clock.setTimeout(() => {
+      this.#resubscribeTimer = undefined;
+      if (session.state === "reconnecting") this.reportState({ state: "reconnecting", error });
+    }, RESUBSCRIBE_MS);
+    this.#deliveries.acks.flush();
+    this.#onDisconnected(error);
+    const reconnect = (): void => {
+      if (this.#partition.connection === undefined) session.reconnect(error, { isExpected: true });
+    };
+    connection.request("CLOSE_CONSUMER", { consumerId }, this.errorContext).then(reconnect, reconnect);
+    return true;
   }
 
   statistics(): ConsumerStatistics {
@@ -356,6 +388,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   /** Cancels all timers and pending work. */
   #release(): void {
+    this.#partition.clock.clearTimeout(this.#resubscribeTimer);
     this.#partition.connection = undefined;
     this.#receiverQueue.detach();
     this.#role.reset();
@@ -396,7 +429,9 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   #onReady(connection: Connection): void {
     this.#partition.connection = connection;
     this.#receiverQueue.attach(connection.maxMessageSizeBytes);
-    this.reportState({ state: "ready" });
+    if (this.#resubscribeTimer === undefined) this.reportState({ state: "ready" });
+    this.#partition.clock.clearTimeout(this.#resubscribeTimer);
+    this.#resubscribeTimer = undefined;
   }
 
   #onDisconnected(error: PulsarError): void {
@@ -404,7 +439,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#position.onDisconnected(this.#seeker.isSeeking);
     this.#receiverQueue.detach();
     this.#deliveries.invalidate("disconnect");
-    this.reportState({ state: "reconnecting", error });
+    if (this.#resubscribeTimer === undefined) this.reportState({ state: "reconnecting", error });
   }
 
   #onFailed(error: PulsarError): void {

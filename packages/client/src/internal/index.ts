@@ -31,7 +31,13 @@ export { workOf } from "../transaction/transaction-work.ts";
 export { inRootContext, newScope } from "../util/root-context.ts";
 export { consumerOptionsOf, type HandlingPlan } from "../worker/consumer-options.ts";
 export { explainSubscribeError } from "../worker/explain-subscribe-error.ts";
-export { type HandlingOptions, readBatch, readHandlingOptions, readRateLimit } from "../worker/handling-options.ts";
+export {
+  checkProtections,
+  type HandlingOptions,
+  readBatch,
+  readHandlingOptions,
+  readRateLimit,
+} from "../worker/handling-options.ts";
 export type { Job, Jobs } from "../worker/job.ts";
 export { MessageBatches } from "../worker/message-batches.ts";
 export { MessageStatistics } from "../worker/message-statistics.ts";

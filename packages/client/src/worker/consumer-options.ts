@@ -1,6 +1,10 @@
+import { withoutDomain } from "@pulsewire/protocol/internal";
 import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
+import { CRASH_TOPIC_PREFIX } from "../consumer/dead-letter/retry-topics.ts";
 import type { ConsumerOptions, ConsumerSettings } from "../consumer/options/consumer-options.ts";
+import { fullName, readTopicSelection } from "../consumer/options/topic-selection.ts";
 import { asListener, type MessageTaker } from "../consumer/receiving/message-taker.ts";
+import { OptionReader } from "../options/option-reader.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
 /** The subscription and failure handling of a `Scheduler`. */
@@ -22,6 +26,16 @@ export interface HandlingPlan {
 /** Returns how many messages keep the handlers busy. One more batch fills while the others run. */
 export function activeMessagesOf({ options: { concurrency }, batch }: HandlingPlan): number {
   return batch === undefined ? concurrency : (concurrency + 1) * batch.maxMessages;
+}
+
+/** Returns the topic of `maxCrashes`. Its name has a prefix, so that a pattern like `orders.*` does not match it. */
+export function crashTopicOf({ consumer, options }: HandlingPlan): string {
+  const selection = readTopicSelection(new OptionReader("consumer options", consumer));
+  const nameIn = (namespace: string): string =>
+    `persistent://${namespace}/${CRASH_TOPIC_PREFIX}${options.subscription}`;
+  if (selection.kind === "pattern") return nameIn(selection.pattern.namespace);
+  const first = selection.kind === "topic" ? selection.topic : (selection.topics[0] ?? "");
+  return nameIn(withoutDomain(fullName(first)).split("/", 2).join("/"));
 }
 
 export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): ConsumerOptions<unknown> {

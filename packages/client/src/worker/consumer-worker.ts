@@ -9,6 +9,7 @@ import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import { consumerOptionsOf } from "./consumer-options.ts";
 import { explainSubscribeError } from "./explain-subscribe-error.ts";
 import { MessageStatistics } from "./message-statistics.ts";
+import type { CrashLogClient } from "./protection/crash-log.ts";
 import { RateLimit } from "./rate-limit.ts";
 import { resolveWorkerConsumer } from "./resolve-worker-consumer.ts";
 import { StoppingError } from "./running-call.ts";
@@ -33,6 +34,7 @@ export async function createWorker(
   plan: WorkerPlan,
   context: ConsumerContext,
   signal: AbortSignal,
+  client?: CrashLogClient,
 ): Promise<Worker & Closable> {
   const { clock, logger, random } = context;
   const { subscription } = plan.options;
@@ -44,7 +46,9 @@ export async function createWorker(
   const scheduler = new Scheduler(plan, { clock, reports, statistics, rate, dispatch });
   scheduler.pause();
   const options = resolveWorkerConsumer(consumerOptionsOf(plan, scheduler), random);
+  if (client !== undefined && scheduler.crashGuard !== undefined) await scheduler.crashGuard.open(client, signal);
   const consumer = await createConsumer(options, context, signal).catch((error: unknown) => {
+    void scheduler.crashGuard?.close();
     throw explainSubscribeError(error, plan.options, plan.label);
   });
   reports.watch(consumer);
@@ -179,6 +183,7 @@ class ConsumerWorker implements Worker, Closable {
     // What is still running has had its time.
     void consumer.stopListener?.(0);
     await consumer.close();
+    await this.#parts.scheduler.crashGuard?.close();
     this.#closed.resolve();
   }
 }

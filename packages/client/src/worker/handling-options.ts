@@ -1,5 +1,6 @@
 import { type BaseOptionReader, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import type { SubscriptionType } from "../consumer/options/consumer-options.ts";
+import { type CircuitBreakerOptions, readCircuitBreaker, readMaxCrashes } from "./protection/protection-options.ts";
 
 /**
  * How a failed message is retried:
@@ -62,6 +63,9 @@ export interface HandlingOptions {
   readonly deadLetter: DeadLetterOptions | false;
   readonly nonRetriable: readonly ErrorClass[];
   readonly handlerTimeoutMs: number;
+  readonly circuitBreaker?: Resolved<CircuitBreakerOptions> | undefined;
+  readonly maxCrashes?: number | undefined;
+  readonly shareWork?: boolean | undefined;
 }
 
 /** @inline */
@@ -88,24 +92,45 @@ export function readHandlingOptions(
   const isUnordered = isShared(subscriptionType) && ordering === "none";
   const position = defaults.subscriptionInitialPosition;
   read.skip("deadLetter");
+  const shareWork = read.boolean("shareWork", false);
+  const unorderedMode = shareWork ? "retryTopic" : defaults.retryMode;
   const options: HandlingOptions = {
     subscription: read.requiredText("subscription"),
     subscriptionType,
     subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], position),
     ordering,
     concurrency: int32(read, "concurrency", ordering === "topic" ? 1 : defaults.concurrency),
-    retry: readRetry(read.nested("retry"), isUnordered ? defaults.retryMode : "inline"),
+    retry: readRetry(read.nested("retry"), isUnordered ? unorderedMode : "inline"),
     deadLetter: given?.deadLetter === false ? false : readDeadLetter(read.nested("deadLetter")),
     nonRetriable: read.value("nonRetriable", defaults.nonRetriable, areClasses, "an array of classes"),
     handlerTimeoutMs: int32(read, "handlerTimeoutMs", 0, 0),
+    maxCrashes: readMaxCrashes(read),
+    shareWork,
   };
-  const { subscription, deadLetter, retry } = options;
-  const namesTopics = retry.mode === "retryTopic" || (deadLetter !== false && deadLetter.topic === undefined);
+  const { subscription, deadLetter, retry, maxCrashes } = options;
+  const namesTopics =
+    maxCrashes !== undefined || retry.mode === "retryTopic" || (deadLetter !== false && deadLetter.topic === undefined);
   if (namesTopics && subscription.includes("/")) {
     read.reject("subscription", "a name without slashes, because it is used in topic names");
   }
   checkOrdering(options, read);
-  return options;
+  if (maxCrashes !== undefined && deadLetter === false) read.reject("maxCrashes", "false when deadLetter is false");
+  if (shareWork && (subscriptionType !== "Shared" || retry.mode !== "retryTopic")) {
+    read.reject("shareWork", "false unless the subscription is Shared and retry.mode is retryTopic");
+  }
+  return { ...options, circuitBreaker: readCircuitBreaker(read, retry.mode === "inline" && ordering !== "key") };
+}
+
+/** Records the protections that cannot work on these topics. */
+export function checkProtections(
+  read: BaseOptionReader,
+  { maxCrashes, shareWork }: HandlingOptions,
+  { isPattern, isDurable }: { readonly isPattern: boolean; readonly isDurable: boolean },
+): void {
+  const expected = "false for a non-persistent topic or a subscription that is not durable";
+  if (!isDurable && maxCrashes !== undefined) read.reject("maxCrashes", expected);
+  if (shareWork && (isPattern || !isDurable))
+    read.reject("shareWork", isPattern ? "false for a topic pattern" : expected);
 }
 
 /** Returns undefined if the `batch` option is not set. */

@@ -10,7 +10,7 @@ import type { Lanes } from "./lanes.ts";
 const MAX_BEHIND_CALLS = 100;
 const STUCK_AFTER_MS = 1000;
 
-interface Workload {
+export interface Workload {
   readonly held: HeldMessages;
   readonly lanes: Lanes;
   readonly calls: readonly Call[];
@@ -33,8 +33,9 @@ export class HeldLimits {
     this.#clock = clock;
     this.#onChange = onChange;
     this.#active = activeMessagesOf(plan);
-    // Messages leave for the retry topic within a second. In the other modes they can stay for all their attempts.
-    this.#maxWaiting = plan.options.retry.mode === "retryTopic" ? 1000 : 10_000;
+    // Messages leave for the retry topic within a second. Otherwise they can stay for all their attempts, or an outage.
+    const { retry, circuitBreaker } = plan.options;
+    this.#maxWaiting = retry.mode === "retryTopic" && circuitBreaker === undefined ? 1000 : 10_000;
     // With `ordering: "topic"`, at most one message of each partition waits.
     this.#maxBytes = plan.options.ordering === "topic" ? Number.POSITIVE_INFINITY : receiverQueueSizeBytes / 2;
   }

@@ -169,7 +169,7 @@ export class HeldMessages {
     const { entries, batchByKey } = first.partition;
     const complete = [first];
     for (const entry of complete) {
-      remove(entries, entry);
+      if (remove(entries, entry) >= 0) entry.onClosed?.();
       if (entry.partition.taking?.entry === entry) entry.partition.taking = undefined;
       for (const key of entry.keys ?? []) if (batchByKey.get(key) === entry) batchByKey.delete(key);
       for (const later of entry.blocked?.splice(0) ?? []) {

@@ -72,6 +72,10 @@ export class HeldEntry {
   /** Finished messages whose acknowledgement waits for the blockers. */
   withheld: MessageId[] | undefined;
   keys: unknown[] | undefined;
+  /** Names the entry in the crash log. */
+  crashKey: string | undefined;
+  /** Called once it is complete or taken back, and has no jobs. */
+  onClosed: (() => void) | undefined;
 
   constructor(partition: HeldPartition, received: ReceivedEntry<unknown>) {
     this.partition = partition;
@@ -118,13 +122,17 @@ export class Job {
   state: "waiting" | "running" | "delayed" | "settling" | "released" = "waiting";
   /** The running attempt, or else the next one. 0 until the job first gets its turn. */
   attempt = 0;
+  /** Rises whenever another call is planned. Unlike `attempt`, it also counts failures in an outage. */
+  retries = 0;
   /** When the next attempt may start. Set from a failure until that attempt. */
   dueAtMs: number | undefined;
   timer: Timer | undefined;
   /** Whether the next attempt goes through the retry topic. */
   needsCopy = false;
-  /** Whether it has failed in a handler's batch, and must run alone. */
+  /** Whether it may have failed a handler's batch or crashed a process, and must not join a batch. */
   isSuspect = false;
+  /** Whether it was taken to be republished for other instances. */
+  isSurplus = false;
   /** The failed requests for its schema. */
   schemaFailures = 0;
   /** Whether the message was copied out of its batch for a long wait. */

@@ -7,6 +7,8 @@ export interface Failure {
   readonly delayMs?: number | undefined;
   /** The message is not at fault, so it is retried even after its last attempt. */
   readonly isTransient?: true;
+  /** The circuit breaker is open, so the failure uses up no attempt. */
+  readonly isExcused?: true;
 }
 
 /** The result of one attempt to handle a message. */
@@ -25,5 +27,6 @@ export const DUPLICATE: Outcome = { kind: "duplicate" };
 
 /** Whether the outcome ends the message's retries. */
 export function isFinal(outcome: Outcome, attempt: number, maxAttempts: number): boolean {
-  return outcome.kind === "fatal" || (outcome.kind === "failed" && attempt >= maxAttempts && !outcome.isTransient);
+  if (outcome.kind !== "failed") return outcome.kind === "fatal";
+  return attempt >= maxAttempts && !outcome.isTransient && !outcome.isExcused;
 }

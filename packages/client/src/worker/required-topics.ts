@@ -1,6 +1,6 @@
 import { isNonPersistent, isScalable, retryTopicOf } from "@pulsewire/protocol/internal";
 import { fullName } from "../consumer/options/topic-selection.ts";
-import { consumerOptionsOf, type HandlingPlan } from "./consumer-options.ts";
+import { consumerOptionsOf, crashTopicOf, type HandlingPlan } from "./consumer-options.ts";
 import type { TopicDeclaration } from "./topic-declaration.ts";
 
 /** Lists the topics that a `Scheduler` consumes or publishes to, except those that depend on a pattern's matches. */
@@ -19,6 +19,7 @@ export function requiredTopicsOf(plan: HandlingPlan): TopicDeclaration[] {
   if (plan.options.deadLetter !== false && plan.deadLetterTopic !== undefined) {
     required.push(requireTopic(plan.deadLetterTopic, deadLetterPolicy?.initialSubscriptionName));
   }
+  if (plan.options.maxCrashes !== undefined) required.push(requireTopic(crashTopicOf(plan), subscription));
   return required;
 }
 

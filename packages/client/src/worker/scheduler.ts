@@ -16,6 +16,10 @@ import { type Call, type Job, type Jobs, receivedEntryOf, remove } from "./job.t
 import { Lanes } from "./lanes.ts";
 import { MessageBatches } from "./message-batches.ts";
 import { ABANDONED, DUPLICATE, isFinal, type Outcome } from "./outcome.ts";
+import { CircuitBreaker } from "./protection/circuit-breaker.ts";
+import { CrashGuard } from "./protection/crash-guard.ts";
+import { PrefetchReturn } from "./protection/prefetch-return.ts";
+import { WorkSharing } from "./protection/work-sharing.ts";
 import type { RateLimit } from "./rate-limit.ts";
 import { RunningCall, StoppingError } from "./running-call.ts";
 import { Settlement, type SettlementServices } from "./settlement.ts";
@@ -46,6 +50,11 @@ const current: AsyncLocalStorage<Call> = new AsyncLocalStorage();
  */
 export class Scheduler implements MessageTaker {
   readonly keepsOrder: boolean;
+  /** Set with `maxCrashes`. The scheduler's owner opens and closes it. */
+  readonly crashGuard: CrashGuard | undefined;
+  readonly #breaker: CircuitBreaker | undefined;
+  readonly #prefetch: PrefetchReturn | undefined;
+  readonly #sharing: WorkSharing | undefined;
   readonly #plan: HandlingPlan;
   readonly #services: SchedulerServices;
   readonly #clock: Clock;
@@ -79,7 +88,23 @@ export class Scheduler implements MessageTaker {
     this.#settlement = new Settlement(plan, services);
     this.#held = this.#settlement.held;
     const workload = { held: this.#held, lanes: this.#lanes, calls: this.#calls };
+    const { circuitBreaker, maxCrashes, shareWork } = plan.options;
     this.#limits = new HeldLimits(plan, workload, services.clock, this.#advance);
+    if (PrefetchReturn.suits(plan)) this.#prefetch = new PrefetchReturn(plan, workload, services.clock, this.#advance);
+    if (maxCrashes !== undefined) this.crashGuard = new CrashGuard(plan, workload, services, this.#advance);
+    if (shareWork) this.#sharing = new WorkSharing(plan, workload, services.clock, this.#queued, this.#takeSurplus);
+    this.#breaker =
+      circuitBreaker &&
+      new CircuitBreaker(circuitBreaker, services, {
+        isBlocked: () => {
+          const isFull = plan.options.ordering === "topic" || this.#limits.areReached();
+          return this.#ready.length === 0 && (this.#lanes.queued > 0 || (isFull && this.#queued() > 0));
+        },
+        retry: (jobs) => {
+          for (const job of jobs) this.#queue(job);
+          queueMicrotask(this.#advance);
+        },
+      });
     if (plan.batch === undefined) return;
     this.#batches = new MessageBatches(plan.batch, services.clock, services.rate, (jobs) => {
       this.#ready.push(jobs);
@@ -110,6 +135,7 @@ export class Scheduler implements MessageTaker {
   /** Can be called again after {@link reset}. */
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void {
     this.#source = { incoming, consumer, isWatched: false };
+    if (this.#breaker !== undefined) this.#services.statistics.breaker = "closed";
     this.#advance();
   }
 
@@ -123,6 +149,7 @@ export class Scheduler implements MessageTaker {
   pause(): void {
     this.#isPaused = true;
     this.#source?.consumer.pause();
+    if (this.#calls.length === 0) this.crashGuard?.endTurn();
     if (this.#drain !== undefined) void this.drain(0);
     // A batch that is filling would otherwise start during the pause.
     this.#services.dispatch.flush?.();
@@ -143,6 +170,8 @@ export class Scheduler implements MessageTaker {
     const drain = this.#drain ?? new Drain(this.#plan, this.#clock, this.#lanes, this.#held, this.#times);
     this.#drain = drain;
     drain.limitTo(this.#isPaused || this.isInHandler ? 0 : timeoutMs);
+    this.#breaker?.endConfirmation();
+    this.#prefetch?.stop();
     this.#source?.consumer.pause();
     for (const job of this.#held.jobs) if (job.state === "delayed" && job.needsCopy) this.#delay(job);
     this.#advance();
@@ -187,6 +216,8 @@ export class Scheduler implements MessageTaker {
     if (this.#isAdvancing) return;
     this.#isAdvancing = true;
     try {
+      if (this.#drain === undefined) this.#prefetch?.advance();
+      else if (this.#breaker?.isOpen) this.#drain.limitTo(0);
       do {
         this.#take();
         if (this.#drain !== undefined) this.#park(this.#drain);
@@ -217,10 +248,26 @@ export class Scheduler implements MessageTaker {
     }
   }
 
+  readonly #queued = (): number =>
+    [...(this.#source?.incoming.partitions() ?? [])].reduce((sum, { queuedMessages }) => sum + queuedMessages, 0);
+
+  /** Takes the queued messages of producers' batches, to republish them. */
+  readonly #takeSurplus = (): void => {
+    if (this.#source === undefined || this.#isPaused || this.#drain !== undefined || this.#breaker?.isOpen) return;
+    const { incoming, consumer } = this.#source;
+    const accepts = (next: Message<unknown>): boolean => receivedEntryOf(next).batchSize > 1 && this.#accepts(next);
+    for (let message = incoming.queue.tryTake(accepts); message; message = incoming.queue.tryTake(accepts)) {
+      const job = this.#held.add(message, incoming, consumer);
+      job.isSurplus = true;
+      this.#add(job);
+    }
+    this.#advance();
+  };
+
   get #hasRoom(): boolean {
     const { options, batch } = this.#plan;
     // Without `ordering`, an inline retry keeps its slot, so that later messages wait.
-    if (!this.keepsOrder && options.retry.mode === "inline") {
+    if (!this.keepsOrder && options.retry.mode === "inline" && !this.#breaker?.isOpen) {
       const unneeded = this.#drain ? this.#held.jobs.filter(({ entry }) => !entry.isUnderWay).length : 0;
       if (this.#held.count - unneeded >= activeMessagesOf(this.#plan)) return false;
     }
@@ -233,12 +280,14 @@ export class Scheduler implements MessageTaker {
     // A partition's receiver queue serves as its lane, so a blocked partition cannot crowd out the others.
     if (this.#plan.options.ordering === "topic" && this.#lanes.get(next.topic) !== undefined) return false;
     if (this.#drain !== undefined) return this.#held.entryOf(next)?.isUnderWay === true;
+    if (this.#prefetch?.holdsBack(next)) return false;
     return !this.#limits.areReached() || this.#held.entryOf(next) !== undefined;
   };
 
   #add(job: Job): void {
     const { ackTimeoutMs } = this.#plan.consumer;
     this.#services.statistics.held += 1;
+    this.crashGuard?.onTaken(job);
     if (ackTimeoutMs) job.entry.partition.incoming.setAside(job.received);
     const earlier = this.keepsOrder && job.lane !== undefined ? undefined : this.#held.earlierDeliveryOf(job);
     // An ack timeout asks for a second call while the first one is running.
@@ -260,8 +309,17 @@ export class Scheduler implements MessageTaker {
     const isNew = job.attempt === 0;
     if (isNew && !this.#settlement.attempts.resume(job)) this.#screen(job, DUPLICATE);
     else if (isNew && job.dueAtMs !== undefined && job.dueAtMs > this.#clock.monotonicNow()) this.#delay(job);
+    else if (isNew && job.isSurplus) this.#share(job);
     else if (receivedEntryOf(job.received).writer?.isUnavailable) void this.#loadSchema(job);
     else this.#decode(job);
+  }
+
+  #share(job: Job): void {
+    void this.#await(job, this.#settlement.share(job), () => {
+      if (job.isSettled || job.entry.isRevoked) return this.#drop(job);
+      this.#sharing?.onPublishFailed();
+      this.#enqueue(job);
+    });
   }
 
   async #loadSchema(job: Job): Promise<void> {
@@ -281,7 +339,7 @@ export class Scheduler implements MessageTaker {
         job.scope = newScope();
       });
     }
-    const outcome = this.#services.dispatch.screen(job.message);
+    const outcome = this.crashGuard?.screen(job) ?? this.#services.dispatch.screen(job.message);
     if (outcome === undefined) this.#makeReady(job);
     else this.#screen(job, outcome);
   }
@@ -298,6 +356,11 @@ export class Scheduler implements MessageTaker {
 
   #makeReady(job: Job): void {
     job.state = "waiting";
+    job.isSuspect ||= this.crashGuard?.isSuspect(job) === true;
+    if (!this.#breaker?.keeps(job)) this.#queue(job);
+  }
+
+  #queue(job: Job): void {
     if (this.#batches === undefined) this.#ready.push([job]);
     else this.#batches.add(job, job.attempt > 1 || job.isSuspect);
   }
@@ -308,7 +371,8 @@ export class Scheduler implements MessageTaker {
     if (ready === undefined || this.#isPaused || this.#calls.length >= this.#plan.options.concurrency) return false;
     const nowMs = this.#clock.monotonicNow();
     const jobs = (ready.length === 1 && isWaiting(ready[0]) ? ready : ready.filter(isWaiting)) as Jobs;
-    if (jobs.length > 0 && (nowMs > this.#sliceEndMs || !this.#isWithinRate(ready))) return false;
+    if (jobs.length > 0 && (nowMs > this.#sliceEndMs || !this.#isAllowed(jobs) || !this.#isWithinRate(ready)))
+      return false;
     this.#ready.shift();
     if (jobs.length === 0 || this.#source?.incoming.queue.closedWith !== undefined) return true;
     if (this.#sliceTimer === undefined) {
@@ -317,6 +381,8 @@ export class Scheduler implements MessageTaker {
     }
     const call: Call = { jobs, running: new RunningCall(0, this.#clock, nowMs), isAwaited: true };
     this.#calls.push(call);
+    this.#breaker?.onCallStarted(call);
+    this.#sharing?.onCallStarted(jobs.length);
     for (const job of jobs) {
       job.state = "running";
       job.dueAtMs = undefined;
@@ -336,6 +402,10 @@ export class Scheduler implements MessageTaker {
     this.#advance();
     if (this.#drain !== undefined) this.#services.dispatch.flush?.();
   };
+
+  #isAllowed(jobs: Jobs): boolean {
+    return this.#breaker?.allowsCall !== false && this.crashGuard?.allows(jobs) !== false;
+  }
 
   #isWithinRate(jobs: Jobs): boolean {
     if (this.#rateTimer !== undefined) return false;
@@ -392,7 +462,11 @@ export class Scheduler implements MessageTaker {
     const isStopped = running.reason instanceof StoppingError || running.isInterrupted;
     const outcome = isStopped && result.kind !== "done" ? ABANDONED : result;
     running.end();
-    this.#times.add(this.#clock.monotonicNow() - running.startedAtMs, jobs[0].attempt > 1);
+    const nowMs = this.#clock.monotonicNow();
+    this.#times.add(nowMs - running.startedAtMs, jobs[0].attempt > 1);
+    this.#prefetch?.onCallEnded(nowMs, nowMs - running.startedAtMs, this.#times.nextMs);
+    this.#breaker?.onCallEnded(call, outcome);
+    this.crashGuard?.endTurn();
     let settled: Promise<void> | undefined;
     for (const job of jobs) {
       if (this.#plan.consumer.ackTimeoutMs) {
@@ -410,6 +484,8 @@ export class Scheduler implements MessageTaker {
       }
     }
     remove(this.#calls, call);
+    const openedAtMs = this.#breaker?.openedAtMs;
+    if (openedAtMs !== undefined && outcome.kind === "failed") this.#prefetch?.onFailing(openedAtMs);
     this.#advance();
     return settled;
   }
@@ -418,11 +494,20 @@ export class Scheduler implements MessageTaker {
     job.state = "settling";
     // A listener of the `failed` event may close the worker.
     this.#settling += 1;
-    const settled = this.#settlement.conclude(job, outcome);
+    const settled = this.#conclude(job, outcome);
     this.#settling -= 1;
     if (settled !== undefined) return this.#await(job, settled, () => this.#onSettled(job));
     this.#onSettled(job);
     return undefined;
+  }
+
+  #conclude(job: Job, outcome: Outcome): Promise<void> | undefined {
+    const breaker = this.#breaker;
+    if (breaker === undefined || outcome.kind !== "failed") return this.#settlement.conclude(job, outcome);
+    const conclude = (): Promise<void> | undefined =>
+      this.#settlement.conclude(job, breaker.excusesFailures ? { ...outcome, isExcused: true } : outcome);
+    const isLast = this.#drain === undefined && isFinal(outcome, job.attempt, this.#plan.options.retry.maxAttempts);
+    return (isLast ? breaker.confirm(job)?.then(conclude) : undefined) ?? conclude();
   }
 
   async #await<T>(job: Job, work: T | Promise<T>, next: (result: T) => void): Promise<void> {
@@ -463,6 +548,7 @@ export class Scheduler implements MessageTaker {
 
   #drop(job: Job): void {
     this.#clock.clearTimeout(job.timer);
+    this.crashGuard?.endTurn(job);
     this.#settlement.abandon(job);
     this.#release(job);
   }
@@ -487,6 +573,7 @@ export class Scheduler implements MessageTaker {
     for (const timer of [this.#rateTimer, this.#sliceTimer]) this.#clock.clearTimeout(timer);
     this.#rateTimer = this.#sliceTimer = undefined;
     this.#limits.stopTimer();
+    for (const part of [this.#breaker, this.#prefetch, this.#sharing]) part?.stop();
     this.#sliceEndMs = Number.POSITIVE_INFINITY;
     drain.limitTo(0);
     drain.ended.resolve();

@@ -1,7 +1,7 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { type Clock, deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
-import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
+import { failureReasonOf, reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
 import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
@@ -15,6 +15,9 @@ import { type Failure, isFinal, type Outcome } from "./outcome.ts";
 
 /** As for a negative acknowledgement that goes to the broker. */
 const MIN_NACK_DELAY_MS = 100;
+
+/** This many messages that use up their attempts in a row suggest an outage. */
+const MANY_DEAD_LETTERS = 10;
 
 export interface FailedAttempt {
   readonly attempt: number;
@@ -49,6 +52,8 @@ export class Settlement {
   readonly #services: SettlementServices;
   readonly #keepsOrder: boolean;
   #lastReceipt: Promise<void> | undefined;
+  #exhaustedInRow = 0;
+  #hasSuggestedBreaker = false;
 
   constructor(plan: HandlingPlan, services: SettlementServices) {
     this.#plan = plan;
@@ -73,6 +78,7 @@ export class Settlement {
 
   ack(job: Job): Promise<void> | undefined {
     if (!this.#claim(job)) return undefined;
+    this.#exhaustedInRow = 0;
     this.#services.statistics.count(job.message, "handled");
     return this.#acknowledge(job);
   }
@@ -124,6 +130,19 @@ export class Settlement {
     return this.#copy(job, delayMs).catch((error: unknown) => reports.onSettleFailed(job.received.topic, error));
   }
 
+  /** Moves a job to the retry topic, at no cost in attempts. If that fails, it leaves the job unsettled. */
+  async share(job: Job): Promise<void> {
+    try {
+      await job.entry.partition.incoming.storeRetry(job.received, job.attempt - 1);
+    } catch (error) {
+      const text = `could not share a message and handles it itself: ${failureReasonOf(error)}`;
+      return this.#services.reports.onWarning(job.received.topic, "PULSEWIRE_WORKER_ERROR", text);
+    }
+    this.#claim(job);
+    this.attempts.onCopied(job);
+    void this.#acknowledge(job);
+  }
+
   /** Resolves with false, and leaves the job unsettled, if dead-lettering is disabled or fails. */
   async deadLetter(job: Job, reason: string): Promise<boolean> {
     const { options, deadLetterTopic } = this.#plan;
@@ -157,16 +176,26 @@ export class Settlement {
     if (isFinal(failure, attempt, retry.maxAttempts)) {
       // The instance that has the message now may still succeed.
       if (entry.isLost) return this.abandon(job);
-      if (await this.deadLetter(job, reason)) return;
+      if (await this.deadLetter(job, reason)) return this.#suggestBreaker(failure);
       reports.onExhausted?.(received, reason);
       if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
     }
     const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
-    const delayMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : this.#backoffMs(job);
+    const chosenMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : undefined;
+    if (failure.isExcused) return this.#postpone(job, chosenMs ?? 0, 0);
+    const delayMs = chosenMs ?? this.#backoffMs(job);
     if (retry.mode === "nack" || job.isOverdue) return this.nack(job, delayMs);
     this.#postpone(job, delayMs);
     job.needsCopy = retry.mode === "retryTopic";
     if (job.needsCopy && delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
+  }
+
+  #suggestBreaker({ kind }: Failure): void {
+    if (kind === "fatal" || this.#hasSuggestedBreaker || this.#plan.options.circuitBreaker !== undefined) return;
+    if (++this.#exhaustedInRow < MANY_DEAD_LETTERS) return;
+    this.#hasSuggestedBreaker = true;
+    const text = `dead-lettered ${MANY_DEAD_LETTERS} messages in a row: if a dependency is down, set circuitBreaker: true to wait for it`;
+    this.#services.reports.onWarning(this.#services.statistics.topic, "PULSEWIRE_MANY_DEAD_LETTERS", text);
   }
 
   async #copy(job: Job, delayMs: number): Promise<void> {
@@ -187,8 +216,9 @@ export class Settlement {
     }
   }
 
-  #postpone(job: Job, delayMs: number): void {
-    job.attempt += 1;
+  #postpone(job: Job, delayMs: number, usedAttempts: number = 1): void {
+    job.attempt += usedAttempts;
+    job.retries += 1;
     job.dueAtMs = this.#services.clock.monotonicNow() + delayMs;
     job.resetValue();
   }

@@ -20,6 +20,7 @@ import { checkScalableName, parseTopic } from "../topics/topic-partitions.ts";
 import type { HandlingPlan } from "./consumer-options.ts";
 import {
   type BatchOptions,
+  checkProtections,
   type DeadLetterOptions,
   type ErrorClass,
   type RetryOptions,
@@ -27,6 +28,7 @@ import {
   readHandlingOptions,
   readRateLimit,
 } from "./handling-options.ts";
+import type { ProtectionOptions } from "./protection/protection-options.ts";
 import type { WorkerBatchContext, WorkerContext } from "./worker.ts";
 
 /** Options for `client.createWorker`. `V` is the type of the handler's value. */
@@ -46,7 +48,8 @@ export type BatchWorkerOptions<T = Uint8Array, V = T> = WorkerSettings<T> & {
 
 /** Options common to all workers. Set one of `topic`, `topics` and `topicsPattern`. */
 export interface WorkerSettings<T = Uint8Array>
-  extends Pick<PatternConsumerOptions, "regexSubscriptionMode" | "patternAutoDiscoveryPeriodMs"> {
+  extends ProtectionOptions,
+    Pick<PatternConsumerOptions, "regexSubscriptionMode" | "patternAutoDiscoveryPeriodMs"> {
   /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`. */
   readonly topic?: string | undefined;
   /** Several topics. The dead letter topic is named after the first. */
@@ -143,6 +146,8 @@ export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
     const isManaged = value !== undefined && MANAGED_OPTIONS.some((each: keyof ConsumerSettings<T>) => each === name);
     if (isManaged) read.problem(`consumer.${name}`, value, "omitted, because the worker sets it");
   }
+  const isDurable = !readsNonPersistent && given?.consumer?.subscriptionMode !== "NonDurable";
+  checkProtections(read, options, { isPattern: selection.kind === "pattern", isDurable });
   const batch = readBatch(read, options);
   const handler = read.required("handler", () => {}, isHandler, "a function");
   const allowNull = read.boolean("allowNull", false);

@@ -1,49 +1,8 @@
 import { once } from "node:events";
-import { Controller } from "@nestjs/common";
-import { Ctx, Payload } from "@nestjs/microservices";
-import { Schema, type WorkerSettings } from "@pulsewire/client";
-import { type PulsarContext, PulsarEvent } from "@pulsewire/nestjs";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
-import { backlogOf } from "../../src/suite/backlog.ts";
-import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
-import { startNestService } from "../../src/suite/nest-service.ts";
 import { onProfile } from "../../src/suite/on-each-broker.ts";
-
-type Context = BehaviourContext<BehaviourBroker>;
-type Settings = Pick<WorkerSettings, "ordering" | "retry">;
-type Handler = (value: string, call: { readonly id: string; readonly signal: AbortSignal }) => unknown;
-
-const SOON = { timeout: 20_000 };
-const quiet = { logger: { debug() {}, info() {}, warn() {}, error() {} } };
-const common = { subscription: "s", schema: Schema.string, concurrency: 1 } as const;
-
-const instances = {
-  "a worker": (context: Context, settings: Settings, handler: Handler) =>
-    context.connect(quiet).createWorker({ ...common, ...settings, topic: context.topic, handler }),
-  "a Nest handler": async (context: Context, settings: Settings, handler: Handler) => {
-    @Controller()
-    class Accounts {
-      @PulsarEvent(context.topic, { ...common, ...settings })
-      update(@Payload() value: string, @Ctx() call: PulsarContext): unknown {
-        return handler(value, call);
-      }
-    }
-    return (await startNestService(context, [Accounts], { retry: {} })).server;
-  },
-};
-
-/** Sends each list as one batch. A value's first letter is its key. */
-async function send({ connect, topic }: Pick<Context, "connect" | "topic">, ...batches: string[][]): Promise<void> {
-  const producer = await connect().createProducer({ topic, schema: Schema.string, batchingMaxPublishDelayMs: 60_000 });
-  for (const values of batches) {
-    await Promise.all([...values.map((value) => producer.send({ key: value.slice(0, 1), value })), producer.flush()]);
-  }
-}
-
-function untilHandled(context: Context): Promise<void> {
-  return expect.poll(() => backlogOf(context, context.topic, "s"), SOON).toBe(0);
-}
+import { type Handler, instances, SOON, send, untilHandled } from "./worker-instances.ts";
 
 function fail(): never {
   throw new Error("the bank is busy");

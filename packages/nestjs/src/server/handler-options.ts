@@ -4,6 +4,7 @@ import type {
   ConsumerSettings,
   DeadLetterOptions,
   PatternConsumerOptions,
+  ProtectionOptions,
   RetryOptions,
   Schema,
   SubscriptionInitialPosition,
@@ -33,7 +34,7 @@ export type PulsarConsumerSettings = Omit<
   Pick<PatternConsumerOptions<unknown>, "regexSubscriptionMode" | "patternAutoDiscoveryPeriodMs">;
 
 /** Consumer options. Set defaults on the server and override them in a handler's decorator. */
-export interface PulsarConsumerOptions {
+export interface PulsarConsumerOptions extends ProtectionOptions {
   /** Subscription name. Each subscription gets every message, split among the instances that share it. */
   readonly subscription?: string | undefined;
   /** Default `Shared`, or `Key_Shared` for `ordering: "key"` and `Failover` for `ordering: "topic"`. */
@@ -109,6 +110,9 @@ export const CONSUMER_OPTIONS: readonly string[] = Object.keys({
   schema: true,
   consumer: true,
   broadcast: true,
+  circuitBreaker: true,
+  maxCrashes: true,
+  shareWork: true,
 } satisfies Record<keyof PulsarConsumerOptions, true>);
 
 /** Options that can differ between the handlers of one consumer. */

@@ -4,17 +4,17 @@ import type { Settlement } from "../context/pulsar-context.ts";
 /** Lets the handlers of one attempt settle their message. */
 export class JobSettlement implements Settlement {
   readonly #job: Job;
-  readonly #attempt: number;
+  readonly #retries: number;
   readonly #settlement: SchedulerSettlement;
 
   constructor(job: Job, settlement: SchedulerSettlement) {
     this.#job = job;
-    this.#attempt = job.attempt;
+    this.#retries = job.retries;
     this.#settlement = settlement;
   }
 
   get isSettled(): boolean {
-    return this.#job.isSettled || this.#job.attempt !== this.#attempt;
+    return this.#job.isSettled || this.#job.retries !== this.#retries;
   }
 
   ack(): Promise<void> {

@@ -2,7 +2,7 @@ import { isRecord } from "@pulsewire/protocol/internal";
 import type { PulsarConsumerOptions } from "./handler-options.ts";
 
 /** Nested options that are merged key by key. */
-const NESTED = ["retry", "deadLetter", "consumer"] as const;
+const NESTED = ["retry", "deadLetter", "circuitBreaker", "consumer"] as const;
 
 /** Merges handler options over the server's, so that setting `retry.maxAttempts` keeps the server's delays. */
 export function mergeOptions(

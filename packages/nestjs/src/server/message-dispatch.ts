@@ -281,7 +281,7 @@ export class MessageDispatch implements Dispatch {
     data: unknown,
   ): Promise<Outcome> {
     const outcome = await this.#withContext(handler, message, delivery, (context, call) =>
-      batches.add({ data, context, call }, delivery.attempt > 1),
+      batches.add({ data, context, call }, delivery.attempt > 1 || delivery.job.isSuspect),
     );
     if (outcome !== SPLIT) return outcome;
     if (delivery.settlement.isSettled) return DONE;

@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from "node:util";
 import type { MessageHandler } from "@nestjs/microservices";
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
-import { readBatch } from "@pulsewire/client/internal";
+import { checkProtections, readBatch } from "@pulsewire/client/internal";
 import { invalidOption, isDeadLetterOrRetryTopic, scopedProblem } from "@pulsewire/protocol/internal";
 import { isString, OptionReader } from "../option-reader.ts";
 import { matchesPattern } from "../wire/topics-pattern.ts";
 import { checkTransactional } from "./check-transactional.ts";
 import { PER_HANDLER_OPTIONS, type PulsarConsumerOptions, type PulsarHandlerOptions } from "./handler-options.ts";
+import { readsNonPersistent } from "./handling-plan.ts";
 import { mergeOptions } from "./merge-options.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "./resolve-consumer-options.ts";
 
@@ -137,6 +138,12 @@ function planConsumer(
     request: request && { callback: request.callback, name: request.options.name },
   };
   checkTransactional(plan, read);
+  const isDurable = !options.broadcast && !readsNonPersistent(plan);
+  checkProtections(read, options, { isPattern: topic instanceof RegExp, isDurable });
+  // The work may continue after the handler has returned, so its result is unknown.
+  for (const name of options.ackMode === "manual" ? (["circuitBreaker", "maxCrashes"] as const) : []) {
+    if (options[name] !== undefined) read.reject(name, "false when ackMode is manual");
+  }
   allProblems.push(...problems.map((problem) => scopedProblem(String(topic), problem)));
   return plan;
 }

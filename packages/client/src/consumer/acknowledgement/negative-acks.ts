@@ -33,6 +33,10 @@ export class NegativeAcks {
     this.#redeliver = redeliver;
   }
 
+  get isEmpty(): boolean {
+    return this.#due.size === 0;
+  }
+
   /** An already scheduled entry keeps its due time, so a batch is redelivered only once. */
   add(ledger: Int64, entry: Int64, delayMs: number = this.#delayMs): void {
     if (this.#due.has(ledger, entry)) return;

@@ -136,11 +136,18 @@ export class DeadLetters<T> {
   /**
    * Publishes a message to the retry topic, or to the dead letter topic once its retries are exhausted. Rejects like
    * `send`, and with InvalidMessageError for anything but a received message.
+   *
+   * @param count the copy's number of retries, by default one more than the message's
    */
-  async sendLater(message: Message<T>, delayMs: number, properties: Readonly<Record<string, string>>): Promise<void> {
+  async sendLater(
+    message: Message<T>,
+    delayMs: number,
+    properties: Readonly<Record<string, string>>,
+    count?: number,
+  ): Promise<void> {
     const schema = await this.#schemaOf(message);
     // As in the Java client, the given properties can set the count.
-    const times = reconsumeTimesOf({ ...message.properties, ...properties }) + 1;
+    const times = count ?? reconsumeTimesOf({ ...message.properties, ...properties }) + 1;
     const origin = this.#originOf(parentTopicOf(message.topic));
     const extraProperties = {
       ...properties,

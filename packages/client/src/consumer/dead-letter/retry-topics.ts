@@ -17,6 +17,9 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 import { fullName } from "../options/topic-selection.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 
+/** Starts the name of the topic in which workers count crashes. */
+export const CRASH_TOPIC_PREFIX = "pulsewire-crashes-";
+
 type RetryOptions = Pick<ResolvedConsumerOptions<unknown>, "selection" | "retryEnable" | "deadLetterPolicy">;
 
 /** Returns the full name of the retry topic that a pattern consumer subscribes to. It has no default name. */
@@ -37,12 +40,13 @@ export function isRetryPartition(
   return [deadLetterPolicy?.retryLetterTopic, ...javaRetryTopics].some((name) => name && parentOf(name) === parent);
 }
 
-/** Whether a pattern consumer skips a match because it holds the subscription's own dead letters or retries. */
+/** Whether a pattern consumer skips a match because it holds crash counts, or the subscription's dead letters or retries. */
 export function isSkippedMatch(
   topic: string,
   { subscription, retryEnable, deadLetterPolicy: policy }: RetryOptions & { readonly subscription: string },
 ): boolean {
   if (policy === undefined) return false;
+  if (topic.includes(`/${CRASH_TOPIC_PREFIX}`)) return true;
   const parent = parentTopicOf(topic);
   if ([policy.deadLetterTopic, policy.retryLetterTopic].some((name) => name && fullName(name) === parent)) return true;
   // A Java pattern consumer has a retry topic for each of its topics, and reads those that match the pattern.

@@ -17,6 +17,15 @@ export interface IncomingPartition<T> {
   abandon?(message: Message<T>): void;
   /** Publishes a dead letter, and leaves the message unacknowledged. */
   storeDeadLetter(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void>;
+  /** Publishes a copy to the retry topic without a delay, and leaves the message unacknowledged. */
+  storeRetry(message: Message<T>, failedAttempts: number): Promise<void>;
+  /** Starts an auto-scaled receiver queue over, if it has grown beyond `size`. Returns whether it had. */
+  shrinkPrefetch(size: number): boolean;
+  /**
+   * Returns all unacknowledged messages and permits to the broker, without raising redelivery counts. Returns false, and
+   * does nothing, if that would cut the delay of a negative acknowledgement short.
+   */
+  resubscribe(): boolean;
 }
 
 /** The messages of a consumer with one or more partitions. */

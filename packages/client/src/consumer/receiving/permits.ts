@@ -69,6 +69,7 @@ export class Permits {
   readonly #prefetched: (() => number) | undefined;
   #rate = { sinceMs: Number.NEGATIVE_INFINITY, messages: 0, isHigh: false };
   #scaled: number;
+  #minSize = 1;
   #lastFlowMs = Number.POSITIVE_INFINITY;
   /** Messages received since `#turnoverStartMs`. */
   #received = 0;
@@ -147,7 +148,18 @@ export class Permits {
 
   /** Call before {@link resize}. */
   onChunk(): void {
+    this.#minSize = MIN_SIZE_FOR_CHUNKS;
     this.#growTo(MIN_SIZE_FOR_CHUNKS);
+  }
+
+  /** See `IncomingPartition.shrinkPrefetch`. */
+  shrink(size: number): boolean {
+    if (!this.#options.autoScaledReceiverQueueSizeEnabled || this.#scaled <= Math.max(size, this.#minSize))
+      return false;
+    this.#scaled = this.#minSize;
+    this.#isExhausted = false;
+    this.#applySize();
+    return true;
   }
 
   /** Called when a receive starts waiting. @param waiting number of pending receives */

@@ -168,6 +168,10 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.#flow(permits);
   }
 
+  shrink(size: number): boolean {
+    return this.#permits.shrink(size);
+  }
+
   /** Called when a receive starts waiting. */
   onWaiting(): void {
     if (this.#isAttached) this.#flow(this.#permits.onWaiting(this.queue.waiting));

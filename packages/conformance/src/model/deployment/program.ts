@@ -121,6 +121,8 @@ const anyDeployment = fc.record({
     queueSize: pick(undefined, undefined, 2),
     ackGroupMs: pick(undefined, undefined, 0, 100),
     ackReceipt: flag,
+    shareWork: flag,
+    countsCrashes: seldom,
   }),
 });
 
@@ -154,8 +156,26 @@ export function deployments(): fc.Arbitrary<Deployment> {
       ],
     }),
   );
+  // Quick updates make the prefetch grow, and slow ones make an instance return it.
+  const slowdown = fc.tuple(anyDeployment, update, instance).map(([program, spec, joining]): Deployment => {
+    const updates = Array.from(
+      { length: 100 },
+      (_, n): UpdateSpec => ({ ...spec, bytes: 10, failures: n === 60 ? spec.failures : 0, workMs: n < 56 ? 0 : 200 }),
+    );
+    return {
+      ...program,
+      worker: { ...program.worker, ordering: "none", type: "Shared", maxMessagesPerSecond: undefined },
+      steps: [{ op: "publish", updates, gapMs: 0 }, { op: "join", instance: joining }, ...program.steps.slice(0, 5)],
+    };
+  });
   return fc
-    .oneof(weighted(22, anyDeployment), weighted(5, interrupted), weighted(3, flooded), weighted(1, hotKey))
+    .oneof(
+      weighted(22, anyDeployment),
+      weighted(2, slowdown),
+      weighted(5, interrupted),
+      weighted(3, flooded),
+      weighted(1, hotKey),
+    )
     .map(withValidOptions);
 }
 
@@ -203,7 +223,9 @@ function withValidOptions(program: Deployment): Deployment {
     instances = instances.slice(0, 1);
     steps = steps.flatMap((one): Step[] => (one.op === "join" ? [] : ["how" in one ? { ...one, op: "restart" } : one]));
   }
+  worker.shareWork &&= worker.type === "Shared" && worker.retryMode === "retryTopic";
   if (isFlooded(program)) {
+    worker.countsCrashes = false;
     // The held bytes are measured on the wire, which needs whole messages and prompt acknowledgements.
     producer.chunks = false;
     worker.ackGroupMs = undefined;

@@ -191,6 +191,9 @@ export class WorkerInstance {
       concurrency: worker.concurrency,
       maxMessagesPerSecond: worker.maxMessagesPerSecond,
       handlerTimeoutMs: worker.hasTimeout ? HANDLER_TIMEOUT_MS : 0,
+      shareWork: worker.shareWork,
+      // No program has this many, since no update is the cause of a crash.
+      maxCrashes: worker.countsCrashes && 20,
       nonRetriable: [NonRetriableError],
       retry: {
         mode: worker.retryMode,

@@ -1,0 +1,206 @@
+import { Deferred, type Resolved, type Timer } from "@pulsewire/protocol/internal";
+import { identityOf } from "../../message-identity.ts";
+import type { Call, Job } from "../job.ts";
+import type { Failure, Outcome } from "../outcome.ts";
+import type { SettlementServices } from "../settlement.ts";
+import type { CircuitBreakerOptions } from "./protection-options.ts";
+
+/** The probes of a round double up to this number, to get past a run of bad messages. */
+const MAX_PROBES = 32;
+
+/** Twice the messages that a scheduler can hold. */
+const MAX_FAILED_IDS = 20_000;
+
+/** How long a failed last attempt waits to see whether an outage has begun. */
+const CONFIRM_MS = 3000;
+
+/** Its multiples spread the probes over the failed messages. The oldest ones may be bad, and return first after a reconnect. */
+const GOLDEN_RATIO = 1.618034;
+
+/** What the breaker needs from its scheduler. */
+export interface BreakerHost {
+  /** Whether untried messages wait behind failed ones, and none can run. */
+  isBlocked(): boolean;
+  /** Queues jobs that the breaker has kept. */
+  retry(jobs: readonly Job[]): void;
+}
+
+interface Outage {
+  readonly sinceMs: number;
+  /** Jobs whose messages have failed. */
+  kept: Job[];
+  /** The one of them that is being tried again. */
+  retried?: Job | undefined;
+  rounds: number;
+  probesLeft: number;
+  probe?: Call | undefined;
+  blockedSinceMs?: number | undefined;
+  timer?: Timer;
+}
+
+/**
+ * Stops a scheduler's calls while every message fails. Only a success can tell a run of bad messages from an outage, so
+ * each round of probes tries one failed message and a growing number of new ones.
+ */
+export class CircuitBreaker {
+  readonly #options: Resolved<CircuitBreakerOptions>;
+  readonly #services: SettlementServices;
+  readonly #host: BreakerHost;
+  /** A message counts towards the threshold only once. Otherwise bad messages would never use up their attempts. */
+  readonly #failedIds: Set<string> = new Set();
+  /** The attempt at which each message first failed, since the last success. */
+  #streak: Map<string, number> = new Map();
+  /** The streak that opened the breaker. */
+  #refunds: Map<string, number> = new Map();
+  #failures = 0;
+  #lastFailure: Failure | undefined;
+  #confirmation: { readonly ended: Deferred<void>; readonly timer: Timer } | undefined;
+  #outage: Outage | undefined;
+
+  constructor(options: Resolved<CircuitBreakerOptions>, services: SettlementServices, host: BreakerHost) {
+    this.#options = options;
+    this.#services = services;
+    this.#host = host;
+  }
+
+  get isOpen(): boolean {
+    return this.#outage !== undefined;
+  }
+
+  get openedAtMs(): number | undefined {
+    return this.#outage?.sinceMs;
+  }
+
+  get allowsCall(): boolean {
+    return this.#outage === undefined || (this.#outage.probesLeft > 0 && this.#outage.probe === undefined);
+  }
+
+  /** Whether a failure now uses up no attempt. */
+  get excusesFailures(): boolean {
+    const nowMs = this.#services.clock.monotonicNow();
+    return this.#outage !== undefined && nowMs - (this.#outage.blockedSinceMs ?? nowMs) < this.#options.maxBlockedMs;
+  }
+
+  /** Call for a job that is ready to run. Returns true if the breaker keeps it until a probe or the end of the outage. */
+  keeps(job: Job): boolean {
+    if (this.#outage === undefined && (job.attempt === 1 || this.#refunds.size === 0)) return false;
+    const id = identityOf(job.received);
+    job.attempt = this.#refunds.get(id) ?? job.attempt;
+    this.#refunds.delete(id);
+    if (this.#outage === undefined || !this.#failedIds.has(id)) return false;
+    if (this.#outage.retried === job) this.#outage.retried = undefined;
+    this.#outage.kept.push(job);
+    return true;
+  }
+
+  onCallStarted(call: Call): void {
+    if (this.#outage === undefined) return;
+    this.#outage.probesLeft -= 1;
+    this.#outage.probe = call;
+    this.#services.statistics.breaker = "halfOpen";
+  }
+
+  onCallEnded(call: Call, outcome: Outcome): void {
+    if (this.#outage?.probe === call) {
+      this.#outage.probe = undefined;
+      this.#services.statistics.breaker = "open";
+    }
+    if (outcome.kind === "failed") this.#onFailure(call, outcome);
+    // With a due time, the handler has asked for a retry itself.
+    else if (outcome.kind === "done" && call.jobs[0].dueAtMs === undefined) this.#onSuccess(call);
+  }
+
+  /** For a failed last attempt. Unless another message has succeeded since its first failure, returns a wait for one. */
+  confirm(job: Job): Promise<void> | undefined {
+    if (this.isOpen || !this.#streak.has(identityOf(job.received))) return undefined;
+    this.#confirmation ??= {
+      ended: new Deferred(),
+      timer: this.#services.clock.setTimeout(() => this.endConfirmation(), CONFIRM_MS, true),
+    };
+    return this.#confirmation.ended.promise;
+  }
+
+  endConfirmation(): void {
+    this.#services.clock.clearTimeout(this.#confirmation?.timer);
+    this.#confirmation?.ended.resolve();
+    this.#confirmation = undefined;
+  }
+
+  /** Forgets everything, because the messages go back to the broker. */
+  stop(): void {
+    this.#services.clock.clearTimeout(this.#outage?.timer);
+    this.#outage = undefined;
+    this.#failedIds.clear();
+    this.#endStreak();
+    this.#services.statistics.breaker = undefined;
+  }
+
+  #onFailure({ jobs }: Call, failure: Failure): void {
+    const known = this.#streak.size;
+    for (const { received, attempt } of jobs) {
+      const id = identityOf(received);
+      if (!this.isOpen && !this.#failedIds.has(id)) this.#streak.set(id, attempt);
+      this.#failedIds.add(id);
+      if (this.#failedIds.size > MAX_FAILED_IDS) this.#failedIds.delete(this.#failedIds.values().next().value ?? "");
+    }
+    // One bad message can fail a handler's whole batch, so a batch counts once. In NestJS, its calls share one outcome.
+    if (this.#streak.size > known && failure !== this.#lastFailure) this.#failures += 1;
+    this.#lastFailure = failure;
+    if (this.#failures >= this.#options.failureThreshold) this.#open(failure);
+  }
+
+  #onSuccess({ running }: Call): void {
+    if (this.#failures > 0) this.#endStreak();
+    const outage = this.#outage;
+    // A call from before the outage says nothing about its end.
+    if (outage === undefined || running.startedAtMs <= outage.sinceMs) return;
+    const { clock, reports, statistics } = this.#services;
+    clock.clearTimeout(outage.timer);
+    this.#outage = undefined;
+    statistics.breaker = "closed";
+    const seconds = Math.round((clock.monotonicNow() - outage.sinceMs) / 1000);
+    reports.onWarning(statistics.topic, "PULSEWIRE_CIRCUIT_CLOSED", `closed its circuit breaker after ${seconds} s`);
+    this.#host.retry(outage.kept);
+  }
+
+  #endStreak(): void {
+    this.#streak = new Map();
+    this.#failures = 0;
+    this.endConfirmation();
+  }
+
+  #open({ reason }: Failure): void {
+    const { clock, reports, statistics } = this.#services;
+    const text = `opened its circuit breaker after ${this.#failures} messages failed in a row, and resumes when a probe succeeds: ${reason}`;
+    this.#outage = { sinceMs: clock.monotonicNow(), kept: [], rounds: 0, probesLeft: 0 };
+    this.#refunds = this.#streak;
+    this.#endStreak();
+    this.#scheduleRound(this.#outage);
+    statistics.breaker = "open";
+    reports.onWarning(statistics.topic, "PULSEWIRE_CIRCUIT_OPEN", text);
+  }
+
+  #scheduleRound(outage: Outage): void {
+    const delayMs = Math.min(this.#options.minDelayMs * 2 ** outage.rounds, this.#options.maxDelayMs);
+    outage.timer = this.#services.clock.setTimeout(() => this.#startRound(outage), delayMs);
+  }
+
+  #startRound(outage: Outage): void {
+    const nowMs = this.#services.clock.monotonicNow();
+    const isExcusing = this.excusesFailures;
+    if (isExcusing) outage.blockedSinceMs = this.#host.isBlocked() ? (outage.blockedSinceMs ?? nowMs) : undefined;
+    outage.rounds += 1;
+    outage.probesLeft = Math.min(2 ** outage.rounds, MAX_PROBES);
+    // A probe that hangs must not stop the next one.
+    outage.probe = undefined;
+    outage.kept = outage.kept.filter(({ state }) => state === "waiting");
+    this.#scheduleRound(outage);
+    // With slow failures, a retry in every round would leave no time for new messages.
+    const isRetrying = outage.retried?.state === "waiting" || outage.retried?.state === "running";
+    const index = Math.floor(((outage.rounds * GOLDEN_RATIO) % 1) * outage.kept.length);
+    const probes = isRetrying ? [] : outage.kept.splice(index, isExcusing ? 1 : outage.probesLeft);
+    outage.retried = probes.at(-1) ?? outage.retried;
+    for (const job of probes) job.isSuspect = true;
+    this.#host.retry(probes);
+  }
+}

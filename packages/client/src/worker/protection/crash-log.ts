@@ -1,0 +1,76 @@
+import type { Consumer } from "../../consumer/consumer.ts";
+import type { ConsumerOptions } from "../../consumer/options/consumer-options.ts";
+import type { Message } from "../../message.ts";
+import type { CallOptions } from "../../options/call-options.ts";
+import type { Producer } from "../../producer/producer.ts";
+import type { ProducerOptions } from "../../producer/producer-options.ts";
+import type { Reader } from "../../reader/reader.ts";
+import type { ReaderOptions } from "../../reader/reader-options.ts";
+
+/** Limits what a start reads in a namespace with long retention. */
+const MAX_AGE_MS = 7 * 24 * 3_600_000;
+
+export interface CrashLogClient {
+  createProducer(options: ProducerOptions, call: CallOptions): Promise<Producer<Uint8Array>>;
+  createReader(options: ReaderOptions, call: CallOptions): Promise<Reader<Uint8Array>>;
+  subscribe(options: ConsumerOptions, call: CallOptions): Promise<Consumer<Uint8Array>>;
+}
+
+/**
+ * Crash counts in a topic that all instances follow, because the broker does not count a lost consumer's deliveries. A
+ * record's key names an entry or a message, and its value is the count in decimal. The latest record of a key wins.
+ */
+export class CrashLog {
+  /** Only what other processes have recorded, since this one has not crashed. */
+  readonly counts: Map<string, number> = new Map();
+  readonly #parts: { close(): Promise<void> }[] = [];
+  #producer: Producer<Uint8Array> | undefined;
+
+  /** Reads the log to its end. Rejects like `subscribe`. */
+  async open(client: CrashLogClient, topic: string, subscription: string, signal: AbortSignal): Promise<void> {
+    try {
+      // The broker deletes a topic without subscriptions while all instances are down.
+      const options = { topic, subscription, subscriptionType: "Shared", messageListener: acknowledge } as const;
+      this.#parts.push(await client.subscribe(options, { signal }));
+      this.#producer = await client.createProducer(
+        { topic, batchingEnabled: false, blockIfQueueFull: true },
+        { signal },
+      );
+      this.#parts.push(this.#producer);
+      const reader = await client.createReader({ topic, startMessageFromRollbackDurationMs: MAX_AGE_MS }, { signal });
+      this.#parts.push(reader);
+      while (await reader.hasMessageAvailable({ signal })) this.#apply(await reader.readNext({ signal }));
+      // Only ends when the reader closes or fails, which the client's health check reports.
+      this.#follow(reader).catch(() => {});
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
+  }
+
+  /** Resolves once the count is stored. */
+  async write(key: string, count: number): Promise<void> {
+    if (count === 0) this.counts.delete(key);
+    await this.#producer?.send({ key, value: Buffer.from(String(count)) });
+  }
+
+  async close(): Promise<void> {
+    this.#producer = undefined;
+    await Promise.allSettled(this.#parts.splice(0).map((part) => part.close()));
+  }
+
+  async #follow(reader: Reader<Uint8Array>): Promise<void> {
+    for await (const record of reader) this.#apply(record);
+  }
+
+  #apply({ key, data, producerName }: Message<Uint8Array>): void {
+    if (key === undefined || producerName === this.#producer?.name) return;
+    const count = Number(data.toString());
+    if (count > 0) this.counts.set(key, count);
+    else this.counts.delete(key);
+  }
+}
+
+function acknowledge(record: Message<Uint8Array>, consumer: Consumer<Uint8Array>): Promise<void> {
+  return consumer.acknowledge(record);
+}

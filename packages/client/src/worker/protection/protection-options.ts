@@ -1,0 +1,67 @@
+import { type BaseOptionReader, isRecord, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
+
+/** Thresholds of the circuit breaker. */
+export interface CircuitBreakerOptions {
+  /**
+   * Different messages that must fail in a row to open the breaker. Default 5, or 2 where a failing message holds up all
+   * later ones: with `ordering: "topic"`, and with `inline` retries without `ordering`.
+   */
+  readonly failureThreshold?: number | undefined;
+  /** Milliseconds before the first probe. It doubles until a probe succeeds. Default 500. */
+  readonly minDelayMs?: number | undefined;
+  /** Maximum milliseconds between probes. Default 10 000. */
+  readonly maxDelayMs?: number | undefined;
+  /**
+   * How long failed messages may hold up untried ones, because of `ordering` or the limit on waiting messages. They may
+   * be bad messages, so after this time their probes use up attempts. Default 1 800 000 (30 minutes).
+   */
+  readonly maxBlockedMs?: number | undefined;
+}
+
+/** Protections of a worker or NestJS handler. All are off by default. */
+export interface ProtectionOptions {
+  /**
+   * Stops handling when several different messages fail in a row, probes with backoff, and resumes after a success.
+   * These failures use up no attempts. Errors that skip the retries do not count.
+   */
+  readonly circuitBreaker?: boolean | CircuitBreakerOptions | undefined;
+  /**
+   * Dead-letters a message after it has ended this many processes. Minimum 2, because a message must crash once more
+   * when it runs alone. A crash in steady work is not counted. The counts are stored in the topic
+   * `pulsewire-crashes-<subscription>`, in the consumed topic's namespace.
+   */
+  readonly maxCrashes?: number | false | undefined;
+  /**
+   * Republishes the slow jobs of a producer's batch one by one on the retry topic, so that idle instances can take them.
+   * Requires a Shared subscription and the retry mode `retryTopic`, which becomes the default.
+   */
+  readonly shareWork?: boolean | undefined;
+}
+
+/** @param isSerial whether a failing message holds up all later ones */
+export function readCircuitBreaker(
+  read: BaseOptionReader,
+  isSerial: boolean,
+): Resolved<CircuitBreakerOptions> | undefined {
+  const isValid = (value: unknown): value is boolean | object => typeof value === "boolean" || isRecord(value);
+  const given = read.value("circuitBreaker", false, isValid, "a boolean or an object");
+  if (given === false) return undefined;
+  const nested = given === true ? undefined : read.nested("circuitBreaker");
+  const integer = (name: string, fallback: number, min: number = 1): number =>
+    nested?.integer(name, { default: fallback, min, max: MAX_TIMER_MS }) ?? fallback;
+  const minDelayMs = integer("minDelayMs", 500);
+  const options = {
+    failureThreshold: integer("failureThreshold", isSerial ? 2 : 5),
+    minDelayMs,
+    maxDelayMs: integer("maxDelayMs", Math.max(10_000, minDelayMs), minDelayMs),
+    maxBlockedMs: integer("maxBlockedMs", 1_800_000),
+  };
+  nested?.finish();
+  return options;
+}
+
+export function readMaxCrashes(read: BaseOptionReader): number | undefined {
+  const isValid = (value: unknown): value is number | false =>
+    value === false || (Number.isSafeInteger(value) && (value as number) >= 2);
+  return read.value("maxCrashes", false, isValid, "false or an integer of at least 2") || undefined;
+}
