@@ -13,7 +13,7 @@ import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { ConsumerStatisticsRecorder } from "../statistics/consumer-statistics.ts";
 import { waitBeforeClose } from "./close-wait.ts";
 import type { Consumer, ConsumerEvents, ConsumerState, ReceiveOptions } from "./consumer.ts";
-import { isReceiveObserved, receiveWithDiagnostics } from "./diagnostics.ts";
+import { type DiagnosedConsumer, isReceiveObserved, receiveWithDiagnostics } from "./diagnostics.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
 import { ignoreRejection } from "./promises.ts";
 import type { MessageQueue } from "./receiving/async-queue.ts";
@@ -79,12 +79,17 @@ export abstract class BaseConsumer<T> {
     return this.#ended.promise;
   }
 
+  /** For telemetry. Not part of the public interfaces. */
+  get serviceUrl(): string | undefined {
+    return this.#context.serviceUrl?.();
+  }
+
   receive(given?: ReceiveOptions): Promise<Message<T>> {
     const options = this.callOptions("receive()", given);
     if (this.#hasListener) return rejected(this.#listenerError());
     if (!isReceiveObserved()) return this.#take(options);
     return receiveWithDiagnostics(
-      this.#options,
+      this.#diagnosed,
       false,
       () => this.#take(options),
       (message) => [message],
@@ -98,7 +103,7 @@ export abstract class BaseConsumer<T> {
     const batches = this.#batches;
     if (!isReceiveObserved()) return ignoreRejection(batches.receive(signal));
     return receiveWithDiagnostics(
-      this.#options,
+      this.#diagnosed,
       true,
       () => ignoreRejection(batches.receive(signal)),
       (messages) => messages,
@@ -109,7 +114,7 @@ export abstract class BaseConsumer<T> {
   messages(given?: CallOptions): AsyncIterableIterator<Message<T>> {
     const { signal } = this.callOptions("messages()", given);
     if (this.#hasListener) throw this.#listenerError();
-    return new MessageIterator(this.#queue, this.#options, signal);
+    return new MessageIterator(this.#queue, this.#diagnosed, signal);
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<Message<T>> {
@@ -210,6 +215,11 @@ export abstract class BaseConsumer<T> {
   get #queue(): MessageQueue<Message<T>> {
     this.#intercepted ??= this.incoming.interception?.around(this.incoming.queue) ?? this.incoming.queue;
     return this.#intercepted;
+  }
+
+  get #diagnosed(): DiagnosedConsumer {
+    const { topic, subscription, consumerName, subscriptionMode } = this.#options;
+    return { topic, subscription, consumerName, subscriptionMode, serviceUrl: () => this.serviceUrl };
   }
 
   get #hasListener(): boolean {

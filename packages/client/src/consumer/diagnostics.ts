@@ -17,7 +17,7 @@ import { toList } from "./to-list.ts";
 export type DiagnosedConsumer = Pick<
   ResolvedConsumerOptions<never>,
   "topic" | "subscription" | "consumerName" | "subscriptionMode"
->;
+> & { readonly serviceUrl?: () => string | undefined };
 
 /** Check this first to avoid the overhead of {@link receiveWithDiagnostics}. */
 export function isReceiveObserved(): boolean {
@@ -26,13 +26,20 @@ export function isReceiveObserved(): boolean {
 
 /** Publishes start and end events around a receive. */
 export function receiveWithDiagnostics<R>(
-  { topic, subscription, consumerName, subscriptionMode }: DiagnosedConsumer,
+  { topic, subscription, consumerName, subscriptionMode, serviceUrl }: DiagnosedConsumer,
   isBatch: boolean,
   receive: () => Promise<R>,
   toMessages: (received: R) => readonly Message<unknown>[],
 ): Promise<R> {
   const isDurable = subscriptionMode === "Durable";
-  const diagnostics: ReceiveDiagnostics = { topic, subscription, consumerName, isDurable, isBatch };
+  const diagnostics: ReceiveDiagnostics = {
+    topic,
+    subscription,
+    consumerName,
+    serviceUrl: serviceUrl?.(),
+    isDurable,
+    isBatch,
+  };
   receiveStart.publish(diagnostics);
   const received = receive();
   received.then(
@@ -50,13 +57,14 @@ export function isListenerObserved(): boolean {
 export function callListener<T>(
   listener: MessageListener<T>,
   message: Message<T>,
-  consumer: Consumer<T>,
+  consumer: Consumer<T> & Pick<ListenerDiagnostics, "serviceUrl">,
 ): void | Promise<void> {
   if (!isListenerObserved()) return listener(message, consumer);
   const diagnostics: ListenerDiagnostics = {
     topic: message.topic,
     subscription: consumer.subscription,
     consumerName: consumer.name,
+    serviceUrl: consumer.serviceUrl,
     message,
     call: () => listener(message, consumer),
   };

@@ -23,6 +23,7 @@ export {
 } from "../message-identity.ts";
 export { OptionReader } from "../options/option-reader.ts";
 export { BY_FIRST_MESSAGE } from "../producer/producer-options.ts";
+export { handlingMetrics } from "../prometheus/handling-metrics.ts";
 export { QUEUE_MEMBER } from "../scalable/segment-set.ts";
 export { branchName, isWrapped } from "../schema/avro/avro-values.ts";
 export { checkValue } from "../schema/avro/check-value.ts";
@@ -31,6 +32,7 @@ export { workOf } from "../transaction/transaction-work.ts";
 export { inRootContext, newScope } from "../util/root-context.ts";
 export { consumerOptionsOf, type HandlingPlan } from "../worker/consumer-options.ts";
 export { explainSubscribeError } from "../worker/explain-subscribe-error.ts";
+export type { HandlerStatistics } from "../worker/handler-statistics.ts";
 export {
   checkProtections,
   type HandlingOptions,

@@ -8,6 +8,8 @@ import type { ProducerMessage } from "../producer-message.ts";
  * when `send()` settles.
  */
 export interface SendDiagnostics {
+  /** The client's current service URL, without credentials. */
+  readonly serviceUrl?: string | undefined;
   /** Fully qualified topic or partition name. */
   readonly topic: string;
   readonly producerName: string;
@@ -33,6 +35,8 @@ export interface ReceivedDiagnostics {
  * object is published on `pulsewire:receive:end` when the call settles. Not published for a `messageListener`.
  */
 export interface ReceiveDiagnostics {
+  /** The client's current service URL, without credentials. */
+  readonly serviceUrl?: string | undefined;
   /** Fully qualified topic name, or the `topic` property of a multi-topic consumer. */
   readonly topic: string;
   readonly subscription: string;
@@ -52,6 +56,8 @@ export interface ReceiveDiagnostics {
  * `pulsewire:listener:end` when the listener returns or its promise settles.
  */
 export interface ListenerDiagnostics {
+  /** The client's current service URL, without credentials. */
+  readonly serviceUrl?: string | undefined;
   /** Fully qualified topic or partition name. */
   readonly topic: string;
   readonly subscription: string;
@@ -69,20 +75,24 @@ export interface ListenerDiagnostics {
  * completes.
  */
 export interface HandlerDiagnostics {
+  /** The client's current service URL, without credentials. */
+  readonly serviceUrl?: string | undefined;
   /** Fully qualified topic name or topic pattern. */
   readonly topic: string;
   readonly subscription: string;
   /** Handler name, e.g. `Orders.store`, or undefined if anonymous. */
   readonly handler: string | undefined;
+  /** The message or batch that the handler gets. */
+  readonly messages?: readonly Message<unknown>[] | undefined;
   /** Set on `end` if the handler failed. */
   error?: unknown;
 }
 
-/** Whether a message was handled, scheduled for redelivery or sent to the dead letter topic. */
+/** Whether a message was handled, scheduled for a retry or sent to the dead letter topic. */
 export type MessageOutcome = "handled" | "retried" | "deadLettered";
 
 /** Published by workers and frameworks on `pulsewire:message:settled`. */
-export interface SettledDiagnostics extends Pick<HandlerDiagnostics, "topic" | "subscription"> {
+export interface SettledDiagnostics extends Pick<HandlerDiagnostics, "topic" | "subscription" | "serviceUrl"> {
   readonly message: Message<unknown>;
   readonly outcome: MessageOutcome;
 }
@@ -127,6 +137,9 @@ export const listenerStart: Channel = channel("pulsewire:listener:start");
 export const listenerEnd: Channel = channel("pulsewire:listener:end");
 export const handlerStart: Channel = channel("pulsewire:handler:start");
 export const handlerEnd: Channel = channel("pulsewire:handler:end");
+/** Internal: a worker or NestJS handler has subscribed. */
+export const handlingStarted: Channel = channel(Symbol.for("pulsewire.handlingStarted"));
+export const messageSettled: Channel = channel("pulsewire:message:settled");
 export const messageAcknowledged: Channel = channel("pulsewire:message:acknowledged");
 export const messageNegativelyAcknowledged: Channel = channel("pulsewire:message:negatively-acknowledged");
 export const connectionOpened: Channel = channel("pulsewire:connection:opened");

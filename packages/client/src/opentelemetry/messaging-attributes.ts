@@ -1,4 +1,5 @@
 import type { Attributes } from "@opentelemetry/api";
+import { parseServiceUrl } from "@pulsewire/protocol";
 import { parentTopicOf, partitionOf } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
@@ -15,25 +16,39 @@ export interface Actor {
   readonly clientId?: string | undefined;
   /** Undefined for readers, whose subscription names are not meaningful. */
   readonly subscription?: string | undefined;
+  readonly serviceUrl?: string | undefined;
 }
+
+/** Saves parsing the URL for each message. */
+let lastServer: { readonly serviceUrl: string; readonly attributes: Attributes } | undefined;
 
 export function spanName(operation: Operation, { topic }: Actor): string {
   return topic === undefined ? operation : `${operation} ${topicTemplateOf(parentTopicOf(topic))}`;
 }
 
 /** Returns the low-cardinality attributes shared by spans and metrics. */
-export function operationAttributes(operation: Operation, { topic, subscription }: Actor): Attributes {
+export function operationAttributes(operation: Operation, { topic, subscription, serviceUrl }: Actor): Attributes {
   const partition = topic === undefined ? -1 : partitionOf(topic);
   return {
     "messaging.system": "pulsar",
     "messaging.operation.name": operation,
     "messaging.operation.type": operation,
+    ...(serviceUrl === undefined ? {} : serverAttributes(serviceUrl)),
     ...(topic === undefined ? {} : destinationAttributes(parentTopicOf(topic))),
     ...(partition < 0 ? {} : { "messaging.destination.partition.id": String(partition) }),
     ...(subscription === undefined
       ? {}
       : { "messaging.destination.subscription.name": subscriptionTemplateOf(subscription) }),
   };
+}
+
+/** Uses the service URL's first host, so that a series stays the same when its topic moves to another broker. */
+function serverAttributes(serviceUrl: string): Attributes {
+  if (lastServer?.serviceUrl !== serviceUrl) {
+    const [first] = parseServiceUrl(serviceUrl).hosts;
+    lastServer = { serviceUrl, attributes: { "server.address": first?.host, "server.port": first?.port } };
+  }
+  return lastServer.attributes;
 }
 
 function destinationAttributes(topic: string): Attributes {

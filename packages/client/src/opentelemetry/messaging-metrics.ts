@@ -1,4 +1,5 @@
-import type { Attributes, Counter, Histogram, Meter, UpDownCounter } from "@opentelemetry/api";
+import type { Attributes, Counter, Histogram, Meter } from "@opentelemetry/api";
+import { HandlerMetrics } from "./handler-metrics.ts";
 import { type Actor, errorType, type Operation, operationAttributes } from "./messaging-attributes.ts";
 
 /** In seconds, as the semantic conventions recommend. */
@@ -9,15 +10,13 @@ export type Failure = { readonly error?: unknown } | undefined;
 
 /** The client metrics from the semantic conventions, plus Pulsewire's own handler metrics. */
 export class MessagingMetrics {
+  readonly handlers: HandlerMetrics;
   readonly #sent: Counter;
   readonly #consumed: Counter;
   readonly #operationDuration: Histogram;
   readonly #processDuration: Histogram;
-  readonly #handlerDuration: Histogram;
-  readonly #activeHandlers: UpDownCounter;
-  readonly #settled: Counter;
 
-  constructor(meter: Meter) {
+  constructor(meter: Meter, isRecording: () => boolean) {
     const duration = { unit: "s", advice: { explicitBucketBoundaries: BOUNDARIES } };
     this.#sent = meter.createCounter("messaging.client.sent.messages", {
       description: "Number of messages producer attempted to send to the broker.",
@@ -35,18 +34,7 @@ export class MessagingMetrics {
       description: "Duration of processing operation.",
       ...duration,
     });
-    this.#handlerDuration = meter.createHistogram("pulsewire.handler.duration", {
-      description: "Duration of message handler calls.",
-      ...duration,
-    });
-    this.#activeHandlers = meter.createUpDownCounter("pulsewire.handler.active", {
-      description: "Number of handler calls in progress.",
-      unit: "{call}",
-    });
-    this.#settled = meter.createCounter("pulsewire.handler.messages", {
-      description: "Number of messages that were handled, retried or dead-lettered.",
-      unit: "{message}",
-    });
+    this.handlers = new HandlerMetrics(meter, duration, isRecording);
   }
 
   /** Counts a `send()` that has settled. */
@@ -67,20 +55,6 @@ export class MessagingMetrics {
 
   processed(actor: Actor, durationMs: number, failure: Failure): void {
     this.#processDuration.record(durationMs / 1000, withError("process", actor, failure));
-  }
-
-  handlerStarted(attributes: Attributes): void {
-    this.#activeHandlers.add(1, attributes);
-  }
-
-  handlerEnded(attributes: Attributes, durationMs: number, failure: Failure): void {
-    this.#activeHandlers.add(-1, attributes);
-    const type = failure === undefined ? {} : { "error.type": errorType(failure.error) };
-    this.#handlerDuration.record(durationMs / 1000, { ...attributes, ...type });
-  }
-
-  settled(actor: Actor, outcome: string): void {
-    this.#settled.add(1, { ...operationAttributes("process", actor), "pulsewire.outcome": outcome });
   }
 }
 

@@ -1,15 +1,22 @@
-import { type Context, context, ROOT_CONTEXT, SpanKind, trace } from "@opentelemetry/api";
+import { type Context, context, ROOT_CONTEXT, type Span, SpanKind, trace } from "@opentelemetry/api";
 import { isPromise } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
-import type { ListenerDiagnostics } from "../monitoring/channels.ts";
+import type { HandlerDiagnostics, ListenerDiagnostics } from "../monitoring/channels.ts";
 import { linksTo, withContextOf } from "./creation-context.ts";
 import { type Actor, messageAttributes, spanAttributes, spanName } from "./messaging-attributes.ts";
+import type { Failure } from "./messaging-metrics.ts";
 import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";
+
+interface OpenProcess {
+  readonly span: Span;
+  failure?: Failure;
+}
 
 /** Runs message processing in an active span that continues the sender's trace. */
 export class ProcessTelemetry {
   readonly #scope: TelemetryScope;
+  readonly #open: WeakMap<Message<unknown>, OpenProcess> = new WeakMap();
 
   constructor(scope: TelemetryScope) {
     this.#scope = scope;
@@ -18,27 +25,48 @@ export class ProcessTelemetry {
   /** Wraps a listener call in a span. */
   readonly onListener = (published: unknown): void => {
     const listener = published as ListenerDiagnostics;
-    const { topic, subscription, consumerName: clientId, message, call } = listener;
-    const actor = { topic, subscription, clientId };
+    const { topic, subscription, consumerName: clientId, serviceUrl, message, call } = listener;
+    const actor = { topic, subscription, clientId, serviceUrl };
     this.#scope.metrics.consumed("process", actor, 1);
     // The active context is the one the consumer was created in, which is unrelated to this message.
     listener.call = () => this.run(actor, message, ROOT_CONTEXT, call);
   };
 
+  /** Adds a handler's batch and error to the spans. Workers and frameworks hide both from the listener. */
+  readonly onHandlerEnd = (published: unknown): void => {
+    const call = published as HandlerDiagnostics;
+    const processes = call.messages?.flatMap((message) => this.#open.get(message) ?? []) ?? [];
+    // A batch runs in the span of its first message.
+    processes[0]?.span.addLinks?.(linksTo(call.messages?.slice(1) ?? []));
+    if (!("error" in call)) return;
+    for (const open of processes) {
+      open.failure = { error: call.error };
+      recordFailure(open.span, call.error);
+    }
+    const active = processes.length === 0 ? trace.getActiveSpan() : undefined;
+    if (active !== undefined) recordFailure(active, call.error);
+  };
+
   /** @param base the parent context if the message carries none */
   run<R>(actor: Actor, message: Message<unknown>, base: Context, action: () => R): R {
     const parent = withContextOf(message, base);
+    const active = trace.getSpanContext(base);
+    const isReplaced =
+      active && trace.isSpanContextValid(active) && active.spanId !== trace.getSpanContext(parent)?.spanId;
     const options = {
       kind: SpanKind.CONSUMER,
-      links: linksTo([message]),
+      links: [...linksTo([message]), ...(isReplaced ? [{ context: active }] : [])],
       attributes: { ...spanAttributes("process", actor), ...messageAttributes(message) },
     };
     const span = this.#scope.tracer.startSpan(spanName("process", actor), options, parent);
     const startedAtMs = performance.now();
+    const open: OpenProcess = { span };
+    // A handler's own call of `process()` must not replace the listener's span.
+    if (base === ROOT_CONTEXT) this.#open.set(message, open);
     const end = (failure?: { readonly error: unknown }): void => {
       if (failure !== undefined) recordFailure(span, failure.error);
       span.end();
-      this.#scope.metrics.processed(actor, performance.now() - startedAtMs, failure);
+      this.#scope.metrics.processed(actor, performance.now() - startedAtMs, failure ?? open.failure);
     };
     try {
       const result = context.with(trace.setSpan(parent, span), action);

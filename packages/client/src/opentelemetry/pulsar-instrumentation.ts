@@ -1,6 +1,7 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { context, type MeterProvider, type TracerProvider } from "@opentelemetry/api";
 import type { Message } from "../message.ts";
+import { handlingStarted } from "../monitoring/channels.ts";
 import { PACKAGE_VERSION } from "../util/client-version.ts";
 import { HandlerTelemetry } from "./handler-telemetry.ts";
 import { ProcessTelemetry } from "./process-telemetry.ts";
@@ -25,11 +26,10 @@ export class PulsarInstrumentation {
   readonly instrumentationName: string = SCOPE_NAME;
   readonly instrumentationVersion: string = PACKAGE_VERSION;
   #config: PulsarInstrumentationConfig;
-  #isEnabled = false;
   readonly #scope: TelemetryScope = new TelemetryScope();
   readonly #receive: ReceiveTelemetry = new ReceiveTelemetry(this.#scope);
   readonly #process: ProcessTelemetry = new ProcessTelemetry(this.#scope);
-  readonly #subscriptions: readonly (readonly [string, (published: unknown) => void])[];
+  readonly #subscriptions: readonly (readonly [string | symbol, (published: unknown) => void])[];
 
   constructor(config: PulsarInstrumentationConfig = {}) {
     this.#config = { enabled: true, ...config };
@@ -43,6 +43,8 @@ export class PulsarInstrumentation {
       ["pulsewire:listener:start", this.#process.onListener],
       ["pulsewire:handler:start", handlers.onStart],
       ["pulsewire:handler:end", handlers.onEnd],
+      ["pulsewire:handler:end", this.#process.onHandlerEnd],
+      [handlingStarted.name, () => this.#scope.createMetrics()],
       ["pulsewire:message:settled", handlers.onSettled],
     ];
     if (this.#config.enabled === true) this.enable();
@@ -50,14 +52,15 @@ export class PulsarInstrumentation {
 
   /** Starts recording. Idempotent. */
   enable(): void {
-    if (this.#isEnabled) return;
-    this.#isEnabled = true;
+    if (this.#scope.isEnabled) return;
+    this.#scope.isEnabled = true;
+    this.#scope.createMetrics();
     for (const [channel, listener] of this.#subscriptions) subscribe(channel, listener);
   }
 
   /** Stops recording and removes all instrumentation overhead. */
   disable(): void {
-    this.#isEnabled = false;
+    this.#scope.isEnabled = false;
     for (const [channel, listener] of this.#subscriptions) unsubscribe(channel, listener);
   }
 
@@ -78,13 +81,13 @@ export class PulsarInstrumentation {
   }
 
   /**
-   * Runs `action` in an active `process` span that continues the sender's trace. A `messageListener` gets this span
-   * automatically.
+   * Runs `action` in an active `process` span that continues the sender's trace, and links to the span that was active.
+   * A `messageListener` gets this span automatically.
    *
    * @returns the action's result. If it is a promise, the span ends when it settles.
    */
   process<R>(message: Message<unknown>, action: () => R): R {
-    if (!this.#isEnabled) return action();
+    if (!this.#scope.isEnabled) return action();
     const actor = this.#receive.receiverOf(message) ?? { topic: message.topic };
     return this.#process.run(actor, message, context.active(), action);
   }

@@ -81,6 +81,9 @@ function isFailure(error: unknown): boolean {
   return PulsarError.isPulsarError(error) && error.code !== "TIMEOUT" && error.code !== "ALREADY_CLOSED";
 }
 
-function actorOf({ consumerName, subscription, isDurable }: ReceiveDiagnostics, topic: string | undefined): Actor {
-  return { topic, clientId: consumerName, subscription: isDurable ? subscription : undefined };
+function actorOf(
+  { consumerName, subscription, isDurable, serviceUrl }: ReceiveDiagnostics,
+  topic: string | undefined,
+): Actor {
+  return { topic, serviceUrl, clientId: consumerName, subscription: isDurable ? subscription : undefined };
 }

@@ -48,6 +48,6 @@ export class SendTelemetry {
   };
 }
 
-function actorOf({ topic, producerName }: SendDiagnostics): Actor {
-  return { topic, clientId: producerName };
+function actorOf({ topic, producerName, serviceUrl }: SendDiagnostics): Actor {
+  return { topic, clientId: producerName, serviceUrl };
 }

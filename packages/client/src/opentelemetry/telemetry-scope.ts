@@ -7,10 +7,11 @@ export const SCOPE_NAME = "@pulsewire/client";
 
 /** Supplies the tracer and metrics from the configured providers, falling back to the global ones. */
 export class TelemetryScope {
+  isEnabled = false;
   #tracerProvider: TracerProvider | undefined;
   #meterProvider: MeterProvider | undefined;
   #tracer: Tracer | undefined;
-  #metrics: MessagingMetrics | undefined;
+  readonly #metrics: WeakMap<MeterProvider, MessagingMetrics> = new WeakMap();
 
   setTracerProvider(provider: TracerProvider): void {
     this.#tracerProvider = provider;
@@ -19,7 +20,7 @@ export class TelemetryScope {
 
   setMeterProvider(provider: MeterProvider): void {
     this.#meterProvider = provider;
-    this.#metrics = undefined;
+    this.createMetrics();
   }
 
   /** Resolved lazily because the global providers may be registered after the instrumentation is created. */
@@ -29,9 +30,20 @@ export class TelemetryScope {
   }
 
   get metrics(): MessagingMetrics {
-    this.#metrics ??= new MessagingMetrics(
-      (this.#meterProvider ?? metrics.getMeterProvider()).getMeter(SCOPE_NAME, PACKAGE_VERSION),
-    );
-    return this.#metrics;
+    return this.#metrics.get(this.#currentProvider) ?? this.createMetrics();
+  }
+
+  /** Creates the instruments unless they exist. Those of idle workers are needed before any message. */
+  createMetrics(): MessagingMetrics {
+    const provider = this.#currentProvider;
+    const isRecording = (): boolean => this.isEnabled && provider === this.#currentProvider;
+    const created =
+      this.#metrics.get(provider) ?? new MessagingMetrics(provider.getMeter(SCOPE_NAME, PACKAGE_VERSION), isRecording);
+    this.#metrics.set(provider, created);
+    return created;
+  }
+
+  get #currentProvider(): MeterProvider {
+    return this.#meterProvider ?? metrics.getMeterProvider();
   }
 }

@@ -139,7 +139,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   ): void {
     if (isSendObserved(message)) {
       const result = { resolve, reject };
-      const observed = observeSend(this, message, result);
+      const observed = observeSend(this, message, result, this.#settings.context);
       this.#send(observed, options, result.resolve, result.reject);
     } else this.#send(message, options, resolve, reject);
   }

@@ -17,8 +17,9 @@ export function observeSend<V>(
   { topic, name }: { readonly topic: string; readonly name: string },
   message: ProducerMessage<V>,
   result: SendResult,
+  context: ClientContext,
 ): ProducerMessage<V> {
-  const diagnostics: SendDiagnostics = { topic, producerName: name, message };
+  const diagnostics: SendDiagnostics = { topic, producerName: name, serviceUrl: context.serviceUrl?.(), message };
   sendStart.publish(diagnostics);
   promiseOf(result).then(
     (messageId) => sendEnd.publish(Object.assign(diagnostics, { messageId })),

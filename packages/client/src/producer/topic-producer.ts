@@ -202,7 +202,7 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
       this.#target.send(message, options, result.resolve, result.reject);
       return;
     }
-    if (isSendObserved(message)) observeSend(this, message, result);
+    if (isSendObserved(message)) observeSend(this, message, result, this.#context);
     rejectEarly(ended.error, options, result.reject);
   }
 

@@ -3,7 +3,9 @@ import type { PulsarClient, StatisticsEvent } from "../client.ts";
 import { subscriptionTemplateOf, topicTemplateOf } from "../monitoring/name-templates.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
+import type { MessageStatistics } from "../worker/message-statistics.ts";
 import { CONTENT_TYPE, expose, type Metric, type MetricLabels, type MetricSource, merge } from "./exposition.ts";
+import { handlingMetrics } from "./handling-metrics.ts";
 import { type Counts, RunningTotals } from "./running-totals.ts";
 
 /** Help text by counter name. Releases may add counters but never rename or redefine one. */
@@ -40,7 +42,7 @@ type MeasuredClient = Pick<PulsarClient, "statistics" | "on">;
 
 /**
  * Exposes client statistics and other metric sources to Prometheus. Metrics are computed on demand, so there is no
- * overhead between scrapes. Counters include producers and consumers that closed after this object was created.
+ * overhead between scrapes. Counters include producers, consumers and workers that closed after this object was created.
  */
 export class PrometheusMetrics {
   /** The `Content-Type` header for the response. */
@@ -48,15 +50,17 @@ export class PrometheusMetrics {
   readonly #clients: readonly MeasuredClient[];
   readonly #others: readonly MetricSource[];
   readonly #totals: RunningTotals = new RunningTotals();
+  /** The counters and histograms of closed workers, by topic and subscription. */
+  readonly #closedWorkers: Map<string, readonly Metric[]> = new Map();
   readonly #connections: { opened: number; closed: number } = { opened: 0, closed: 0 };
 
   /** @param sources the clients and other metric sources to expose on one endpoint */
   constructor(...sources: readonly (MeasuredClient | MetricSource)[]) {
     this.#others = sources.filter((source) => "metrics" in source);
-    const clients = sources.filter((source) => "statistics" in source);
+    const clients = [...new Set(sources)].filter((source) => "statistics" in source);
     this.#clients = clients;
     for (const client of clients) {
-      client.on("finalStatistics", (event) => this.#count(event));
+      client.on("finalStatistics", (event) => this.#onClosed(event));
       client.on("connected", () => {
         this.#connections.opened += 1;
       });
@@ -80,7 +84,17 @@ export class PrometheusMetrics {
       ([name, help]): Metric => ({ name, help, type: "counter", samples: this.#totals.samples(name) }),
     );
     const others = this.#others.flatMap((source) => source.metrics());
-    return expose([...counters, ...gaugesOf(events), latencyOf(events), ...merge(others)]);
+    const workers = [...handlingMetrics("worker", events.flatMap(workersOf)), ...this.#closedWorkers.values()].flat();
+    return expose([...counters, ...gaugesOf(events), latencyOf(events), ...merge([...workers, ...others])]);
+  }
+
+  #onClosed(event: StatisticsEvent): void {
+    this.#count(event);
+    for (const worker of workersOf(event)) {
+      const key = JSON.stringify(labelsOf(worker.topic, worker.subscription));
+      const totals = handlingMetrics("worker", [worker]).filter(({ type }) => type !== "gauge");
+      this.#closedWorkers.set(key, merge([...(this.#closedWorkers.get(key) ?? []), ...totals]));
+    }
   }
 
   #count({ of, topic, subscription, statistics }: StatisticsEvent): void {
@@ -88,6 +102,10 @@ export class PrometheusMetrics {
       this.#totals.add(of, part, labelsOf(part, subscription), countsOf(own));
     }
   }
+}
+
+function workersOf({ of }: StatisticsEvent): MessageStatistics[] {
+  return "messageStatistics" in of ? [of.messageStatistics as MessageStatistics] : [];
 }
 
 function partsOf<S extends ProducerStatistics | ConsumerStatistics>(topic: string, statistics: S): Map<string, S> {

@@ -173,7 +173,7 @@ export class ScalableProducer<T> implements SendTarget {
   ): void {
     if (isSendObserved(message)) {
       const result = { resolve, reject };
-      const observed = observeSend(this, message, result);
+      const observed = observeSend(this, message, result, this.#context);
       this.#send(observed, options, result.resolve, result.reject);
     } else this.#send(message, options, resolve, reject);
   }

@@ -24,6 +24,7 @@ const MIN_CLOSE_MS = 1000;
 
 interface WorkerParts {
   readonly scheduler: Scheduler;
+  readonly statistics: MessageStatistics;
   readonly consumer: Consumer<unknown> & Closable;
   readonly emitter: TypedEmitter<WorkerEvents>;
   readonly context: ConsumerContext;
@@ -43,7 +44,14 @@ export async function createWorker(
   const statistics = new MessageStatistics(plan.label, subscription);
   const rate = plan.maxMessagesPerSecond === undefined ? undefined : new RateLimit(clock, plan.maxMessagesPerSecond);
   const dispatch = new WorkerDispatch(plan, logger);
-  const scheduler = new Scheduler(plan, { clock, reports, statistics, rate, dispatch });
+  const scheduler = new Scheduler(plan, {
+    clock,
+    reports,
+    statistics,
+    rate,
+    dispatch,
+    handler: statistics.addHandler(),
+  });
   scheduler.pause();
   const options = resolveWorkerConsumer(consumerOptionsOf(plan, scheduler), random);
   if (client !== undefined && scheduler.crashGuard !== undefined) await scheduler.crashGuard.open(client, signal);
@@ -52,7 +60,7 @@ export async function createWorker(
     throw explainSubscribeError(error, plan.options, plan.label);
   });
   reports.watch(consumer);
-  return new ConsumerWorker({ scheduler, consumer, emitter, context });
+  return new ConsumerWorker({ scheduler, statistics, consumer, emitter, context });
 }
 
 /** Owns a worker's start and shutdown. */
@@ -97,6 +105,11 @@ class ConsumerWorker implements Worker, Closable {
 
   get isPaused(): boolean {
     return this.#isPaused;
+  }
+
+  /** Read by `PrometheusMetrics`. */
+  get messageStatistics(): MessageStatistics {
+    return this.#parts.statistics;
   }
 
   get needsScalableTransactions(): boolean | undefined {

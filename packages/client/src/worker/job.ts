@@ -6,6 +6,7 @@ import { compareEntries } from "../consumer/entry-map.ts";
 import type { IncomingPartition } from "../consumer/receiving/incoming.ts";
 import type { ReceivedEntry, ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
+import type { HandlerDiagnostics } from "../monitoring/channels.ts";
 import type { BusyMap } from "../util/busy-map.ts";
 import type { RunningCall } from "./running-call.ts";
 
@@ -169,6 +170,7 @@ export interface Call {
   readonly running: RunningCall;
   /** False for a handler that is itself waiting for the close. */
   isAwaited: boolean;
+  diagnostics: HandlerDiagnostics | undefined;
 }
 
 /** NestJS may use a client from another copy of the package, whose messages only its own class can read. */

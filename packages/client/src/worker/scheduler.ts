@@ -10,6 +10,7 @@ import { RingQueue } from "../util/ring-queue.ts";
 import { inRootContext, newRootScope, newScope } from "../util/root-context.ts";
 import { activeMessagesOf, type HandlingPlan } from "./consumer-options.ts";
 import { CallTimes, Drain } from "./drain.ts";
+import type { HandlerStatistics } from "./handler-statistics.ts";
 import { HeldLimits } from "./held-limits.ts";
 import type { HeldMessages } from "./held-messages.ts";
 import { type Call, type Job, type Jobs, receivedEntryOf, remove } from "./job.ts";
@@ -40,6 +41,8 @@ export interface Dispatch {
 export interface SchedulerServices extends SettlementServices {
   readonly rate: RateLimit | undefined;
   readonly dispatch: Dispatch;
+  /** Omitted if the dispatch measures its handlers itself. */
+  readonly handler?: HandlerStatistics;
 }
 
 const current: AsyncLocalStorage<Call> = new AsyncLocalStorage();
@@ -134,6 +137,7 @@ export class Scheduler implements MessageTaker {
 
   /** Can be called again after {@link reset}. */
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void {
+    this.#services.statistics.watch(consumer);
     this.#source = { incoming, consumer, isWatched: false };
     if (this.#breaker !== undefined) this.#services.statistics.breaker = "closed";
     this.#advance();
@@ -379,7 +383,12 @@ export class Scheduler implements MessageTaker {
       this.#sliceEndMs = nowMs + TIME_SLICE_MS;
       this.#sliceTimer = this.#clock.setTimeout(this.#onSliceEnded, TIME_SLICE_MS / 2);
     }
-    const call: Call = { jobs, running: new RunningCall(0, this.#clock, nowMs), isAwaited: true };
+    const call: Call = {
+      jobs,
+      running: new RunningCall(0, this.#clock, nowMs),
+      isAwaited: true,
+      diagnostics: undefined,
+    };
     this.#calls.push(call);
     this.#breaker?.onCallStarted(call);
     this.#sharing?.onCallStarted(jobs.length);
@@ -448,6 +457,7 @@ export class Scheduler implements MessageTaker {
 
   #run(call: Call): Promise<unknown> | undefined {
     current.enterWith(call);
+    call.diagnostics = this.#services.handler?.start(call, messagesOf);
     const outcome = this.#services.dispatch.call(call.jobs, call.running, this.#settlement);
     if ("kind" in outcome) return this.#end(call, outcome);
     return outcome.then(
@@ -463,6 +473,11 @@ export class Scheduler implements MessageTaker {
     const outcome = isStopped && result.kind !== "done" ? ABANDONED : result;
     running.end();
     const nowMs = this.#clock.monotonicNow();
+    this.#services.handler?.end(
+      call.diagnostics,
+      nowMs - running.startedAtMs,
+      "reason" in outcome ? outcome : undefined,
+    );
     this.#times.add(nowMs - running.startedAtMs, jobs[0].attempt > 1);
     this.#prefetch?.onCallEnded(nowMs, nowMs - running.startedAtMs, this.#times.nextMs);
     this.#breaker?.onCallEnded(call, outcome);
@@ -578,6 +593,10 @@ export class Scheduler implements MessageTaker {
     drain.limitTo(0);
     drain.ended.resolve();
   }
+}
+
+function messagesOf({ jobs }: Call): Message<unknown>[] {
+  return jobs.map(({ message }) => message);
 }
 
 function isWaiting({ state }: Job): boolean {

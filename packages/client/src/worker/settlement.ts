@@ -96,7 +96,6 @@ export class Settlement {
     const { entry, received } = job;
     checkDelay("negativeAcknowledge", delayMs);
     this.#postpone(job, Math.max(MIN_NACK_DELAY_MS, delayMs));
-    this.#services.statistics.count(job.message, "retried");
     if (this.#redeliversInProcess(job)) {
       job.received = classOf(received).redeliver(received);
       return;
@@ -211,8 +210,6 @@ export class Settlement {
       job.entry.mayReturn = true;
       this.attempts.remember(job);
       throw error;
-    } finally {
-      this.#services.statistics.count(job.message, "retried");
     }
   }
 
@@ -220,6 +217,7 @@ export class Settlement {
     job.attempt += usedAttempts;
     job.retries += 1;
     job.dueAtMs = this.#services.clock.monotonicNow() + delayMs;
+    this.#services.statistics.count(job.message, "retried");
     job.resetValue();
   }
 

@@ -4,10 +4,9 @@ import { ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import { InvalidMessageError, TimeoutError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { identityOf } from "../message-identity.ts";
-import { type HandlerDiagnostics, handlerEnd, handlerStart } from "../monitoring/channels.ts";
 import type { Jobs } from "./job.ts";
 import { DONE, type Outcome } from "./outcome.ts";
-import { type RunningCall, StoppingError } from "./running-call.ts";
+import type { RunningCall } from "./running-call.ts";
 import type { Dispatch } from "./scheduler.ts";
 import type { WorkerPlan } from "./worker-options.ts";
 
@@ -64,18 +63,6 @@ export class WorkerDispatch implements Dispatch {
     }
   }
 
-  call(jobs: Jobs, running: RunningCall): Outcome | Promise<Outcome> {
-    if (!handlerStart.hasSubscribers && !handlerEnd.hasSubscribers) return this.#call(jobs, running);
-    const { label: topic, options } = this.#plan;
-    const diagnostics: HandlerDiagnostics = { topic, subscription: options.subscription, handler: undefined };
-    handlerStart.publish(diagnostics);
-    return Promise.resolve(this.#call(jobs, running)).then((outcome) => {
-      const isFailure = "error" in outcome && !(outcome.error instanceof StoppingError) && !running.isInterrupted;
-      handlerEnd.publish(isFailure ? Object.assign(diagnostics, { error: outcome.error }) : diagnostics);
-      return outcome;
-    });
-  }
-
   /** The broker routes a batch by a single key, so its other keys can be on two instances at once. */
   #checkKey(message: Message<unknown>): void {
     const metadata = ReceivedMessage.entryOf(message)?.metadata;
@@ -87,7 +74,7 @@ export class WorkerDispatch implements Dispatch {
     warnOnce(this.#logger, "PULSEWIRE_MIXED_KEYS", text);
   }
 
-  #call(jobs: Jobs, running: RunningCall): Outcome | Promise<Outcome> {
+  call(jobs: Jobs, running: RunningCall): Outcome | Promise<Outcome> {
     const { handler, batch, options } = this.#plan;
     const { message, attempt } = jobs[0];
     const messages = batch && jobs.map((job) => job.message);

@@ -226,7 +226,37 @@ describe("processing a message", () => {
     });
     const spans = telemetry.takeSpans();
     expect(spanOf(spans, `process ${TOPIC}`).parentSpanContext).toEqual(spanOf(spans, "loop").spanContext());
+    expect(spanOf(spans, `process ${TOPIC}`).links).toEqual([]);
   });
+
+  it("links to the active span if the sender's span is the parent", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe();
+    broker.connection.deliver(single(0, "a", traced));
+    const message = await consumer.receive();
+    const active = trace.getTracer("test").startActiveSpan("request", (request) => {
+      telemetry.instrumentation.process(message, () => {});
+      return request.spanContext().spanId;
+    });
+    const { links } = spanOf(telemetry.takeSpans(), `process ${TOPIC}`);
+    expect(links.map(({ context }) => context.spanId)).toEqual([SPAN, active]);
+  });
+});
+
+it("names the first host of the current service URL", async () => {
+  const broker = new FakeConsumerBroker();
+  let serviceUrl = "pulsar://east:6650,east-2:6650";
+  Object.assign(broker.context, { serviceUrl: () => serviceUrl });
+  const consumer = await broker.subscribe();
+  const messages = consumer.messages();
+  broker.connection.deliver(single(0, "a"), single(1, "b"));
+  await consumer.receive();
+  serviceUrl = "pulsar+ssl://[::1]:6651";
+  await messages.next();
+  expect((await telemetry.takeMetrics()).get("messaging.client.consumed.messages")).toMatchObject([
+    { attributes: { "server.address": "east", "server.port": 6650 } },
+    { attributes: { "server.address": "::1", "server.port": 6651 } },
+  ]);
 });
 
 it("adds no spans or properties once disabled", async () => {

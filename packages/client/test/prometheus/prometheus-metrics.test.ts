@@ -81,6 +81,14 @@ describe("the text format", () => {
       "pulsar_client_consumers gauge",
       "pulsar_client_consumer_queued_messages gauge",
       "pulsar_client_producer_send_latency_seconds summary",
+      "pulsar_worker_messages_handled_total counter",
+      "pulsar_worker_messages_retried_total counter",
+      "pulsar_worker_messages_dead_lettered_total counter",
+      "pulsar_worker_messages_held gauge",
+      "pulsar_worker_handler_failures_total counter",
+      "pulsar_worker_handler_calls_active gauge",
+      "pulsar_worker_handler_duration_seconds histogram",
+      "pulsar_worker_circuit_breaker_state gauge",
     ]);
     expect(new PrometheusMetrics().contentType).toBe("text/plain; version=0.0.4; charset=utf-8");
   });

@@ -2,6 +2,7 @@ import type { Message, PulsarClient } from "@pulsewire/client";
 import {
   type Dispatch,
   DONE,
+  type HandlerStatistics,
   isFinal,
   type Job,
   type Jobs,
@@ -24,12 +25,12 @@ import { EventBatches } from "./event-batches.ts";
 import { handleRequest } from "./handle-request.ts";
 import { HandlerTransactions, readOnlySettlement } from "./handler-transactions.ts";
 import { JobSettlement } from "./job-settlement.ts";
+import { measureCall } from "./measure-call.ts";
 import { failureOf, outcomeOf, worstOf } from "./outcome.ts";
 import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
 import type { RequestDeadlines } from "./request-deadlines.ts";
 import { runHandler } from "./run-handler.ts";
 import type { ServerReports } from "./server-reports.ts";
-import { HandlerStatistics } from "./statistics/handler-statistics.ts";
 
 export interface DispatchServices {
   readonly client: PulsarClient;
@@ -63,16 +64,13 @@ interface BatchedEvent {
 
 /** Routes messages to their handlers and returns the outcome. Does not settle messages. */
 export class MessageDispatch implements Dispatch {
-  /** One for each handler. */
-  readonly statistics: readonly HandlerStatistics[];
   readonly transactions: HandlerTransactions;
   readonly #plan: ConsumerPlan;
   readonly #services: DispatchServices;
   readonly #messages: MessageStatistics;
   readonly #completed: CompletedHandlers;
   readonly #events: readonly EventRegistration[];
-  readonly #eventStatistics: Map<EventRegistration, HandlerStatistics>;
-  readonly #requestStatistics: HandlerStatistics;
+  readonly #statistics: Map<EventRegistration, HandlerStatistics>;
   readonly #batches: Map<EventRegistration, EventBatches<BatchedEvent>> = new Map();
   #hasWarned = false;
 
@@ -81,20 +79,12 @@ export class MessageDispatch implements Dispatch {
     this.#services = services;
     this.#messages = messages;
     this.transactions = new HandlerTransactions(services.client, plan, services.aborted);
-    const { topic, subscription } = messages;
     this.#completed = new CompletedHandlers(plan.options.ordering !== "none");
-    const statisticsFor = (handler: string | undefined): HandlerStatistics =>
-      new HandlerStatistics({ topic, subscription, handler });
-    this.#eventStatistics = new Map(plan.events.map((event) => [event, statisticsFor(event.name)]));
-    this.#requestStatistics = statisticsFor(plan.request?.name);
-    this.statistics = [
-      ...this.#eventStatistics.values(),
-      ...(plan.request === undefined ? [] : [this.#requestStatistics]),
-    ];
+    const handlers = plan.request === undefined ? plan.events : [...plan.events, plan.request];
+    this.#statistics = new Map(handlers.map((handler) => [handler, messages.addHandler(handler.name)]));
     // As on Nest's own transports, a request handler also takes events if they have no handler of their own.
     const fallback = plan.events.length === 0 ? plan.request : undefined;
     this.#events = fallback === undefined ? plan.events : [fallback];
-    if (fallback !== undefined) this.#eventStatistics.set(fallback, this.#requestStatistics);
     for (const event of plan.events) {
       if (event.batch === undefined) continue;
       const rate = plan.options.maxMessagesPerSecond;
@@ -216,7 +206,7 @@ export class MessageDispatch implements Dispatch {
         controlTopic,
         running,
         handle: async (onValue) => {
-          const end = this.#requestStatistics.begin();
+          const end = measureCall(this.#statistics.get(request), context);
           try {
             await runHandler(request.callback, this.#decode(message), context, running, onValue);
             end();
@@ -310,14 +300,14 @@ export class MessageDispatch implements Dispatch {
     context: PulsarContext | PulsarBatchContext,
     running: RunningCall,
   ): Promise<Outcome> {
-    const end = this.#eventStatistics.get(handler)?.begin();
+    const end = measureCall(this.#statistics.get(handler), context);
     try {
       const run = (): Promise<void> => runHandler(handler.callback, data, context, running, () => true);
       await (handler.transactional ? this.transactions.run(context, running, run) : run());
-      end?.();
+      end();
       return DONE;
     } catch (error) {
-      end?.(running.isInterrupted ? undefined : failureOf(error));
+      end(running.isInterrupted ? undefined : failureOf(error));
       return outcomeOf(error, this.#plan.options);
     }
   }

@@ -2,7 +2,7 @@ import { setMaxListeners } from "node:events";
 import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import type { Metric, MetricSource } from "@pulsewire/client";
-import { RateLimit, StoppingError } from "@pulsewire/client/internal";
+import { handlingMetrics, RateLimit, StoppingError } from "@pulsewire/client/internal";
 import { formatProblem, monotonicNow, systemClock, unknownOption } from "@pulsewire/protocol/internal";
 import { type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
@@ -26,7 +26,6 @@ import { INTERNALS, type ServerInternals, type SetupStep } from "./server-intern
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
 import { type PulsarServerEvents, ServerReports } from "./server-reports.ts";
 import type { StartGate } from "./start-gate.ts";
-import { toMetrics } from "./statistics/server-metrics.ts";
 import { watchApplications } from "./watch-applications.ts";
 
 const MAX_REPLY_PRODUCERS = 1000;
@@ -165,8 +164,9 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   /** Returns handler metrics. Export them with `new PrometheusMetrics(client, server)`. */
   metrics(): readonly Metric[] {
-    return toMetrics(
-      this.#consumers.map(({ statistics, dispatch }) => ({ messages: statistics, handlers: dispatch.statistics })),
+    return handlingMetrics(
+      "nestjs",
+      this.#consumers.map(({ statistics }) => statistics),
     );
   }
 
