@@ -56,6 +56,17 @@ describe("status", () => {
     ]);
   });
 
+  it.each([
+    ["a-s-RETRY", { msgDelayed: 5 }, "retrying"],
+    ["a-s-RETRY-partition-1", { msgDelayed: 2 }, "retrying"],
+    ["a-partition-1-s-RETRY", { msgDelayed: 5 }, "retrying"],
+    ["a-s-RETRY", { msgDelayed: 0 }, "consuming"],
+    ["a-s-RETRY", { msgDelayed: 5, consumers: [] }, "no consumers"],
+    ["a-other-RETRY", { msgDelayed: 5 }, "delayed"],
+  ])("reports %s with %j as %s", (topic, fields, state) => {
+    expect(statusOf({ [topic]: { s: subscription(5, 0, fields) } })).toMatchObject([{ state }]);
+  });
+
   it("finds one stalled partition among others that move", () => {
     const silent = { lastAckedTimestamp: NOW - 9 * MINUTE };
     const stuck = consumer({ consumerName: "d", address: "/[::1]:80", unackedMessages: 7, ...silent });

@@ -87,3 +87,11 @@ it("deletes a partitioned topic without --force if the broker cannot load a part
   const routes = { ...twoPartitions(0), "/t-partition-1/stats GET": 500, "/t/partitions DELETE": 204 };
   expect(await run(routes, "topics", "delete", "t", "--yes")).toMatchObject({ code: 0 });
 }, 30_000);
+
+it("shows a subscription whose messages the role may not read", async () => {
+  const stats = { subscriptions: { s: { ...STATS.subscriptions.s, msgRateOut: 0 } } };
+  const routes = { "/t/partitions GET": { partitions: 0 }, "/t/stats GET": stats, "/t/subscriptions GET": ["s"] };
+  const { code, stdout, stderr } = await run({ ...routes, "/position/1 GET": 403 }, "subscriptions", "show", "t", "s");
+  expect([code, JSON.parse(stdout)]).toMatchObject([0, { msgBacklog: 3, oldestUnacknowledged: null }]);
+  expect(stderr).toContain("cannot read the oldest unacknowledged message");
+});

@@ -10,6 +10,7 @@ States (the first three count as stuck):
   stalled       the backlog is over a minute old, and the subscription, or one
                 consumer that holds messages, acknowledged none for a minute
   no consumers  a backlog, and no consumer is connected
+  retrying      failed messages wait on a retry topic for their next attempt
   consuming     messages are acknowledged, or none has waited for a minute
   delayed       the whole backlog is scheduled for later
   caught up     no backlog, but dead letters`;

@@ -1,11 +1,11 @@
 // Decides what state a subscription is in, from its statistics on each partition.
 import type { ConsumerStats, SubscriptionStats } from "@pulsewire/admin";
-import { isScalable } from "@pulsewire/protocol/internal";
+import { isScalable, parentTopicOf, RETRY_SUFFIX } from "@pulsewire/protocol/internal";
 import { mergeSubscription, subscriptionIn } from "../topic-stats.ts";
 import type { Part } from "./collect.ts";
 
 /** Worst first. */
-export const STATES = ["blocked", "stalled", "no consumers", "consuming", "delayed", "caught up"] as const;
+export const STATES = ["blocked", "stalled", "no consumers", "retrying", "consuming", "delayed", "caught up"] as const;
 type State = (typeof STATES)[number];
 
 const STALLED_MS = 60_000;
@@ -35,7 +35,7 @@ export interface Diagnosis {
 }
 
 export function isStuck(state: State): boolean {
-  return STATES.indexOf(state) < STATES.indexOf("consuming");
+  return STATES.indexOf(state) < STATES.indexOf("retrying");
 }
 
 export function diagnose(parts: readonly Part[], subscription: string, nowMs: number): Diagnosis {
@@ -43,7 +43,11 @@ export function diagnose(parts: readonly Part[], subscription: string, nowMs: nu
     const found = subscriptionIn(part.stats, subscription);
     if (found === undefined) return [];
     const stats = withoutStartEntry(found);
-    return [{ index: part.index, topic: part.stats, stats, state: stateOf(stats, nowMs) }];
+    const state = stateOf(stats, nowMs);
+    // Shared work also passes through the retry topic, but without a delay.
+    const hasRetries = parentTopicOf(part.name).endsWith(`${subscription}-${RETRY_SUFFIX}`) && stats.msgDelayed !== 0;
+    const isRetrying = hasRetries && (state === "delayed" || state === "consuming");
+    return [{ index: part.index, topic: part.stats, stats, state: isRetrying ? "retrying" : state }];
   });
   const total = mergeSubscription(own.map(({ stats }) => stats));
   const { consumers } = total;

@@ -51,7 +51,7 @@ export function summarize({ topics }: Snapshot, nowMs: number): SubscriptionStat
 
 /** Dead letters need a person, so they rank above a backlog that is being consumed. */
 function rankOf({ state, deadLetters }: SubscriptionStatus): number {
-  return deadLetters === 0 || isStuck(state) ? STATES.indexOf(state) : STATES.indexOf("consuming") - 0.5;
+  return deadLetters === 0 || isStuck(state) ? STATES.indexOf(state) : STATES.indexOf("retrying") - 0.5;
 }
 
 /** The broker's compaction subscription has a backlog between any two compactions. */

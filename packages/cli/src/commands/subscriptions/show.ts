@@ -1,7 +1,9 @@
 // Commands that only look at subscriptions.
 import { describePartitions } from "@pulsewire/admin/internal";
+import { MessageId } from "@pulsewire/protocol";
 import type { Context } from "../../context.ts";
-import { partitionsWithout } from "../../partitions.ts";
+import { messageOf } from "../../errors.ts";
+import { type Cursor, partitionsWithout } from "../../partitions.ts";
 import { aligned, type Row, table } from "../../terminal/text.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn, type TopicState } from "../../topic-stats.ts";
 import { find } from "./find.ts";
@@ -26,8 +28,10 @@ export function rowsOf(context: Context, state: TopicState): Row[] {
 }
 
 export async function show(context: Context, topic: string, subscription: string): Promise<void> {
-  const { state, stats } = await find(context, topic, subscription);
+  const { state, stats, cursors } = await find(context, topic, subscription);
   warnIfIncomplete(context, state, subscription);
+  const firsts = await firstUnacknowledged(context, cursors, subscription);
+  const [oldest = null] = firsts.toSorted((a, b) => a.publishTime.localeCompare(b.publishTime));
   const summary = aligned([
     ["Subscription", subscription],
     ["Topic", state.topic],
@@ -35,6 +39,7 @@ export async function show(context: Context, topic: string, subscription: string
     ["Durable", stats.isDurable],
     ["Backlog", stats.msgBacklog],
     ["Unacknowledged", stats.unackedMessages],
+    ["Oldest unacknowledged", oldest && `${oldest.id}, published ${oldest.publishTime}`],
     ["Delayed", stats.msgDelayed],
     ["Out", `${stats.msgRateOut.toFixed(1)} msg/s`],
     ["Consumers", stats.consumers.length],
@@ -54,13 +59,42 @@ export async function show(context: Context, topic: string, subscription: string
       delayed: own?.msgDelayed ?? null,
       consumers: own?.consumers.length ?? null,
       activeConsumer: own?.activeConsumerName ?? null,
+      oldest: firsts.find((first) => first.topic === each.name)?.id ?? null,
     };
   });
   await context.terminal.result(
-    { topic: state.topic, subscription, ...stats, ...(state.isPartitioned && { partitions }) },
+    {
+      topic: state.topic,
+      subscription,
+      ...stats,
+      oldestUnacknowledged: oldest,
+      ...(state.isPartitioned && { partitions }),
+    },
     ...summary,
     ...[consumers, partitions].flatMap((rows) => (rows.length === 0 ? [] : ["", ...table(rows)])),
   );
+}
+
+/** Returns the first unacknowledged entry of each partition that has one. */
+async function firstUnacknowledged(
+  { admin, signal, terminal }: Context,
+  cursors: readonly Cursor[],
+  subscription: string,
+): Promise<Record<"topic" | "id" | "publishTime", string>[]> {
+  const peek = async ({ partition: topic }: Cursor) =>
+    (await admin.topics.peekMessages(topic, subscription, 1, { signal })).map(({ messageId, publishTime }) => {
+      // Without a batch index, "read --id" prints the whole entry, which is what "skip" discards.
+      const id = new MessageId(messageId.ledgerId, messageId.entryId, messageId.partitionIndex);
+      return { topic, id: id.toString(), publishTime: new Date(publishTime).toISOString() };
+    });
+  // The broker creates a missing subscription for a peek, and a reader's can end at any time.
+  const waiting = cursors.filter(({ stats }) => stats.msgBacklog > 0 && stats.isDurable);
+  const results = await Promise.allSettled(waiting.map(peek));
+  signal.throwIfAborted();
+  // The statistics are still useful to a role that may not read messages, or when storage is down.
+  const failure = results.find((result) => result.status === "rejected");
+  if (failure) terminal.note(`warning: cannot read the oldest unacknowledged message: ${messageOf(failure.reason)}`);
+  return results.flatMap((result) => (result.status === "fulfilled" ? result.value : []));
 }
 
 export async function backlog(context: Context, topic: string, name: string | undefined): Promise<void> {

@@ -34,7 +34,10 @@ onEachBroker("pulsewire gives the same results", (behaviour) => {
           [["topics", "list", namespace], [{ topic, partitions: flags.length }]],
           [["topics", "show", topic], [{ topic, msgInCounter: 2, subscriptions: { s: { msgBacklog: 2 } } }]],
           [["subscriptions", "list", topic], expect.arrayContaining([backlog])],
-          [["subscriptions", "show", topic, "s"], [{ msgBacklog: 2, isDurable: true, consumers: [] }]],
+          [
+            ["subscriptions", "show", topic, "s"],
+            [{ msgBacklog: 2, isDurable: true, consumers: [], oldestUnacknowledged: { topic: part, id: String(id) } }],
+          ],
           [["subscriptions", "backlog", topic, "s"], [backlog]],
           [["schemas", "list", topic], [{ version: 0, type: "STRING" }]],
           [["schemas", "show", topic], [{ version: 0, type: "STRING" }]],
