@@ -143,6 +143,8 @@ export class PulsarClient {
   readonly #context: ConsumerContext;
   readonly #emitter: TypedEmitter<ClientEvents>;
   readonly #closables: Set<Closable> = new Set();
+  /** No call rejects when a worker fails, so health checks report it until the application closes or replaces it. */
+  readonly #workers: Set<Closable> = new Set();
   readonly #creating: Set<Promise<Closable>> = new Set();
   /** Aborted by `close()`, to cancel the creation of consumers, readers and table views. */
   readonly #closing: AbortController = new AbortController();
@@ -393,7 +395,8 @@ export class PulsarClient {
    */
   async checkHealth(given?: CheckHealthOptions): Promise<HealthReport> {
     const options = callOptions("checkHealth()", given, this.#options.logger);
-    return checkHealth(options, [...this.#closables], this.#context, signalOf(options, this.#closing));
+    const others = [...this.#closables].filter(({ dismissed }) => dismissed === undefined);
+    return checkHealth(options, [...others, ...this.#workers], this.#context, signalOf(options, this.#closing));
   }
 
   /**
@@ -466,6 +469,7 @@ export class PulsarClient {
     try {
       const closable = await creating;
       this.#closables.add(closable);
+      this.#trackIfWorker(closable);
       if (!("send" in closable)) this.#keepAlive.hold(closable);
       void closable.ended.then(() => this.#untrack(closable));
       // If the client closed in the meantime, close() is waiting for this resource and will close it.
@@ -480,6 +484,16 @@ export class PulsarClient {
       this.#creating.delete(creating);
       this.#keepAlive.release(creating);
     }
+  }
+
+  #trackIfWorker(worker: Closable): void {
+    const { topic, subscription, dismissed } = worker;
+    if (dismissed === undefined) return;
+    for (const old of this.#workers) {
+      if (old.topic === topic && old.subscription === subscription && old.state === "failed") this.#workers.delete(old);
+    }
+    this.#workers.add(worker);
+    void dismissed.then(() => this.#workers.delete(worker));
   }
 
   #untrack(closable: Closable): void {

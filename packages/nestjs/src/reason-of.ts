@@ -1,11 +1,16 @@
 import { inspect } from "node:util";
 import { HttpException } from "@nestjs/common";
 import { RpcException } from "@nestjs/microservices";
-import { failureReasonOf } from "@pulsewire/client/internal";
+import { failureMessageOf, failureReasonOf } from "@pulsewire/client/internal";
 
-/** Describes any thrown value. Never throws. */
+/** Describes any thrown value and its causes. Never throws. */
 export function reasonOf(error: unknown): string {
   return failureReasonOf(error, detailsOf);
+}
+
+/** Leaves out the causes, which a remote caller must not see. Never throws. */
+export function messageOf(error: unknown): string {
+  return failureMessageOf(error, detailsOf);
 }
 
 /** Some Nest exceptions, such as validation errors, have a generic message and keep details in an object or array. */
@@ -14,5 +19,5 @@ function detailsOf(error: object): string | undefined {
   const more = error instanceof RpcException ? error.getError() : held;
   if (typeof more !== "object" || more === error) return undefined;
   if (!("message" in more)) return inspect(more, { breakLength: Number.POSITIVE_INFINITY });
-  return Array.isArray(more.message) ? more.message.map(reasonOf).join("; ") : undefined;
+  return Array.isArray(more.message) ? more.message.map(messageOf).join("; ") : undefined;
 }

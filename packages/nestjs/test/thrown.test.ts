@@ -30,6 +30,8 @@ circle["self"] = circle;
 /** Thrown values and their expected dead letter reasons. */
 const THROWN: Readonly<Record<string, readonly [thrown: unknown, reason: string]>> = {
   error: [new Error("the disk is full"), "the disk is full"],
+  caused: [new Error("fetch failed", { cause: new Error("secret host") }), "fetch failed: secret host"],
+  unencodable: [new RpcException({ message: "no", circle, cause: "secret host" }), "no"],
   nameless: [new Error(""), "Error"],
   text: ["no", "no"],
   bigint: [5n, "5n"],
@@ -113,6 +115,7 @@ it("replies with an error for any value that a handler or filter throws", async 
   const app = await start(Orders);
   for (const kind of Object.keys(THROWN)) {
     const error = await pulsar.send("price", kind).catch((thrown: unknown) => thrown);
+    expect(JSON.stringify(error), kind).not.toContain("secret");
     expect(error, kind).toEqual(
       kind === "object" ? { code: 404, what: "order" } : { status: "error", message: expect.any(String) as unknown },
     );

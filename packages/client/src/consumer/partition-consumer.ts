@@ -71,6 +71,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   readonly #seeker: Seeker<T>;
   readonly #unsubscriber: Unsubscriber;
   #isActive = true;
+  /** Cleared by a disconnect, after which the topic may have been recreated. If not, the broker reports the end again. */
+  #isEndCurrent = false;
   /** Set once an unsubscribe has removed the consumer from the broker, so no CLOSE_CONSUMER is needed. */
   #isRemoved = false;
   #resubscribeTimer: Timer | undefined;
@@ -144,6 +146,11 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   get hasReachedEndOfTopic(): boolean {
     return this.#partition.hasReachedEndOfTopic;
+  }
+
+  /** Why no new message can arrive, if that is so. Not part of the public API. */
+  get endOfInput(): "terminated" | undefined {
+    return this.#isEndCurrent && this.hasReachedEndOfTopic ? "terminated" : undefined;
   }
 
   get queuedMessages(): number {
@@ -234,6 +241,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   protected onReachedEndOfTopic(): void {
     this.#partition.hasReachedEndOfTopic = true;
+    this.#isEndCurrent = true;
     this.emitter.emit("endOfTopic", { topic: this.topic });
   }
 
@@ -435,6 +443,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   }
 
   #onDisconnected(error: PulsarError): void {
+    this.#isEndCurrent = false;
     this.#partition.connection = undefined;
     this.#position.onDisconnected(this.#seeker.isSeeking);
     this.#receiverQueue.detach();

@@ -45,6 +45,8 @@ export interface Closable {
   readonly state: SessionStateName;
   /** Resolves once it has closed or failed. Not part of the public interfaces. */
   readonly ended: Promise<void>;
+  /** Set for a worker. Resolves when the application calls `close()`. Not part of the public interfaces. */
+  readonly dismissed?: Promise<void>;
   /** Whether it publishes to or consumes segments. Not part of the public interfaces. */
   readonly needsScalableTransactions?: boolean | undefined;
   /** @param options.drain whether to flush pending data first; default true */

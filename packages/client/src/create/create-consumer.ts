@@ -133,7 +133,11 @@ async function createPatternConsumer<T>(
     ...selection,
     pattern: { ...pattern, matches: isIncluded },
     context,
-    onTopics: (names, isPoll) => topics.update(names, isPoll),
+    onTopics: (names, isPoll) => {
+      topics.update(names, isPoll);
+      consumer.onTopicsListed(true);
+    },
+    onPollFailed: () => consumer.onTopicsListed(false),
   });
   await consumer.open(async () => topics.addFirst(await discovery.first(signal), signal), discovery);
   return consumer;

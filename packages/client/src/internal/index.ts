@@ -6,7 +6,7 @@ export { readCredentials, readLogger, readServiceUrl } from "../connection/clien
 export { parseSniProxy, parseSocks5Proxy, readSocks5Options } from "../connection/proxy-options.ts";
 export { type ProxyRoute, proxyRouteOf } from "../connection/proxy-route.ts";
 export { type ServiceTarget, tlsContextOf } from "../connection/service-target.ts";
-export { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+export { failureMessageOf, failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 export { neverCloses } from "../consumer/receiving/message-listener.ts";
 export { GENERATED_NAME, temporarySubscription } from "../consumer/subscription/role-prefix.ts";
 export { requiredPrefixOf } from "../core/missing-grant.ts";
@@ -32,6 +32,7 @@ export { workOf } from "../transaction/transaction-work.ts";
 export { inRootContext, newScope } from "../util/root-context.ts";
 export { consumerOptionsOf, type HandlingPlan } from "../worker/consumer-options.ts";
 export { explainSubscribeError } from "../worker/explain-subscribe-error.ts";
+export { FailureLog } from "../worker/failure-log.ts";
 export type { HandlerStatistics } from "../worker/handler-statistics.ts";
 export {
   checkProtections,
@@ -50,3 +51,4 @@ export { RunningCall, StoppingError } from "../worker/running-call.ts";
 export { type Dispatch, Scheduler } from "../worker/scheduler.ts";
 export type { FailedAttempt, HandlingReports, Settlement } from "../worker/settlement.ts";
 export { planWorker } from "../worker/worker-options.ts";
+export { WorkerState } from "../worker/worker-state.ts";

@@ -36,7 +36,7 @@ export interface HealthReport {
   /** Whether an authenticated lookup through the service URL succeeds. */
   readonly service: HealthCheck;
   readonly topics: readonly TopicHealth[];
-  /** Omits those that are closing. */
+  /** Omits those that are closing. Includes a failed worker until it is closed or replaced. */
   readonly attachments: readonly AttachmentHealth[];
 }
 

@@ -18,6 +18,7 @@ import type { Worker, WorkerEvents } from "./worker.ts";
 import { WorkerDispatch } from "./worker-dispatch.ts";
 import type { WorkerPlan } from "./worker-options.ts";
 import { WorkerReports } from "./worker-reports.ts";
+import type { WorkerState } from "./worker-state.ts";
 
 /** Time to send acknowledgements and disconnect, even if the handlers have used up the timeout. */
 const MIN_CLOSE_MS = 1000;
@@ -26,6 +27,7 @@ interface WorkerParts {
   readonly scheduler: Scheduler;
   readonly statistics: MessageStatistics;
   readonly consumer: Consumer<unknown> & Closable;
+  readonly state: WorkerState;
   readonly emitter: TypedEmitter<WorkerEvents>;
   readonly context: ConsumerContext;
 }
@@ -40,7 +42,7 @@ export async function createWorker(
   const { clock, logger, random } = context;
   const { subscription } = plan.options;
   const emitter = new TypedEmitter<WorkerEvents>(logger);
-  const reports = new WorkerReports(subscription, logger, emitter);
+  const reports = new WorkerReports(plan.label, subscription, context, emitter);
   const statistics = new MessageStatistics(plan.label, subscription);
   const rate = plan.maxMessagesPerSecond === undefined ? undefined : new RateLimit(clock, plan.maxMessagesPerSecond);
   const dispatch = new WorkerDispatch(plan, logger);
@@ -59,8 +61,8 @@ export async function createWorker(
     void scheduler.crashGuard?.close();
     throw explainSubscribeError(error, plan.options, plan.label);
   });
-  reports.watch(consumer);
-  return new ConsumerWorker({ scheduler, statistics, consumer, emitter, context });
+  const state = reports.watch(consumer);
+  return new ConsumerWorker({ scheduler, statistics, consumer, state, emitter, context });
 }
 
 /** Owns a worker's start and shutdown. */
@@ -77,6 +79,7 @@ class ConsumerWorker implements Worker, Closable {
   readonly #drained: Deferred<void> = new Deferred();
   /** Resolves once the worker is closed, or has given up on the broker. */
   readonly #closed: Deferred<void> = new Deferred();
+  readonly #dismissed: Deferred<void> = new Deferred();
   #isPaused = false;
   #isDraining = false;
   #isClosing = false;
@@ -91,16 +94,21 @@ class ConsumerWorker implements Worker, Closable {
     context.clock.setTimeout(() => this.#isPaused || scheduler.resume(), 0, true);
     void this.#drained.promise.then(() => scheduler.abort(new StoppingError("the worker is closed")));
     // A failed consumer can no longer settle messages.
-    void consumer.ended.then(() => (consumer.state === "failed" ? this.close({ drain: false }) : undefined));
+    void consumer.ended.then(() => (consumer.state === "failed" ? this.#requestClose({ drain: false }) : undefined));
   }
 
   get state(): ConsumerState {
+    if (!this.#isDraining) return this.#parts.state.current;
     const { state } = this.#parts.consumer;
-    return this.#isDraining && state !== "closed" && state !== "failed" ? "closing" : state;
+    return state !== "closed" && state !== "failed" ? "closing" : state;
   }
 
   get ended(): Promise<void> {
     return this.#parts.consumer.ended;
+  }
+
+  get dismissed(): Promise<void> {
+    return this.#dismissed.promise;
   }
 
   get isPaused(): boolean {
@@ -147,6 +155,11 @@ class ConsumerWorker implements Worker, Closable {
   }
 
   close(options: CloseClientOptions = {}): Promise<void> {
+    this.#dismissed.resolve();
+    return this.#requestClose(options);
+  }
+
+  #requestClose(options: CloseClientOptions): Promise<void> {
     try {
       const { drain, timeoutMs, signal } = resolveCloseOptions(
         callOptions("worker.close()", options, this.#parts.context.logger),

@@ -1,54 +1,72 @@
-import { type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
+import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import type { Message } from "../message.ts";
+import { FailureLog } from "./failure-log.ts";
 import type { FailedAttempt, HandlingReports } from "./settlement.ts";
 import type { WorkerEvents } from "./worker.ts";
+import { WorkerState } from "./worker-state.ts";
 
 /** Emits a worker's events and logs its failures. Without a logger or a listener, they become process warnings. */
 export class WorkerReports implements HandlingReports {
   readonly #subscription: string;
   readonly #logger: Logger;
   readonly #emitter: TypedEmitter<WorkerEvents>;
+  readonly #clock: Clock;
+  readonly #failures: FailureLog;
 
-  constructor(subscription: string, logger: Logger, emitter: TypedEmitter<WorkerEvents>) {
+  constructor(
+    topic: string,
+    subscription: string,
+    { logger, clock }: { readonly logger: Logger; readonly clock: Clock },
+    emitter: TypedEmitter<WorkerEvents>,
+  ) {
     this.#subscription = subscription;
     this.#logger = logger;
     this.#emitter = emitter;
+    this.#clock = clock;
+    this.#failures = new FailureLog(clock, (text) => this.#log("error", "PULSEWIRE_FAILURE_SUMMARY", topic, text, {}));
   }
 
-  /** Reports the failures that never reach the handler. */
-  watch(consumer: Consumer<unknown>): void {
-    consumer.on("stateChange", (change) => {
-      if (change.state === "failed") this.#onError(consumer.topic, "stopped permanently", change.error);
-      this.#emitter.emit("stateChange", change);
+  /** Reports changes of state, and the failures that never reach the handler. */
+  watch(consumer: Consumer<unknown>): WorkerState {
+    consumer.on("unreadableMessage", ({ error }) => {
+      // The consumer tells a logger itself.
+      if (this.#logger !== silentLogger) return;
+      this.#onError("unreadable message", consumer.topic, "could not read a message", error);
     });
-    consumer.on("topicFailed", ({ topic, error }) => this.#onError(topic, "lost one of its topics", error));
-    // The consumer tells a logger itself.
-    if (this.#logger !== silentLogger) return;
-    consumer.on("unreadableMessage", ({ error }) => this.#onError(consumer.topic, "could not read a message", error));
+    return new WorkerState(consumer, this.#clock, {
+      onWarning: (topic, code, text) => this.onWarning(topic, code, text),
+      onTopicFailed: (topic, error) => this.#onError("lost topic", topic, "lost one of its topics", error),
+      onChange: (change) => {
+        if (change.state !== "ready" && change.state !== "reconnecting") this.#failures.flush();
+        if (change.state === "failed") this.#onError("stop", consumer.topic, "can get no more messages", change.error);
+        this.#emitter.emit("stateChange", change);
+      },
+    });
   }
 
   onFailed({ topic, messageId }: Message<unknown>, { attempt, maxAttempts, reason, error }: FailedAttempt): void {
     this.#emitter.emit("failed", { topic, messageId, reason, error, attempt });
-    if (this.#isOnlyEmitted("failed")) return;
+    if (this.#isOnlyEmitted("failed") || !this.#failures.record("failed attempt", reason)) return;
     const text = `failed attempt ${attempt} of ${maxAttempts} for message ${messageId.toString()}: ${reason}`;
     this.#log("error", "PULSEWIRE_HANDLER_FAILED", topic, text, { messageId: messageId.toString(), attempt, error });
   }
 
   onDeadLetter({ topic, messageId }: Message<unknown>, deadLetterTopic: string, reason: string): void {
     this.#emitter.emit("deadLetter", { topic, messageId, reason, deadLetterTopic });
-    if (this.#isOnlyEmitted("deadLetter")) return;
+    if (this.#isOnlyEmitted("deadLetter") || !this.#failures.record("dead letter", reason)) return;
     const text = `moved message ${messageId.toString()} to the dead letter topic ${deadLetterTopic}: ${reason}`;
     this.#log("warn", "PULSEWIRE_DEAD_LETTER", topic, text, { messageId: messageId.toString() });
   }
 
   onDeadLetterFailed({ topic, messageId }: Message<unknown>, error: unknown): void {
-    this.#onError(topic, `could not dead-letter message ${messageId.toString()} and will retry it`, error);
+    const text = `could not dead-letter message ${messageId.toString()} and will retry it`;
+    this.#onError("unstored dead letter", topic, text, error);
   }
 
   onSettleFailed(topic: string, error: unknown): void {
-    this.#onError(topic, "could not settle a message, which will be redelivered", error);
+    this.#onError("unsettled message", topic, "could not settle a message, which will be redelivered", error);
   }
 
   onWarning(topic: string, code: `PULSEWIRE_${string}`, text: string): void {
@@ -59,8 +77,10 @@ export class WorkerReports implements HandlingReports {
     return this.#logger === silentLogger && this.#emitter.hasListeners(event);
   }
 
-  #onError(topic: string, text: string, error: unknown): void {
-    this.#log("error", "PULSEWIRE_WORKER_ERROR", topic, `${text}: ${failureReasonOf(error)}`, { error });
+  #onError(kind: string, topic: string, text: string, error: unknown): void {
+    const reason = failureReasonOf(error);
+    if (!this.#failures.record(kind, reason)) return;
+    this.#log("error", "PULSEWIRE_WORKER_ERROR", topic, `${text}: ${reason}`, { error });
   }
 
   #log(level: "warn" | "error", code: `PULSEWIRE_${string}`, topic: string, text: string, fields: object): void {

@@ -35,7 +35,7 @@ export interface WorkerBatchContext<T> extends Omit<WorkerContext<T>, "message" 
 export interface WorkerFailure {
   readonly topic: string;
   readonly messageId: MessageId;
-  /** The error's message. */
+  /** The messages of the error and its causes. */
   readonly reason: string;
 }
 
@@ -45,7 +45,7 @@ export interface WorkerEvents {
   readonly failed: WorkerFailure & { readonly error: unknown; readonly attempt: number };
   /** A message was stored on the dead letter topic. */
   readonly deadLetter: WorkerFailure & { readonly deadLetterTopic: string };
-  /** The `failed` state is permanent, e.g. because the topic was deleted or a permission revoked. */
+  /** `failed` means that no new message can arrive, e.g. because the topic was deleted or terminated. */
   readonly stateChange: ConsumerStateChange;
 }
 

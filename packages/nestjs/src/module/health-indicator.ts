@@ -34,7 +34,7 @@ export class PulsarHealthIndicator {
   /**
    * Readiness check: the service and each topic's broker respond, and all producers and consumers are connected,
    * including those of the servers. It is `down` until every server has started, and during shutdown. Paused and stopped
-   * handlers do not affect it.
+   * handlers and open circuit breakers do not affect it.
    *
    * @param key name of the result
    */
@@ -62,12 +62,12 @@ export class PulsarHealthIndicator {
 
   /**
    * Liveness check: fails only if a server's consumer has failed permanently, which a restart may fix. Makes no network
-   * calls and ignores broker outages.
+   * calls and ignores broker outages, terminated topics and open circuit breakers.
    *
    * @param key name of the result
    */
   async isAlive(key: string = "pulsar"): Promise<PulsarHealthResult> {
-    const failed = this.#consumers().filter(({ state }) => state === "failed");
+    const failed = this.#consumers().filter(({ state, isTerminated }) => state === "failed" && !isTerminated);
     return toResult(key, failed.map(describe));
   }
 

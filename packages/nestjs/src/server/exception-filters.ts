@@ -1,11 +1,14 @@
 import { type ArgumentsHost, HttpException } from "@nestjs/common";
+import { BaseRpcExceptionFilter } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import { catchError, from, isObservable, mergeMap, type Observable, of, throwError } from "rxjs";
 import { filterOutsideTransaction } from "../context/handler-transaction.ts";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
 import { controlOf } from "../control-exceptions.ts";
+import { reasonOf } from "../reason-of.ts";
 import { FilteredError } from "./outcome.ts";
+import { failureLogs } from "./server-reports.ts";
 
 let isInstalled = false;
 
@@ -18,6 +21,7 @@ let isInstalled = false;
 export function wrapExceptionFilters(): void {
   if (isInstalled) return;
   isInstalled = true;
+  limitLoggedStacks();
   const prototype: ExceptionsHandler = RpcExceptionsHandler.prototype;
   const { handle } = prototype;
   prototype.handle = function (exception, host, ...rest) {
@@ -27,6 +31,26 @@ export function wrapExceptionFilters(): void {
     // oxlint-disable-next-line promise/valid-params -- this is the default filter, not a promise
     const defaultFilter = (error: unknown): Observable<unknown> => this.catch(error, host);
     return filterOutsideTransaction(context, () => filtered(exception, runFilter, defaultFilter));
+  };
+}
+
+/** Nest's default filter, and those that extend it, log every unknown error through one static logger. */
+function limitLoggedStacks(): void {
+  const base = BaseRpcExceptionFilter as unknown as DefaultFilterClass;
+  const { catch: filter } = base.prototype;
+  base.prototype.catch = function (exception, host) {
+    // An application's filter may call this without a host.
+    const given = host?.getArgByIndex?.<unknown>(1);
+    const context = given instanceof PulsarBatchContext ? given.getContexts()[0] : given;
+    const failures = context instanceof PulsarContext ? failureLogs.get(context.getConsumer()) : undefined;
+    if (failures === undefined) return filter.call(this, exception, host);
+    const { logger } = base;
+    base.logger = { error: (...args) => failures.record("exception", reasonOf(exception)) && logger.error(...args) };
+    try {
+      return filter.call(this, exception, host);
+    } finally {
+      base.logger = logger;
+    }
   };
 }
 
@@ -68,4 +92,9 @@ interface ExceptionsHandler {
   handle: (this: ExceptionsHandler, exception: Error, host: ArgumentsHost, ...rest: never[]) => unknown;
   /** The default filter. */
   readonly catch: (exception: unknown, host: ArgumentsHost) => Observable<unknown>;
+}
+
+interface DefaultFilterClass {
+  logger: { error(...args: unknown[]): unknown };
+  readonly prototype: { catch: (exception: unknown, host?: Partial<ArgumentsHost>) => unknown };
 }

@@ -8,6 +8,7 @@ import {
   MessageStatistics,
   type RateLimit,
   Scheduler,
+  type WorkerState,
 } from "@pulsewire/client/internal";
 import { systemClock } from "@pulsewire/protocol/internal";
 import type { OutgoingMessage } from "../outgoing.ts";
@@ -27,7 +28,10 @@ const RETRY_PAUSE_MS = 1000;
 const LEAVE_AFTER_MS = 1300;
 
 /** The state of one of a server's consumers. */
-export type PulsarConsumerState = Pick<Consumer<unknown>, "topic" | "subscription" | "state">;
+export type PulsarConsumerState = Pick<Consumer<unknown>, "topic" | "subscription" | "state"> & {
+  /** Set if it has only failed because it has read a terminated topic to its end. */
+  readonly isTerminated?: true;
+};
 
 export interface ConsumerServices extends DispatchServices {
   readonly logger: LoggerService;
@@ -48,6 +52,7 @@ export class ManagedConsumer implements Gated {
   readonly #controls: readonly HandlerControl[];
   readonly #services: ConsumerServices;
   #consumer: Consumer<unknown> | undefined;
+  #state: WorkerState | undefined;
   /** Subscribing and leaving take turns. */
   #lastChange: Promise<unknown> = Promise.resolve();
   #leaveTimer: NodeJS.Timeout | undefined;
@@ -65,8 +70,9 @@ export class ManagedConsumer implements Gated {
     plan: ConsumerPlan,
     rate: RateLimit | undefined,
     controls: readonly HandlerControl[],
-    services: ConsumerServices,
+    shared: ConsumerServices,
   ) {
+    const services = { ...shared, reports: shared.reports.forConsumer(String(plan.topic), plan.options.subscription) };
     const statistics = new MessageStatistics(String(plan.topic), plan.options.subscription);
     const dispatch = new MessageDispatch(plan, services, statistics);
     const { reports } = services;
@@ -82,9 +88,10 @@ export class ManagedConsumer implements Gated {
 
   /** Undefined while it is deliberately not subscribed. */
   get status(): PulsarConsumerState | undefined {
-    if (this.#consumer !== undefined) {
-      const { topic, subscription, state } = this.#consumer;
-      return { topic, subscription, state };
+    if (this.#consumer !== undefined && this.#state !== undefined) {
+      const { topic, subscription } = this.#consumer;
+      const { current: state, isTerminated } = this.#state;
+      return { topic, subscription, state, ...(isTerminated && { isTerminated }) };
     }
     const { topic, options } = this.#plan;
     const state = this.#stateWithoutConsumer;
@@ -206,7 +213,7 @@ export class ManagedConsumer implements Gated {
   #scheduleLeave(): void {
     this.#leaveTimer ??= setTimeout(() => {
       this.#leaveTimer = undefined;
-      if (this.#services.signal.aborted || this.#consumer?.state === "failed") return;
+      if (this.#services.signal.aborted || this.status?.state === "failed") return;
       // A call that is still running would hold up the leave, and with it the next resume().
       if (this.scheduler.isCallingHandler) return this.#scheduleLeave();
       // The broker may redeliver a batch whole, so frequent pauses would never reach its end.
@@ -288,15 +295,9 @@ export class ManagedConsumer implements Gated {
 
   #watch(consumer: Consumer<unknown>): void {
     const { reports, onStatusChange } = this.#services;
-    const { subscription } = consumer;
     this.#consumer = consumer;
     this.#stateWithoutConsumer = undefined;
-    consumer.on("stateChange", ({ state, error }) => {
-      if (state === "failed") reports.onConsumerFailed(consumer.topic, subscription, error);
-      onStatusChange();
-    });
-    consumer.on("topicFailed", ({ topic, error }) => reports.onConsumerFailed(topic, subscription, error));
-    consumer.on("unreadableMessage", ({ error }) => reports.onUnreadable(consumer.topic, error));
+    this.#state = reports.watch(consumer, onStatusChange);
     this.update();
     onStatusChange();
   }

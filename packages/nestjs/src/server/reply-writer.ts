@@ -1,6 +1,6 @@
 import { Logger } from "@nestjs/common";
 import { type Producer, PulsarError } from "@pulsewire/client";
-import { reasonOf } from "../reason-of.ts";
+import { messageOf, reasonOf } from "../reason-of.ts";
 import { copyBytes, encodePayload, type Payload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 
@@ -114,7 +114,7 @@ export class ReplyWriter {
       (error: unknown) => {
         this.#pending -= 1;
         // The caller drops replies that follow a gap.
-        this.#break(`failed to send a reply: ${reasonOf(error)}`);
+        this.#break(`failed to send a reply: ${messageOf(error)}`);
         this.#failure ??= { error };
         this.#onSettled?.();
       },
@@ -128,6 +128,6 @@ function encodeError(error: unknown): Payload {
   try {
     return encodePayload(error);
   } catch {
-    return encodePayload({ status: "error", message: reasonOf(error) });
+    return encodePayload({ status: "error", message: messageOf(error) });
   }
 }

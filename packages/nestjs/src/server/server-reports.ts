@@ -1,7 +1,8 @@
 import { EventEmitter } from "node:events";
 import type { LoggerService } from "@nestjs/common";
-import type { Message, MessageId } from "@pulsewire/client";
-import type { FailedAttempt, HandlingReports } from "@pulsewire/client/internal";
+import type { Consumer, Message, MessageId } from "@pulsewire/client";
+import { type FailedAttempt, FailureLog, type HandlingReports, WorkerState } from "@pulsewire/client/internal";
+import { systemClock } from "@pulsewire/protocol/internal";
 import { reasonOf } from "../reason-of.ts";
 
 /** Fields common to server events about a message. */
@@ -22,17 +23,46 @@ export interface PulsarServerEvents {
    * discards it.
    */
   readonly exhausted: PulsarMessageEvent;
-  /** A consumer failed permanently, e.g. because its topic was deleted or its permission revoked. */
+  /** A consumer can get no more messages from a topic, e.g. because it was deleted or terminated. */
   readonly consumerFailed: { readonly topic: string; readonly subscription: string; readonly error: unknown };
 }
+
+/** By consumer, for Nest's exception filter, which only has the message's context. */
+export const failureLogs: WeakMap<object, FailureLog> = new WeakMap();
 
 /** Logs message outcomes and emits the server's events. */
 export class ServerReports implements HandlingReports {
   readonly #logger: LoggerService;
-  readonly #emitter: EventEmitter = new EventEmitter();
+  readonly #emitter: EventEmitter;
+  readonly #failures: FailureLog;
 
-  constructor(logger: LoggerService) {
+  constructor(logger: LoggerService, name = "the server", emitter: EventEmitter = new EventEmitter()) {
     this.#logger = logger;
+    this.#emitter = emitter;
+    this.#failures = new FailureLog(systemClock, (text) => logger.error(`${name} ${text} [PULSEWIRE_FAILURE_SUMMARY]`));
+  }
+
+  /** Returns reports with their own log limits, so that one consumer's failures cannot hide another's. */
+  forConsumer(topic: string, subscription: string): ServerReports {
+    return new ServerReports(this.#logger, `consumer "${subscription}" for ${topic}`, this.#emitter);
+  }
+
+  /** Reports changes of state, and the failures that never reach a handler. */
+  watch(consumer: Consumer<unknown>, onChange: () => void): WorkerState {
+    const { subscription } = consumer;
+    failureLogs.set(consumer, this.#failures);
+    consumer.on("unreadableMessage", ({ error }) =>
+      this.#log("error", "unreadable message", `a message from ${consumer.topic} could not be read`, reasonOf(error)),
+    );
+    return new WorkerState(consumer, systemClock, {
+      onWarning: (topic, code, text) => this.onWarning(topic, code, text),
+      onTopicFailed: (topic, error) => this.onConsumerFailed(topic, subscription, error),
+      onChange: ({ state, error }) => {
+        if (state !== "ready" && state !== "reconnecting") this.#failures.flush();
+        if (state === "failed") this.onConsumerFailed(consumer.topic, subscription, error);
+        onChange();
+      },
+    });
   }
 
   on(event: string, listener: (event: never) => void): void {
@@ -40,19 +70,19 @@ export class ServerReports implements HandlingReports {
   }
 
   onFailed(message: Message<unknown>, { attempt, maxAttempts, reason }: FailedAttempt): void {
-    this.#logger.error(`${describeMessage(message)}: attempt ${attempt} of ${maxAttempts} failed: ${reason}`);
+    const text = `${describeMessage(message)}: attempt ${attempt} of ${maxAttempts} failed`;
+    this.#log("error", "failed attempt", text, reason);
     this.#emit("failed", { ...toEvent(message, reason), attempt });
   }
 
   onDeadLetter(message: Message<unknown>, deadLetterTopic: string, reason: string): void {
-    this.#logger.warn?.(`${describeMessage(message)} was dead-lettered to ${deadLetterTopic}: ${reason}`);
+    this.#log("warn", "dead letter", `${describeMessage(message)} was dead-lettered to ${deadLetterTopic}`, reason);
     this.#emit("deadLetter", { ...toEvent(message, reason), deadLetterTopic });
   }
 
   onDeadLetterFailed(message: Message<unknown>, error: unknown): void {
-    this.#logger.error(
-      `${describeMessage(message)} could not be dead-lettered and will be retried: ${reasonOf(error)}`,
-    );
+    const text = `${describeMessage(message)} could not be dead-lettered and will be retried`;
+    this.#log("error", "unstored dead letter", text, reasonOf(error));
   }
 
   onExhausted(message: Message<unknown>, reason: string): void {
@@ -60,7 +90,7 @@ export class ServerReports implements HandlingReports {
   }
 
   onUnhandled(message: Message<unknown>, reason: string): void {
-    this.#logger.warn?.(`${describeMessage(message)}: ${reason}`);
+    this.#log("warn", "unhandled message", describeMessage(message), reason);
   }
 
   onUnsettled(message: Message<unknown>): void {
@@ -82,21 +112,22 @@ export class ServerReports implements HandlingReports {
     this.#logger.warn?.(`the control topic ${topic} is unavailable; ${advice}: ${reasonOf(error)}`);
   }
 
-  onUnreadable(topic: string, error: unknown): void {
-    this.#logger.error(`a message from ${topic} could not be read: ${reasonOf(error)}`);
-  }
-
   onSettleFailed(topic: string, error: unknown): void {
-    this.#logger.error(`a message from ${topic} could not be settled and will be redelivered: ${reasonOf(error)}`);
+    const text = `a message from ${topic} could not be settled and will be redelivered`;
+    this.#log("error", "unsettled message", text, reasonOf(error));
   }
 
-  onWarning(topic: string, _code: string, text: string): void {
-    this.#logger.warn?.(`consumer for ${topic} ${text}`);
+  onWarning(topic: string, code: string, text: string): void {
+    this.#logger.warn?.(`consumer for ${topic} ${text} [${code}]`);
   }
 
   onConsumerFailed(topic: string, subscription: string, error: unknown): void {
-    this.#logger.error(`consumer for ${topic} failed permanently: ${reasonOf(error)}`);
+    this.#log("error", "lost topic", `consumer for ${topic} can get no more messages`, reasonOf(error));
     this.#emit("consumerFailed", { topic, subscription, error });
+  }
+
+  #log(level: "warn" | "error", kind: string, text: string, reason: string): void {
+    if (this.#failures.record(kind, reason)) this.#logger[level]?.(`${text}: ${reason}`);
   }
 
   /** Errors thrown by listeners are only logged. */
@@ -104,7 +135,7 @@ export class ServerReports implements HandlingReports {
     try {
       this.#emitter.emit(event, value);
     } catch (error) {
-      this.#logger.error(`listener for "${event}" threw: ${reasonOf(error)}`);
+      this.#log("error", "listener error", `listener for "${event}" threw`, reasonOf(error));
     }
   }
 }

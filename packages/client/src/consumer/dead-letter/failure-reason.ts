@@ -4,6 +4,12 @@ import { util } from "../../util/on-demand.cjs";
 export const listenerFailures: WeakMap<object, string> = new WeakMap();
 
 const MAX_REASON_LENGTH = 1000;
+const MAX_CAUSES = 8;
+/** Keeps a long message, such as a whole SQL query, from pushing its causes out of the reason. */
+const MAX_PART_LENGTH = 400;
+
+/** Returns a better description of an object than its `message`, if there is one. */
+type DetailsOf = (error: object) => string | undefined;
 
 /** Returns the property that records why a message was dead-lettered. */
 export function reasonProperty(reason: string | undefined): Readonly<Record<string, string>> {
@@ -11,12 +17,37 @@ export function reasonProperty(reason: string | undefined): Readonly<Record<stri
   return reason === undefined ? {} : { "pw-reason": Buffer.from(reason.slice(0, MAX_REASON_LENGTH)).toString() };
 }
 
-/**
- * Describes any thrown value. Never throws, since that would leave the message unsettled.
- *
- * @param detailsOf returns a better description of an object than its `message`, if there is one
- */
-export function failureReasonOf(error: unknown, detailsOf?: (error: object) => string | undefined): string {
+/** Describes any thrown value and its causes. Never throws, since that would leave the message unsettled. */
+export function failureReasonOf(error: unknown, detailsOf?: DetailsOf): string {
+  const parts = [failureMessageOf(error, detailsOf)];
+  const errors = new Set([error]);
+  for (const each of errors) {
+    for (const cause of causesOf(each)) if (errors.size <= MAX_CAUSES) errors.add(cause);
+    if (each === error) continue;
+    const text = failureMessageOf(each, detailsOf);
+    // Many errors already quote their cause.
+    if (!parts.some((part) => part.includes(text))) parts.push(text);
+  }
+  const isTooLong = parts.length > 1 && parts.join(": ").length > MAX_REASON_LENGTH;
+  return parts.map((part) => (isTooLong ? part.slice(0, MAX_PART_LENGTH) : part)).join(": ");
+}
+
+/** Leaves out a cause that has no message. It may be a request or a response, with credentials. */
+function causesOf(error: unknown): unknown[] {
+  try {
+    const { name, cause, errors } = Object(error) as AggregateError;
+    const causes: unknown[] = name === "AggregateError" ? [cause, ...errors] : [cause];
+    return causes.filter((each) => {
+      const text = typeof each === "string" ? each : (each as Error | undefined)?.message;
+      return each instanceof Error || (typeof text === "string" && text !== "");
+    });
+  } catch {
+    return [];
+  }
+}
+
+/** Describes any thrown value without its causes. Never throws. */
+export function failureMessageOf(error: unknown, detailsOf?: DetailsOf): string {
   try {
     if (typeof error === "string" && error !== "") return error;
     if (typeof error === "object" && error !== null) {

@@ -46,6 +46,10 @@ export class ConsumerSet<T> {
     return Array.from(this.#members.values(), ({ consumer }) => consumer);
   }
 
+  get isEmpty(): boolean {
+    return this.#members.size === 0;
+  }
+
   get areAllReady(): boolean {
     for (const { consumer } of this.#members.values()) if (consumer.state !== "ready") return false;
     return true;

@@ -20,6 +20,7 @@ export interface TopicDiscoveryOptions {
    * @param isPoll true after a periodic poll, when failed topics should be retried
    */
   readonly onTopics: (names: ReadonlySet<string>, isPoll: boolean) => void;
+  readonly onPollFailed: () => void;
 }
 
 // A poll is repeated if a watcher update arrives while it is in flight.
@@ -59,8 +60,10 @@ export class TopicDiscovery implements TopicUpdates {
       clock: context.clock,
       intervalMs: discoveryPeriodMs,
       check: (signal) => this.#poll(signal).finally(() => this.#watch(signal)),
-      onError: (error) =>
-        context.logger.warn("failed to list the topics for a pattern", { namespace: pattern.namespace, error }),
+      onError: (error) => {
+        context.logger.warn("failed to list the topics for a pattern", { namespace: pattern.namespace, error });
+        this.#options.onPollFailed();
+      },
     });
     this.#polls.start();
     this.#watch(this.#polls.signal);

@@ -20,10 +20,12 @@ import type {
 import type { ConsumerContext } from "../consumer-context.ts";
 import { ConsumerInterception } from "../interceptors.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
+import { fullName } from "../options/topic-selection.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import { READER_FIELDS } from "../printed-fields.ts";
 import { ignoreRejection, isAnyTrue, publicCall, settleAll } from "../promises.ts";
 import type { Incoming } from "../receiving/incoming.ts";
+import { takerOf } from "../receiving/message-taker.ts";
 import { chooseSeekTarget } from "../subscription/seek.ts";
 import { isList, toList } from "../to-list.ts";
 import { ConsumerSet } from "./consumer-set.ts";
@@ -54,6 +56,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   readonly #set: ConsumerSet<T>;
   readonly #queue: FanInQueue<Message<T>, PartitionConsumer<T>>;
   readonly #incoming: Incoming<T>;
+  readonly #options: ResolvedConsumerOptions<T>;
+  #cannotListTopics = false;
   #updates: TopicUpdates | undefined;
   #lastState: ConsumerState = "connecting";
   #failure: PulsarError | undefined;
@@ -68,6 +72,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     factory: PartitionFactory<T> = consumerFactory(),
   ) {
     super(options, context);
+    this.#options = options;
     this.#queue = new FanInQueue(
       context.clock,
       options.autoScaledReceiverQueueSizeEnabled ? this.#onWaiting : undefined,
@@ -123,7 +128,36 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   protected get openState(): ConsumerState {
     if (this.#failure !== undefined) return "failed";
-    return this.#set.areAllReady ? "ready" : "reconnecting";
+    return this.#set.areAllReady && !this.#isPatternUnavailable ? "ready" : "reconnecting";
+  }
+
+  /** Whether a worker's pattern has no topics because of an error, and not because none match. The next poll retries. */
+  get #isPatternUnavailable(): boolean {
+    const { selection, messageListener } = this.#options;
+    if (selection.kind !== "pattern" || takerOf(messageListener) === undefined || !this.#set.isEmpty) return false;
+    return this.#cannotListTopics || [...this.topics.values()].includes("failed");
+  }
+
+  /** Call after each attempt to list a pattern's topics. Not part of the public API. */
+  onTopicsListed(isListed: boolean): void {
+    this.#cannotListTopics = !isListed;
+    this.#onChange(undefined);
+  }
+
+  /** Why no message other than a retry can arrive, if that is so. Not part of the public API. */
+  get endOfInput(): "terminated" | "lost" | undefined {
+    const { selection } = this.#options;
+    // A pattern can match a new topic at any time.
+    if (selection.kind === "pattern") return undefined;
+    let end: "terminated" | "lost" | undefined;
+    for (const name of selection.kind === "topic" ? [selection.topic] : selection.topics) {
+      const topic = fullName(name);
+      const partitions = this.#set.partitionsOf(topic);
+      if (this.#set.stateOf(topic) === "failed") end ??= "lost";
+      else if (partitions.length > 0 && partitions.every(({ endOfInput }) => endOfInput)) end = "terminated";
+      else return undefined;
+    }
+    return end;
   }
 
   get isActive(): boolean {
