@@ -148,6 +148,12 @@ onEachBroker("a multi-topic consumer", (behaviour) => {
     const consumer = await client.subscribe({ topics, ...earliest, ackReceiptEnabled: true });
     for (const topic of topics) await publish(client, topic, ["before"]);
     await consumer.acknowledge(await receive(consumer, 2));
+    // Apache Pulsar confirms a subscription's first acknowledgement before it has a ledger to store it in.
+    await eventually(async () => {
+      expect((await admin.topics.getInternalStats(topics[0] ?? "")).cursors["s"]).not.toMatchObject({
+        state: "SwitchingLedger",
+      });
+    });
     await admin.topics.unload(topics[0] ?? "");
     for (const topic of topics) await publish(client, topic, ["after"]);
     expect(texts(await receive(consumer, 2))).toEqual(["after", "after"]);
