@@ -76,6 +76,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   /** Set once an unsubscribe has removed the consumer from the broker, so no CLOSE_CONSUMER is needed. */
   #isRemoved = false;
   #resubscribeTimer: Timer | undefined;
+  /** Set from {@link resubscribe} until the session notices. */
+  #hasReturnedMessages = false;
 
   constructor(settings: PartitionConsumerOptions<T>) {
     const { options, context, owner } = settings;
@@ -205,6 +207,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     }, RESUBSCRIBE_MS);
     this.#deliveries.acks.flush();
     this.#onDisconnected(error);
+    this.#hasReturnedMessages = true;
     const reconnect = (): void => {
       if (this.#partition.connection === undefined) session.reconnect(error, { isExpected: true });
     };
@@ -447,7 +450,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#partition.connection = undefined;
     this.#position.onDisconnected(this.#seeker.isSeeking);
     this.#receiverQueue.detach();
-    this.#deliveries.invalidate("disconnect");
+    if (!this.#hasReturnedMessages) this.#deliveries.invalidate("disconnect");
+    this.#hasReturnedMessages = false;
     if (this.#resubscribeTimer === undefined) this.reportState({ state: "reconnecting", error });
   }
 

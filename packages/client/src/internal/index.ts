@@ -44,7 +44,7 @@ export {
 export type { Job, Jobs } from "../worker/job.ts";
 export { MessageBatches } from "../worker/message-batches.ts";
 export { MessageStatistics } from "../worker/message-statistics.ts";
-export { ABANDONED, DONE, isFinal, type Outcome, UNSETTLED } from "../worker/outcome.ts";
+export { ABANDONED, DONE, isFinal, type Outcome, SKIPPED, UNSETTLED } from "../worker/outcome.ts";
 export { RateLimit } from "../worker/rate-limit.ts";
 export { requiredTopicsOf } from "../worker/required-topics.ts";
 export { RunningCall, StoppingError } from "../worker/running-call.ts";

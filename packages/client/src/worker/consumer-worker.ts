@@ -52,6 +52,7 @@ export async function createWorker(
     statistics,
     rate,
     dispatch,
+    client: client ?? context,
     handler: statistics.addHandler(),
   });
   scheduler.pause();

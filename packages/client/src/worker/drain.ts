@@ -19,6 +19,10 @@ export class CallTimes {
   #lastMs = Number.POSITIVE_INFINITY;
   #count = 0;
 
+  get isKnown(): boolean {
+    return this.#lastMs !== Number.POSITIVE_INFINITY;
+  }
+
   add(durationMs: number, isRetry: boolean): void {
     this.nextMs = Math.min(this.#lastMs, durationMs);
     this.#lastMs = durationMs;

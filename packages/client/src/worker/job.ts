@@ -130,7 +130,7 @@ export class Job {
   timer: Timer | undefined;
   /** Whether the next attempt goes through the retry topic. */
   needsCopy = false;
-  /** Whether it may have failed a handler's batch or crashed a process, and must not join a batch. */
+  /** Whether it may be the cause of a failure or crash, and must not join a handler's batch. */
   isSuspect = false;
   /** Whether it was taken to be republished for other instances. */
   isSurplus = false;

@@ -12,9 +12,14 @@ export interface Failure {
 }
 
 /** The result of one attempt to handle a message. */
-export type Outcome = Failure | { readonly kind: "done" | "unsettled" | "abandoned" | "duplicate" };
+export type Outcome =
+  | Failure
+  | { readonly kind: "done" | "unsettled" | "abandoned" | "duplicate"; readonly isSkipped?: true };
 
 export const DONE: Outcome = { kind: "done" };
+
+/** Done without any work, so it does not show that the handler's dependencies are up. */
+export const SKIPPED: Outcome = { kind: "done", isSkipped: true };
 
 /** The handler settles the message, possibly later. */
 export const UNSETTLED: Outcome = { kind: "unsettled" };

@@ -39,6 +39,12 @@ export class RunningCall {
     return this.#controller !== undefined || this.#children?.some((child) => child.isInterrupted) === true;
   }
 
+  /** If so, the handler may still be running. */
+  get hasTimedOut(): boolean {
+    if (this.reason !== undefined) return !(this.reason instanceof StoppingError);
+    return this.#children?.some((child) => child.hasTimedOut) === true;
+  }
+
   /** @param timeoutMs 0 for no timeout */
   abortAfter(timeoutMs: number, Timeout: new (message: string) => Error = Error): void {
     if (timeoutMs === 0) return;

@@ -20,6 +20,7 @@ import { ABANDONED, DUPLICATE, isFinal, type Outcome } from "./outcome.ts";
 import { CircuitBreaker } from "./protection/circuit-breaker.ts";
 import { CrashGuard } from "./protection/crash-guard.ts";
 import { PrefetchReturn } from "./protection/prefetch-return.ts";
+import { SoloRuns } from "./protection/solo-runs.ts";
 import { WorkSharing } from "./protection/work-sharing.ts";
 import type { RateLimit } from "./rate-limit.ts";
 import { RunningCall, StoppingError } from "./running-call.ts";
@@ -41,6 +42,8 @@ export interface Dispatch {
 export interface SchedulerServices extends SettlementServices {
   readonly rate: RateLimit | undefined;
   readonly dispatch: Dispatch;
+  /** Identifies the schedulers that share a process. */
+  readonly client: object;
   /** Omitted if the dispatch measures its handlers itself. */
   readonly handler?: HandlerStatistics;
 }
@@ -55,6 +58,7 @@ export class Scheduler implements MessageTaker {
   readonly keepsOrder: boolean;
   /** Set with `maxCrashes`. The scheduler's owner opens and closes it. */
   readonly crashGuard: CrashGuard | undefined;
+  readonly #soloRuns: SoloRuns;
   readonly #breaker: CircuitBreaker | undefined;
   readonly #prefetch: PrefetchReturn | undefined;
   readonly #sharing: WorkSharing | undefined;
@@ -93,18 +97,21 @@ export class Scheduler implements MessageTaker {
     const workload = { held: this.#held, lanes: this.#lanes, calls: this.#calls };
     const { circuitBreaker, maxCrashes, shareWork } = plan.options;
     this.#limits = new HeldLimits(plan, workload, services.clock, this.#advance);
+    this.#soloRuns = SoloRuns.of(services.client, services.clock);
     if (PrefetchReturn.suits(plan)) this.#prefetch = new PrefetchReturn(plan, workload, services.clock, this.#advance);
     if (maxCrashes !== undefined) this.crashGuard = new CrashGuard(plan, workload, services, this.#advance);
-    if (shareWork) this.#sharing = new WorkSharing(plan, workload, services.clock, this.#queued, this.#takeSurplus);
+    if (shareWork)
+      this.#sharing = new WorkSharing(plan, workload, services.clock, this.#queued, this.#shareQueuedBatches);
     this.#breaker =
       circuitBreaker &&
       new CircuitBreaker(circuitBreaker, services, {
+        maxAttempts: plan.options.retry.maxAttempts,
         isBlocked: () => {
           const isFull = plan.options.ordering === "topic" || this.#limits.areReached();
           return this.#ready.length === 0 && (this.#lanes.queued > 0 || (isFull && this.#queued() > 0));
         },
         retry: (jobs) => {
-          for (const job of jobs) this.#queue(job);
+          for (const job of jobs.filter(isWaiting)) this.#queue(job);
           queueMicrotask(this.#advance);
         },
       });
@@ -153,7 +160,6 @@ export class Scheduler implements MessageTaker {
   pause(): void {
     this.#isPaused = true;
     this.#source?.consumer.pause();
-    if (this.#calls.length === 0) this.crashGuard?.endTurn();
     if (this.#drain !== undefined) void this.drain(0);
     // A batch that is filling would otherwise start during the pause.
     this.#services.dispatch.flush?.();
@@ -176,6 +182,7 @@ export class Scheduler implements MessageTaker {
     drain.limitTo(this.#isPaused || this.isInHandler ? 0 : timeoutMs);
     this.#breaker?.endConfirmation();
     this.#prefetch?.stop();
+    this.crashGuard?.clearCounts();
     this.#source?.consumer.pause();
     for (const job of this.#held.jobs) if (job.state === "delayed" && job.needsCopy) this.#delay(job);
     this.#advance();
@@ -221,7 +228,10 @@ export class Scheduler implements MessageTaker {
     this.#isAdvancing = true;
     try {
       if (this.#drain === undefined) this.#prefetch?.advance();
-      else if (this.#breaker?.isOpen) this.#drain.limitTo(0);
+      else if (this.#breaker?.isOpen) {
+        if (this.#drain.hasTime()) this.#shareStartedBatches();
+        this.#drain.limitTo(0);
+      }
       do {
         this.#take();
         if (this.#drain !== undefined) this.#park(this.#drain);
@@ -255,18 +265,32 @@ export class Scheduler implements MessageTaker {
   readonly #queued = (): number =>
     [...(this.#source?.incoming.partitions() ?? [])].reduce((sum, { queuedMessages }) => sum + queuedMessages, 0);
 
-  /** Takes the queued messages of producers' batches, to republish them. */
-  readonly #takeSurplus = (): void => {
-    if (this.#source === undefined || this.#isPaused || this.#drain !== undefined || this.#breaker?.isOpen) return;
+  readonly #shareQueuedBatches = (): void => {
+    if (this.#isPaused || this.#drain !== undefined || this.#breaker?.isOpen) return;
+    this.#takeSurplus((next) => receivedEntryOf(next).batchSize > 1 && this.#accepts(next));
+    this.#advance();
+  };
+
+  /** Completes the batches that cannot finish here, so that their finished messages are not redelivered. */
+  #shareStartedBatches(): void {
+    const { subscriptionType, retry } = this.#plan.options;
+    if (subscriptionType !== "Shared" || retry.mode !== "retryTopic") return;
+    for (const job of this.#held.jobs) {
+      const isIdle = job.attempt > 0 && (job.state === "waiting" || job.state === "delayed");
+      if (isIdle && job.entry.hasProgress) this.#share(job);
+    }
+    this.#takeSurplus((next) => this.#held.entryOf(next)?.hasProgress === true);
+  }
+
+  #takeSurplus(accepts: (next: Message<unknown>) => boolean): void {
+    if (this.#source === undefined) return;
     const { incoming, consumer } = this.#source;
-    const accepts = (next: Message<unknown>): boolean => receivedEntryOf(next).batchSize > 1 && this.#accepts(next);
     for (let message = incoming.queue.tryTake(accepts); message; message = incoming.queue.tryTake(accepts)) {
       const job = this.#held.add(message, incoming, consumer);
       job.isSurplus = true;
       this.#add(job);
     }
-    this.#advance();
-  };
+  }
 
   get #hasRoom(): boolean {
     const { options, batch } = this.#plan;
@@ -292,6 +316,7 @@ export class Scheduler implements MessageTaker {
     const { ackTimeoutMs } = this.#plan.consumer;
     this.#services.statistics.held += 1;
     this.crashGuard?.onTaken(job);
+    if (this.#sharing?.splitsAtOnce(job, this.#times.isKnown ? this.#times.nextMs : undefined)) job.isSurplus = true;
     if (ackTimeoutMs) job.entry.partition.incoming.setAside(job.received);
     const earlier = this.keepsOrder && job.lane !== undefined ? undefined : this.#held.earlierDeliveryOf(job);
     // An ack timeout asks for a second call while the first one is running.
@@ -319,6 +344,7 @@ export class Scheduler implements MessageTaker {
   }
 
   #share(job: Job): void {
+    this.#clock.clearTimeout(job.timer);
     void this.#await(job, this.#settlement.share(job), () => {
       if (job.isSettled || job.entry.isRevoked) return this.#drop(job);
       this.#sharing?.onPublishFailed();
@@ -360,12 +386,19 @@ export class Scheduler implements MessageTaker {
 
   #makeReady(job: Job): void {
     job.state = "waiting";
-    job.isSuspect ||= this.crashGuard?.isSuspect(job) === true;
     if (!this.#breaker?.keeps(job)) this.#queue(job);
   }
 
+  #startSolo(job: Job): void {
+    job.isSuspect = true;
+    for (const jobs of [[job] as const, ...this.#ready.drain()]) this.#ready.push(jobs);
+    this.#advance();
+  }
+
   #queue(job: Job): void {
-    if (this.#batches === undefined) this.#ready.push([job]);
+    const soloRun = this.crashGuard?.planSoloRun(job);
+    if (soloRun !== undefined) this.#soloRuns.request(job, this.#startSolo.bind(this, job), soloRun);
+    else if (this.#batches === undefined) this.#ready.push([job]);
     else this.#batches.add(job, job.attempt > 1 || job.isSuspect);
   }
 
@@ -390,6 +423,7 @@ export class Scheduler implements MessageTaker {
       diagnostics: undefined,
     };
     this.#calls.push(call);
+    this.#soloRuns.onCallStarted();
     this.#breaker?.onCallStarted(call);
     this.#sharing?.onCallStarted(jobs.length);
     for (const job of jobs) {
@@ -413,7 +447,8 @@ export class Scheduler implements MessageTaker {
   };
 
   #isAllowed(jobs: Jobs): boolean {
-    return this.#breaker?.allowsCall !== false && this.crashGuard?.allows(jobs) !== false;
+    if (this.#breaker?.allowsCall === false || !this.#soloRuns.allows(jobs[0], this.#advance)) return false;
+    return this.#drain !== undefined || this.crashGuard?.allows(jobs) !== false;
   }
 
   #isWithinRate(jobs: Jobs): boolean {
@@ -481,7 +516,8 @@ export class Scheduler implements MessageTaker {
     this.#times.add(nowMs - running.startedAtMs, jobs[0].attempt > 1);
     this.#prefetch?.onCallEnded(nowMs, nowMs - running.startedAtMs, this.#times.nextMs);
     this.#breaker?.onCallEnded(call, outcome);
-    this.crashGuard?.endTurn();
+    this.crashGuard?.onCallEnded(call);
+    this.#soloRuns.onCallEnded(running);
     let settled: Promise<void> | undefined;
     for (const job of jobs) {
       if (this.#plan.consumer.ackTimeoutMs) {
@@ -500,7 +536,9 @@ export class Scheduler implements MessageTaker {
     }
     remove(this.#calls, call);
     const openedAtMs = this.#breaker?.openedAtMs;
-    if (openedAtMs !== undefined && outcome.kind === "failed") this.#prefetch?.onFailing(openedAtMs);
+    if (openedAtMs !== undefined && outcome.kind === "failed" && this.#prefetch?.onFailing(openedAtMs)) {
+      void settled?.then(() => this.#shareStartedBatches());
+    }
     this.#advance();
     return settled;
   }
@@ -534,6 +572,7 @@ export class Scheduler implements MessageTaker {
   }
 
   #onSettled(job: Job): void {
+    this.crashGuard?.onSettled(job);
     if (job.isSettled) this.#release(job);
     else if (job.dueAtMs === undefined) {
       // The handler settles the message later.
@@ -563,7 +602,7 @@ export class Scheduler implements MessageTaker {
 
   #drop(job: Job): void {
     this.#clock.clearTimeout(job.timer);
-    this.crashGuard?.endTurn(job);
+    this.crashGuard?.onSettled(job);
     this.#settlement.abandon(job);
     this.#release(job);
   }

@@ -1,7 +1,7 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { type Clock, deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
-import { failureReasonOf, reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
+import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
 import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
@@ -70,8 +70,11 @@ export class Settlement {
     if (storing !== undefined) return Promise.allSettled([storing]).then(() => this.conclude(job, outcome));
     if (job.isSettled || job.dueAtMs !== undefined) return undefined;
     if (outcome.kind === "done") void this.ack(job);
-    else if (outcome.kind === "duplicate" && this.#claim(job)) void this.#acknowledge(job);
-    else if (outcome.kind === "abandoned") this.abandon(job);
+    else if (outcome.kind === "duplicate" && this.#claim(job)) {
+      // The batch may return once more.
+      if (!this.#keepsOrder) this.attempts.onCopied(job);
+      void this.#acknowledge(job);
+    } else if (outcome.kind === "abandoned") this.abandon(job);
     else if ("reason" in outcome) return this.#fail(job, outcome);
     return undefined;
   }
@@ -134,8 +137,7 @@ export class Settlement {
     try {
       await job.entry.partition.incoming.storeRetry(job.received, job.attempt - 1);
     } catch (error) {
-      const text = `could not share a message and handles it itself: ${failureReasonOf(error)}`;
-      return this.#services.reports.onWarning(job.received.topic, "PULSEWIRE_WORKER_ERROR", text);
+      return this.#services.reports.onSettleFailed(job.received.topic, error);
     }
     this.#claim(job);
     this.attempts.onCopied(job);

@@ -79,7 +79,14 @@ export class ManagedConsumer implements Gated {
     this.statistics = statistics;
     this.dispatch = dispatch;
     this.#handling = handlingPlanOf(plan);
-    this.scheduler = new Scheduler(this.#handling, { clock: systemClock, reports, statistics, rate, dispatch });
+    this.scheduler = new Scheduler(this.#handling, {
+      clock: systemClock,
+      reports,
+      statistics,
+      rate,
+      dispatch,
+      client: services.client,
+    });
     this.#plan = plan;
     this.#controls = controls;
     this.#services = services;

@@ -11,6 +11,7 @@ import {
   type Outcome,
   type RunningCall,
   type Settlement,
+  SKIPPED,
   UNSETTLED,
 } from "@pulsewire/client/internal";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
@@ -114,7 +115,7 @@ export class MessageDispatch implements Dispatch {
       const reason = `failed to decode the payload: ${reasonOf(error)}`;
       // Retrying cannot help, so without a dead letter topic the `unhandled` policy applies.
       if (deadLetter === false && unhandled === "ack") this.#services.reports.onUnhandled(message, reason);
-      return deadLetter === false && unhandled === "ack" ? DONE : { kind: "fatal", reason };
+      return deadLetter === false && unhandled === "ack" ? SKIPPED : { kind: "fatal", reason };
     }
     // A request handler never settles messages itself.
     const isManual = this.#plan.options.ackMode === "manual" && this.#plan.events.length > 0;
@@ -135,7 +136,7 @@ export class MessageDispatch implements Dispatch {
   #skipIf(isExpired: boolean): Outcome | undefined {
     if (!isExpired || this.#services.aborted.aborted) return undefined;
     this.#messages.expired += 1;
-    return DONE;
+    return SKIPPED;
   }
 
   #timeoutMsOf({ transactional }: EventRegistration): number {
@@ -317,7 +318,7 @@ export class MessageDispatch implements Dispatch {
     this.#services.reports.onUnhandled(message, reason);
     switch (this.#plan.options.unhandled) {
       case "ack":
-        return DONE;
+        return SKIPPED;
       case "nack":
         return { kind: "failed", reason, delayMs: undefined };
       case "deadLetter":

@@ -3,13 +3,14 @@ import { identityOf } from "../../message-identity.ts";
 import type { Call, Job } from "../job.ts";
 import type { Failure, Outcome } from "../outcome.ts";
 import type { SettlementServices } from "../settlement.ts";
+import { FailedMessages } from "./failed-messages.ts";
 import type { CircuitBreakerOptions } from "./protection-options.ts";
 
 /** The probes of a round double up to this number, to get past a run of bad messages. */
 const MAX_PROBES = 32;
 
-/** Twice the messages that a scheduler can hold. */
-const MAX_FAILED_IDS = 20_000;
+/** After this time, a probe that hangs no longer holds up the next one. */
+const HUNG_PROBE_MS = 60_000;
 
 /** How long a failed last attempt waits to see whether an outage has begun. */
 const CONFIRM_MS = 3000;
@@ -19,6 +20,7 @@ const GOLDEN_RATIO = 1.618034;
 
 /** What the breaker needs from its scheduler. */
 export interface BreakerHost {
+  readonly maxAttempts: number;
   /** Whether untried messages wait behind failed ones, and none can run. */
   isBlocked(): boolean;
   /** Queues jobs that the breaker has kept. */
@@ -46,13 +48,13 @@ export class CircuitBreaker {
   readonly #options: Resolved<CircuitBreakerOptions>;
   readonly #services: SettlementServices;
   readonly #host: BreakerHost;
-  /** A message counts towards the threshold only once. Otherwise bad messages would never use up their attempts. */
-  readonly #failedIds: Set<string> = new Set();
+  #failed: FailedMessages = new FailedMessages();
   /** The attempt at which each message first failed, since the last success. */
   #streak: Map<string, number> = new Map();
   /** The streak that opened the breaker. */
   #refunds: Map<string, number> = new Map();
-  #failures = 0;
+  /** The messages of the streak that count towards the threshold. */
+  readonly #counted: Set<string> = new Set();
   #lastFailure: Failure | undefined;
   #confirmation: { readonly ended: Deferred<void>; readonly timer: Timer } | undefined;
   #outage: Outage | undefined;
@@ -87,7 +89,7 @@ export class CircuitBreaker {
     const id = identityOf(job.received);
     job.attempt = this.#refunds.get(id) ?? job.attempt;
     this.#refunds.delete(id);
-    if (this.#outage === undefined || !this.#failedIds.has(id)) return false;
+    if (this.#outage === undefined || !this.#failed.has(id)) return false;
     if (this.#outage.retried === job) this.#outage.retried = undefined;
     this.#outage.kept.push(job);
     return true;
@@ -107,10 +109,10 @@ export class CircuitBreaker {
     }
     if (outcome.kind === "failed") this.#onFailure(call, outcome);
     // With a due time, the handler has asked for a retry itself.
-    else if (outcome.kind === "done" && call.jobs[0].dueAtMs === undefined) this.#onSuccess(call);
+    else if (outcome.kind === "done" && !outcome.isSkipped && call.jobs[0].dueAtMs === undefined) this.#onSuccess(call);
   }
 
-  /** For a failed last attempt. Unless another message has succeeded since its first failure, returns a wait for one. */
+  /** For a failed last attempt. If it suggests an outage, returns a short wait for a success or more failures. */
   confirm(job: Job): Promise<void> | undefined {
     if (this.isOpen || !this.#streak.has(identityOf(job.received))) return undefined;
     this.#confirmation ??= {
@@ -130,30 +132,31 @@ export class CircuitBreaker {
   stop(): void {
     this.#services.clock.clearTimeout(this.#outage?.timer);
     this.#outage = undefined;
-    this.#failedIds.clear();
+    this.#failed = new FailedMessages();
     this.#endStreak();
     this.#services.statistics.breaker = undefined;
   }
 
   #onFailure({ jobs }: Call, failure: Failure): void {
-    const known = this.#streak.size;
     for (const { received, attempt } of jobs) {
       const id = identityOf(received);
-      if (!this.isOpen && !this.#failedIds.has(id)) this.#streak.set(id, attempt);
-      this.#failedIds.add(id);
-      if (this.#failedIds.size > MAX_FAILED_IDS) this.#failedIds.delete(this.#failedIds.values().next().value ?? "");
+      if (!this.#failed.add(id, attempt >= this.#host.maxAttempts) || this.isOpen) continue;
+      if (!this.#streak.has(id)) this.#streak.set(id, attempt);
+      // One bad message can fail a handler's whole batch, so the messages that share a failure count once.
+      if (failure !== this.#lastFailure) this.#counted.add(id);
+      this.#lastFailure = failure;
     }
-    // One bad message can fail a handler's whole batch, so a batch counts once. In NestJS, its calls share one outcome.
-    if (this.#streak.size > known && failure !== this.#lastFailure) this.#failures += 1;
-    this.#lastFailure = failure;
-    if (this.#failures >= this.#options.failureThreshold) this.#open(failure);
+    if (this.#counted.size >= this.#options.failureThreshold) this.#open(failure);
   }
 
   #onSuccess({ running }: Call): void {
-    if (this.#failures > 0) this.#endStreak();
     const outage = this.#outage;
     // A call from before the outage says nothing about its end.
-    if (outage === undefined || running.startedAtMs <= outage.sinceMs) return;
+    if (running.startedAtMs <= (outage?.sinceMs ?? Number.NEGATIVE_INFINITY)) return;
+    this.#failed.successes += 1;
+    if (this.#streak.size > 0) this.#endStreak();
+    if (outage === undefined) return;
+    this.#failed.outages += 1;
     const { clock, reports, statistics } = this.#services;
     clock.clearTimeout(outage.timer);
     this.#outage = undefined;
@@ -165,13 +168,13 @@ export class CircuitBreaker {
 
   #endStreak(): void {
     this.#streak = new Map();
-    this.#failures = 0;
+    this.#counted.clear();
     this.endConfirmation();
   }
 
   #open({ reason }: Failure): void {
     const { clock, reports, statistics } = this.#services;
-    const text = `opened its circuit breaker after ${this.#failures} messages failed in a row, and resumes when a probe succeeds: ${reason}`;
+    const text = `opened its circuit breaker after ${this.#counted.size} messages failed in a row, and resumes when a probe succeeds: ${reason}`;
     this.#outage = { sinceMs: clock.monotonicNow(), kept: [], rounds: 0, probesLeft: 0 };
     this.#refunds = this.#streak;
     this.#endStreak();
@@ -191,9 +194,9 @@ export class CircuitBreaker {
     if (isExcusing) outage.blockedSinceMs = this.#host.isBlocked() ? (outage.blockedSinceMs ?? nowMs) : undefined;
     outage.rounds += 1;
     outage.probesLeft = Math.min(2 ** outage.rounds, MAX_PROBES);
-    // A probe that hangs must not stop the next one.
-    outage.probe = undefined;
-    outage.kept = outage.kept.filter(({ state }) => state === "waiting");
+    if (nowMs - (outage.probe?.running.startedAtMs ?? nowMs) >= HUNG_PROBE_MS)
+      outage.probe = outage.retried = undefined;
+    outage.kept = [...new Set(outage.kept)].filter(({ state }) => state === "waiting");
     this.#scheduleRound(outage);
     // With slow failures, a retry in every round would leave no time for new messages.
     const isRetrying = outage.retried?.state === "waiting" || outage.retried?.state === "running";

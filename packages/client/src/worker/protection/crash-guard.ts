@@ -1,43 +1,55 @@
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, type Timer } from "@pulsewire/protocol/internal";
 import { failureReasonOf } from "../../consumer/dead-letter/failure-reason.ts";
+import { hasCode } from "../../util/has-code.ts";
 import { activeMessagesOf, crashTopicOf, type HandlingPlan } from "../consumer-options.ts";
 import type { Workload } from "../held-limits.ts";
-import { type HeldEntry, type HeldPartition, type Job, type Jobs, receivedEntryOf } from "../job.ts";
-import type { Failure } from "../outcome.ts";
+import { type Call, type HeldEntry, type HeldPartition, type Job, type Jobs, receivedEntryOf } from "../job.ts";
+import { DUPLICATE, type Outcome } from "../outcome.ts";
 import type { SettlementServices } from "../settlement.ts";
 import { CrashLog, type CrashLogClient } from "./crash-log.ts";
+import { OVERRUN_MS } from "./solo-runs.ts";
 
 /** Finished entries whose acknowledgements a crash may have lost. They return ahead of the one that caused it. */
 const LOST_ACKS = 16;
 
-/** By client, the end of the last call that asked to run alone. One handler's crash must not count against another's message. */
-const turns: WeakMap<object, Promise<void>> = new WeakMap();
+/** The count of a message whose dead letter is stored. Its batch returns whole if a neighbour crashes too. */
+const DEAD_LETTERED = Number.MAX_SAFE_INTEGER;
 
 /**
- * Finds a message that ends its process, by storing a raised count before risky work and clearing it afterwards.
+ * Finds a message that ends its process, by storing a raised count before risky work and clearing it afterwards. Each
+ * crash narrows the search:
  *
  * 1. After a crash, the unfinished entries come first to a new instance, or out of order to a running one. Only such
- *    entries get a count, and they run as usual.
- * 2. If an entry arrives with a count, each of its messages runs alone, with a count of its own.
+ *    entries get a count.
+ * 2. If an entry arrives with a count, each of its messages gets one.
+ * 3. A message that arrives with a count runs alone. Only a crash during such a run makes a dead letter.
  */
 export class CrashGuard {
   readonly #plan: HandlingPlan;
+  readonly #maxCrashes: number;
   readonly #workload: Workload;
   readonly #services: SettlementServices;
   readonly #onChange: () => void;
   readonly #log: CrashLog = new CrashLog();
   /** The entries taken since each partition's deliveries last went back. */
   readonly #passes: WeakMap<HeldPartition, { entry: HeldEntry; taken: number }> = new WeakMap();
-  /** The keys of entries that need a count before their first call. */
-  readonly #unrecorded: Map<HeldEntry, string> = new Map();
-  #client: object = this;
-  #startedAt = 0;
+  /** The keys of entries that need a count before the next call. */
+  readonly #unrecorded: Set<string> = new Set();
+  /** The keys that this instance must clear, each with the timer that will, if any. */
+  readonly #raised: Map<string, Timer | undefined> = new Map();
+  readonly #timedOut: WeakSet<HeldEntry> = new WeakSet();
+  /** Jobs whose next or running call is counted. */
+  readonly #counted: Set<Job> = new Set();
+  readonly #soloRuns: Map<Job, Deferred<void>> = new Map();
+  /** Jobs whose dead letter is being stored. */
+  readonly #exhausted: Set<Job> = new Set();
+  #startedAt: number | undefined;
   #writes = 0;
-  #alone: { readonly job: Job; readonly ended: Deferred<void> } | undefined;
 
   /** @param onChange called when a call that had to wait may start */
   constructor(plan: HandlingPlan, workload: Workload, services: SettlementServices, onChange: () => void) {
     this.#plan = plan;
+    this.#maxCrashes = plan.options.maxCrashes as number;
     this.#workload = workload;
     this.#services = services;
     this.#onChange = onChange;
@@ -45,14 +57,18 @@ export class CrashGuard {
 
   /** Call before subscribing. Rejects like `subscribe`. */
   async open(client: CrashLogClient, signal: AbortSignal): Promise<void> {
-    if (this.#client === client) return;
+    if (this.#startedAt !== undefined) return;
     await this.#log.open(client, crashTopicOf(this.#plan), this.#plan.options.subscription, signal);
-    this.#client = client;
     this.#startedAt = this.#services.clock.now();
   }
 
+  /** Call when a shutdown begins, because work that it cuts off has not crashed. */
+  clearCounts(): void {
+    for (const key of this.#raised.keys()) void this.#write(key, 0);
+  }
+
   close(): Promise<void> {
-    this.endTurn();
+    this.clearCounts();
     return this.#log.close();
   }
 
@@ -62,76 +78,85 @@ export class CrashGuard {
     const pass = this.#passes.get(partition) ?? { entry, taken: 0 };
     if (pass.taken === 0) this.#passes.set(partition, pass);
     else if (pass.entry === entry) return;
-    const hasCrashed = this.isSuspect(job);
+    const hasCrashed = this.#crashesOf(job) > 0;
     pass.taken = hasCrashed || pass.entry.pass !== entry.pass ? 1 : pass.taken + 1;
     pass.entry = entry;
     if (pass.taken > 2 + (activeMessagesOf(this.#plan) + LOST_ACKS) / this.#workload.held.partitions.size) return;
     const deliverAt = Number(receivedEntryOf(received).metadata.deliverAtTime ?? 0);
     // Retries and delayed messages are out of order in steady work too.
     const isTakenOver = partition.highest !== entry && received.redeliveryCount === 0 && deliverAt === 0;
-    if (!hasCrashed && !isTakenOver && Math.max(received.publishTime, deliverAt) > this.#startedAt) return;
+    if (!hasCrashed && !isTakenOver && Math.max(received.publishTime, deliverAt) > (this.#startedAt ?? 0)) return;
     const key = entryKeyOf(job);
-    if (!hasCrashed) this.#unrecorded.set(entry, key);
+    if (!hasCrashed) this.#unrecorded.add(key);
     entry.onClosed = () => {
-      if (this.#unrecorded.delete(entry) || (hasCrashed && entry.isRevoked)) return;
-      const messages = [...this.#log.counts.keys()].filter((other) => other.startsWith(`${key} `));
-      for (const each of [key, ...messages]) void this.#write(each, 0);
+      if ((this.#unrecorded.delete(key) && !this.#raised.has(key)) || (hasCrashed && entry.isRevoked)) return;
+      const known = hasCrashed ? new Set([...this.#log.counts.keys(), ...this.#raised.keys()]) : [];
+      const messages = [...known].filter((other) => other.startsWith(`${key} `));
+      for (const each of [key, ...messages]) void this.#clear(each, this.#timedOut.has(entry));
     };
   }
 
-  /** Whether a process has ended during the job's entry. */
-  isSuspect(job: Job): boolean {
-    return this.#log.counts.size > 0 && this.#log.counts.has(entryKeyOf(job));
-  }
-
-  /** Returns a failure if the message has used up its crashes. */
-  screen(job: Job): Failure | undefined {
-    const crashes = this.isSuspect(job) ? this.#crashesOf(job) : 0;
-    if (crashes < (this.#plan.options.maxCrashes as number)) return undefined;
+  /** Returns an outcome if the message has used up its crashes. */
+  screen(job: Job): Outcome | undefined {
+    const crashes = this.#crashesOf(job);
+    if (crashes < this.#maxCrashes) return undefined;
+    if (crashes === DEAD_LETTERED) return DUPLICATE;
+    this.#exhausted.add(job);
     const error = new Error(`the process ended ${crashes} times while handling this message`);
     return { kind: "fatal", reason: error.message, error };
   }
 
-  /** Returns false if the call must wait, for its counts to be stored or for other calls to end. */
+  /** If the job must run alone, returns a promise for the end of that run. */
+  planSoloRun(job: Job): Promise<void> | undefined {
+    if (this.#crashesOf(job) < Math.min(2, this.#maxCrashes - 1)) return undefined;
+    const ended = this.#soloRuns.get(job) ?? new Deferred<void>();
+    this.#soloRuns.set(job, ended);
+    return ended.promise;
+  }
+
+  /** Returns false if the call must wait for its counts to be stored. */
   allows(jobs: Jobs): boolean {
-    const [first] = jobs;
-    if (this.#writes > 0) return false;
-    if (this.#alone?.job === first) return true;
-    if (this.#alone !== undefined || (jobs.length === 1 && this.isSuspect(first))) {
-      if (this.#workload.calls.length > 0) return false;
-      if (this.#alone === undefined) this.#holdCalls(this.#takeTurn(first));
-      else this.endTurn();
-    } else if (this.#unrecorded.size > 0) {
-      for (const key of this.#unrecorded.values()) this.#holdCalls(this.#write(key, 1));
-      this.#unrecorded.clear();
+    if (this.#writes + this.#exhausted.size > 0) return false;
+    if (this.#unrecorded.size + this.#log.counts.size === 0) return true;
+    for (const key of this.#unrecorded) this.#holdCalls(this.#write(key, 1));
+    this.#unrecorded.clear();
+    for (const job of jobs) {
+      const crashes = this.#crashesOf(job);
+      if (crashes === 0 || this.#counted.has(job)) continue;
+      this.#counted.add(job);
+      const limit = this.#soloRuns.has(job) ? this.#maxCrashes : this.#maxCrashes - 1;
+      this.#holdCalls(this.#write(messageKeyOf(job), Math.min(crashes + 1, limit)));
     }
     return this.#writes === 0;
   }
 
-  /** Call when the job that runs alone, if any, has ended or will not start. */
-  endTurn(job?: Job): void {
-    const alone = this.#alone;
-    if (alone === undefined || (job ?? alone.job) !== alone.job) return;
-    this.#alone = undefined;
-    // Until this is stored, another message's crash would count against this one.
-    this.#holdCalls(this.#write(messageKeyOf(alone.job), 0).then(() => alone.ended.resolve()));
+  onCallEnded({ jobs, running: { hasTimedOut } }: Call): void {
+    for (const job of jobs) {
+      if (hasTimedOut) this.#timedOut.add(job.entry);
+      this.#endRun(job, hasTimedOut);
+    }
   }
 
-  async #takeTurn(job: Job): Promise<void> {
-    const alone = { job, ended: new Deferred<void>() };
-    const previous = turns.get(this.#client) ?? Promise.resolve();
-    this.#alone = alone;
-    turns.set(
-      this.#client,
-      previous.then(() => alone.ended.promise),
-    );
-    await previous;
-    if (this.#alone === alone) await this.#write(messageKeyOf(job), this.#crashesOf(job) + 1);
+  /** Call when a job is settled, postponed or about to be dropped. */
+  onSettled(job: Job): void {
+    this.#endRun(job, false);
+    if (!this.#exhausted.delete(job) || !job.isSettled || job.entry.isRevoked || job.dueAtMs !== undefined) return;
+    this.#holdCalls(this.#write(messageKeyOf(job), DEAD_LETTERED));
+  }
+
+  #endRun(job: Job, hasTimedOut: boolean): void {
+    if (this.#counted.size + this.#soloRuns.size === 0) return;
+    const soloRun = this.#soloRuns.get(job);
+    this.#soloRuns.delete(job);
+    // Until the count is cleared, another message's crash would count against this one.
+    if (this.#counted.delete(job)) void this.#clear(messageKeyOf(job), hasTimedOut).then(() => soloRun?.resolve());
+    else soloRun?.resolve();
   }
 
   /** The entry's crash is each message's first. */
   #crashesOf(job: Job): number {
-    return this.#log.counts.get(messageKeyOf(job)) ?? 1;
+    const { counts } = this.#log;
+    return counts.size > 0 && counts.has(entryKeyOf(job)) ? (counts.get(messageKeyOf(job)) ?? 1) : 0;
   }
 
   #holdCalls(written: Promise<void>): void {
@@ -142,10 +167,25 @@ export class CrashGuard {
     });
   }
 
+  /** @param hasTimedOut if true, the handler may still be running */
+  #clear(key: string, hasTimedOut: boolean): Promise<void> {
+    if (!hasTimedOut) return this.#write(key, 0);
+    const { clock } = this.#services;
+    return new Promise((resolve) => {
+      // Does nothing if the key has been written since.
+      const clear = (): void => resolve(this.#raised.get(key) === timer ? this.#write(key, 0) : undefined);
+      const timer = clock.setTimeout(clear, OVERRUN_MS);
+      this.#raised.set(key, timer);
+    });
+  }
+
   /** Never rejects: an uncounted crash is better than a stopped worker. */
   #write(key: string, count: number): Promise<void> {
     const { reports, statistics } = this.#services;
+    if (count === 0) this.#raised.delete(key);
+    else this.#raised.set(key, undefined);
     return this.#log.write(key, count).catch((error: unknown) => {
+      if (hasCode(error, "ALREADY_CLOSED")) return;
       const text = `could not store a count for maxCrashes: ${failureReasonOf(error)}`;
       reports.onWarning(statistics.topic, "PULSEWIRE_WORKER_ERROR", text);
     });

@@ -2,7 +2,7 @@ import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
 import { activeMessagesOf, type HandlingPlan } from "../consumer-options.ts";
 import type { Workload } from "../held-limits.ts";
-import { type HeldPartition, receivedEntryOf } from "../job.ts";
+import { type HeldPartition, type Job, receivedEntryOf } from "../job.ts";
 
 /** A prefetch with more work than this keeps too much from other instances. */
 const MAX_PREFETCH_MS = 2000;
@@ -13,10 +13,11 @@ const LONG_CALL_MS = 5000;
 const CHECK_INTERVAL_MS = 100;
 const RETURN_INTERVAL_MS = 5000;
 
+/** Limits the first wait for running calls. It doubles each time that it was too short. */
+const FIRST_WAIT_MS = 2000;
+
 /** How often an open circuit breaker returns its messages, in case only this instance is failing. */
 const FAILING_INTERVAL_MS = 30_000;
-/** The same if that may repeat a running call, or the finished part of a producer's batch. */
-const REPEATING_INTERVAL_MS = 300_000;
 
 /**
  * Returns a Shared subscription's messages to the broker when other instances could handle them sooner. It resubscribes,
@@ -33,6 +34,7 @@ export class PrefetchReturn {
   #timer: Timer | undefined;
   #nextCheckMs = Number.NEGATIVE_INFINITY;
   #callMs = 0;
+  #maxWaitMs = FIRST_WAIT_MS;
   #returnedAtMs = Number.NEGATIVE_INFINITY;
 
   /** @param onChange called when new entries are accepted again */
@@ -57,7 +59,7 @@ export class PrefetchReturn {
     const partitions = [...this.#workload.held.partitions.values()];
     const queued = partitions.reduce((sum, { incoming }) => sum + incoming.queuedMessages, 0);
     if (queued * this.#callMs <= MAX_PREFETCH_MS * this.#active || queued <= 2 * this.#active) {
-      if (this.#timer === undefined) this.#oversized.clear();
+      if (this.#timer === undefined) this.stop();
       return;
     }
     for (const partition of partitions) {
@@ -74,14 +76,16 @@ export class PrefetchReturn {
     if (!this.#oversized.has(partition) || held.entryOf(next) !== undefined) return false;
     if (this.#timer !== undefined) return true;
     const nowMs = this.#clock.monotonicNow();
+    const waitMs = Math.min(this.#maxWaitMs, Math.ceil(CHECK_INTERVAL_MS + 1.5 * this.#callMs));
     // Slots are idle meanwhile, so the wait is short and seldom repeated.
-    if (nowMs - this.#returnedAtMs < Math.max(RETURN_INTERVAL_MS, 10 * this.#callMs)) return false;
+    if (nowMs - this.#returnedAtMs < Math.max(RETURN_INTERVAL_MS, 5 * waitMs)) return false;
     this.#returnedAtMs = nowMs;
     const giveUp = (): void => {
       this.#timer = undefined;
+      this.#maxWaitMs *= 2;
       this.#onChange();
     };
-    this.#timer = this.#clock.setTimeout(giveUp, Math.ceil(CHECK_INTERVAL_MS + 1.5 * this.#callMs));
+    this.#timer = this.#clock.setTimeout(giveUp, waitMs);
     return true;
   }
 
@@ -94,23 +98,28 @@ export class PrefetchReturn {
     if (this.#oversized.size === 0) this.stop();
   }
 
-  /** Call after each failure while the circuit breaker is open. */
-  onFailing(sinceMs: number): void {
+  /** Call after each failure while the circuit breaker is open. Returns whether it is time to give messages away. */
+  onFailing(sinceMs: number): boolean {
     const nowMs = this.#clock.monotonicNow();
-    const partitions = [...this.#workload.held.partitions.values()];
-    const mayRepeat = partitions.some(({ entries }) => entries.some(({ hasProgress }) => hasProgress));
-    const intervalMs = mayRepeat || this.#workload.calls.length > 0 ? REPEATING_INTERVAL_MS : FAILING_INTERVAL_MS;
-    if (nowMs - Math.max(sinceMs, this.#returnedAtMs) < intervalMs) return;
+    if (nowMs - Math.max(sinceMs, this.#returnedAtMs) < FAILING_INTERVAL_MS) return false;
     this.#returnedAtMs = nowMs;
-    for (const { entries, incoming } of partitions) {
+    for (const { entries, incoming } of this.#workload.held.partitions.values()) {
+      const mayRepeat = entries.some((entry) => entry.hasProgress || entry.jobs.some(isUnderWay));
       incoming.shrinkPrefetch(1);
-      if (entries.length + incoming.queuedMessages > 0) incoming.resubscribe();
+      if (!mayRepeat && entries.length + incoming.queuedMessages > 0) incoming.resubscribe();
     }
+    return true;
   }
 
   stop(): void {
+    this.#maxWaitMs = FIRST_WAIT_MS;
     this.#oversized.clear();
     this.#clock.clearTimeout(this.#timer);
     this.#timer = undefined;
   }
+}
+
+/** A job that is settling without a due time is being copied. */
+function isUnderWay({ state, dueAtMs }: Job): boolean {
+  return state === "running" || (state === "settling" && dueAtMs === undefined);
 }

@@ -1,6 +1,7 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { activeMessagesOf, type HandlingPlan } from "../consumer-options.ts";
 import type { Workload } from "../held-limits.ts";
+import type { Job } from "../job.ts";
 
 const FIRST_CHECK_MS = 100;
 
@@ -26,6 +27,7 @@ export class WorkSharing {
   #intervalMs = FIRST_CHECK_MS;
   /** Messages started since the timer was set. */
   #started = 0;
+  readonly #createdAt: number;
 
   constructor(plan: HandlingPlan, workload: Workload, clock: Clock, queued: () => number, share: () => void) {
     this.#plan = plan;
@@ -33,6 +35,21 @@ export class WorkSharing {
     this.#clock = clock;
     this.#queued = queued;
     this.#share = share;
+    this.#createdAt = clock.now();
+  }
+
+  /**
+   * Whether to republish a job that has a free slot. A batch is best split before any of it runs: until all of it is
+   * acknowledged, a crash makes the next instance copy it again.
+   *
+   * @param callMs undefined before the first call has ended
+   */
+  splitsAtOnce({ entry, received }: Job, callMs: number | undefined): boolean {
+    const rounds = entry.batchSize / activeMessagesOf(this.#plan);
+    if (rounds <= 1 || (this.#timer !== undefined && this.#intervalMs === PAUSE_AFTER_FAILURE_MS)) return false;
+    return callMs === undefined
+      ? received.publishTime < this.#createdAt
+      : callMs >= SLOW_JOB_MS && callMs * rounds > LONG_WAIT_MS;
   }
 
   onCallStarted(messages: number): void {

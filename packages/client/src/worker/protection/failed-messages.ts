@@ -1,0 +1,38 @@
+/** Twice the messages that a scheduler can hold. */
+const MAX_MESSAGES = 20_000;
+
+/** A message that fails again after this many recoveries is a bad one. */
+const MAX_RECOVERIES = 3;
+
+interface History {
+  /** The totals at its last failure. */
+  readonly successes: number;
+  readonly outages: number;
+  readonly recoveries: number;
+}
+
+/** Tells the circuit breaker which failures suggest an outage, and which a bad message. */
+export class FailedMessages {
+  successes = 0;
+  /** Those that have ended. */
+  outages = 0;
+  readonly #records: Map<string, History> = new Map();
+
+  has(id: string): boolean {
+    return this.#records.has(id);
+  }
+
+  /** Records a failure, and returns whether it suggests an outage. */
+  add(id: string, isLastAttempt: boolean): boolean {
+    const { successes, outages } = this;
+    const last = this.#records.get(id) ?? { successes, outages, recoveries: 0 };
+    const followsSuccess = last.successes !== successes;
+    // The success that ended an outage may have been luck. One in normal work shows that the message is at fault.
+    const weight = last.outages === outages ? MAX_RECOVERIES : 1;
+    const recoveries = last.recoveries + (followsSuccess ? weight : 0);
+    this.#records.set(id, { successes, outages, recoveries });
+    if (this.#records.size > MAX_MESSAGES) this.#records.delete(this.#records.keys().next().value ?? "");
+    // After a recovery, each message may fail once, so that good ones get a turn in between.
+    return recoveries < MAX_RECOVERIES && (!followsSuccess || isLastAttempt);
+  }
+}
