@@ -11,7 +11,12 @@ const app = await NestFactory.createMicroservice(AppModule, {
   inject: settings.admin === undefined ? [getPulsarClientToken()] : [getPulsarClientToken(), PulsarAdmin],
   useFactory: (client: PulsarClient, admin?: PulsarAdmin) => ({
     // Creates the handlers' topics and subscriptions, and their dead letter and control topics.
-    strategy: new PulsarServer({ client, subscription, declareTopics: admin && { admin } }),
+    strategy: new PulsarServer({
+      client,
+      subscription,
+      subscriptionInitialPosition: "Earliest",
+      declareTopics: admin && { admin },
+    }),
   }),
   logger: ["warn", "error"],
 });

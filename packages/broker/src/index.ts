@@ -42,6 +42,7 @@ export type {
 export type { InspectedClient } from "./inspect/inspected-client.ts";
 export type { InspectedMessage } from "./inspect/inspected-message.ts";
 export type { WaitOptions } from "./inspect/wait-until.ts";
+export type { WaitUntilHandledOptions } from "./inspect/wait-until-handled.ts";
 export type { SubscriptionType } from "./topic/topic.ts";
 
 // Faults

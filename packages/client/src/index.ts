@@ -210,6 +210,7 @@ export type { ProducerStatistics } from "./statistics/producer-statistics.ts";
 // Transactions
 export type { Transaction, TransactionOptions, TransactionState } from "./transaction/transaction.ts";
 export type { TransactionId } from "./transaction/transaction-id.ts";
+export { DeadLetterError, RetryLaterError } from "./worker/control-errors.ts";
 export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "./worker/handling-options.ts";
 export type { CircuitBreakerOptions, ProtectionOptions } from "./worker/protection/protection-options.ts";
 export type { SubscriptionDeclaration, TopicDeclaration } from "./worker/topic-declaration.ts";

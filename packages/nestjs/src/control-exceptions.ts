@@ -1,24 +1,16 @@
 import { RpcException } from "@nestjs/microservices";
-
-const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.control");
-
-/** A settlement that a handler requests by throwing. */
-export type Control =
-  | { readonly kind: "retry"; readonly delayMs: number | undefined }
-  | { readonly kind: "deadLetter"; readonly reason: string }
-  | { readonly kind: "skip" };
+import { type Control, controlOf, withControl } from "@pulsewire/client/internal";
 
 /** Carries a `Control` through Nest's exception filters. The sender of a request sees the message. */
 abstract class ControlException extends RpcException {
   constructor(message: string, control: Control) {
     super(message);
-    Object.defineProperty(this, BRAND, { value: control });
+    withControl(this, control);
   }
 
   /** Returns a plain object, because some Nest versions replace exceptions with "Internal server error". */
   override getError(): object {
-    const error = { status: "error", message: this.message };
-    return Object.defineProperty(error, BRAND, { value: controlOf(this) });
+    return withControl({ status: "error", message: this.message }, controlOf(this));
   }
 }
 
@@ -33,7 +25,7 @@ export class PulsarRetriableException extends ControlException {
 /** Throw to send the message to the dead letter topic without retrying. */
 export class PulsarDeadLetterException extends ControlException {
   constructor(reason: string) {
-    super(reason, { kind: "deadLetter", reason });
+    super(reason, { kind: "deadLetter" });
   }
 }
 
@@ -42,10 +34,4 @@ export class PulsarSkipException extends ControlException {
   constructor(reason: string = "skipped") {
     super(reason, { kind: "skip" });
   }
-}
-
-/** Returns the `Control` carried by an error, if any. */
-export function controlOf(error: unknown): Control | undefined {
-  if (typeof error !== "object" || error === null || !(BRAND in error)) return undefined;
-  return (error as { readonly [BRAND]: Control })[BRAND];
 }

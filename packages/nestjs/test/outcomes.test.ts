@@ -15,6 +15,7 @@ import {
 } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { Ctx, MessagePattern, Payload, RpcException } from "@nestjs/microservices";
+import { DeadLetterError, RetryLaterError } from "@pulsewire/client";
 import { defer, EMPTY, lastValueFrom, of, throwError } from "rxjs";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import {
@@ -78,6 +79,8 @@ const ERRORS = {
   skip: thrown(() => new PulsarSkipException(), "skip", "", { value: undefined }),
   retry: thrown(() => new PulsarRetriableException("later"), "requested retry", "later"),
   deadLetter: thrown(() => new PulsarDeadLetterException("never"), "fatal", "never"),
+  workerRetry: thrown(() => new RetryLaterError("later"), "requested retry", "later", INTERNAL),
+  workerDeadLetter: thrown(() => new DeadLetterError("never"), "fatal", "never", INTERNAL),
 };
 
 /** A filter, and how it changes the result for an error. */

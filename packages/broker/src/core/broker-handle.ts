@@ -3,8 +3,11 @@ import type { Policies } from "../catalog/policies.ts";
 import { readPolicies } from "../catalog/policies-documents.ts";
 import { BrokerError } from "../errors.ts";
 import { type BrokerFaults, createBrokerFaults } from "../faults/broker-faults.ts";
+import { deadLettersOf } from "../inspect/dead-letters.ts";
 import { clientOf, type InspectedClient } from "../inspect/inspected-client.ts";
+import type { InspectedMessage } from "../inspect/inspected-message.ts";
 import { type InspectedTopics, inspectTopics } from "../inspect/inspected-topics.ts";
+import { type WaitUntilHandledOptions, waitUntilHandled } from "../inspect/wait-until-handled.ts";
 import type { Clock } from "../util/clock.ts";
 import type { BrokerEvent, BrokerEventMap } from "./broker-events.ts";
 import type { BrokerRuntime } from "./broker-runtime.ts";
@@ -94,6 +97,27 @@ export abstract class BrokerHandle implements AsyncDisposable {
       if (last === undefined) throw new BrokerError("NOT_FOUND", `topic ${name.toString()} does not exist`);
       return MessageId.of({ ...last, partitionIndex: name.partitionIndex });
     });
+  }
+
+  /**
+   * Waits until every message on a topic, including its retries, is acknowledged or dead-lettered. Meanwhile it skips the
+   * retry delays of the topic's workers and NestJS handlers in this process.
+   *
+   * @param subscription defaults to all of the topic's subscriptions
+   * @throws BrokerError TIMEOUT with the remaining backlog, or NOT_FOUND if the topic has no subscriptions
+   */
+  async waitUntilHandled(topic: string, subscription?: string, options: WaitUntilHandledOptions = {}): Promise<void> {
+    const name = withBrokerErrors(() => TopicName.parse(topic));
+    await waitUntilHandled(this.runtime.parts, name, subscription, options);
+  }
+
+  /**
+   * Returns the messages on `<topic>-<subscription>-DLQ`, and the topic's dead letters that the subscription has stored
+   * elsewhere. The `pw-reason` property holds the cause.
+   */
+  async deadLetters(topic: string, subscription: string): Promise<InspectedMessage[]> {
+    const name = withBrokerErrors(() => TopicName.parse(topic));
+    return deadLettersOf(this.runtime.parts, name, subscription);
   }
 
   /** Listens for clients connecting or disconnecting. Returns a function that removes the listener. */

@@ -64,7 +64,7 @@ export class TopicView implements InspectedTopic {
   }
 
   subscription(name: string): InspectedSubscription {
-    const found = this.#findSubscription(name);
+    const found = this.findSubscription(name);
     if (found !== undefined) return found;
     throw new BrokerError("NOT_FOUND", `${this.name} has no subscription ${JSON.stringify(name)}`);
   }
@@ -74,11 +74,17 @@ export class TopicView implements InspectedTopic {
     return lasts.at(-1)?.messageId;
   }
 
-  async messages(): Promise<InspectedMessage[]> {
+  messages(): Promise<InspectedMessage[]> {
+    return this.messagesFrom(() => true);
+  }
+
+  async messagesFrom(isWanted: (producerName: string) => boolean): Promise<InspectedMessage[]> {
     // Read all entries before the first await to get a consistent snapshot.
     const entries = this.#stored().flatMap((topic) => entriesOf(topic).map((entry) => ({ name: topic.name, entry })));
     const messages: InspectedMessage[] = [];
-    for (const { name, entry } of entries) messages.push(...(await decodeMessages(name, entry)));
+    for (const { name, entry } of entries) {
+      if (isWanted(entry.metadata.producerName)) messages.push(...(await decodeMessages(name, entry)));
+    }
     return messages;
   }
 
@@ -112,7 +118,7 @@ export class TopicView implements InspectedTopic {
     count: number,
     options?: WaitOptions,
   ): Promise<readonly InspectedConsumer[]> {
-    const consumers = (): readonly InspectedConsumer[] => this.#findSubscription(subscription)?.consumers ?? [];
+    const consumers = (): readonly InspectedConsumer[] => this.findSubscription(subscription)?.consumers ?? [];
     return waitUntil(
       () => (consumers().length === count ? consumers() : undefined),
       () => `${count} consumers on subscription ${subscription} of ${this.name} (found ${consumers().length})`,
@@ -121,13 +127,18 @@ export class TopicView implements InspectedTopic {
   }
 
   async waitForBacklog(subscription: string, backlog: number, options?: WaitOptions): Promise<void> {
-    const present = (): number | undefined => this.#findSubscription(subscription)?.backlog;
+    const present = (): number | undefined => this.findSubscription(subscription)?.backlog;
     await waitUntil(
       () => (present() === backlog ? true : undefined),
       () =>
         `a backlog of ${backlog} on subscription ${subscription} of ${this.name} (found ${present() ?? "no subscription"})`,
       options,
     );
+  }
+
+  /** See `Dispatcher.skipDelays`. */
+  skipDelays(subscription: string): void {
+    for (const { subscriptions } of this.#topics()) subscriptions.get(subscription)?.dispatcher?.skipDelays();
   }
 
   #topics(): readonly Topic[] {
@@ -141,7 +152,7 @@ export class TopicView implements InspectedTopic {
     return this.#topics().filter(isPersistent);
   }
 
-  #findSubscription(name: string): InspectedSubscription | undefined {
+  findSubscription(name: string): InspectedSubscription | undefined {
     const parts = this.#topics().flatMap((topic) => {
       const subscription = topic.subscriptions.get(name);
       return subscription === undefined ? [] : [{ topic, subscription }];

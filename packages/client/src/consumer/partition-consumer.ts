@@ -178,6 +178,10 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     return true;
   }
 
+  skipNegativeAckDelays(): void {
+    this.#deliveries.negativeAcks.redeliverDue(Number.POSITIVE_INFINITY);
+  }
+
   peek(): Message<T> | undefined {
     return this.#queue.peek();
   }

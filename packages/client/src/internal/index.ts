@@ -31,6 +31,7 @@ export type { HttpResponse } from "../security/http-exchange.ts";
 export { workOf } from "../transaction/transaction-work.ts";
 export { inRootContext, newScope } from "../util/root-context.ts";
 export { consumerOptionsOf, type HandlingPlan } from "../worker/consumer-options.ts";
+export { type Control, controlOf, outcomeOfError, withControl } from "../worker/control-errors.ts";
 export { explainSubscribeError } from "../worker/explain-subscribe-error.ts";
 export { FailureLog } from "../worker/failure-log.ts";
 export type { HandlerStatistics } from "../worker/handler-statistics.ts";

@@ -15,6 +15,7 @@ import { HeldLimits } from "./held-limits.ts";
 import type { HeldMessages } from "./held-messages.ts";
 import { type Call, type Job, type Jobs, receivedEntryOf, remove } from "./job.ts";
 import { Lanes } from "./lanes.ts";
+import { addLocalWorker } from "./local-worker.ts";
 import { MessageBatches } from "./message-batches.ts";
 import { ABANDONED, DUPLICATE, isFinal, type Outcome } from "./outcome.ts";
 import { CircuitBreaker } from "./protection/circuit-breaker.ts";
@@ -145,6 +146,11 @@ export class Scheduler implements MessageTaker {
   /** Can be called again after {@link reset}. */
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void {
     this.#services.statistics.watch(consumer);
+    addLocalWorker(this.#plan, consumer, {
+      isCallingHandler: () => this.isCallingHandler,
+      pendingMessages: () => this.#held.count + this.#queued(),
+      skipDelays: () => this.#skipDelays(),
+    });
     this.#source = { incoming, consumer, isWatched: false };
     if (this.#breaker !== undefined) this.#services.statistics.breaker = "closed";
     this.#advance();
@@ -581,6 +587,18 @@ export class Scheduler implements MessageTaker {
       this.#release(job);
     } else if (job.entry.isRevoked) this.#drop(job);
     else this.#delay(job);
+  }
+
+  #skipDelays(): void {
+    const nowMs = this.#clock.monotonicNow();
+    this.#breaker?.skipDelays();
+    this.#settlement.attempts.clearDelays();
+    for (const { incoming } of this.#held.partitions.values()) incoming.skipNegativeAckDelays?.();
+    for (const job of this.#held.jobs) {
+      if (job.state !== "delayed" || (job.dueAtMs ?? 0) <= nowMs) continue;
+      job.dueAtMs = nowMs;
+      this.#delay(job);
+    }
   }
 
   #delay(job: Job): void {

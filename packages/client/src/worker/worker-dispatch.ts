@@ -4,6 +4,7 @@ import { ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import { InvalidMessageError, TimeoutError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { identityOf } from "../message-identity.ts";
+import { outcomeOfError } from "./control-errors.ts";
 import type { Jobs } from "./job.ts";
 import { DONE, type Outcome } from "./outcome.ts";
 import type { RunningCall } from "./running-call.ts";
@@ -97,8 +98,6 @@ export class WorkerDispatch implements Dispatch {
   }
 
   #outcomeOf(error: unknown): Outcome {
-    const reason = failureReasonOf(error);
-    const isFatal = this.#plan.options.nonRetriable.some((type) => error instanceof type);
-    return { kind: isFatal ? "fatal" : "failed", reason, error };
+    return outcomeOfError(error, failureReasonOf(error), this.#plan.options.nonRetriable);
   }
 }

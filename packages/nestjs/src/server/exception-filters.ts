@@ -1,11 +1,11 @@
 import { type ArgumentsHost, HttpException } from "@nestjs/common";
 import { BaseRpcExceptionFilter } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
+import { controlOf } from "@pulsewire/client/internal";
 import { catchError, from, isObservable, mergeMap, type Observable, of, throwError } from "rxjs";
 import { filterOutsideTransaction } from "../context/handler-transaction.ts";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
-import { controlOf } from "../control-exceptions.ts";
 import { reasonOf } from "../reason-of.ts";
 import { FilteredError } from "./outcome.ts";
 import { failureLogs } from "./server-reports.ts";

@@ -1,7 +1,6 @@
 import { PulsarError } from "@pulsewire/client";
-import { ABANDONED, DONE, type Outcome, type RunningCall, StoppingError } from "@pulsewire/client/internal";
+import { ABANDONED, controlOf, DONE, type Outcome, type RunningCall, StoppingError } from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
-import { controlOf } from "../control-exceptions.ts";
 import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
 import { PROPERTIES } from "../wire/properties.ts";

@@ -1,7 +1,6 @@
 import { RpcException } from "@nestjs/microservices";
 import { PulsarError } from "@pulsewire/client";
-import { ABANDONED, DONE, type Outcome, StoppingError } from "@pulsewire/client/internal";
-import { controlOf } from "../control-exceptions.ts";
+import { ABANDONED, controlOf, DONE, type Outcome, outcomeOfError, StoppingError } from "@pulsewire/client/internal";
 import { reasonOf } from "../reason-of.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
 
@@ -51,20 +50,8 @@ export function outcomeOf(error: unknown, { nonRetriable }: Pick<ResolvedConsume
     // The commit may have succeeded. If so, the retry conflicts with it, whereas a dead letter would be a duplicate.
     return { kind: "failed", reason, delayMs: undefined, isTransient: true };
   }
-  const control = controlOf(thrown);
-  switch (control?.kind) {
-    case "skip":
-      return DONE;
-    case "deadLetter":
-      return { kind: "fatal", reason };
-    case "retry":
-      return { kind: "failed", reason, delayMs: control.delayMs };
-    case undefined: {
-      const isForbidden = thrown instanceof RpcException && reason === FORBIDDEN;
-      const isFatal = isForbidden || nonRetriable.some((type) => thrown instanceof type);
-      return isFatal ? { kind: "fatal", reason } : { kind: "failed", reason, delayMs: undefined };
-    }
-  }
+  const isForbidden = thrown instanceof RpcException && reason === FORBIDDEN;
+  return outcomeOfError(thrown, reason, isForbidden ? [RpcException] : nonRetriable);
 }
 
 /** Returns the error to record, or undefined if the call was skipped or stopped by shutdown. */

@@ -29,6 +29,8 @@ export type EventRegistration = Pick<Registration, "callback"> &
 export interface ConsumerPlan {
   readonly topic: string | RegExp;
   readonly options: ResolvedConsumerOptions;
+  /** Whether neither the server nor a handler sets `subscriptionInitialPosition`. */
+  readonly hasDefaultPosition: boolean;
   /** Names of the handlers. Those that set a rate limit come first. */
   readonly names: readonly string[];
   readonly events: readonly EventRegistration[];
@@ -125,6 +127,7 @@ function planConsumer(
   const plan: ConsumerPlan = {
     topic,
     options: { ...options, concurrency: Math.max(options.concurrency, ...sizes) },
+    hasDefaultPosition: merged.subscriptionInitialPosition === undefined,
     names: [...new Set([...limited, ...group].flatMap((handler) => handler.options.name ?? []))],
     events: group
       .filter(({ isEvent }) => isEvent)

@@ -18,6 +18,7 @@ import { ControlTopic, controlTopicDeclaration } from "./control-topic.ts";
 import { wrapExceptionFilters } from "./exception-filters.ts";
 import { HandlerControl } from "./handler-control.ts";
 import { CONSUMER_OPTIONS, PER_HANDLER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
+import { readsNonPersistent } from "./handling-plan.ts";
 import { type ConsumerServices, ManagedConsumer, type PulsarConsumerState } from "./managed-consumer.ts";
 import { type ConsumerPlan, planConsumers, type Registration } from "./plan-consumers.ts";
 import { PulsarHandlers } from "./pulsar-handlers.ts";
@@ -260,8 +261,20 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       await this.close();
       throw error;
     }
+    this.#logDefaultPosition(plans);
     this.#isListening = true;
     this.#updateStatus();
+  }
+
+  /** The broker does not say whether a subscription is new, so this is logged at each start until a position is set. */
+  #logDefaultPosition(plans: readonly ConsumerPlan[]): void {
+    const subscriptions = plans
+      .filter((plan) => plan.hasDefaultPosition && plan.events.length > 0)
+      .filter((plan) => !plan.options.broadcast && !readsNonPersistent(plan))
+      .map(({ topic, options }) => `"${options.subscription}" on ${topic}`);
+    if (subscriptions.length === 0) return;
+    const advice = 'set subscriptionInitialPosition to "Earliest" to receive them, or to "Latest" to hide this message';
+    this.logger.log(`a new subscription skips earlier events (${subscriptions.join(", ")}): ${advice}`);
   }
 
   #updateStatus(): void {

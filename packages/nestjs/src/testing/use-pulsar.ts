@@ -1,4 +1,4 @@
-import type { BrokerOptions, EmbeddedBroker, InspectedMessage } from "@pulsewire/broker";
+import type { BrokerOptions, EmbeddedBroker, InspectedMessage, WaitUntilHandledOptions } from "@pulsewire/broker";
 import type { TestHook, TestHooks } from "@pulsewire/broker/testing";
 import type { PulsarClient } from "@pulsewire/client";
 import { lastValueFrom } from "rxjs";
@@ -24,12 +24,12 @@ export interface PulsarFixture {
   send<T = unknown>(pattern: unknown, data: unknown): Promise<T | undefined>;
 
   /**
-   * Waits until every message on a topic, including pending retries, is handled or dead-lettered. Rejects with the
-   * remaining backlog after 10 seconds, or if the topic has no subscriptions.
+   * Waits until every message on a topic, including pending retries, is handled or dead-lettered. Meanwhile it skips
+   * the retry delays. Rejects with the remaining backlog after 10 seconds, or if the topic has no subscriptions.
    *
    * @param subscription defaults to all of the topic's subscriptions
    */
-  waitUntilHandled(pattern: unknown, subscription?: string): Promise<void>;
+  waitUntilHandled(pattern: unknown, subscription?: string, options?: WaitUntilHandledOptions): Promise<void>;
 
   /** Returns a subscription's stored dead letters. The `pw-reason` property holds the cause. */
   deadLetters(pattern: unknown, subscription: string): Promise<readonly InspectedMessage[]>;
@@ -70,8 +70,10 @@ export function usePulsar(hooks: TestHooks, options: BrokerOptions = {}): Pulsar
     emit: async (pattern, data) => lastValueFrom(pulsar().caller.emit<PulsarReceipt>(pattern, data)),
     send: async <T>(pattern: unknown, data: unknown) =>
       lastValueFrom<T, undefined>(pulsar().caller.send<T>(pattern, data), { defaultValue: undefined }),
-    waitUntilHandled: async (pattern, subscription) => pulsar().waitUntilHandled(pattern, subscription),
-    deadLetters: async (pattern, subscription) => pulsar().deadLetters(pattern, subscription),
+    waitUntilHandled: async (pattern, ...rest) =>
+      pulsar().broker.waitUntilHandled(pulsar().caller.topicOf(pattern), ...rest),
+    deadLetters: async (pattern, subscription) =>
+      pulsar().broker.deadLetters(pulsar().caller.topicOf(pattern), subscription),
   };
 }
 

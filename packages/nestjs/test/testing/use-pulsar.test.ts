@@ -2,7 +2,7 @@ import { Controller, Inject, Injectable, Module } from "@nestjs/common";
 import { Ctx, Payload } from "@nestjs/microservices";
 import { Test } from "@nestjs/testing";
 import type { Producer } from "@pulsewire/client";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import {
   getProducerToken,
   getPulsarClientToken,
@@ -14,6 +14,7 @@ import {
   PulsarServer,
 } from "../../src/index.ts";
 import { usePulsar } from "../../src/testing/index.ts";
+import { listen } from "../support.ts";
 
 const pulsar = usePulsar({ beforeAll, afterAll });
 
@@ -93,6 +94,24 @@ describe("a service under test", () => {
     expect(await pulsar.send({ cmd: "price" }, 4)).toBe(2);
   });
 });
+
+it.for(["nack", "retryTopic", "inline", "pattern"] as const)(
+  "skips the default retry delays: %s",
+  async (kind, test) => {
+    const topic = `failing-${kind}`;
+    pulsar.broker.createPartitionedTopic(topic, 2);
+    const retry = kind === "pattern" ? {} : { mode: kind };
+    const server = new PulsarServer({ client: { serviceUrl: pulsar.serviceUrl }, subscription: "billing", retry });
+    test.onTestFinished(() => server.close());
+    const handler = vi.fn<() => Promise<void>>().mockRejectedValue(new Error("the bank is offline"));
+    server.addHandler(kind === "pattern" ? /failing-p.*/ : topic, handler, true);
+    await listen(server);
+    await pulsar.emit(topic, 7);
+    await pulsar.waitUntilHandled(topic);
+    expect(handler).toHaveBeenCalledTimes(5);
+    expect(await pulsar.deadLetters(topic, "billing")).toMatchObject([{ text: "7" }]);
+  },
+);
 
 it("rejects waitUntilHandled without a subscription and leaks no module producers", async () => {
   await pulsar.emit("unread", 1);

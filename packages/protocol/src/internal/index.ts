@@ -14,6 +14,7 @@ export * from "./is-promise.ts";
 export * from "./json.ts";
 export * from "./json-text.ts";
 export * from "./linked-queue.ts";
+export * from "./local-workers.ts";
 export * from "./logger.ts";
 export * from "./manual-clock.ts";
 export * from "./nearest-name.ts";

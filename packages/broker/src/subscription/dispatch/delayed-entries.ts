@@ -36,8 +36,7 @@ export class DelayedEntries {
   }
 
   /** Removes and visits all due entries, earliest first. */
-  takeDue(take: (ledgerId: number, entryId: number) => void): void {
-    const now = this.#clock.now();
+  takeDue(take: (ledgerId: number, entryId: number) => void, now: number = this.#clock.now()): void {
     while (this.#times.length > 0 && (this.#times[0] as number) <= now) {
       const ledgerId = this.#ledgerIds[0] as number;
       const entryId = this.#entryIds[0] as number;

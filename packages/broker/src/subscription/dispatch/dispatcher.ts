@@ -22,6 +22,8 @@ export interface Dispatcher {
   removeAll(): Consumer[];
   /** Schedules a dispatch. */
   schedule(): void;
+  /** Ends the running delays, for a test: those of entries, or the failover delay. */
+  skipDelays(): void;
   /** Called when a consumer can receive more messages. */
   onFlow(consumer: Consumer): void;
   /** `isDone` means that the whole entry is now acknowledged. */

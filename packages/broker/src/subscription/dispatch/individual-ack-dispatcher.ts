@@ -27,6 +27,8 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   protected readonly replay: EntryRanges = new EntryRanges();
   readonly #redeliveryCounts = new PositionMap<number>();
   readonly #delayed: DelayedEntries;
+  /** Entries whose delay a test has skipped. */
+  readonly #skipped = new PositionMap<true>();
   readonly #awaitingWritable = new Set<Consumer>();
   #unackedMessages = 0;
   #isBlocked = false;
@@ -91,6 +93,14 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     this.#resetDeliveryState();
     this.onConsumersChanged();
     return removed;
+  }
+
+  skipDelays(): void {
+    this.#delayed.takeDue((ledgerId, entryId) => {
+      this.#skipped.set(ledgerId, entryId, true);
+      this.addReplay(ledgerId, entryId, undefined);
+      this.schedule();
+    }, Number.POSITIVE_INFINITY);
   }
 
   onFlow(_consumer: Consumer): void {
@@ -212,6 +222,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   protected deferIfDelayed(entry: Entry, nowMs: number): boolean {
     const { deliverAtTime } = entry.metadata;
     if (deliverAtTime === undefined || deliverAtTime <= nowMs || !this.#isDelayActive) return false;
+    if (this.#skipped.has(entry.position.ledgerId, entry.position.entryId)) return false;
     this.#delayed.add(Number(deliverAtTime), entry.position.ledgerId, entry.position.entryId);
     return true;
   }
@@ -308,6 +319,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
       this.removeReplay(first.ledgerId, first.entryId);
     }
     this.#redeliveryCounts.clear();
+    this.#skipped.clear();
     this.#delayed.clear();
     this.#unackedMessages = 0;
     this.#isBlocked = false;

@@ -65,6 +65,12 @@ export class SingleActiveDispatcher implements Dispatcher {
     return removed;
   }
 
+  skipDelays(): void {
+    if (this.#switchTimer === undefined) return;
+    this.#host.core.clock.clearTimeout(this.#switchTimer);
+    this.#onSwitchTimer();
+  }
+
   onFlow(consumer: Consumer): void {
     if (consumer === this.#active) this.schedule();
   }

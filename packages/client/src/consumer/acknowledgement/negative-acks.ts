@@ -78,11 +78,10 @@ export class NegativeAcks {
     for (const due of this.#buckets.keys()) earliest = Math.min(earliest, due);
     this.#armedFor = earliest;
     if (this.#buckets.size === 0) return;
-    this.#timer = this.#clock.setTimeout(() => this.#onTimer(), Math.max(0, earliest - this.#clock.monotonicNow()));
+    this.#timer = this.#clock.setTimeout(() => this.redeliverDue(), Math.max(0, earliest - this.#clock.monotonicNow()));
   }
 
-  #onTimer(): void {
-    const now = this.#clock.monotonicNow();
+  redeliverDue(now: number = this.#clock.monotonicNow()): void {
     const entries: EntryPosition[] = [];
     for (const [due, bucket] of this.#buckets) {
       if (due > now) continue;

@@ -11,6 +11,8 @@ export interface IncomingPartition<T> {
   setAside(message: Message<T>): void;
   /** Returns false if the message must no longer be delivered. */
   handOver(message: Message<T>): boolean;
+  /** Requests the redelivery of negatively acknowledged messages now. */
+  skipNegativeAckDelays?(): void;
   /** Returns the oldest queued message, even if it cannot be taken yet. */
   peek(): Message<T> | undefined;
   /** Says that a message which the broker has taken back will not be settled. */

@@ -128,6 +128,14 @@ export class CircuitBreaker {
     this.#confirmation = undefined;
   }
 
+  /** Ends the running waits, for a test. */
+  skipDelays(): void {
+    this.endConfirmation();
+    if (this.#outage === undefined) return;
+    this.#services.clock.clearTimeout(this.#outage.timer);
+    this.#startRound(this.#outage);
+  }
+
   /** Forgets everything, because the messages go back to the broker. */
   stop(): void {
     this.#services.clock.clearTimeout(this.#outage?.timer);

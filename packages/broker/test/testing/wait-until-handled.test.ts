@@ -1,0 +1,150 @@
+import { DeadLetterError, PulsarClient, RetryLaterError, Schema, type WorkerOptions } from "@pulsewire/client";
+import { Deferred, localWorkers } from "@pulsewire/protocol/internal";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { useEmbeddedBroker } from "../../src/testing/index.ts";
+
+const HOUR_MS = 3_600_000;
+const MODES = ["retryTopic", "nack", "inline"] as const;
+const BRIEFLY = { timeoutMs: 50 };
+const POLLING = { interval: 5, timeout: 10_000 };
+
+const pulsar = useEmbeddedBroker({ beforeEach, afterEach }, { config: { activeConsumerFailoverDelayMs: HOUR_MS } });
+let client: PulsarClient;
+beforeEach(() => {
+  client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });
+});
+afterEach(() => client.close({ drain: false }));
+
+type Options = Partial<WorkerOptions<string, string | null>>;
+
+/** Starts a worker whose handler fails by default. */
+async function start(options: Options = {}) {
+  const handler = (): Promise<void> => Promise.reject(new Error("offline"));
+  const worker = await client.createWorker({
+    topic: "orders",
+    subscription: "s",
+    schema: Schema.string,
+    handler,
+    ...options,
+  });
+  const attempts: number[] = [];
+  worker.on("failed", ({ attempt }) => attempts.push(attempt));
+  worker.on("deadLetter", () => {});
+  return { worker, attempts };
+}
+
+async function send(values: readonly string[], topic = "orders"): Promise<void> {
+  const producer = await client.createProducer({ topic, schema: Schema.string, batchingType: "KeyBased" });
+  await Promise.all(values.map((value) => producer.send({ value, key: value[0] })));
+}
+
+async function deadLetters(topic = "orders"): Promise<string[]> {
+  return (await pulsar.broker.deadLetters(topic, "s")).map(({ text }) => text).sort();
+}
+
+const retryInAnHour = (): Promise<void> => Promise.reject(new RetryLaterError("busy", HOUR_MS));
+
+describe.for([0, 3])("with %i partitions", (partitions) => {
+  it.for<Options>([
+    ...MODES.map((mode) => ({ retry: { mode } })),
+    { ordering: "key" },
+    { ordering: "topic" },
+    { subscriptionType: "Key_Shared" },
+    { deadLetter: { topic: "rejects" } },
+    { topic: undefined, topics: ["returns", "orders"], retry: { mode: "retryTopic" } },
+    { topic: undefined, topicsPattern: "persistent://public/default/ord.*" },
+  ])("passes through the default retries with %j", async (options) => {
+    if (partitions > 0) pulsar.broker.createPartitionedTopic("orders", partitions);
+    await send(["a", "b1", "b2"]);
+    const { attempts } = await start(options);
+    await pulsar.broker.waitUntilHandled("orders");
+    expect(attempts).toHaveLength(15);
+    expect(await deadLetters()).toEqual(["a", "b1", "b2"]);
+    expect(await deadLetters("unrelated")).toEqual([]);
+    expect(await pulsar.broker.deadLetters("orders", "other")).toEqual([]);
+  });
+});
+
+it("waits for the retries of a non-persistent message", async () => {
+  const topic = "non-persistent://public/default/orders";
+  await start({ topic });
+  await send(["a"], topic);
+  await pulsar.broker.waitUntilHandled(topic);
+  expect(await deadLetters(topic)).toEqual(["a"]);
+});
+
+it.for(MODES)("skips a running delay, but only for its subscription and during the wait: %s", async (mode) => {
+  const { attempts } = await start({ retry: { mode }, handler: retryInAnHour });
+  const other = await start({ retry: { mode }, handler: retryInAnHour, subscription: "other" });
+  await send(["a"]);
+  await vi.waitFor(() => expect([attempts, other.attempts]).toEqual([[1], [1]]), POLLING);
+  await pulsar.broker.waitUntilHandled("orders", "s");
+  expect([attempts.splice(0), other.attempts]).toEqual([[1, 2, 3, 4, 5], [1]]);
+
+  await send(["b"]);
+  await vi.waitFor(() => expect(attempts).toEqual([1]), POLLING);
+  const waiting = pulsar.broker.waitUntilHandled("orders", "s", { ...BRIEFLY, skipDelays: false });
+  await expect(waiting).rejects.toThrow("subscription s has a backlog of");
+  expect(attempts).toEqual([1]);
+});
+
+it("skips no delay while a handler is running", async () => {
+  const created = new Deferred<void>();
+  const handler = vi
+    .fn<() => Promise<void>>()
+    .mockReturnValueOnce(created.promise)
+    .mockImplementationOnce(retryInAnHour);
+  await start({ concurrency: 2, handler });
+  await send(["a created", "a updated"]);
+  await vi.waitFor(() => expect(handler).toHaveBeenCalledTimes(2), POLLING);
+  await expect(pulsar.broker.waitUntilHandled("orders", "s", BRIEFLY)).rejects.toMatchObject({ code: "TIMEOUT" });
+  expect(handler).toHaveBeenCalledTimes(2);
+  created.resolve();
+  await pulsar.broker.waitUntilHandled("orders");
+  expect(handler).toHaveBeenCalledTimes(3);
+});
+
+it("skips a circuit breaker's pauses", async () => {
+  let calls = 0;
+  const handler = (): Promise<void> => (++calls < 8 ? Promise.reject(new Error("offline")) : Promise.resolve());
+  await start({ handler, circuitBreaker: { failureThreshold: 1, minDelayMs: HOUR_MS } });
+  await send(["a"]);
+  await pulsar.broker.waitUntilHandled("orders");
+  expect([calls, await deadLetters()]).toEqual([8, []]);
+});
+
+it("keeps the delay that a producer has set", async () => {
+  const { attempts } = await start();
+  const producer = await client.createProducer({ topic: "orders", schema: Schema.string });
+  await producer.send({ value: "a", deliverAfterMs: HOUR_MS });
+  await expect(pulsar.broker.waitUntilHandled("orders", "s", BRIEFLY)).rejects.toThrow("a backlog of 1");
+  expect(attempts).toEqual([]);
+});
+
+it("dead-letters at once on a DeadLetterError", async () => {
+  const { attempts } = await start({ handler: () => Promise.reject(new DeadLetterError("unknown customer")) });
+  await send(["a"]);
+  await pulsar.broker.waitUntilHandled("orders");
+  expect(attempts).toEqual([1]);
+  expect(await pulsar.broker.deadLetters("orders", "s")).toMatchObject([
+    { properties: { "pw-reason": "unknown customer" } },
+  ]);
+});
+
+it("names a missing topic or subscription", async () => {
+  const once = { timeoutMs: 0 };
+  await expect(pulsar.broker.waitUntilHandled("orders", "s", once)).rejects.toThrow("the topic does not exist");
+  await send(["a"]);
+  await expect(pulsar.broker.waitUntilHandled("orders", "a/b", once)).rejects.toThrow(
+    "subscription a/b does not exist",
+  );
+  await expect(pulsar.broker.waitUntilHandled("orders")).rejects.toMatchObject({ code: "NOT_FOUND" });
+});
+
+it("keeps no reference to a closed worker", async () => {
+  const { worker } = await start({ subscription: "closing" });
+  const isListed = (): boolean => [...localWorkers()].some(({ subscription }) => subscription === "closing");
+  expect(isListed()).toBe(true);
+  await worker.close();
+  expect(isListed()).toBe(false);
+});

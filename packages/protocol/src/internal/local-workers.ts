@@ -1,0 +1,20 @@
+/** What the embedded broker's `waitUntilHandled` needs from a worker or NestJS consumer in the same process. */
+export interface LocalWorker {
+  readonly consumerName: string;
+  readonly subscription: string;
+  /** Full names. Empty for a pattern. */
+  readonly topics: readonly string[];
+  isCallingHandler(): boolean;
+  /** Counts the messages that it has received and not finished. */
+  pendingMessages(): number;
+  /** Ends the retry delays that are running now. Later ones are unaffected. */
+  skipDelays(): void;
+}
+
+/** Returns the running workers. The set is global, because the broker and the client may load different copies of this. */
+export function localWorkers(): Set<LocalWorker> {
+  const shared = globalThis as Record<symbol, Set<LocalWorker> | undefined>;
+  const key = Symbol.for("pulsewire.localWorkers");
+  shared[key] ??= new Set();
+  return shared[key];
+}
