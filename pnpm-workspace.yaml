@@ -5,5 +5,6 @@ packages:
   - "bench/*"
 allowBuilds:
   esbuild: false
+  msgpackr-extract: false
   yarn: false
 savePrefix: ""

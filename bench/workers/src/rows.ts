@@ -1,0 +1,64 @@
+import { burst, crash, outage, scaleUp } from "./comparisons.ts";
+import { asRatio, drainBacklog, steadyCpu } from "./costs.ts";
+import type { Server } from "./servers.ts";
+import type { Protections, SideName } from "./side.ts";
+
+export interface Row {
+  readonly name: string;
+  readonly title: string;
+  readonly goal: string;
+  readonly protections: Protections;
+  /** Default: both sides. */
+  readonly only?: SideName;
+  /** Runs the sides at the same time, to shorten a row that mostly waits. */
+  readonly concurrent?: boolean;
+  measure(server: Server, protections: Protections, rounds: number): Promise<string>;
+}
+
+export const ROWS: readonly Row[] = [
+  {
+    name: "outage",
+    title: "dead letters among 420 healthy messages, when a dependency is down for 40 s",
+    goal: "0",
+    protections: { circuitBreaker: true },
+    concurrent: true,
+    measure: outage,
+  },
+  {
+    name: "crash",
+    title: "healthy messages handled, of 199, when one other kills the process",
+    goal: "199",
+    protections: { maxCrashes: 3 },
+    measure: crash,
+  },
+  {
+    name: "burst",
+    title: "40 slow jobs sent together to four instances; ideal 5 s",
+    goal: "6 s",
+    protections: { shareWork: true },
+    measure: burst,
+  },
+  {
+    name: "scale-up",
+    title: "80 slow jobs with a scale-up from one instance to four; ideal 5.75 s",
+    goal: "7 s",
+    protections: {},
+    measure: scaleUp,
+  },
+  {
+    name: "backlog",
+    title: "time to drain a backlog after a clean start, with `maxCrashes` to without",
+    goal: "near 1",
+    protections: { maxCrashes: 3 },
+    only: "pulsewire",
+    measure: asRatio(drainBacklog, "s"),
+  },
+  {
+    name: "cpu",
+    title: "CPU time per message in steady work, with `maxCrashes` to without",
+    goal: "1",
+    protections: { maxCrashes: 3 },
+    only: "pulsewire",
+    measure: asRatio(steadyCpu, "µs"),
+  },
+];
