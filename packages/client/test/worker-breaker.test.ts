@@ -37,10 +37,10 @@ describe("the circuit breaker", () => {
   });
 
   it("gets past a run of bad messages, which then use up their attempts", async () => {
-    const worker = await startDown([...texts("bad", 100), "good"]);
+    const worker = await startDown([...texts("bad", 100), ...texts("good", 4)]);
     worker.isDown = false;
     await worker.advance(60_000);
-    expect(worker.handled).toEqual(["good/1"]);
+    expect(worker.handled).toEqual(texts("good", 4).map((value) => `${value}/1`));
     expect(worker.connection.acked.at(-1)).toBe("1:0");
   });
 

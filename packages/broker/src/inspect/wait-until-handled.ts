@@ -16,7 +16,7 @@ export interface WaitUntilHandledOptions {
   /** Measured on the system clock. Default: 10 000. */
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** False lets retry delays pass in real time. Default: true. */
+  /** False lets retry delays pass in real time. Default: true, unless they add up to less than 5 seconds. */
   readonly skipDelays?: boolean | undefined;
 }
 
@@ -40,7 +40,7 @@ export async function waitUntilHandled(
   core: InspectedCore,
   name: TopicName,
   subscription: string | undefined,
-  { timeoutMs = 10_000, signal, skipDelays = true }: WaitUntilHandledOptions,
+  { timeoutMs = 10_000, signal, skipDelays }: WaitUntilHandledOptions,
 ): Promise<void> {
   const topic = new TopicView(core, name);
   const skip = delaySkipper();
@@ -54,7 +54,7 @@ export async function waitUntilHandled(
     // A non-persistent message is counted nowhere until the worker has read it from its socket.
     const isCertain = topic.isPersistent || unfinished?.length === 0;
     unfinished = names.map((each) => progressOf(core, topic, each)).filter(({ backlog }) => backlog !== 0);
-    if (skipDelays) skip(unfinished);
+    if (skipDelays ?? !unfinished.every(hasShortRetries)) skip(unfinished);
     return isCertain && unfinished.length === 0 ? true : undefined;
   };
   const describe = (): string =>
@@ -107,6 +107,11 @@ function delaySkipper(): (unfinished: readonly Progress[]) => void {
       for (const topic of skippable) topic.skipDelays(subscription);
     }
   };
+}
+
+/** A test that has shortened the delays may rely on them. */
+function hasShortRetries({ workers }: Progress): boolean {
+  return workers.length > 0 && workers.every(({ retriesMs }) => retriesMs < 5000);
 }
 
 function describeProgress({ subscription, backlog }: Progress): string {

@@ -57,9 +57,10 @@ export async function createWorker(
   });
   scheduler.pause();
   const options = resolveWorkerConsumer(consumerOptionsOf(plan, scheduler), random);
-  if (client !== undefined && scheduler.crashGuard !== undefined) await scheduler.crashGuard.open(client, signal);
+  if (client !== undefined && scheduler.protections.crashGuard !== undefined)
+    await scheduler.protections.crashGuard.open(client, signal);
   const consumer = await createConsumer(options, context, signal).catch((error: unknown) => {
-    void scheduler.crashGuard?.close();
+    void scheduler.protections.crashGuard?.close();
     throw explainSubscribeError(error, plan.options, plan.label);
   });
   const state = reports.watch(consumer);
@@ -210,7 +211,7 @@ class ConsumerWorker implements Worker, Closable {
     // What is still running has had its time.
     void consumer.stopListener?.(0);
     await consumer.close();
-    await this.#parts.scheduler.crashGuard?.close();
+    await this.#parts.scheduler.protections.crashGuard?.close();
     this.#closed.resolve();
   }
 }

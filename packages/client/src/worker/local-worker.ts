@@ -1,5 +1,6 @@
 import { type LocalWorker, localWorkers } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
+import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { fullName } from "../consumer/options/topic-selection.ts";
 import type { Closable } from "../core/client-context.ts";
 import type { HandlingPlan } from "./consumer-options.ts";
@@ -12,7 +13,11 @@ export function addLocalWorker(
 ): void {
   const { topic, topics = topic === undefined ? [] : [topic] } = plan.consumer as { topic?: string; topics?: string[] };
   const { name: consumerName, subscription, ended } = consumer as Consumer<unknown> & Closable;
-  const worker = { ...scheduler, consumerName, subscription, topics: topics.map(fullName) };
+  const { retry } = plan.options;
+  let retriesMs = 0;
+  for (let count = 1; count < Math.min(retry.maxAttempts, 100); count++)
+    retriesMs += redeliveryDelayMs(retry, count - 1);
+  const worker = { ...scheduler, consumerName, subscription, topics: topics.map(fullName), retriesMs };
   localWorkers().add(worker);
   void ended.then(() => localWorkers().delete(worker));
 }

@@ -18,11 +18,7 @@ import { Lanes } from "./lanes.ts";
 import { addLocalWorker } from "./local-worker.ts";
 import { MessageBatches } from "./message-batches.ts";
 import { ABANDONED, DUPLICATE, isFinal, type Outcome } from "./outcome.ts";
-import { CircuitBreaker } from "./protection/circuit-breaker.ts";
-import { CrashGuard } from "./protection/crash-guard.ts";
-import { PrefetchReturn } from "./protection/prefetch-return.ts";
-import { SoloRuns } from "./protection/solo-runs.ts";
-import { WorkSharing } from "./protection/work-sharing.ts";
+import { Protections } from "./protection/protections.ts";
 import type { RateLimit } from "./rate-limit.ts";
 import { RunningCall, StoppingError } from "./running-call.ts";
 import { Settlement, type SettlementServices } from "./settlement.ts";
@@ -57,12 +53,8 @@ const current: AsyncLocalStorage<Call> = new AsyncLocalStorage();
  */
 export class Scheduler implements MessageTaker {
   readonly keepsOrder: boolean;
-  /** Set with `maxCrashes`. The scheduler's owner opens and closes it. */
-  readonly crashGuard: CrashGuard | undefined;
-  readonly #soloRuns: SoloRuns;
-  readonly #breaker: CircuitBreaker | undefined;
-  readonly #prefetch: PrefetchReturn | undefined;
-  readonly #sharing: WorkSharing | undefined;
+  /** The scheduler's owner opens and closes their crash guard. */
+  readonly protections: Protections;
   readonly #plan: HandlingPlan;
   readonly #services: SchedulerServices;
   readonly #clock: Clock;
@@ -96,26 +88,29 @@ export class Scheduler implements MessageTaker {
     this.#settlement = new Settlement(plan, services);
     this.#held = this.#settlement.held;
     const workload = { held: this.#held, lanes: this.#lanes, calls: this.#calls };
-    const { circuitBreaker, maxCrashes, shareWork } = plan.options;
     this.#limits = new HeldLimits(plan, workload, services.clock, this.#advance);
-    this.#soloRuns = SoloRuns.of(services.client, services.clock);
-    if (PrefetchReturn.suits(plan)) this.#prefetch = new PrefetchReturn(plan, workload, services.clock, this.#advance);
-    if (maxCrashes !== undefined) this.crashGuard = new CrashGuard(plan, workload, services, this.#advance);
-    if (shareWork)
-      this.#sharing = new WorkSharing(plan, workload, services.clock, this.#queued, this.#shareQueuedBatches);
-    this.#breaker =
-      circuitBreaker &&
-      new CircuitBreaker(circuitBreaker, services, {
-        maxAttempts: plan.options.retry.maxAttempts,
-        isBlocked: () => {
-          const isFull = plan.options.ordering === "topic" || this.#limits.areReached();
-          return this.#ready.length === 0 && (this.#lanes.queued > 0 || (isFull && this.#queued() > 0));
-        },
-        retry: (jobs) => {
-          for (const job of jobs.filter(isWaiting)) this.#queue(job);
-          queueMicrotask(this.#advance);
-        },
-      });
+    this.protections = new Protections(plan, services, {
+      ...workload,
+      times: this.#times,
+      maxAttempts: plan.options.retry.maxAttempts,
+      advance: this.#advance,
+      queued: this.#queued,
+      accepts: (next) => !this.#isPaused && this.#drain === undefined && this.#accepts(next),
+      shareQueued: (accepts) => this.#takeSurplus(accepts),
+      share: (job) => this.#share(job),
+      isBlocked: () => {
+        const isFull = plan.options.ordering === "topic" || this.#limits.areReached();
+        return this.#ready.length === 0 && (this.#lanes.queued > 0 || (isFull && this.#queued() > 0));
+      },
+      retry: (jobs) => {
+        for (const job of jobs.filter(isWaiting)) this.#queue(job);
+        queueMicrotask(this.#advance);
+      },
+      runNext: (job) => {
+        for (const jobs of [[job] as const, ...this.#ready.drain()]) this.#ready.push(jobs);
+        this.#advance();
+      },
+    });
     if (plan.batch === undefined) return;
     this.#batches = new MessageBatches(plan.batch, services.clock, services.rate, (jobs) => {
       this.#ready.push(jobs);
@@ -152,7 +147,7 @@ export class Scheduler implements MessageTaker {
       skipDelays: () => this.#skipDelays(),
     });
     this.#source = { incoming, consumer, isWatched: false };
-    if (this.#breaker !== undefined) this.#services.statistics.breaker = "closed";
+    if (this.protections.breaker !== undefined) this.#services.statistics.breaker = "closed";
     this.#advance();
   }
 
@@ -186,9 +181,7 @@ export class Scheduler implements MessageTaker {
     const drain = this.#drain ?? new Drain(this.#plan, this.#clock, this.#lanes, this.#held, this.#times);
     this.#drain = drain;
     drain.limitTo(this.#isPaused || this.isInHandler ? 0 : timeoutMs);
-    this.#breaker?.endConfirmation();
-    this.#prefetch?.stop();
-    this.crashGuard?.clearCounts();
+    this.protections.onDraining();
     this.#source?.consumer.pause();
     for (const job of this.#held.jobs) if (job.state === "delayed" && job.needsCopy) this.#delay(job);
     this.#advance();
@@ -233,9 +226,9 @@ export class Scheduler implements MessageTaker {
     if (this.#isAdvancing) return;
     this.#isAdvancing = true;
     try {
-      if (this.#drain === undefined) this.#prefetch?.advance();
-      else if (this.#breaker?.isOpen) {
-        if (this.#drain.hasTime()) this.#shareStartedBatches();
+      if (this.#drain === undefined) this.protections.prefetch?.advance();
+      else if (this.protections.breaker?.isOpen) {
+        if (this.#drain.hasTime()) this.protections.shareStartedBatches();
         this.#drain.limitTo(0);
       }
       do {
@@ -271,23 +264,6 @@ export class Scheduler implements MessageTaker {
   readonly #queued = (): number =>
     [...(this.#source?.incoming.partitions() ?? [])].reduce((sum, { queuedMessages }) => sum + queuedMessages, 0);
 
-  readonly #shareQueuedBatches = (): void => {
-    if (this.#isPaused || this.#drain !== undefined || this.#breaker?.isOpen) return;
-    this.#takeSurplus((next) => receivedEntryOf(next).batchSize > 1 && this.#accepts(next));
-    this.#advance();
-  };
-
-  /** Completes the batches that cannot finish here, so that their finished messages are not redelivered. */
-  #shareStartedBatches(): void {
-    const { subscriptionType, retry } = this.#plan.options;
-    if (subscriptionType !== "Shared" || retry.mode !== "retryTopic") return;
-    for (const job of this.#held.jobs) {
-      const isIdle = job.attempt > 0 && (job.state === "waiting" || job.state === "delayed");
-      if (isIdle && job.entry.hasProgress) this.#share(job);
-    }
-    this.#takeSurplus((next) => this.#held.entryOf(next)?.hasProgress === true);
-  }
-
   #takeSurplus(accepts: (next: Message<unknown>) => boolean): void {
     if (this.#source === undefined) return;
     const { incoming, consumer } = this.#source;
@@ -301,7 +277,7 @@ export class Scheduler implements MessageTaker {
   get #hasRoom(): boolean {
     const { options, batch } = this.#plan;
     // Without `ordering`, an inline retry keeps its slot, so that later messages wait.
-    if (!this.keepsOrder && options.retry.mode === "inline" && !this.#breaker?.isOpen) {
+    if (!this.keepsOrder && options.retry.mode === "inline" && !this.protections.breaker?.isOpen) {
       const unneeded = this.#drain ? this.#held.jobs.filter(({ entry }) => !entry.isUnderWay).length : 0;
       if (this.#held.count - unneeded >= activeMessagesOf(this.#plan)) return false;
     }
@@ -314,15 +290,14 @@ export class Scheduler implements MessageTaker {
     // A partition's receiver queue serves as its lane, so a blocked partition cannot crowd out the others.
     if (this.#plan.options.ordering === "topic" && this.#lanes.get(next.topic) !== undefined) return false;
     if (this.#drain !== undefined) return this.#held.entryOf(next)?.isUnderWay === true;
-    if (this.#prefetch?.holdsBack(next)) return false;
+    if (this.protections.prefetch?.holdsBack(next)) return false;
     return !this.#limits.areReached() || this.#held.entryOf(next) !== undefined;
   };
 
   #add(job: Job): void {
     const { ackTimeoutMs } = this.#plan.consumer;
     this.#services.statistics.held += 1;
-    this.crashGuard?.onTaken(job);
-    if (this.#sharing?.splitsAtOnce(job, this.#times.isKnown ? this.#times.nextMs : undefined)) job.isSurplus = true;
+    this.protections.onTaken(job);
     if (ackTimeoutMs) job.entry.partition.incoming.setAside(job.received);
     const earlier = this.keepsOrder && job.lane !== undefined ? undefined : this.#held.earlierDeliveryOf(job);
     // An ack timeout asks for a second call while the first one is running.
@@ -353,7 +328,7 @@ export class Scheduler implements MessageTaker {
     this.#clock.clearTimeout(job.timer);
     void this.#await(job, this.#settlement.share(job), () => {
       if (job.isSettled || job.entry.isRevoked) return this.#drop(job);
-      this.#sharing?.onPublishFailed();
+      this.protections.sharing?.onPublishFailed();
       this.#enqueue(job);
     });
   }
@@ -375,7 +350,7 @@ export class Scheduler implements MessageTaker {
         job.scope = newScope();
       });
     }
-    const outcome = this.crashGuard?.screen(job) ?? this.#services.dispatch.screen(job.message);
+    const outcome = this.protections.crashGuard?.screen(job) ?? this.#services.dispatch.screen(job.message);
     if (outcome === undefined) this.#makeReady(job);
     else this.#screen(job, outcome);
   }
@@ -392,19 +367,12 @@ export class Scheduler implements MessageTaker {
 
   #makeReady(job: Job): void {
     job.state = "waiting";
-    if (!this.#breaker?.keeps(job)) this.#queue(job);
-  }
-
-  #startSolo(job: Job): void {
-    job.isSuspect = true;
-    for (const jobs of [[job] as const, ...this.#ready.drain()]) this.#ready.push(jobs);
-    this.#advance();
+    if (!this.protections.breaker?.keeps(job)) this.#queue(job);
   }
 
   #queue(job: Job): void {
-    const soloRun = this.crashGuard?.planSoloRun(job);
-    if (soloRun !== undefined) this.#soloRuns.request(job, this.#startSolo.bind(this, job), soloRun);
-    else if (this.#batches === undefined) this.#ready.push([job]);
+    if (this.protections.requestSoloRun(job)) return;
+    if (this.#batches === undefined) this.#ready.push([job]);
     else this.#batches.add(job, job.attempt > 1 || job.isSuspect);
   }
 
@@ -429,9 +397,7 @@ export class Scheduler implements MessageTaker {
       diagnostics: undefined,
     };
     this.#calls.push(call);
-    this.#soloRuns.onCallStarted();
-    this.#breaker?.onCallStarted(call);
-    this.#sharing?.onCallStarted(jobs.length);
+    this.protections.onCallStarted(call);
     for (const job of jobs) {
       job.state = "running";
       job.dueAtMs = undefined;
@@ -453,8 +419,7 @@ export class Scheduler implements MessageTaker {
   };
 
   #isAllowed(jobs: Jobs): boolean {
-    if (this.#breaker?.allowsCall === false || !this.#soloRuns.allows(jobs[0], this.#advance)) return false;
-    return this.#drain !== undefined || this.crashGuard?.allows(jobs) !== false;
+    return this.protections.allowsCall(jobs, this.#drain !== undefined);
   }
 
   #isWithinRate(jobs: Jobs): boolean {
@@ -520,10 +485,7 @@ export class Scheduler implements MessageTaker {
       "reason" in outcome ? outcome : undefined,
     );
     this.#times.add(nowMs - running.startedAtMs, jobs[0].attempt > 1);
-    this.#prefetch?.onCallEnded(nowMs, nowMs - running.startedAtMs, this.#times.nextMs);
-    this.#breaker?.onCallEnded(call, outcome);
-    this.crashGuard?.onCallEnded(call);
-    this.#soloRuns.onCallEnded(running);
+    this.protections.onCallEnded(call, outcome, nowMs);
     let settled: Promise<void> | undefined;
     for (const job of jobs) {
       if (this.#plan.consumer.ackTimeoutMs) {
@@ -541,10 +503,7 @@ export class Scheduler implements MessageTaker {
       }
     }
     remove(this.#calls, call);
-    const openedAtMs = this.#breaker?.openedAtMs;
-    if (openedAtMs !== undefined && outcome.kind === "failed" && this.#prefetch?.onFailing(openedAtMs)) {
-      void settled?.then(() => this.#shareStartedBatches());
-    }
+    if (outcome.kind === "failed") this.protections.onFailed(settled);
     this.#advance();
     return settled;
   }
@@ -561,7 +520,7 @@ export class Scheduler implements MessageTaker {
   }
 
   #conclude(job: Job, outcome: Outcome): Promise<void> | undefined {
-    const breaker = this.#breaker;
+    const breaker = this.protections.breaker;
     if (breaker === undefined || outcome.kind !== "failed") return this.#settlement.conclude(job, outcome);
     const conclude = (): Promise<void> | undefined =>
       this.#settlement.conclude(job, breaker.excusesFailures ? { ...outcome, isExcused: true } : outcome);
@@ -578,7 +537,7 @@ export class Scheduler implements MessageTaker {
   }
 
   #onSettled(job: Job): void {
-    this.crashGuard?.onSettled(job);
+    this.protections.crashGuard?.onSettled(job);
     if (job.isSettled) this.#release(job);
     else if (job.dueAtMs === undefined) {
       // The handler settles the message later.
@@ -591,7 +550,7 @@ export class Scheduler implements MessageTaker {
 
   #skipDelays(): void {
     const nowMs = this.#clock.monotonicNow();
-    this.#breaker?.skipDelays();
+    this.protections.breaker?.skipDelays();
     this.#settlement.attempts.clearDelays();
     for (const { incoming } of this.#held.partitions.values()) incoming.skipNegativeAckDelays?.();
     for (const job of this.#held.jobs) {
@@ -620,7 +579,7 @@ export class Scheduler implements MessageTaker {
 
   #drop(job: Job): void {
     this.#clock.clearTimeout(job.timer);
-    this.crashGuard?.onSettled(job);
+    this.protections.crashGuard?.onSettled(job);
     this.#settlement.abandon(job);
     this.#release(job);
   }
@@ -645,7 +604,7 @@ export class Scheduler implements MessageTaker {
     for (const timer of [this.#rateTimer, this.#sliceTimer]) this.#clock.clearTimeout(timer);
     this.#rateTimer = this.#sliceTimer = undefined;
     this.#limits.stopTimer();
-    for (const part of [this.#breaker, this.#prefetch, this.#sharing]) part?.stop();
+    this.protections.stop();
     this.#sliceEndMs = Number.POSITIVE_INFINITY;
     drain.limitTo(0);
     drain.ended.resolve();

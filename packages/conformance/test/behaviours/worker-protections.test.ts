@@ -9,6 +9,7 @@ import { Schema } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { backlogOf } from "../../src/suite/backlog.ts";
+import { eventually } from "../../src/suite/eventually.ts";
 import { onProfile } from "../../src/suite/on-each-broker.ts";
 import { instances, SOON, send, untilHandled } from "./worker-instances.ts";
 
@@ -34,7 +35,12 @@ onProfile("protections", "defaults", (behaviour) => {
             handled.push(value);
           });
           await expect.poll(() => handled.toSorted(), SOON).toEqual(good);
-          await expect.poll(() => backlogOf(context, `${context.topic}-s-DLQ`, "s"), SOON).toBe(bad.length);
+          // Only other messages' success shows that the outage is over.
+          const producer = await context.connect().createProducer({ topic: context.topic, schema: Schema.string });
+          await eventually(async () => {
+            await producer.send({ value: "more" });
+            expect(await backlogOf(context, `${context.topic}-s-DLQ`, "s")).toBe(bad.length);
+          });
           await untilHandled(context);
         },
       );

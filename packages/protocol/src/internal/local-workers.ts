@@ -4,6 +4,8 @@ export interface LocalWorker {
   readonly subscription: string;
   /** Full names. Empty for a pattern. */
   readonly topics: readonly string[];
+  /** The sum of a message's retry delays, for at most 100 attempts. */
+  readonly retriesMs: number;
   isCallingHandler(): boolean;
   /** Counts the messages that it has received and not finished. */
   pendingMessages(): number;
