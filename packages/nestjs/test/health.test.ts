@@ -89,6 +89,26 @@ it.each(["retryTopic", "nack"] as const)("reports a failed %s worker until it is
   expect(await unhealthy()).toEqual([]);
 });
 
+it("is not ready without its retry topic, and then gets the retries that it has missed", async () => {
+  const topic = pulsar.topic();
+  const retryTopic = `${topic}-s-RETRY`;
+  const { client, server, health } = await start([topic], {
+    retry: { mode: "retryTopic", maxAttempts: 2, minDelayMs: 1 },
+  });
+  const lost = new Promise((resolve) => server.on("consumerFailed", resolve));
+  const refusal = loseTopic(retryTopic);
+  await lost;
+  await using admin = new PulsarAdmin({ serviceUrl: pulsar.webServiceUrl });
+  await admin.topics.deleteSubscription(retryTopic, "s");
+  await (await client.createProducer({ topic })).send({ value: Buffer.from("1") });
+  await expect.poll(() => pulsar.broker.topics.get(retryTopic).messages(), WAIT).toHaveLength(1);
+  expect(server.consumers).toMatchObject([{ state: "reconnecting" }]);
+  expect(await health.isHealthy()).toMatchObject({ pulsar: { status: "down" } });
+  refusal.remove();
+  await expect.poll(() => pulsar.broker.deadLetters(topic, "s"), WAIT).toHaveLength(1);
+  expect(await health.isHealthy()).toMatchObject({ pulsar: { status: "up" } });
+});
+
 it("keeps a worker ready until its last topic ends", async () => {
   const topics = [pulsar.topic(), pulsar.topic()] as const;
   const worker = await connect().createWorker({ ...idle, topics });

@@ -43,7 +43,8 @@ export class PatternTopics<T> {
       if (!this.#partitionCounts.has(topic) && !pending.has(topic)) this.#attachments.forgetIfEmpty(topic);
     }
     // A failure is reported by the topicFailed event.
-    if (retriesFailed && this.#retryTopic) this.#attachments.addTopic(this.#retryTopic, undefined).catch(() => {});
+    if (retriesFailed && this.#retryTopic)
+      this.#attachments.addTopic(this.#retryTopic, undefined, true).catch(() => {});
     for (const name of names) {
       const isActive = this.#adding.has(name) || this.#attachments.has(name);
       if (!isActive && (retriesFailed || !this.#failed.has(name))) void this.#add(name, undefined);

@@ -86,7 +86,8 @@ export class TopicAttachments<T> {
     for (const addition of additions) this.#watch(addition);
   }
 
-  addTopic(topic: string, signal: AbortSignal | undefined): Promise<void> {
+  /** @param isLater whether a new subscription starts at the first message */
+  addTopic(topic: string, signal: AbortSignal | undefined, isLater = false): Promise<void> {
     if (typeof topic === "string" && isScalable(topic)) {
       const message = "addTopic() is not supported for a scalable topic: list it in topics when you subscribe";
       return Promise.reject(new NotSupportedError(message, { topic }));
@@ -101,13 +102,13 @@ export class TopicAttachments<T> {
     return this.#addOnce(name.toString(), async () => {
       const { context, options } = this.#options;
       const request = { signal: this.#linkSignal(signal), autoCreate: options.forceTopicCreation };
-      await this.addFound(await findPartitions(name, context, request), signal);
+      await this.addFound(await findPartitions(name, context, request), signal, isLater);
     });
   }
 
   /** Subscribes to a topic whose partitions are known. A failure does not affect the other topics. */
-  async addFound(addition: TopicPartitions, signal: AbortSignal | undefined): Promise<void> {
-    await this.#addLater(addition, signal, false);
+  async addFound(addition: TopicPartitions, signal: AbortSignal | undefined, isLater = false): Promise<void> {
+    await this.#addLater(addition, signal, isLater);
     this.#watch(addition);
   }
 

@@ -1,5 +1,5 @@
 import { MessageId } from "@pulsewire/protocol";
-import { printAs, rejected, untilAborted } from "@pulsewire/protocol/internal";
+import { type Clock, isScalable, printAs, rejected, type Timer, untilAborted } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { CallOptions } from "../../options/call-options.ts";
@@ -34,6 +34,8 @@ import type { MultiTopicsConsumer, RemoveTopicOptions } from "./multi-topics-con
 import { consumerFactory, type PartitionFactory } from "./partition-factory.ts";
 import { TopicAttachments } from "./topic-attachments.ts";
 
+const RESTORE_INTERVAL_MS = 1000;
+
 /** Adds and removes topics in the background. */
 export interface TopicUpdates {
   start(): void;
@@ -57,6 +59,10 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   readonly #queue: FanInQueue<Message<T>, PartitionConsumer<T>>;
   readonly #incoming: Incoming<T>;
   readonly #options: ResolvedConsumerOptions<T>;
+  readonly #clock: Clock;
+  /** Only set for a worker, whose caller cannot add a failed topic again. */
+  readonly #retryTopic: string | undefined;
+  #restoreTimer: Timer | undefined;
   #cannotListTopics = false;
   #updates: TopicUpdates | undefined;
   #lastState: ConsumerState = "connecting";
@@ -73,6 +79,10 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   ) {
     super(options, context);
     this.#options = options;
+    this.#clock = context.clock;
+    const isRetryingWorker = options.retryEnable && takerOf(options.messageListener) !== undefined;
+    const retryTopic = isRetryingWorker ? options.deadLetterPolicy?.retryLetterTopic : undefined;
+    this.#retryTopic = retryTopic === undefined || isScalable(retryTopic) ? undefined : fullName(retryTopic);
     this.#queue = new FanInQueue(
       context.clock,
       options.autoScaledReceiverQueueSizeEnabled ? this.#onWaiting : undefined,
@@ -120,6 +130,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     this.startListener();
     this.#updates = updates;
     updates?.start();
+    this.#restoreRetryTopic();
   }
 
   get topics(): ReadonlyMap<string, ConsumerState> {
@@ -128,7 +139,25 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   protected get openState(): ConsumerState {
     if (this.#failure !== undefined) return "failed";
-    return this.#set.areAllReady && !this.#isPatternUnavailable ? "ready" : "reconnecting";
+    return this.#set.areAllReady && !this.#isPatternUnavailable && !this.#isRetryTopicLost ? "ready" : "reconnecting";
+  }
+
+  get #isRetryTopicLost(): boolean {
+    const topic = this.#retryTopic;
+    return topic !== undefined && this.#set.partitionsOf(topic).length === 0;
+  }
+
+  /** Without this, a worker would keep publishing retries that it never receives. */
+  #restoreRetryTopic(): void {
+    const topic = this.#retryTopic;
+    if (topic === undefined || !this.#isRunning || !this.#isRetryTopicLost) return;
+    this.#restoreTimer ??= this.#clock.setTimeout(() => {
+      const again = (): void => {
+        this.#restoreTimer = undefined;
+        this.#restoreRetryTopic();
+      };
+      this.attachments.addTopic(topic, undefined, true).then(again, again);
+    }, RESTORE_INTERVAL_MS);
   }
 
   /** Whether a worker's pattern has no topics because of an error, and not because none match. The next poll retries. */
@@ -333,6 +362,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   protected async shutDown(): Promise<void> {
+    this.#clock.clearTimeout(this.#restoreTimer);
     await Promise.all([this.#updates?.stop(), this.attachments.close()]);
   }
 
@@ -371,6 +401,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   #onChange(error: PulsarError | undefined): void {
     if (!this.#isOpen || this.#failure !== undefined) return;
+    this.#restoreRetryTopic();
     const { state } = this;
     if (state === this.#lastState) return;
     this.#lastState = state;
