@@ -67,6 +67,11 @@ describe("status", () => {
     expect(statusOf({ [topic]: { s: subscription(5, 0, fields) } })).toMatchObject([{ state }]);
   });
 
+  it("leaves out the crash counts of a worker that is down", () => {
+    const down = { s: subscription(2, 0, { consumers: [] }) };
+    expect(statusOf({ a: down, "pulsewire-crashes-s": down })).toMatchObject([{ topic: full("a") }]);
+  });
+
   it("finds one stalled partition among others that move", () => {
     const silent = { lastAckedTimestamp: NOW - 9 * MINUTE };
     const stuck = consumer({ consumerName: "d", address: "/[::1]:80", unackedMessages: 7, ...silent });

@@ -1,4 +1,5 @@
 // Picks the subscriptions that need a look, adds their dead letters, and puts the worst first.
+import { CRASH_TOPIC_PREFIX } from "@pulsewire/client/internal";
 import { classicNameOf } from "@pulsewire/protocol/internal";
 import { deadLetterTopicsAmong } from "../messages/dead-letter-topics.ts";
 import { COMPACTION } from "../messages/retention.ts";
@@ -17,7 +18,9 @@ export function summarize({ topics }: Snapshot, nowMs: number): SubscriptionStat
   const names = new Set(topics.keys());
   /** By dead letter topic, the subscription whose backlog was counted as dead letters. */
   const counted = new Map<string, string | undefined>();
-  const all = [...topics].flatMap(([topic, parts]) =>
+  // A crash leaves its counts unacknowledged, but they are not waiting work.
+  const shown = [...topics].filter(([topic]) => !topic.includes(`/${CRASH_TOPIC_PREFIX}`));
+  const all = shown.flatMap(([topic, parts]) =>
     subscriptionsOf(parts).map((subscription) => {
       const partitions = (parts.at(-1)?.index ?? -1) + 1;
       const deadLetterTopics = [...new Set([topic, classicNameOf(topic)])]

@@ -7,6 +7,7 @@ export { parseSniProxy, parseSocks5Proxy, readSocks5Options } from "../connectio
 export { type ProxyRoute, proxyRouteOf } from "../connection/proxy-route.ts";
 export { type ServiceTarget, tlsContextOf } from "../connection/service-target.ts";
 export { failureMessageOf, failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+export { CRASH_TOPIC_PREFIX } from "../consumer/dead-letter/retry-topics.ts";
 export { neverCloses } from "../consumer/receiving/message-listener.ts";
 export { GENERATED_NAME, temporarySubscription } from "../consumer/subscription/role-prefix.ts";
 export { requiredPrefixOf } from "../core/missing-grant.ts";
