@@ -20,7 +20,10 @@ export type PeekedMessage = Pick<
   | "eventTime"
   | "producerName"
   | "schemaVersion"
->;
+> & {
+  /** When a delayed message is due, in milliseconds since the epoch. */
+  readonly deliverAt?: number;
+};
 
 /** A missing topic has the same status as the end of the backlog, and as an empty topic. */
 const NO_MORE = /^(Message not found|Could not examine messages due to the total message is zero)$/;
@@ -93,6 +96,7 @@ function messagesOfEntry({ headers, bytes }: HttpResponse, partitionIndex: numbe
   if (header("marker-type") !== undefined || isSet("txn-aborted") || isUncommitted) return [];
   const { ledgerId, entryId } = MessageId.parse(header("message-id") ?? "");
   const [eventTime, schemaVersion] = [header("event-time"), header("base64-schema-version")];
+  const deliverAt = header("deliver-at-time");
   const entry: PeekedMessage = {
     messageId: MessageId.of({ ledgerId, entryId, partitionIndex }),
     data: bytes,
@@ -103,6 +107,7 @@ function messagesOfEntry({ headers, bytes }: HttpResponse, partitionIndex: numbe
     eventTime: eventTime === undefined ? undefined : Date.parse(eventTime),
     producerName: header("producer-name") ?? "",
     schemaVersion: schemaVersion === undefined ? undefined : Buffer.from(schemaVersion, "base64"),
+    ...(deliverAt !== undefined && { deliverAt: Date.parse(deliverAt) }),
   };
   if (header("num-batch-message") === undefined || isSet("is-encrypted")) return [entry];
   const batchSize = Number(header("num-batch-message"));

@@ -82,11 +82,19 @@ async function firstUnacknowledged(
   subscription: string,
 ): Promise<Record<"topic" | "id" | "publishTime", string>[]> {
   const peek = async ({ partition: topic }: Cursor) =>
-    (await admin.topics.peekMessages(topic, subscription, 1, { signal })).map(({ messageId, publishTime }) => {
-      // Without a batch index, "read --id" prints the whole entry, which is what "skip" discards.
-      const id = new MessageId(messageId.ledgerId, messageId.entryId, messageId.partitionIndex);
-      return { topic, id: id.toString(), publishTime: new Date(publishTime).toISOString() };
-    });
+    (await admin.topics.peekMessages(topic, subscription, 1, { signal })).map(
+      ({ messageId, publishTime, deliverAt = 0 }) => {
+        // Without a batch index, "read --id" prints the whole entry, which is what "skip" discards.
+        const id = new MessageId(messageId.ledgerId, messageId.entryId, messageId.partitionIndex);
+        if (deliverAt > Date.now()) {
+          const due = new Date(deliverAt).toISOString();
+          terminal.note(
+            `warning: ${id.toString()} is scheduled for ${due}, so it may not be stuck; "skip" discards it first`,
+          );
+        }
+        return { topic, id: id.toString(), publishTime: new Date(publishTime).toISOString() };
+      },
+    );
   // The broker creates a missing subscription for a peek, and a reader's can end at any time.
   const waiting = cursors.filter(({ stats }) => stats.msgBacklog > 0 && stats.isDurable);
   const results = await Promise.allSettled(waiting.map(peek));

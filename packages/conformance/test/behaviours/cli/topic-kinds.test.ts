@@ -68,4 +68,14 @@ onEachBroker("pulsewire gives the same results", (behaviour) => {
       120_000,
     );
   }
+
+  behaviour("when the oldest unacknowledged message is scheduled for later", async (context) => {
+    const topic = context.newTopic();
+    const producer = await context.connect().createProducer({ topic, schema: Schema.string });
+    await context.admin.topics.createSubscription(topic, "s", "earliest");
+    const due = new Date(Date.now() + 3_600_000);
+    const id = await producer.send({ value: "later", deliverAt: due.getTime() });
+    const { stderr } = await runCli(context, ["subscriptions", "show", topic, "s"]);
+    expect(stderr).toContain(`${String(id)} is scheduled for ${due.toISOString()}`);
+  });
 });
