@@ -22,7 +22,7 @@ const tags = [
 const isolated = [
   "**/test/{hostile,scale,opentelemetry}/*.test.ts",
   "**/test/**/{avro,clock,crc32c,system-clock,timers}.test.ts",
-  "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,several-addresses}.test.ts",
+  "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,opentelemetry,several-addresses}.test.ts",
   // These expect a process warning, and a process emits only a limited number for each code.
   "**/test/{client,gateway,official-input,worker}.test.ts",
   "**/test/consumer/**/{dead-letters,listener,topics-consumer}.test.ts",

@@ -13,7 +13,7 @@ async function startDown(values: string[], options: Options = {}) {
     deadLetter: false,
     ...options,
     retry: { mode: options.ordering ? "inline" : "nack", onExhausted: "ack", ...options.retry },
-    handler: (value, { attempt }) => {
+    handler: (value: string | null, { attempt }: { attempt: number }) => {
       if (state.isDown || value?.startsWith("bad")) throw new RangeError("down");
       state.handled.push(`${value}/${attempt}`);
     },

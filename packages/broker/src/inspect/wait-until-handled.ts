@@ -114,8 +114,9 @@ function hasShortRetries({ workers }: Progress): boolean {
   return workers.length > 0 && workers.every(({ retriesMs }) => retriesMs < 5000);
 }
 
-function describeProgress({ subscription, backlog }: Progress): string {
-  return `subscription ${subscription} ${backlog === undefined ? "does not exist" : `has a backlog of ${backlog}`}`;
+function describeProgress({ subscription, backlog, workers }: Progress): string {
+  const breaker = workers.some((worker) => worker.isCircuitOpen()) ? " and an open circuit breaker" : "";
+  return `subscription ${subscription} ${backlog === undefined ? "does not exist" : `has a backlog of ${backlog}${breaker}`}`;
 }
 
 function sum(counts: readonly number[]): number {

@@ -88,6 +88,20 @@ it.for(MODES)("skips a running delay, but only for its subscription and during t
   expect(attempts).toEqual([1]);
 });
 
+it("keeps the delays that a test has shortened itself", async () => {
+  await start({ retry: { minDelayMs: 10 }, handler: retryInAnHour });
+  await send(["a"]);
+  await expect(pulsar.broker.waitUntilHandled("orders", "s", { timeoutMs: 300 })).rejects.toThrow("has a backlog");
+  await pulsar.broker.waitUntilHandled("orders", "s", { skipDelays: true });
+});
+
+it("names an open circuit breaker", async () => {
+  const { attempts } = await start({ circuitBreaker: { failureThreshold: 1 } });
+  await send(["a"]);
+  await vi.waitFor(() => expect(attempts).toContain(1), POLLING);
+  await expect(pulsar.broker.waitUntilHandled("orders", "s", BRIEFLY)).rejects.toThrow("an open circuit breaker");
+});
+
 it("skips no delay while a handler is running", async () => {
   const created = new Deferred<void>();
   const handler = vi

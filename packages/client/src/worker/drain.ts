@@ -39,6 +39,8 @@ export class Drain {
   readonly ended: Deferred<void> = new Deferred();
   /** Calls that are ready but not needed. A later message of their key can change that. */
   readonly parked: Jobs[] = [];
+  /** Whether an open circuit breaker may still move the rest of its started batches to the retry topic. */
+  mayShare = true;
   readonly #plan: HandlingPlan;
   readonly #clock: Clock;
   readonly #lanes: Lanes;

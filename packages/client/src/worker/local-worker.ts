@@ -9,7 +9,7 @@ import type { HandlingPlan } from "./consumer-options.ts";
 export function addLocalWorker(
   plan: HandlingPlan,
   consumer: Consumer<unknown>,
-  scheduler: Pick<LocalWorker, "isCallingHandler" | "pendingMessages" | "skipDelays">,
+  scheduler: Pick<LocalWorker, "isCircuitOpen" | "isCallingHandler" | "pendingMessages" | "skipDelays">,
 ): void {
   const { topic, topics = topic === undefined ? [] : [topic] } = plan.consumer as { topic?: string; topics?: string[] };
   const { name: consumerName, subscription, ended } = consumer as Consumer<unknown> & Closable;

@@ -98,6 +98,7 @@ export class Scheduler implements MessageTaker {
       accepts: (next) => !this.#isPaused && this.#drain === undefined && this.#accepts(next),
       shareQueued: (accepts) => this.#takeSurplus(accepts),
       share: (job) => this.#share(job),
+      isBusy: () => this.#isPaused || this.#calls.length + this.#ready.length > 0,
       isBlocked: () => {
         const isFull = plan.options.ordering === "topic" || this.#limits.areReached();
         return this.#ready.length === 0 && (this.#lanes.queued > 0 || (isFull && this.#queued() > 0));
@@ -142,6 +143,7 @@ export class Scheduler implements MessageTaker {
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void {
     this.#services.statistics.watch(consumer);
     addLocalWorker(this.#plan, consumer, {
+      isCircuitOpen: () => this.protections.breaker?.isOpen === true,
       isCallingHandler: () => this.isCallingHandler,
       pendingMessages: () => this.#held.count + this.#queued(),
       skipDelays: () => this.#skipDelays(),
@@ -181,6 +183,7 @@ export class Scheduler implements MessageTaker {
     const drain = this.#drain ?? new Drain(this.#plan, this.#clock, this.#lanes, this.#held, this.#times);
     this.#drain = drain;
     drain.limitTo(this.#isPaused || this.isInHandler ? 0 : timeoutMs);
+    drain.mayShare &&= timeoutMs > 0;
     this.protections.onDraining();
     this.#source?.consumer.pause();
     for (const job of this.#held.jobs) if (job.state === "delayed" && job.needsCopy) this.#delay(job);
@@ -211,6 +214,7 @@ export class Scheduler implements MessageTaker {
   onRevoked(source: object, cause: Invalidation): void {
     for (const entry of this.#held.revoke(source, cause)) {
       this.#settlement.attempts.onRevoked(entry);
+      if (entry.crashKey !== undefined) this.protections.crashGuard?.clearCounts(entry.crashKey);
       for (const job of entry.jobs.filter(({ state }) => state === "waiting" || state === "delayed")) this.#drop(job);
     }
     const lost = this.#calls.filter(({ jobs }) => this.keepsOrder && jobs[0].entry.isLost);
@@ -227,10 +231,7 @@ export class Scheduler implements MessageTaker {
     this.#isAdvancing = true;
     try {
       if (this.#drain === undefined) this.protections.prefetch?.advance();
-      else if (this.protections.breaker?.isOpen) {
-        if (this.#drain.hasTime()) this.protections.shareStartedBatches();
-        this.#drain.limitTo(0);
-      }
+      else if (this.protections.breaker?.isOpen) this.#drain.limitTo(0);
       do {
         this.#take();
         if (this.#drain !== undefined) this.#park(this.#drain);
@@ -601,6 +602,11 @@ export class Scheduler implements MessageTaker {
   #endIfDrained(drain: Drain): void {
     if (this.#ready.length + this.#settling > 0 || this.#calls.some(({ isAwaited }) => isAwaited)) return;
     if (this.#held.jobs.some((job) => job.state === "delayed" && drain.needs(job))) return;
+    if (drain.mayShare && this.protections.breaker?.isOpen) {
+      drain.mayShare = false;
+      this.protections.shareStartedBatches();
+      if (this.#settling > 0) return;
+    }
     for (const timer of [this.#rateTimer, this.#sliceTimer]) this.#clock.clearTimeout(timer);
     this.#rateTimer = this.#sliceTimer = undefined;
     this.#limits.stopTimer();

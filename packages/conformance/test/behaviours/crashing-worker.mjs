@@ -21,5 +21,5 @@ else {
   Logger.overrideLogger(false);
   const server = new PulsarServer({ client, subscription: "s" });
   server.addHandler(topic, handler, true, options);
-  await server.listen(() => {});
+  server.listen(() => {});
 }

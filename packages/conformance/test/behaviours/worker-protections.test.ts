@@ -110,13 +110,13 @@ onProfile("maxCrashes", "defaults", (behaviour) => {
         await send(context, [...healthy[0], "!", ...healthy[1]], ...singly(healthy[2]));
         const handled = new Set<string>();
         let processes = 0;
-        while (processes < 6 && (await backlogOf(context, topic, "s")) > 0) {
+        while (processes < 6 && (await backlogOf(context, topic, "s")) !== 0) {
           const args = [PROGRAM, JSON.stringify({ ...settings, serviceUrl: context.broker.serviceUrl, topic })];
           const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "ignore"], timeout: 50_000 });
           const closed = once(child, "close");
           processes += 1;
           createInterface({ input: child.stdout }).on("line", (line) => handled.add(line));
-          while ((child.exitCode ?? child.signalCode) === null && (await backlogOf(context, topic, "s")) > 0)
+          while ((child.exitCode ?? child.signalCode) === null && (await backlogOf(context, topic, "s")) !== 0)
             await sleep(100);
           child.kill("SIGKILL");
           await closed;

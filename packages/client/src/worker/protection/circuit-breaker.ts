@@ -12,8 +12,9 @@ const MAX_PROBES = 32;
 /** After this time, a probe that hangs no longer holds up the next one. */
 const HUNG_PROBE_MS = 60_000;
 
-/** How long a failed last attempt waits to see whether an outage has begun. */
+/** How long a failed last attempt waits to see whether an outage has begun, and the limit while more results are due. */
 const CONFIRM_MS = 3000;
+const MAX_CONFIRM_MS = 600_000;
 
 /** Its multiples spread the probes over the failed messages. The oldest ones may be bad, and return first after a reconnect. */
 const GOLDEN_RATIO = 1.618034;
@@ -21,6 +22,8 @@ const GOLDEN_RATIO = 1.618034;
 /** What the breaker needs from its scheduler. */
 export interface BreakerHost {
   readonly maxAttempts: number;
+  /** Whether other calls are running or may be waiting to. */
+  isBusy(): boolean;
   /** Whether untried messages wait behind failed ones, and none can run. */
   isBlocked(): boolean;
   /** Queues jobs that the breaker has kept. */
@@ -56,7 +59,7 @@ export class CircuitBreaker {
   /** The messages of the streak that count towards the threshold. */
   readonly #counted: Set<string> = new Set();
   #lastFailure: Failure | undefined;
-  #confirmation: { readonly ended: Deferred<void>; readonly timer: Timer } | undefined;
+  #confirmation: { readonly ended: Deferred<void>; timer: Timer } | undefined;
   #outage: Outage | undefined;
 
   constructor(options: Resolved<CircuitBreakerOptions>, services: SettlementServices, host: BreakerHost) {
@@ -91,6 +94,7 @@ export class CircuitBreaker {
     this.#refunds.delete(id);
     if (this.#outage === undefined || !this.#failed.has(id)) return false;
     if (this.#outage.retried === job) this.#outage.retried = undefined;
+    job.retries += 1;
     this.#outage.kept.push(job);
     return true;
   }
@@ -117,9 +121,17 @@ export class CircuitBreaker {
     if (this.isOpen || !this.#streak.has(identityOf(job.received))) return undefined;
     this.#confirmation ??= {
       ended: new Deferred(),
-      timer: this.#services.clock.setTimeout(() => this.endConfirmation(), CONFIRM_MS, true),
+      timer: this.#waitForResults(MAX_CONFIRM_MS),
     };
     return this.#confirmation.ended.promise;
+  }
+
+  #waitForResults(leftMs: number): Timer {
+    const check = (): void => {
+      if (this.#confirmation === undefined || leftMs <= 0 || !this.#host.isBusy()) this.endConfirmation();
+      else this.#confirmation.timer = this.#waitForResults(leftMs - CONFIRM_MS);
+    };
+    return this.#services.clock.setTimeout(check, CONFIRM_MS, true);
   }
 
   endConfirmation(): void {
@@ -157,11 +169,12 @@ export class CircuitBreaker {
     if (this.#counted.size >= this.#options.failureThreshold) this.#open(failure);
   }
 
-  #onSuccess({ running }: Call): void {
+  #onSuccess({ running, jobs }: Call): void {
     const outage = this.#outage;
     // A call from before the outage says nothing about its end.
     if (running.startedAtMs <= (outage?.sinceMs ?? Number.NEGATIVE_INFINITY)) return;
     this.#failed.successes += 1;
+    if (jobs[0].retries === 0 && jobs[0].attempt === 1) this.#failed.newSuccesses += 1;
     if (this.#streak.size > 0) this.#endStreak();
     if (outage === undefined) return;
     this.#failed.outages += 1;

@@ -30,7 +30,7 @@ export class CrashGuard {
   readonly #workload: Workload;
   readonly #services: SettlementServices;
   readonly #onChange: () => void;
-  readonly #log: CrashLog = new CrashLog();
+  readonly #log: CrashLog = new CrashLog((error) => this.#onLogFailed(error));
   /** The entries taken since each partition's deliveries last went back. */
   readonly #passes: WeakMap<HeldPartition, { entry: HeldEntry; taken: number }> = new WeakMap();
   /** The keys of entries that need a count before the next call. */
@@ -45,6 +45,7 @@ export class CrashGuard {
   readonly #exhausted: Set<Job> = new Set();
   #startedAt: number | undefined;
   #writes = 0;
+  #warnedAtMs = Number.NEGATIVE_INFINITY;
 
   /** @param onChange called when a call that had to wait may start */
   constructor(plan: HandlingPlan, workload: Workload, services: SettlementServices, onChange: () => void) {
@@ -62,9 +63,9 @@ export class CrashGuard {
     this.#startedAt = this.#services.clock.now();
   }
 
-  /** Call when a shutdown begins, because work that it cuts off has not crashed. */
-  clearCounts(): void {
-    for (const key of this.#raised.keys()) void this.#write(key, 0);
+  /** Call at a shutdown, or with the key of an entry that is taken back. The next instance must not count a crash. */
+  clearCounts(prefix: string = ""): void {
+    for (const key of this.#raised.keys()) if (key.startsWith(prefix)) void this.#write(key, 0);
   }
 
   close(): Promise<void> {
@@ -179,16 +180,18 @@ export class CrashGuard {
     });
   }
 
-  /** Never rejects: an uncounted crash is better than a stopped worker. */
   #write(key: string, count: number): Promise<void> {
-    const { reports, statistics } = this.#services;
     if (count === 0) this.#raised.delete(key);
     else this.#raised.set(key, undefined);
-    return this.#log.write(key, count).catch((error: unknown) => {
-      if (hasCode(error, "ALREADY_CLOSED")) return;
-      const text = `could not store a count for maxCrashes: ${failureReasonOf(error)}`;
-      reports.onWarning(statistics.topic, "PULSEWIRE_WORKER_ERROR", text);
-    });
+    return this.#log.write(key, count);
+  }
+
+  #onLogFailed(error: unknown): void {
+    const { reports, statistics, clock } = this.#services;
+    if (hasCode(error, "ALREADY_CLOSED") || clock.monotonicNow() - this.#warnedAtMs < 60_000) return;
+    this.#warnedAtMs = clock.monotonicNow();
+    const text = `cannot count crashes in ${crashTopicOf(this.#plan)}: ${failureReasonOf(error)}`;
+    reports.onWarning(statistics.topic, "PULSEWIRE_WORKER_ERROR", text);
   }
 }
 

@@ -26,6 +26,12 @@ export class CrashLog {
   readonly #parts: { close(): Promise<void> }[] = [];
   #producer: Producer<Uint8Array> | undefined;
 
+  readonly #onError: (error: unknown) => void;
+
+  constructor(onError: (error: unknown) => void) {
+    this.#onError = onError;
+  }
+
   /** Reads the log to its end. Rejects like `subscribe`. */
   async open(client: CrashLogClient, topic: string, subscription: string, signal: AbortSignal): Promise<void> {
     try {
@@ -40,18 +46,17 @@ export class CrashLog {
       const reader = await client.createReader({ topic, startMessageFromRollbackDurationMs: MAX_AGE_MS }, { signal });
       this.#parts.push(reader);
       while (await reader.hasMessageAvailable({ signal })) this.#apply(await reader.readNext({ signal }));
-      // Only ends when the reader closes or fails, which the client's health check reports.
-      this.#follow(reader).catch(() => {});
+      this.#follow(reader).catch(this.#onError);
     } catch (error) {
       await this.close();
       throw error;
     }
   }
 
-  /** Resolves once the count is stored. */
+  /** Resolves once the count is stored. Never rejects: an uncounted crash is better than a stopped worker. */
   async write(key: string, count: number): Promise<void> {
     if (count === 0) this.counts.delete(key);
-    await this.#producer?.send({ key, value: Buffer.from(String(count)) });
+    await this.#producer?.send({ key, value: Buffer.from(String(count)) }).catch(this.#onError);
   }
 
   async close(): Promise<void> {

@@ -1,12 +1,13 @@
 /** Twice the messages that a scheduler can hold. */
 const MAX_MESSAGES = 20_000;
 
-/** A message that fails again after this many recoveries is a bad one. */
+/** A message that fails again after this many recoveries, or successes of new messages, is a bad one. */
 const MAX_RECOVERIES = 3;
 
 interface History {
   /** The totals at its last failure. */
   readonly successes: number;
+  readonly newSuccesses: number;
   readonly outages: number;
   readonly recoveries: number;
 }
@@ -14,6 +15,8 @@ interface History {
 /** Tells the circuit breaker which failures suggest an outage, and which a bad message. */
 export class FailedMessages {
   successes = 0;
+  /** Those of messages that had not failed before. */
+  newSuccesses = 0;
   /** Those that have ended. */
   outages = 0;
   readonly #records: Map<string, History> = new Map();
@@ -24,13 +27,13 @@ export class FailedMessages {
 
   /** Records a failure, and returns whether it suggests an outage. */
   add(id: string, isLastAttempt: boolean): boolean {
-    const { successes, outages } = this;
-    const last = this.#records.get(id) ?? { successes, outages, recoveries: 0 };
+    const { successes, newSuccesses, outages } = this;
+    const last = this.#records.get(id) ?? { successes, newSuccesses, outages, recoveries: 0 };
     const followsSuccess = last.successes !== successes;
     // The success that ended an outage may have been luck. One in normal work shows that the message is at fault.
-    const weight = last.outages === outages ? MAX_RECOVERIES : 1;
+    const weight = last.outages === outages ? MAX_RECOVERIES : Math.max(1, newSuccesses - last.newSuccesses);
     const recoveries = last.recoveries + (followsSuccess ? weight : 0);
-    this.#records.set(id, { successes, outages, recoveries });
+    this.#records.set(id, { successes, newSuccesses, outages, recoveries });
     if (this.#records.size > MAX_MESSAGES) this.#records.delete(this.#records.keys().next().value ?? "");
     // After a recovery, each message may fail once, so that good ones get a turn in between.
     return recoveries < MAX_RECOVERIES && (!followsSuccess || isLastAttempt);

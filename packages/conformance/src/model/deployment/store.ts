@@ -21,6 +21,8 @@ export interface Update {
   /** Its first `context.id`. */
   id?: string | undefined;
   position?: MessageId;
+  /** `shareWork` has sent a copy of it. */
+  isShared?: boolean;
   deadLetters: number;
   /** An instance lost it before it was safe, and the backlog has not been zero since. */
   mayRepeat: boolean;
@@ -252,7 +254,7 @@ export class Store {
   }
 
   #mayHaveCopy(update: Update): boolean {
-    return this.#program.worker.retryMode === "retryTopic" && failuresOf(update) > 0;
+    return this.#program.worker.retryMode === "retryTopic" && (update.isShared === true || failuresOf(update) > 0);
   }
 
   /** Whether its acknowledgement must have arrived. That can wait for its entry, and with ordering for earlier ones. */

@@ -8,6 +8,7 @@ import {
   type WorkerContext,
   type WorkerSettings,
 } from "@pulsewire/client";
+import { decodeMessageMetadata, readPayloadPart } from "@pulsewire/protocol";
 import { type FaultProxy, startFaultProxy } from "../../fault-proxy/fault-proxy.ts";
 import { type FrameAction, type ProxiedFrame, pass } from "../../fault-proxy/frame-hook.ts";
 import { SUBSCRIPTION } from "../client-options.ts";
@@ -309,6 +310,7 @@ export class WorkerInstance {
     if (["PRODUCER", "SEND", "SEND_RECEIPT"].includes(command.type)) this.#lastSendMs = performance.now();
     // A retry or dead letter is pending now.
     if (command.type === "SEND") void this.#sendAudit();
+    if (command.type === "SEND" && program.worker.shareWork) this.#noteSharedCopy(Buffer.from(bytes));
     if (command.type === this.cutsAt) {
       this.cutsAt = undefined;
       this.#log(`is disconnected in ${command.type}`);
@@ -339,6 +341,14 @@ export class WorkerInstance {
     // The broker has taken the partition and given it back, but a closing instance takes no redeliveries.
     else if (command.type === "ACTIVE_CONSUMER_CHANGE" && this.#state === "closing") store.lost(entries, false);
     return pass;
+  }
+
+  #noteSharedCopy(frame: Buffer): void {
+    const { metadataStart, metadataEnd } = readPayloadPart(frame, 8 + frame.readUInt32BE(4), frame.length);
+    const { properties = [] } = decodeMessageMetadata(frame, metadataStart, metadataEnd);
+    const numberIn = (name: string): number => Number(properties.find(({ key }) => key === name)?.value);
+    const update = this.#shared.store.updates[numberIn("n")];
+    if (update !== undefined && numberIn("RECONSUMETIMES") === 0) update.isShared = true;
   }
 
   #checkHeldBytes(consumers: readonly ReadonlyMap<string, number>[]): void {
