@@ -1,0 +1,152 @@
+// biome-ignore-all assist/source/organizeImports: the timers and sockets must be replaced first
+import { remoteClock, runOnVirtualTime } from "../../src/simulation/virtual-time.ts";
+import { resetNetwork } from "../../src/simulation/memory-network.ts";
+import { deepEqual, fail, ifError } from "node:assert/strict";
+import { syncBuiltinESMExports } from "node:module";
+import net from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Logger } from "@nestjs/common";
+import { EmbeddedBroker } from "@pulsewire/broker";
+import { type ProtectionOptions, PulsarClient, Schema } from "@pulsewire/client";
+import { PulsarServer } from "@pulsewire/nestjs";
+
+interface Handler extends ProtectionOptions {
+  readonly topic?: string;
+  readonly concurrency?: number;
+  readonly handlerTimeoutMs?: number;
+  /** The value is saved if this resolves while the instance is alive. */
+  readonly work: (value: string, crash: () => void) => Promise<unknown>;
+}
+
+interface Instance {
+  readonly client: PulsarClient;
+  readonly crashed: Promise<true>;
+  isHealthy(): Promise<boolean>;
+  close(): Promise<void>;
+}
+
+const schema = Schema.string;
+const ignore = (): void => {};
+
+/** Those opened since the latest instance started. */
+let sockets: net.Socket[] = [];
+const { connect } = net;
+Object.assign(net, {
+  connect(options: net.NetConnectOpts) {
+    sockets.push(connect(options));
+    return sockets.at(-1);
+  },
+});
+syncBuiltinESMExports();
+
+/** The instances of an application, with their broker and database. */
+class Service {
+  readonly saved: string[] = [];
+  readonly #deadLetters: string[] = [];
+  readonly #warnings: string[] = [];
+  readonly #client: PulsarClient;
+  readonly #serviceUrl: string;
+  readonly #isNest: boolean;
+
+  constructor(serviceUrl: string, isNest: boolean) {
+    this.#client = new PulsarClient({ serviceUrl });
+    this.#serviceUrl = serviceUrl;
+    this.#isNest = isNest;
+  }
+
+  async send(values: string[], { batchSize = 1, topic = "jobs" } = {}): Promise<void> {
+    await this.#client.subscribe({
+      topic: `${topic}-service-DLQ`,
+      subscription: "test",
+      subscriptionType: "Shared",
+      schema,
+      messageListener: ({ value }) => void this.#deadLetters.push(String(value)),
+    });
+    const batching = { batchingEnabled: batchSize > 1, batchingMaxMessages: batchSize };
+    const producer = await this.#client.createProducer({ topic, schema, blockIfQueueFull: true, ...batching });
+    await Promise.all(values.map((value) => producer.send({ value, key: value })));
+  }
+
+  async start(...handlers: Handler[]): Promise<Instance> {
+    const warn = (...parts: unknown[]): void => void this.#warnings.push(JSON.stringify(parts));
+    const logger = { debug: ignore, info: ignore, log: ignore, error: ignore, warn };
+    Logger.overrideLogger(logger);
+    sockets = [];
+    const client = new PulsarClient({ serviceUrl: this.#serviceUrl, logger });
+    const server = this.#isNest ? new PulsarServer({ client, subscription: "service" }) : undefined;
+    let isAlive = true;
+    let crash = ignore;
+    const crashed = new Promise<true>((resolve) => {
+      crash = () => {
+        if (!isAlive) return;
+        isAlive = false;
+        for (const socket of sockets) socket.destroy();
+        resolve(true);
+      };
+    });
+    for (const { topic = "jobs", work, ...given } of handlers) {
+      const options = { schema, concurrency: 1, subscription: "service", ...given };
+      const handler = async (value: string): Promise<void> => {
+        await work(value, crash);
+        if (isAlive) this.saved.push(value);
+      };
+      if (server === undefined) await client.createWorker({ ...options, topic, handler });
+      else server.addHandler(topic, handler, true, { ...options, subscriptionInitialPosition: "Earliest" });
+    }
+    if (server !== undefined) ifError(await new Promise((resolve) => server.listen(resolve)));
+    return {
+      client,
+      crashed,
+      isHealthy: async () =>
+        (await client.checkHealth()).isHealthy && (server?.consumers ?? []).every(({ state }) => state === "ready"),
+      close: async () => {
+        await server?.close();
+        await client.close({ timeoutMs: 10_000 });
+        isAlive = false;
+      },
+    };
+  }
+
+  /** Restarts an instance until it runs for two minutes, and returns the number of crashes. */
+  async supervise(...handlers: Handler[]): Promise<number> {
+    for (let crashes = 0; crashes < 20; crashes++) {
+      const { client, crashed } = await this.start(...handlers);
+      if (!(await Promise.race([crashed, sleep(120_000)]))) return crashes;
+      void client.close({ drain: false, timeoutMs: 1 }).catch(ignore);
+      await sleep(3000);
+    }
+    return fail("the instance keeps crashing");
+  }
+
+  countWarnings(code: string): number {
+    return this.#warnings.filter((warning) => warning.includes(code)).length;
+  }
+
+  expectSaved(values: string[], { deadLetters = [] as string[], mayRepeat = false } = {}): void {
+    deepEqual(
+      { saved: [...(mayRepeat ? new Set(this.saved) : this.saved)].sort(), deadLetters: this.#deadLetters.toSorted() },
+      { saved: values.toSorted(), deadLetters: deadLetters.toSorted() },
+    );
+  }
+}
+
+/** Runs on virtual time, with workers and then with NestJS. A failure sets the exit code. */
+export async function scenario(title: string, body: (service: Service) => Promise<void>): Promise<void> {
+  for (const kind of ["worker", "NestJS"]) {
+    let seed = 1;
+    Math.random = () => {
+      seed = (seed * 48_271) % 2_147_483_647;
+      return seed / 2_147_483_647;
+    };
+    resetNetwork(Math.random);
+    await runOnVirtualTime(async () => {
+      // An unfinished batch is then redelivered whole.
+      const config = { batchIndexAckEnabled: false, transactionCoordinatorEnabled: false };
+      const { serviceUrl } = await EmbeddedBroker.start({ clock: remoteClock, config });
+      await body(new Service(serviceUrl, kind === "NestJS"));
+    }, ignore).catch((error: unknown) => {
+      process.stderr.write(`${kind}: ${title}\n${(error as Error).stack}\n`);
+      process.exitCode = 1;
+    });
+  }
+}
