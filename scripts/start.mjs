@@ -1,5 +1,6 @@
 // `npm start` runs a broker and the sample apps from a fresh clone, using only Node and npm. Arguments are forwarded:
 // npm start -- --pulsar
+// `npm run outbox` runs the outbox sample instead.
 import { join } from "node:path";
 import { CommandError } from "./command-error.mjs";
 import { repository } from "./pnpm.mjs";
@@ -7,18 +8,21 @@ import { log, withProgress } from "./progress.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
 import { prepareWorkspace, throwIfInterrupted, turbo } from "./workspace.mjs";
 
-const main = join(repository, "apps", "start", "dist", "esm", "main.js");
+const app =
+  process.argv[2] === "outbox"
+    ? { name: "@pulsewire/outbox-app", main: "apps/outbox/dist/esm/demo.js", args: process.argv.slice(3) }
+    : { name: "@pulsewire/start", main: "apps/start/dist/esm/main.js", args: process.argv.slice(2) };
 
 try {
   const env = await prepareWorkspace();
-  const [file, ...args] = turbo("build", "--filter=@pulsewire/start", "--output-logs=errors-only");
+  const [file, ...args] = turbo("build", `--filter=${app.name}`, "--output-logs=errors-only");
   const build = await withProgress("building", () =>
     runCommand(file, args, { cwd: repository, env, output: "capture" }),
   );
   throwIfInterrupted();
   if (build.code !== 0) throw new CommandError(`the build failed:\n${build.output}`);
   const options = { cwd: repository, env, output: "inherit" };
-  const { code } = await runCommand(process.execPath, [main, ...process.argv.slice(2)], options);
+  const { code } = await runCommand(process.execPath, [join(repository, app.main), ...app.args], options);
   process.exitCode = code;
 } catch (error) {
   process.exitCode = interruptedCode() ?? 1;
