@@ -20,7 +20,8 @@ async function placeOrder(sql: PoolClient, order: Order): Promise<number> {
 
 /** Serves `POST /orders`. Returns a function that stops once the running requests are answered. */
 export async function startApi(pool: Pool): Promise<() => Promise<void>> {
-  const app = express();
+  // Otherwise Express sends stack traces to callers.
+  const app = express().set("env", "production");
   app.post("/orders", express.json(), async (request, response) => {
     const order = orderSchema.safeParse(request.body);
     const status = order.success ? await transaction(pool, (sql) => placeOrder(sql, order.data)) : 400;

@@ -37,7 +37,9 @@ export async function transaction<T>(pool: Pool, work: (sql: PoolClient) => Prom
   try {
     await sql.query("BEGIN");
     const result = await work(sql);
-    await sql.query("COMMIT");
+    const { command } = await sql.query("COMMIT");
+    // PostgreSQL rolls back without an error if `work` has caught a failed query.
+    if (command !== "COMMIT") throw new Error("the transaction was rolled back because one of its queries failed");
     sql.release();
     return result;
   } catch (error) {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-export const ordersTopic = "orders";
+export const ordersTopic = "placed-orders";
 
 export interface Order {
   readonly id: string;

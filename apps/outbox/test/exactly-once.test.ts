@@ -53,7 +53,9 @@ describe.skipIf(postgresFolder === undefined && !isStrict())("needs Debian's Pos
     const startTwo = (name: string) => Promise.all([start(name), start(name)]);
     const outbox = () => postgres.query("SELECT id FROM outbox");
     const backlog = async () => {
-      const response = await fetch(`http://127.0.0.1:${adminPort}/admin/v2/persistent/public/default/orders/stats`);
+      const response = await fetch(
+        `http://127.0.0.1:${adminPort}/admin/v2/persistent/public/default/placed-orders/stats`,
+      );
       const stats = (await response.json()) as { subscriptions: { billing?: { msgBacklog: number } } };
       return stats.subscriptions.billing?.msgBacklog;
     };
