@@ -68,6 +68,26 @@ for (const shareWork of [false, true]) {
   });
 }
 
+await scenario("repeats nothing of a started batch if it closes during a probe", async (service) => {
+  const work = failsIf(() => service.saved.length >= 5 && performance.now() < 40_000, 2000);
+  const options = { circuitBreaker: true, concurrency: 1, retry: { mode: "retryTopic" }, work } as const;
+  await service.send(jobs, { batchSize: 30 });
+  const first = await service.start(options);
+  await sleep(31_000);
+  await first.close();
+  await service.start(options);
+  await sleep(120_000);
+  service.expectSaved(jobs);
+});
+
+await scenario("waits for the breaker to open if failures are slow", async (service) => {
+  const work = failsIf(() => performance.now() < 60_000, 5000);
+  await service.send(jobs);
+  await service.start({ circuitBreaker: true, concurrency: 1, retry: { maxAttempts: 1 }, work });
+  await sleep(240_000);
+  service.expectSaved(jobs);
+});
+
 await scenario("does not count a shutdown as a crash", async (service) => {
   await service.send(["long"]);
   for (const uptimeMs of [5000, 5000, 5000, 130_000]) {

@@ -7,12 +7,13 @@ import net from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Logger } from "@nestjs/common";
 import { EmbeddedBroker } from "@pulsewire/broker";
-import { type ProtectionOptions, PulsarClient, Schema } from "@pulsewire/client";
+import { type ProtectionOptions, PulsarClient, type RetryOptions, Schema } from "@pulsewire/client";
 import { PulsarServer } from "@pulsewire/nestjs";
 
 interface Handler extends ProtectionOptions {
   readonly topic?: string;
   readonly concurrency?: number;
+  readonly retry?: RetryOptions;
   readonly handlerTimeoutMs?: number;
   /** The value is saved if this resolves while the instance is alive. */
   readonly work: (value: string, crash: () => void) => Promise<unknown>;
