@@ -9,7 +9,7 @@ const { values: flags } = parseArgs({
   options: {
     rows: { type: "string" },
     sides: { type: "string" },
-    rounds: { type: "string", default: "3" },
+    rounds: { type: "string", default: "9" },
     embedded: { type: "boolean", default: false },
     unprotected: { type: "boolean", default: false },
     write: { type: "boolean", default: false },

@@ -4,19 +4,28 @@ const MIN_DELETES = 1000;
  * A map that gains and loses a key per message. Once V8 has moved a Map to the old generation, its discarded tables keep
  * their values alive until a full collection, which doubles a worker's memory. So the Map is replaced now and then.
  */
-export class BusyMap<K, V> {
+export class BusyMap<K, V extends object> {
   #map: Map<K, V> = new Map();
   #deletes = 0;
+  /** One entry is kept outside the Map, because it is often the only one and then needs no hash. */
+  #key: K | undefined;
+  #value: V | undefined;
 
   get(key: K): V | undefined {
-    return this.#map.get(key);
+    if (this.#value !== undefined && key === this.#key) return this.#value;
+    return this.#map.size === 0 ? undefined : this.#map.get(key);
   }
 
   set(key: K, value: V): void {
-    this.#map.set(key, value);
+    if (this.#value === undefined ? this.#map.size === 0 : key === this.#key) {
+      this.#key = key;
+      this.#value = value;
+    } else this.#map.set(key, value);
   }
 
   delete(key: K): void {
+    if (key === this.#key) this.#value = undefined;
+    if (this.#map.size === 0) return;
     this.#map.delete(key);
     if (++this.#deletes < MIN_DELETES + 10 * this.#map.size) return;
     this.#map = new Map(this.#map);

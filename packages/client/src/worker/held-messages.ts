@@ -42,7 +42,8 @@ export class HeldMessages {
 
   laneOf(message: Message<unknown>): unknown {
     if (this.#options.ordering === "topic") return message.topic;
-    return this.#options.subscriptionType === "Key_Shared" ? keyOf(message) : undefined;
+    if (this.#options.subscriptionType !== "Key_Shared") return undefined;
+    return keyOf(classOf(message).keysOf(message as ReceivedMessage<unknown>));
   }
 
   /** Returns the entry of a queued message, if an earlier message of its batch was taken. */

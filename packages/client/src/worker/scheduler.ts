@@ -31,7 +31,7 @@ export interface Dispatch {
   /** Must end once `call` is aborted. */
   call(jobs: Jobs, call: RunningCall, settlement: Settlement): Outcome | Promise<Outcome>;
   /** Returns an outcome if the message needs no call, so it waits for neither a batch nor the rate limit. Never fails. */
-  screen(message: Message<unknown>): Outcome | undefined | Promise<Outcome | undefined>;
+  screen(message: Message<unknown>, lane: unknown): Outcome | undefined | Promise<Outcome | undefined>;
   /** Starts the batches that the dispatch is collecting itself. */
   flush?(): void;
 }
@@ -351,7 +351,7 @@ export class Scheduler implements MessageTaker {
         job.scope = newScope();
       });
     }
-    const outcome = this.protections.crashGuard?.screen(job) ?? this.#services.dispatch.screen(job.message);
+    const outcome = this.protections.crashGuard?.screen(job) ?? this.#services.dispatch.screen(job.message, job.lane);
     if (outcome === undefined) this.#makeReady(job);
     else this.#screen(job, outcome);
   }

@@ -54,9 +54,9 @@ export class WorkerDispatch implements Dispatch {
     this.#checksKeys = plan.options.ordering === "key";
   }
 
-  screen(message: Message<unknown>): Outcome | undefined {
+  screen(message: Message<unknown>, lane: unknown): Outcome | undefined {
     try {
-      if (this.#checksKeys) this.#checkKey(message);
+      if (this.#checksKeys) this.#checkKey(message, lane);
       if (message.value !== null || !message.isNull || this.#plan.allowNull) return undefined;
       throw new InvalidMessageError("the value is null: set allowNull to handle it", { topic: message.topic });
     } catch (error) {
@@ -65,9 +65,9 @@ export class WorkerDispatch implements Dispatch {
   }
 
   /** The broker routes a batch by a single key, so its other keys can be on two instances at once. */
-  #checkKey(message: Message<unknown>): void {
+  #checkKey(message: Message<unknown>, lane: unknown): void {
     const metadata = ReceivedMessage.entryOf(message)?.metadata;
-    if (metadata === undefined || message.orderingKey !== undefined) return;
+    if (metadata === undefined || lane === metadata.partitionKey || message.orderingKey !== undefined) return;
     if (message.key === undefined || message.key === metadata.partitionKey) return;
     this.#checksKeys = false;
     const { label, options } = this.#plan;

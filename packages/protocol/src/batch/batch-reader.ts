@@ -62,9 +62,18 @@ export class BatchReader {
     return this.#advance(true);
   }
 
-  /** Returns the whole metadata of a message that {@link skim} has passed. @internal */
-  static metadataAt(container: Uint8Array, metadataStart: number, payloadStart: number): SingleMessageMetadata {
-    return readSingleMessageMetadata(new ProtoReader().reset(container, metadataStart, payloadStart));
+  /** Returns the metadata of a message that {@link skim} has passed. @internal */
+  static metadataAt(
+    container: Uint8Array,
+    metadataStart: number,
+    payloadStart: number,
+    skipsProperties: boolean = false,
+  ): SingleMessageMetadata {
+    return readSingleMessageMetadata(
+      new ProtoReader().reset(container, metadataStart, payloadStart),
+      false,
+      skipsProperties,
+    );
   }
 
   #advance(skipsKeys: boolean): SingleMessageMetadata | undefined {

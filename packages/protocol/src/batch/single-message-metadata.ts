@@ -30,7 +30,11 @@ export function writeSingleMessageMetadata(
  *
  * @param skipsKeys whether to check the keys and properties without returning them, which is much faster
  */
-export function readSingleMessageMetadata(reader: ProtoReader, skipsKeys: boolean = false): SingleMessageMetadata {
+export function readSingleMessageMetadata(
+  reader: ProtoReader,
+  skipsKeys: boolean = false,
+  skipsProperties: boolean = skipsKeys,
+): SingleMessageMetadata {
   let properties: KeyValue[] | undefined;
   let partitionKey: string | undefined;
   let payloadSize: number | undefined;
@@ -45,7 +49,7 @@ export function readSingleMessageMetadata(reader: ProtoReader, skipsKeys: boolea
   while (reader.pos < reader.end) {
     const tag = reader.tag();
     if (tag === 0x18) payloadSize = reader.int32();
-    else if (skipsKeys && tag === 0x0a) skipKeyValue(reader);
+    else if (skipsProperties && tag === 0x0a) skipKeyValue(reader);
     else if (skipsKeys && (tag === 0x12 || tag === 0x3a)) reader.pos = reader.fieldEnd();
     else if (tag === 0x0a) {
       properties ??= [];

@@ -152,6 +152,16 @@ export class ReceivedMessage<T> implements Message<T> {
     return new ReceivedMessage(entry, old.#batchIndex, old.#isNull, old.#metadataStart, old.#start, old.#end);
   }
 
+  /** Faster than the getters, which decode the properties too and keep them. */
+  static keysOf<T>(message: ReceivedMessage<T>): Pick<Message<T>, "key" | "orderingKey"> {
+    if (message.#batchIndex < 0 || message.#metadata !== undefined) return message;
+    const fields = BatchReader.metadataAt(message.#entry.payload, message.#metadataStart, message.#start, true);
+    return {
+      key: fields.nullPartitionKey ? undefined : fields.partitionKey,
+      orderingKey: toBuffer(fields.orderingKey),
+    };
+  }
+
   /** Returns -1 if the message is not part of a batch. */
   static batchIndexOf<T>(message: ReceivedMessage<T>): number {
     return message.#batchIndex;
