@@ -30,7 +30,7 @@ const broker = await startBroker();
 try {
   await using admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
   const target = { serviceUrl: broker.serviceUrl, admin };
-  const { outcomes } = await measureCase(CONSUME_JSON, peers, target, { rounds: 5, seconds: 2 });
+  const { outcomes } = await measureCase(CONSUME_JSON, peers, target, { rounds: 5, seconds: 6 });
   const cells = (name: string, digits: number, figure: (outcome: Outcome) => number): string => {
     const [own = [], listener = []] = [name, name.replace("worker", "listener")].map((each) =>
       outcomes.get(each)?.map(figure),

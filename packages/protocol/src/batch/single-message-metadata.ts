@@ -29,11 +29,12 @@ export function writeSingleMessageMetadata(
  * Reads a SingleMessageMetadata up to the reader's end.
  *
  * @param skipsKeys whether to check the keys and properties without returning them, which is much faster
+ * @param skipsProperties whether to leave out properties that were checked before
  */
 export function readSingleMessageMetadata(
   reader: ProtoReader,
   skipsKeys: boolean = false,
-  skipsProperties: boolean = skipsKeys,
+  skipsProperties: boolean = false,
 ): SingleMessageMetadata {
   let properties: KeyValue[] | undefined;
   let partitionKey: string | undefined;
@@ -49,7 +50,8 @@ export function readSingleMessageMetadata(
   while (reader.pos < reader.end) {
     const tag = reader.tag();
     if (tag === 0x18) payloadSize = reader.int32();
-    else if (skipsProperties && tag === 0x0a) skipKeyValue(reader);
+    else if (skipsKeys && tag === 0x0a) skipKeyValue(reader);
+    else if (skipsProperties && tag === 0x0a) reader.pos = reader.fieldEnd();
     else if (skipsKeys && (tag === 0x12 || tag === 0x3a)) reader.pos = reader.fieldEnd();
     else if (tag === 0x0a) {
       properties ??= [];
