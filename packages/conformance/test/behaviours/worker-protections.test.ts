@@ -132,6 +132,26 @@ onProfile("maxCrashes", "defaults", (behaviour) => {
     );
   }
 
+  for (const partitions of [0, 2]) {
+    behaviour(`starts after the broker has unloaded its counts (${partitions} partitions)`, async (context) => {
+      const { topic, admin } = context;
+      const counts = topic.replace(/[^/]+$/, "pulsewire-crashes-s");
+      await admin.declareTopics([
+        { topic, subscriptions: ["s"] },
+        { topic: counts, partitions },
+      ]);
+      const handled: string[] = [];
+      for (const value of ["a", "b", "c"]) {
+        await send(context, [value]);
+        const worker = await instances["a worker"](context, { maxCrashes: 3 }, (each) => handled.push(each));
+        await untilHandled(context);
+        await worker.close();
+        await admin.topics.unload(counts);
+      }
+      expect(handled).toEqual(["a", "b", "c"]);
+    });
+  }
+
   behaviour("stores little for a backlog, and nothing in steady work", async (context) => {
     const { topic, connect, admin } = context;
     const producer = await connect().createProducer({ topic, schema: Schema.string, batchingEnabled: false });

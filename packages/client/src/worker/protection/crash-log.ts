@@ -6,6 +6,10 @@ import type { Producer } from "../../producer/producer.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import type { Reader } from "../../reader/reader.ts";
 import type { ReaderOptions } from "../../reader/reader-options.ts";
+import { hasCode } from "../../util/has-code.ts";
+
+/** The broker may delete a record that it has just announced, which must not hold up the start. */
+const READ_TIMEOUT_MS = 3000;
 
 /** Limits what a start reads in a namespace with long retention. */
 const MAX_AGE_MS = 7 * 24 * 3_600_000;
@@ -45,7 +49,7 @@ export class CrashLog {
       this.#parts.push(this.#producer);
       const reader = await client.createReader({ topic, startMessageFromRollbackDurationMs: MAX_AGE_MS }, { signal });
       this.#parts.push(reader);
-      while (await reader.hasMessageAvailable({ signal })) this.#apply(await reader.readNext({ signal }));
+      await this.#catchUp(reader, signal);
       this.#follow(reader).catch(this.#onError);
     } catch (error) {
       await this.close();
@@ -62,6 +66,15 @@ export class CrashLog {
   async close(): Promise<void> {
     this.#producer = undefined;
     await Promise.allSettled(this.#parts.splice(0).map((part) => part.close()));
+  }
+
+  async #catchUp(reader: Reader<Uint8Array>, signal: AbortSignal): Promise<void> {
+    try {
+      while (await reader.hasMessageAvailable({ signal }))
+        this.#apply(await reader.readNext({ signal, timeoutMs: READ_TIMEOUT_MS }));
+    } catch (error) {
+      if (!hasCode(error, "TIMEOUT")) throw error;
+    }
   }
 
   async #follow(reader: Reader<Uint8Array>): Promise<void> {

@@ -57,15 +57,20 @@ onEachBroker(
           { topic: `${namespace}/mails-mailer-DLQ`, subscriptions: ["mailer"] },
         ]);
         const properties = { REAL_TOPIC: `persistent://${namespace}/mails` };
+        const ids: string[] = [];
         for (const name of ["orders-partition-2", "mails-mailer-DLQ"]) {
           const producer = await context
             .connect()
             .createProducer({ topic: `${namespace}/${name}`, schema: Schema.string });
-          for (const value of ["a", "b", "c"]) await producer.send({ value, properties });
+          for (const value of ["a", "b", "c"]) ids.push(String(await producer.send({ value, properties })));
         }
         const stdout = await runPage(context, "docs/incident.md", (commands) =>
-          commands.replace("public/default", namespace).replace(/\b(orders|mails)\b/g, `${namespace}/$1`),
+          commands
+            .replace("12:345:2", String(ids[0]))
+            .replace("public/default", namespace)
+            .replace(/\b(orders|mails)\b/g, `${namespace}/$1`),
         );
+        expect(stdout).toContain(`"oldest":"${ids[0]}"`);
         expect(stdout).toMatch(/"deadLetters":3.*"dryRun":true.*"replayed":1.*"replayed":2/s);
       },
       180_000,
