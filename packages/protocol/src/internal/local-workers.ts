@@ -1,4 +1,4 @@
-/** What the embedded broker's `waitUntilHandled` needs from a worker or NestJS consumer in the same process. */
+/** A worker or NestJS consumer in this process, for `waitUntilHandled` of the embedded broker. */
 export interface LocalWorker {
   readonly consumerName: string;
   readonly subscription: string;

@@ -19,7 +19,7 @@ const MAX_CONFIRM_MS = 600_000;
 /** Its multiples spread the probes over the failed messages. The oldest ones may be bad, and return first after a reconnect. */
 const GOLDEN_RATIO = 1.618034;
 
-/** What the breaker needs from its scheduler. */
+/** The scheduler, as the breaker uses it. */
 export interface BreakerHost {
   readonly maxAttempts: number;
   /** Whether other calls are running or may be waiting to. */

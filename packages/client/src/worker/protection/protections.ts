@@ -13,7 +13,7 @@ import { WorkSharing } from "./work-sharing.ts";
 
 type Accepts = (next: Message<unknown>) => boolean;
 
-/** What the protections see of their scheduler, and may ask of it. */
+/** The scheduler state and operations that the protections use. */
 interface Host extends Workload, BreakerHost {
   readonly times: CallTimes;
   readonly advance: () => void;
