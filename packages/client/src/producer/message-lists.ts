@@ -1,7 +1,7 @@
 import { AsyncResource } from "node:async_hooks";
 import type { MessageId } from "@pulsewire/protocol";
 import { Deferred, onAbort, queueMicrotask, reasonOf } from "@pulsewire/protocol/internal";
-import { PulsarError, SendManyError } from "../errors.ts";
+import { SendManyError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import type { SendTarget } from "./send-target.ts";
@@ -46,8 +46,6 @@ export class MessageLists {
   readonly #paused: Map<MessageList, AsyncResource> = new Map();
   #isResumeDue = false;
   #isSubmitting = false;
-  /** The latest error with which a queue rejected all its messages. */
-  #lastQueueError: unknown;
 
   constructor(topic: string, target: SendTarget, submit: Submit) {
     this.#topic = topic;
@@ -150,11 +148,6 @@ export class MessageLists {
   #onFailed(list: MessageList, index: number, error: unknown): void {
     if (hasSettled(list, index)) return;
     list.errors.set(index, error);
-    if (error !== this.#lastQueueError && error !== list.options?.signal?.reason && failsWholeQueue(error)) {
-      this.#lastQueueError = error;
-      // As with blocked sends, no message may be stored behind the failed ones.
-      this.rejectAll(error);
-    }
     this.#onSettled(list);
   }
 
@@ -213,11 +206,6 @@ export class MessageLists {
     const text = `${errors.size} of ${messages.length} messages failed, the first at index ${first}: ${reasonOf(cause)}`;
     return new SendManyError(text, { topic: this.#topic, producerName: this.#target.name, cause, results });
   }
-}
-
-function failsWholeQueue(error: unknown): boolean {
-  if (!PulsarError.isPulsarError(error)) return false;
-  return error.code === "TIMEOUT" || error.serverError === "ProducerBlockedQuotaExceededException";
 }
 
 /** An aborted message gets a second result if it was already on its way. */

@@ -10,7 +10,7 @@ import {
 import { onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { SessionStateName } from "../core/client-context.ts";
-import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
+import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { registerSchema, requestAfterRejection } from "../schema/register-schema.ts";
 import { Session } from "../session/session.ts";
@@ -88,6 +88,8 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
       await this.#session.open(signal);
     } catch (error) {
       this.#hasFailed = hasCode(error, "TOPIC_TERMINATED");
+      // A start that times out rejects with its last retryable error.
+      if (PulsarError.isPulsarError(error) && error.retryable) this.#reportQueueFailure(error);
       void this.stop(error);
       throw error;
     }
@@ -215,7 +217,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   #onSendTimeout(): void {
     const message = `timed out after ${this.#settings.options.sendTimeoutMs} ms waiting for a send receipt`;
     const error = new TimeoutError(message, { topic: this.topic, producerName: this.name });
-    this.#settings.onQueueFailed?.(error);
+    this.#settings.onQueueFailed(error);
     this.#pipeline.onTimeout(error);
     this.#transactionalSends?.rejectAll(error);
   }
@@ -327,8 +329,13 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   onAttemptFailed(error: PulsarError): void {
     // The producer_exception policy. With producer_request_hold (ProducerBlockedQuotaExceededError) messages keep waiting.
     if (error.serverError !== "ProducerBlockedQuotaExceededException") return;
-    if (this.#pipeline.oldestMs < Number.POSITIVE_INFINITY) this.#settings.onQueueFailed?.(error);
+    this.#reportQueueFailure(error);
     this.#pipeline.failPending(error);
+  }
+
+  /** An empty queue leaves no gap. */
+  #reportQueueFailure(error: PulsarError): void {
+    if (this.#pipeline.oldestMs < Number.POSITIVE_INFINITY) this.#settings.onQueueFailed(error);
   }
 
   onFailed(error: PulsarError): void {

@@ -41,8 +41,8 @@ export interface TargetSettings<T> {
   readonly onState: (state: "ready" | "reconnecting", error?: PulsarError) => void;
   /** Reports that a blocked message has been accepted, so there may be room for more. */
   readonly onRoom: () => void;
-  /** Reports that a partition has rejected all its messages. A paused list may hold later ones for it. */
-  readonly onQueueFailed?: (error: PulsarError) => void;
+  /** Reports that a timeout or a backlog quota fails a whole queue. No waiting message may be stored behind that gap. */
+  readonly onQueueFailed: (error: PulsarError) => void;
   /** Reports that the target can never send again. */
   readonly onFailed: (error: PulsarError) => void;
 }

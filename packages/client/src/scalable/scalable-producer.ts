@@ -78,8 +78,8 @@ export class ScalableProducer<T> implements SendTarget {
   #layout: Layout;
   /** Set while messages are held. Resolving it ends the wait for a new layout. */
   #switching: Deferred<void> | undefined;
-  /** The latest timeout of a segment's producer, which rejects all its messages with it. */
-  #lastTimeout: unknown;
+  /** Set when a segment's queue fails. The waiting messages are rejected after its oldest one. */
+  #queueError: PulsarError | undefined;
   /** Pending flushes. They also apply to messages that are still blocked or held. */
   #flushes = 0;
   #isFlushDue = false;
@@ -274,10 +274,7 @@ export class ScalableProducer<T> implements SendTarget {
   #onRejected(send: Send, error: unknown): void {
     if (this.#stopped !== undefined || !this.#isGone(error)) {
       this.#reject(send, error);
-      if (error === this.#lastTimeout || !hasCode(error, "TIMEOUT")) return;
-      this.#lastTimeout = error;
-      // A waiting message could otherwise be stored behind the failed ones.
-      this.#rejectWaiting(error);
+      if (this.#queueError !== undefined) this.#failQueue(this.#queueError);
       return;
     }
     if (send.transaction !== undefined && send.mayBeStored === true) {
@@ -330,7 +327,14 @@ export class ScalableProducer<T> implements SendTarget {
     const awaited =
       this.#waiting[0]?.stage === "held" ? "a segment that accepts messages" : "room in the producer queue";
     const text = `timed out after ${this.#options.sendTimeoutMs} ms waiting for ${awaited}`;
-    this.#rejectWaiting(new TimeoutError(text, this.#errorContext));
+    this.#failQueue(new TimeoutError(text, this.#errorContext));
+  }
+
+  /** A waiting message could otherwise be stored behind the failed ones. */
+  #failQueue(error: PulsarError): void {
+    this.#queueError = undefined;
+    this.#settings.onQueueFailed(error);
+    this.#rejectWaiting(error);
   }
 
   #rejectWaiting(error: PulsarError, condition: (send: Send) => boolean = () => true): void {
@@ -419,7 +423,12 @@ export class ScalableProducer<T> implements SendTarget {
       if (this.#isGone(error)) this.#reportState(error);
       else this.#settings.onFailed(error);
     };
-    const producer = new PartitionProducer({ ...this.#settings, options, context, onState, onFailed }, segment.id);
+    const onQueueFailed = (error: PulsarError): void => {
+      this.#queueError = error;
+      this.#settings.onQueueFailed(error);
+    };
+    const settings = { ...this.#settings, options, context, onState, onQueueFailed, onFailed };
+    const producer = new PartitionProducer(settings, segment.id);
     this.#producers.set(segment.topic, producer);
     const opened = producer.open();
     opened.catch((error: unknown) => {

@@ -312,3 +312,33 @@ it("fails the rest of a paused list when an earlier send to another partition ti
     results: [{ status: "fulfilled" }, { status: "fulfilled" }, { reason: { code: "TIMEOUT" } }],
   });
 });
+
+it.each([
+  ["ServiceNotReady", "rejected"],
+  ["ProducerBlockedQuotaExceededException", "rejected"],
+  ["AuthorizationError", "fulfilled"],
+] as const)("when a lazy partition cannot start because of %s, the rest of a list is %s", async (error, status) => {
+  const fixture = new PartitionedFixture();
+  const { broker } = fixture;
+  const producer = await fixture.create({
+    lazyStartPartitionedProducers: true,
+    sendTimeoutMs: 0,
+    maxPendingMessages: 1,
+    blockIfQueueFull: true,
+    messageRouter: ({ value }) => Number(value),
+  });
+  const { connection } = broker;
+  const started = Number(connection.producerRequests[0]?.topic.at(-1));
+  broker.prepare = (next) => {
+    next.producerAnswer = brokerError(error);
+  };
+  void send(producer, { value: String((started + 1) % 3) });
+  const list = (producer as TopicProducer<string>).sendMany(Array(3).fill({ value: String(started) }));
+  const result = Promise.allSettled([list]);
+  for (let second = 0; second < 60; second++) await broker.clock.advance(1000);
+  for (const id of [0, 1, 2]) {
+    connection.receipt(id, 7, id);
+    await reactions();
+  }
+  expect(await outcome(result)).toMatchObject([{ status }]);
+});

@@ -1,6 +1,7 @@
 import type { ScalableTopicDAG } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { createProducer } from "../../src/create/create-producer.ts";
+import { NotConnectedError } from "../../src/errors.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { PrometheusMetrics } from "../../src/prometheus/prometheus-metrics.ts";
 import { Schema } from "../../src/schema/schema.ts";
@@ -164,6 +165,26 @@ describe("a producer on a scalable topic", () => {
     sent.push(...sendAll("b"));
     await broker.clock.advance(400);
     expect([await outcomes(sent), segment(0).texts()]).toEqual([["TIMEOUT", "TIMEOUT"], ["a"]]);
+  });
+
+  it.each([
+    ["ProducerBlockedQuotaExceededException", "PRODUCER_BLOCKED_QUOTA_EXCEEDED", 100],
+    ["TopicTerminatedError", "TIMEOUT", 500],
+  ] as const)("fails a whole list when a segment answers with %s", async (error, code, waitMs) => {
+    const { broker, producer, segment } = await setUp({
+      sendTimeoutMs: 500,
+      maxPendingMessages: 1,
+      blockIfQueueFull: true,
+    });
+    const failure = producer
+      .sendMany(["a", "b", "c"].map((value) => ({ key, value })))
+      .catch((error: unknown) => error);
+    broker.prepare = (connection) => {
+      connection.producerAnswer = brokerError(error);
+    };
+    segment(0).close(new NotConnectedError("lost"));
+    for (let elapsedMs = 0; elapsedMs < waitMs; elapsedMs += 100) await broker.clock.advance(100);
+    expect(await outcome(failure)).toMatchObject({ results: Array(3).fill({ reason: { code } }) });
   });
 
   it("moves a transactional message during the commit, unless it may be stored already", async () => {
