@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Permits } from "../../src/consumer/receiving/permits.ts";
+import { PrefetchBudget } from "../../src/consumer/receiving/prefetch-budget.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, chunk, damaged, type Entry, single, texts } from "./entries.ts";
 
@@ -38,6 +39,30 @@ describe("Permits", () => {
       largest = Math.max(largest, permits.targetSize);
     }
     expect(largest).toBe(size);
+  });
+
+  it.each([
+    { queues: "partitions", receiverQueueSizeBytes: 2 ** 24, sizes: [4096, 4096, 4096, 4096] },
+    { queues: "topics", receiverQueueSizeBytes: 2 ** 26, sizes: [8000, 8000, 1365, 1024] },
+  ])("shares the growth of a worker's queue among its $queues", ({ receiverQueueSizeBytes, sizes }) => {
+    const limits = {
+      receiverQueueSize: 1000,
+      receiverQueueSizeBytes,
+      autoScaledReceiverQueueSizeEnabled: true,
+      prefetchBudget: new PrefetchBudget(2 ** 26),
+    };
+    const none = () => 0;
+    const grow = (): number => {
+      const permits = new Permits(limits, { monotonicNow: none }, none, none, true);
+      permits.restart();
+      for (let entry = 0; entry < 500; entry++) {
+        permits.onEntry(1000, 100, true);
+        permits.release(100);
+        permits.onWaiting(1);
+      }
+      return permits.targetSize;
+    };
+    expect(sizes.map(grow)).toEqual(sizes);
   });
 
   it.each([

@@ -47,6 +47,7 @@ async function startWorker(
   const drained = () => eventually(async () => expect(await backlogOf(context, topic, "s")).toBe(0));
   return {
     worker,
+    unstick: () => unstuck.resolve(),
     /** Sends small messages, and then large ones that the handler is stuck on. */
     flood: async (compressionType: "NONE" | "ZLIB" = "NONE"): Promise<void> => {
       const producer = await client.createProducer({ topic, batchingEnabled: false, compressionType });
@@ -91,6 +92,22 @@ onEachBroker("a stuck worker whose messages suddenly grow", (behaviour) => {
       expect(await finish()).toEqual({ calls, reads: 20 - KEPT });
     });
   }
+
+  behaviour("stops reading one again when it closes", async (context) => {
+    const reading = new Deferred<void>();
+    let readerId: unknown;
+    const { worker, flood, unstick } = await startWorker(context, "topic", ({ command }) => {
+      if (command.type === "SUBSCRIBE" && command.body.durable === false) readerId = command.body.consumerId;
+      if (command.type !== "MESSAGE" || command.body.consumerId !== readerId) return pass;
+      reading.resolve();
+      return { kind: "drop" };
+    });
+    await flood();
+    unstick();
+    await reading.promise;
+    await worker.close();
+    await eventually(async () => expect(await context.admin.topics.getSubscriptions(context.topic)).toEqual(["s"]));
+  });
 
   behaviour("decompresses only those within its byte limit", async (context) => {
     const { worker, flood, finish } = await startWorker(context, "topic");

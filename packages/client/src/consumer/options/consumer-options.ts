@@ -114,7 +114,8 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
    * when the application takes a whole queue within 50 ms and has to wait for more. It stops at 8000 messages, or
    * when messages of the largest size seen would fill an eighth of `receiverQueueSizeBytes`. It does not grow on a
    * scalable topic, or with `retryEnable` or `autoScaledReceiverQueueSizeEnabled`. A size that you set never grows.
-   * The default of a fast worker or NestJS handler on a Shared subscription grows to the same limits.
+   * The default of a fast worker or NestJS handler on a Shared subscription grows to the same limits, and only while
+   * `receiverQueueSizeBytes` has 4 KiB for each message.
    */
   readonly receiverQueueSize?: number | undefined;
   /**

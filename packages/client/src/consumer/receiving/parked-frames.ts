@@ -1,15 +1,12 @@
 import { encodeCommand } from "@pulsewire/protocol";
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { PulsarError } from "../../errors.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { withSideSubscription } from "../subscription/side-subscription.ts";
 import type { MessageFrame } from "./entry-decoder.ts";
-import { permitsOfRawEntry } from "./permits.ts";
-
-/** A smaller frame is not worth a second read. */
-const MIN_EVICTED_BYTES = 4096;
+import { MIN_EVICTED_BYTES, permitsOfRawEntry } from "./permits.ts";
 
 const NO_BYTES = { buffer: new Uint8Array(0), start: 0, end: 0 };
 
@@ -75,7 +72,7 @@ export class ParkedFrames extends RingQueue<ParkedFrame> {
   }
 
   #read(connection: Connection, { message }: ParkedFrame): Promise<MessageFrame | undefined> {
-    const { clock, context } = this.#partition;
+    const { clock, context, signal } = this.#partition;
     return withSideSubscription(this.#partition, connection, message.messageId, (consumerId) => {
       const result = new Deferred<MessageFrame | undefined>();
       const giveUp = (): void => result.resolve(undefined);
@@ -93,7 +90,7 @@ export class ParkedFrames extends RingQueue<ParkedFrame> {
         onReachedEndOfTopic: giveUp,
       });
       connection.write(encodeCommand("FLOW", { consumerId, messagePermits: 1 }));
-      return result.promise.finally(() => clock.clearTimeout(timer));
+      return untilAborted(signal, () => result.promise).finally(() => clock.clearTimeout(timer));
     });
   }
 }

@@ -36,6 +36,9 @@ const MAX_GROWN_SIZE = 8000;
 /** The share of `receiverQueueSizeBytes` that a grown queue may fill. Permits cannot be taken back if sizes rise. */
 const GROWN_BYTES_SHARE = 1 / 8;
 
+/** A smaller frame is not worth a second read, so a worker keeps it. Its queue grows only as far as such frames fit. */
+export const MIN_EVICTED_BYTES = 4096;
+
 /** Apache Pulsar's Shared dispatcher stalls on chunks if its consumers have only a few permits. */
 const MIN_SIZE_FOR_CHUNKS = 32;
 
@@ -112,9 +115,13 @@ export class Permits {
   /** The current number of messages to prefetch. */
   get targetSize(): number {
     const { receiverQueueSize, receiverQueueSizeBytes } = this.#options;
-    const fitting = Math.max(1, this.limitBytes / this.#messageBytes);
-    const grown = Math.max(receiverQueueSize, (receiverQueueSizeBytes * GROWN_BYTES_SHARE) / this.#largestMessageBytes);
-    return Math.floor(Math.min(this.#scaled, fitting, grown));
+    const { limitBytes } = this;
+    const fitting = Math.max(1, limitBytes / this.#messageBytes);
+    const grown = Math.min(
+      (receiverQueueSizeBytes * GROWN_BYTES_SHARE) / this.#largestMessageBytes,
+      this.#prefetched === undefined ? MAX_GROWN_SIZE : limitBytes / MIN_EVICTED_BYTES,
+    );
+    return Math.floor(Math.min(this.#scaled, fitting, Math.max(receiverQueueSize, grown)));
   }
 
   get limitBytes(): number {
@@ -204,7 +211,8 @@ export class Permits {
     this.#queueSize = queueSize;
     this.#threshold = Math.max(1, queueSize >> 1);
     if (this.#hasSeenMessage) {
-      const bytes = Math.max(this.#queuedBytes(), Math.ceil(queueSize * this.#messageBytes));
+      const grownBytes = queueSize > this.#options.receiverQueueSize ? queueSize * MIN_EVICTED_BYTES : 0;
+      const bytes = Math.max(this.#queuedBytes(), Math.ceil(queueSize * this.#messageBytes), grownBytes);
       this.#options.prefetchBudget?.reserve(this, bytes);
     }
     return change !== 0;
