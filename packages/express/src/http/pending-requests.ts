@@ -62,8 +62,9 @@ export function streamBodySize(request: Request, maxBytes: number): number {
 /** Measures the parsed body, because `Content-Length` may be compressed and `{},` takes 20 times its length. */
 function measure(values: readonly unknown[], baseBytes: number, maxBytes: number): number {
   let bytes = baseBytes;
-  // A set, because middleware may have made the body circular. Its iterator also visits later additions.
-  const objects = new Set<object>();
+  const objects: object[] = [];
+  // Middleware may have made the body circular. Only parents can form a cycle, and a set of all objects is slow.
+  const parents = new Set<object>();
   const add = (value: unknown): void => {
     if (bytes >= maxBytes) return;
     bytes += HEAP_BYTES.slot;
@@ -72,11 +73,13 @@ function measure(values: readonly unknown[], baseBytes: number, maxBytes: number
     else if (ArrayBuffer.isView(value)) bytes += value.byteLength;
     else if (typeof value === "object" && value !== null) {
       bytes += HEAP_BYTES.object;
-      objects.add(value);
+      objects.push(value);
     }
   };
   values.forEach(add);
-  for (const object of objects) {
+  for (let object = objects.pop(); object !== undefined && bytes < maxBytes; object = objects.pop()) {
+    if (parents.has(object)) continue;
+    const { length } = objects;
     if (Array.isArray(object)) object.forEach(add);
     else {
       for (const key of Object.keys(object)) {
@@ -84,6 +87,7 @@ function measure(values: readonly unknown[], baseBytes: number, maxBytes: number
         add(Reflect.get(object, key));
       }
     }
+    if (objects.length > length) parents.add(object);
   }
   return Math.min(bytes, maxBytes);
 }
