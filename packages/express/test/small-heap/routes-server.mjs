@@ -3,7 +3,14 @@ import { createPulsar, losslessJson } from "@pulsewire/express";
 import express from "express";
 
 const [serviceUrl, topic] = process.argv.slice(2);
-const timeouts = { connectTimeoutMs: 120_000, attachTimeoutMs: 120_000, producer: { sendTimeoutMs: 120_000 } };
+// Longer than any test, because a request that times out makes room for one that should be rejected.
+const LONG_MS = 600_000;
+const timeouts = {
+  connectTimeoutMs: LONG_MS,
+  attachTimeoutMs: LONG_MS,
+  clientOptions: { operationTimeoutMs: LONG_MS },
+  producer: { sendTimeoutMs: LONG_MS },
+};
 const logger = { debug() {}, info() {}, warn() {}, error() {} };
 const pulsar = createPulsar({ serviceUrl, logger, ...timeouts });
 const raw = express.raw({ type: "*/*", limit: "8mb" });

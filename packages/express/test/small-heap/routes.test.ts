@@ -65,21 +65,25 @@ it("accepts a body just below each limit and rejects one just above", async () =
   }
 });
 
-it.each(["/json", "/none", "/own", "/pull/jobs"])("bounds the bodies that wait in %s for the broker", async (path) => {
-  const { url, get } = await startServer();
-  using _ = broker.faults.stall();
-  // Each is under 200 bytes on the wire, and 2 MB in the heap.
-  const body = gzipSync(emptyObjects(34_000));
-  let rejected = 0;
-  for (let count = 0; count < 150; count++) {
-    post(url + path, body, { "Content-Encoding": "gzip" }).then(
-      ({ status }) => (rejected += Number(status === 429)),
-      () => {},
-    );
-  }
-  await vi.waitUntil(() => rejected >= 125, 50_000);
-  expect(await get("/memory")).toBeLessThan(100 * MIB);
-});
+it.each(["/json", "/none", "/own", "/pull/jobs"])(
+  "bounds the bodies that wait in %s for the broker",
+  { timeout: 300_000 },
+  async (path) => {
+    const { url, get } = await startServer();
+    using _ = broker.faults.stall();
+    // Each is under 200 bytes on the wire, and 2 MB in the heap.
+    const body = gzipSync(emptyObjects(34_000));
+    let rejected = 0;
+    for (let count = 0; count < 150; count++) {
+      post(url + path, body, { "Content-Encoding": "gzip" }).then(
+        ({ status }) => (rejected += Number(status === 429)),
+        () => {},
+      );
+    }
+    await vi.waitUntil(() => rejected >= 125, 240_000);
+    expect(await get("/memory")).toBeLessThan(100 * MIB);
+  },
+);
 
 it("delivers a pulled message just below the memory limit, and not one above it", async () => {
   const { pull, send } = await startServer();

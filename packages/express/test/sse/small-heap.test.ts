@@ -87,8 +87,9 @@ it.each([
 ])("%s sends %i clients %i MiB each", async (path, clients, size) => {
   const { open, publish } = await setUp();
   const responses = await Promise.all(Array.from({ length: clients }, () => open(path)));
-  await publish(Buffer.alloc(size * MIB, "x"));
-  expect(await Promise.all(responses.map(readAll))).toEqual(responses.map(() => [size, undefined]));
+  // A client that only starts to read after a slow publish would count as stalled.
+  const [read] = await Promise.all([Promise.all(responses.map(readAll)), publish(Buffer.alloc(size * MIB, "x"))]);
+  expect(read).toEqual(responses.map(() => [size, undefined]));
 });
 
 it.each(["/own", "/shared", "/text"])("%s bounds the memory of clients that never read", async (path) => {
