@@ -48,6 +48,8 @@ export interface MemoryAccount {
    * @throws MemoryBufferIsFullError if the heap has no room for them
    */
   addFixed(bytes: number): void;
+  /** Call when the caller waits for the server's own work. That time does not count as a stall. */
+  waitsFor?(work: Promise<unknown>): void;
   /** Releases everything. Idempotent. */
   close(): void;
 }
@@ -58,6 +60,8 @@ interface Holder {
   /** The bytes added in the current period. */
   recentBytes: number;
   progressAtMs: number;
+  /** Unsettled calls of {@link MemoryAccount.waitsFor}. */
+  jobs: number;
   readonly onEvicted: () => void;
 }
 
@@ -74,6 +78,20 @@ let freeFixedBytes: number | undefined;
 function maxFixedBytes(): number {
   const heapBytes = process.getBuiltinModule("v8").getHeapStatistics().heap_size_limit;
   return Math.max(maxDecodedBytes(), heapBytes - YOUNG_HEAP_BYTES - maxDecodedBytes());
+}
+
+/** Takes a delay that the server caused off the holder's time without progress. */
+function discountDelay(holder: Holder, delayMs: number, nowMs: number): void {
+  holder.progressAtMs = Math.min(nowMs, holder.progressAtMs + delayMs);
+}
+
+async function waitFor(holder: Holder, work: Promise<unknown>): Promise<void> {
+  const startMs = performance.now();
+  holder.jobs += 1;
+  await work.catch(() => {});
+  holder.jobs -= 1;
+  const nowMs = performance.now();
+  discountDelay(holder, nowMs - startMs, nowMs);
 }
 
 /**
@@ -106,7 +124,7 @@ export class MemoryBudget {
    * @param maxShareBytes caps {@link MemoryAccount.shareBytes}
    */
   open(onEvicted: () => void, maxShareBytes: number = Number.POSITIVE_INFINITY): MemoryAccount {
-    const holder = { bytes: 0, fixedBytes: 0, recentBytes: 0, progressAtMs: 0, onEvicted };
+    const holder = { bytes: 0, fixedBytes: 0, recentBytes: 0, progressAtMs: 0, jobs: 0, onEvicted };
     const share = (): number => Math.min(maxShareBytes, this.#shareOf(holder));
     this.#holders.add(holder);
     return {
@@ -116,6 +134,7 @@ export class MemoryBudget {
       add: (bytes, isProgress = bytes <= 0) => this.#add(holder, bytes, isProgress),
       reserve: (bytes, isOneOfMany = false) => this.#reserve(holder, bytes, isOneOfMany),
       addFixed: (bytes) => this.#addFixed(holder, bytes),
+      waitsFor: (work) => void waitFor(holder, work),
       close: () => this.#close(holder),
     };
   }
@@ -165,11 +184,20 @@ export class MemoryBudget {
       this.#add(holder, bytes);
       return undefined;
     }
-    this.#timer ??= setInterval(() => {
+    this.#timer ??= this.#startStallChecks();
+    return new Promise((resolve) => this.#waiting.add({ holder, bytes, resolve }));
+  }
+
+  #startStallChecks(): NodeJS.Timeout {
+    let dueMs = performance.now() + STALL_CHECK_MS;
+    return setInterval(() => {
+      const nowMs = performance.now();
+      // No caller can make progress while the event loop is blocked.
+      if (nowMs > dueMs) for (const holder of this.#holders) discountDelay(holder, nowMs - dueMs, nowMs);
+      dueMs = nowMs + STALL_CHECK_MS;
       do this.#admit();
       while (this.#waiting.size > 0 && this.#evictStalled());
     }, STALL_CHECK_MS).unref();
-    return new Promise((resolve) => this.#waiting.add({ holder, bytes, resolve }));
   }
 
   /** Anything fits once no account exceeds its share, so no reservation waits forever. */
@@ -181,7 +209,9 @@ export class MemoryBudget {
   #evictStalled(): boolean {
     const sinceMs = performance.now() - STALL_MS;
     const waiters = new Set(Array.from(this.#waiting, ({ holder }) => holder));
-    return this.#evict(sinceMs, waiters) || (waiters.size > 1 && this.#evict(sinceMs));
+    const hasJobs = (holder: Holder): boolean => holder.jobs > 0;
+    if (this.#evict(sinceMs, (holder) => hasJobs(holder) || waiters.has(holder))) return true;
+    return waiters.size > 1 && this.#evict(sinceMs, hasJobs);
   }
 
   /** Deferred, because bytes that leave a receiver queue are counted again once their message is received. */
@@ -203,11 +233,11 @@ export class MemoryBudget {
   }
 
   /** Returns false if every account above its share has made progress since then. */
-  #evict(sinceMs: number, spared?: ReadonlySet<Holder>): boolean {
+  #evict(sinceMs: number, isSpared?: (holder: Holder) => boolean): boolean {
     const share = Math.max(this.#shareBytes, this.#smallAccountBytes());
     let oldest: Holder | undefined;
     for (const holder of this.#holders) {
-      if (holder.bytes <= share || spared?.has(holder)) continue;
+      if (holder.bytes <= share || isSpared?.(holder)) continue;
       if (holder.progressAtMs < (oldest?.progressAtMs ?? sinceMs)) oldest = holder;
     }
     if (oldest === undefined) return false;

@@ -81,3 +81,31 @@ it("does not evict an account for its own reservation", async () => {
   await expect(waiting).resolves.toBeUndefined();
   expect(evicted).toEqual([]);
 });
+
+it.each(["resolves", "rejects"])("does not count the server's work as a stall, until it %s", async (end) => {
+  const work = new Promise((resolve, reject) => setTimeout(end === "resolves" ? resolve : reject, 10_000));
+  open("holder", 700).waitsFor?.(work);
+  for (const name of ["first", "second"]) void open(name, 0).reserve(300);
+  await vi.advanceTimersByTimeAsync(12_000);
+  expect(evicted).toEqual([]);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(evicted).toEqual(["holder"]);
+});
+
+it("evicts an account at the limit even while it waits for the server", async () => {
+  open("holder", 700).waitsFor?.(new Promise(() => {}));
+  open("new", 400);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(evicted).toEqual(["holder"]);
+});
+
+it("does not count a blocked event loop as a stall", async () => {
+  open("holder", 700);
+  void open("large", 0).reserve(500);
+  const now = performance.now.bind(performance);
+  using _ = vi.spyOn(performance, "now").mockImplementation(() => now() + 10_000);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(evicted).toEqual([]);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(evicted).toEqual(["holder"]);
+});

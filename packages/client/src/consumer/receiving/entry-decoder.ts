@@ -151,11 +151,13 @@ export class EntryDecoder<T> {
       if (frame.large === undefined && type !== "NONE" && this.#isLarge(entry)) {
         frame.large = { whole };
         const maxSize = this.#maxSizeOf(entry);
-        return this.decompression
+        const decompressing = this.decompression
           .run(codec, entry.payload, entry.metadata.uncompressedSize ?? 0, maxSize)
           .then((payload) => {
             frame.large = { whole, payload };
           });
+        this.#partition.options.memoryAccount?.waitsFor?.(decompressing);
+        return decompressing;
       }
       this.#decodePayload(frame, entry, codec, filter, whole === undefined ? permits : 1, ackSetUse, whole);
     } catch (error) {
