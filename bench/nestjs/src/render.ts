@@ -29,6 +29,7 @@ export function render(
     "| --- | ---: | ---: | ---: |",
     ...(["nats", "pulsar"] as const).flatMap((each) => costRow(each, outcomes.get("events")?.get(each))),
     ...ratio("Events on Apache Pulsar, to NATS", "events", "perSecond", "pulsar", "nats"),
+    ...ratio("The same with `batchingEnabled: true`", "events", "perSecond", "pulsar-batched", "nats"),
     ...ratio(
       "Sequential p50 on non-persistent Apache Pulsar, to NATS",
       "request",

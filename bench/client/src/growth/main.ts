@@ -7,6 +7,7 @@ import { runCommand } from "../run-command.ts";
 import type { Cost } from "./step.ts";
 import { SCENARIOS, TABLES } from "./tables.ts";
 
+const MAX_GROWTH = 10;
 const program = fileURLToPath(new URL("step.ts", import.meta.url));
 const retentionPolicies = { retentionTimeInMinutes: -1, retentionSizeInMB: -1 };
 
@@ -53,14 +54,15 @@ for (const name of parseList(values.cases, Object.keys(table), "case")) {
   for (const size of SCENARIOS[name]?.sizes ?? []) {
     const costs: Cost[] = [];
     while (costs.length < rounds) costs.push(await measure(name, size));
-    const cell = (figure: keyof Cost, digits: number, base?: readonly Cost[]): string => {
-      const of = (all: readonly Cost[]): number => median(all.map((cost) => cost[figure]));
-      return of(costs).toFixed(digits) + (base === undefined ? "" : ` (×${(of(costs) / of(base)).toFixed(1)})`);
-    };
+    const of = (figure: keyof Cost, all: readonly Cost[]): number => median(all.map((cost) => cost[figure]));
+    const growth = (figure: keyof Cost, base: readonly Cost[]): number => of(figure, costs) / of(figure, base);
+    const cell = (figure: keyof Cost, digits: number, base?: readonly Cost[]): string =>
+      of(figure, costs).toFixed(digits) + (base === undefined ? "" : ` (×${growth(figure, base).toFixed(1)})`);
     const cells = [cell("seconds", 2, smaller), cell("cpuSeconds", 2, smaller), cell("addedMb", 0, smaller)];
     const row = `| ${[name, size.toLocaleString("en"), ...cells, cell("longestBlockMs", 0)].join(" | ")} |`;
     console.error(row);
-    if (smaller !== undefined) lines.push(row);
+    // There are too many queues to list those that meet the goal.
+    if (smaller && (values.table !== "queues" || growth("cpuSeconds", smaller) > MAX_GROWTH)) lines.push(row);
     smaller = costs;
   }
 }
