@@ -214,6 +214,20 @@ describe("close()", () => {
     expect(calls).toHaveLength(expected);
   });
 
+  it.each([
+    ["failed", [keyed(1, ["a1", "b1"], { ackSet: [2] })], "b1"],
+    ["not started", [keyed(0, ["b0"]), keyed(1, ["a1", "b1"], { ackSet: [2] })], "b0"],
+  ])("finishes another instance's batch whose rest has %s, to acknowledge later messages", async (_, entries, bad) => {
+    const handler: Options["handler"] = (value, { attempt }) => value === bad && attempt === 1 && fail();
+    const { worker, advance, connection } = await start([], { ordering: "key", concurrency: 2, handler });
+    connection.deliver(...entries, keyed(2, ["a2"]));
+    await advance(5);
+    const closed = worker.close();
+    await advance(2000);
+    await closed;
+    expect(connection.acked).toContain("1:2");
+  });
+
   it("makes a last attempt rather than repeat many messages", async () => {
     const handler: Options["handler"] = (value, { attempt }) => value === "bad" && attempt === 1 && fail();
     const { worker, advance, connection } = await start([], { ordering: "key", retry: { maxAttempts: 2 }, handler });

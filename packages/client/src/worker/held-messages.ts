@@ -162,7 +162,11 @@ export class HeldMessages {
     partition.entries.push(entry);
     partition.taking = { entry, received };
     partition.latest = entry;
-    if (this.#options.ordering === "key" && received.ackSet !== undefined) addAllKeys(entry, received);
+    if (this.#options.ordering === "key" && received.ackSet !== undefined) {
+      addAllKeys(entry, received);
+      // A close must finish what another instance began, because later acknowledgements wait for it.
+      entry.isStarted = entry.hasProgress = true;
+    }
     return entry;
   }
 
