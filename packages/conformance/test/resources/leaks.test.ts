@@ -5,6 +5,9 @@ import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
+/** Each reconnect takes several round trips to a broker that the other long tests keep busy. */
+const RECONNECTS_TIMEOUT_MS = 300_000;
+
 function program(name: string): string {
   return fileURLToPath(new URL(name, import.meta.url));
 }
@@ -34,20 +37,24 @@ onEachBroker("resources", (behaviour) => {
     expect(exitMs).toBeLessThan(2000);
   });
 
-  behaviour("the heap does not grow over 300 reconnects", async (context) => {
-    const proxy = await context.startProxy();
-    const args = [proxy.serviceUrl, context.topic];
-    const child = fork(program("reconnects.mjs"), args, { execArgv: ["--expose-gc"] });
-    context.onEnd(async () => child.kill());
-    const heaps = await new Promise<readonly number[]>((resolve, reject) => {
-      child.once("close", (code) => reject(new Error(`the program exited with ${String(code)}`)));
-      child.on("message", (message) => {
-        if (message === "cut") proxy.cutAll();
-        else resolve((message as { readonly heaps: readonly number[] }).heaps);
+  behaviour(
+    "the heap does not grow over 300 reconnects",
+    async (context) => {
+      const proxy = await context.startProxy();
+      const args = [proxy.serviceUrl, context.topic];
+      const child = fork(program("reconnects.mjs"), args, { execArgv: ["--expose-gc"] });
+      context.onEnd(async () => child.kill());
+      const heaps = await new Promise<readonly number[]>((resolve, reject) => {
+        child.once("close", (code) => reject(new Error(`the program exited with ${String(code)}`)));
+        child.on("message", (message) => {
+          if (message === "cut") proxy.cutAll();
+          else resolve((message as { readonly heaps: readonly number[] }).heaps);
+        });
       });
-    });
-    const [, second = 0] = heaps;
-    const last = heaps.at(-1) ?? Number.POSITIVE_INFINITY;
-    expect(last - second, heaps.join(", ")).toBeLessThan(1024 * 1024);
-  });
+      const [, second = 0] = heaps;
+      const last = heaps.at(-1) ?? Number.POSITIVE_INFINITY;
+      expect(last - second, heaps.join(", ")).toBeLessThan(1024 * 1024);
+    },
+    RECONNECTS_TIMEOUT_MS,
+  );
 });
