@@ -8,6 +8,10 @@ export class StoppingError extends Error {
 /** The timeout and abort signal of a handler call. */
 export class RunningCall {
   readonly startedAtMs: number;
+  /**
+   * Assign a named function. V8 puts a function literal that is assigned to a property in the old generation, where it
+   * keeps its message alive until a full garbage collection.
+   */
   onAbort: ((reason: Error) => void) | undefined;
   /** Set once the call is no longer waited for. */
   reason: Error | undefined;

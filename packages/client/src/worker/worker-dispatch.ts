@@ -92,8 +92,9 @@ export class WorkerDispatch implements Dispatch {
     }
     if (result === undefined) return DONE;
     return new Promise((resolve) => {
-      running.onAbort = (error) => resolve(this.#outcomeOf(error));
-      Promise.resolve(result).then(() => resolve(DONE), running.onAbort);
+      const fail = (error: unknown): void => resolve(this.#outcomeOf(error));
+      running.onAbort = fail;
+      Promise.resolve(result).then(() => resolve(DONE), fail);
     });
   }
 

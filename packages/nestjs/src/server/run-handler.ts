@@ -23,10 +23,11 @@ export function runHandler(
       return;
     }
     let unsubscribe = (): void => {};
-    call.onAbort = (reason) => {
+    const onAbort = (reason: Error): void => {
       unsubscribe();
       reject(reason);
     };
+    call.onAbort = onAbort;
     const onResult = (result: unknown): void => {
       if (call.reason !== undefined) return;
       if (!isObservable(result)) {
