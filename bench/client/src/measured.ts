@@ -32,7 +32,7 @@ export async function measured(run: (latenciesMs: Latencies) => Promise<number>,
 }
 
 /** Returns 0 without Linux's process files, which count in hundredths of a second. */
-function cpuSecondsOf(pid: number | undefined): number {
+export function cpuSecondsOf(pid: number | undefined): number {
   const file = `/proc/${pid}/stat`;
   const [user = 0, system = 0] = existsSync(file)
     ? readFileSync(file, "utf8").split(" ").slice(13, 15).map(Number)

@@ -5,7 +5,7 @@ import { TRANSPORTS, type Transport } from "./transports.ts";
 
 export interface Plan {
   readonly rounds: number;
-  /** Calls per round. The sequential case makes 1/100 as many. */
+  /** Concurrent requests per round. The other cases scale with it. */
   readonly calls: number;
   readonly cases: readonly Case[];
   readonly transports: readonly Transport[];

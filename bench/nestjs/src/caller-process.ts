@@ -9,7 +9,7 @@ const target = JSON.parse(process.argv[2] ?? "") as Target;
 const service = await startService(target);
 const caller = await openCaller(target);
 process.on("message", ([what, calls]: [Case, number]) => {
-  void measure(what, calls, caller, service).then((outcome) => process.send?.(outcome));
+  void measure(what, calls, caller, service, target.brokerPid).then((outcome) => process.send?.(outcome));
 });
 // The service exits when its parent does.
 process.on("disconnect", () => process.exit());

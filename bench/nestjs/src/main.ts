@@ -7,6 +7,8 @@ import { NAMES, type Transport } from "./transports.ts";
 
 /** The JVM's compiler needs this many to settle. */
 const WARM_UP_ROUNDS = 5;
+/** With fewer events, the rate still rises after the warm-up. */
+const CALL_FACTORS: Readonly<Record<Case, number>> = { events: 5, request: 0.01, requests: 1 };
 
 const plan = parsePlan(process.argv.slice(2));
 const brokers = await startBrokers(plan.transports);
@@ -17,7 +19,7 @@ const running: { readonly transport: Transport; readonly pair: Pair }[] = [];
 try {
   for (const transport of plan.transports) {
     const domain = transport.endsWith("non-persistent") ? "non-persistent://public/default/" : "";
-    const target = { transport, address: await brokers.addressOf(transport), prefix: `${domain}bench-${transport}` };
+    const target = { transport, ...(await brokers.locate(transport)), prefix: `${domain}bench-${transport}` };
     running.push({ transport, pair: await startPair(target) });
   }
   // Every transport runs once per round, so that machine noise affects them equally.
@@ -26,7 +28,7 @@ try {
     for (const { transport, pair } of running) {
       // A non-persistent topic drops the events that a service has no room for, so they cannot all be awaited.
       for (const what of plan.cases.filter((each) => each !== "events" || !transport.endsWith("non-persistent"))) {
-        const outcome = await pair.measure(what, Math.ceil(plan.calls / (what === "request" ? 100 : 1)));
+        const outcome = await pair.measure(what, Math.ceil(plan.calls * CALL_FACTORS[what]));
         if (round > 0) outcomes.get(what)?.get(transport)?.push(outcome);
         console.error(`${what}, round ${round}, ${NAMES[transport]}: ${outcome.perSecond.toFixed(0)} calls/s`);
       }

@@ -8,8 +8,7 @@ import type { Case, Outcome } from "./measure.ts";
 import type { Target, Transport } from "./transports.ts";
 
 export interface Brokers {
-  /** Returns the address for a {@link Target}. */
-  addressOf(transport: Transport): Promise<string>;
+  locate(transport: Transport): Promise<Pick<Target, "address" | "brokerPid">>;
   close(): Promise<void>;
 }
 
@@ -26,10 +25,11 @@ export async function startBrokers(transports: readonly Transport[]): Promise<Br
   // nats-server logs to stderr on startup.
   if (nats !== undefined) await once(nats.stderr, "data");
   return {
-    addressOf: async (transport) => {
-      if (transport === "tcp") return String(await freePort());
-      if (transport === "nats") return `nats://127.0.0.1:${natsPort}`;
-      return (transport.startsWith("embedded") ? embedded?.message : pulsar?.serviceUrl) ?? "";
+    locate: async (transport) => {
+      if (transport === "tcp") return { address: String(await freePort()), brokerPid: undefined };
+      if (transport === "nats") return { address: `nats://127.0.0.1:${natsPort}`, brokerPid: nats?.pid };
+      if (transport.startsWith("embedded")) return { address: embedded?.message ?? "", brokerPid: embedded?.child.pid };
+      return { address: pulsar?.serviceUrl ?? "", brokerPid: pulsar?.pid };
     },
     close: async () => {
       for (const child of [embedded?.child, nats]) if (child !== undefined) await end(child);

@@ -25,8 +25,8 @@ export function render(
     "| --- | ---: | ---: | ---: | ---: |",
     ...rows,
     "",
-    "| Per event (caller/service) | CPU µs | Allocated bytes | Promoted bytes |",
-    "| --- | ---: | ---: | ---: |",
+    "| Per event (caller/service) | CPU µs | Allocated bytes | Promoted bytes | Broker CPU µs |",
+    "| --- | ---: | ---: | ---: | ---: |",
     ...(["nats", "pulsar"] as const).flatMap((each) => costRow(each, outcomes.get("events")?.get(each))),
     ...ratio("Events on Apache Pulsar, to NATS", "events", "perSecond", "pulsar", "nats"),
     ...ratio("The same with `batchingEnabled: true`", "events", "perSecond", "pulsar-batched", "nats"),
@@ -51,6 +51,7 @@ function costRow(transport: Transport, rounds: readonly Outcome[] = []): string[
   const cells = (["cpuMicroseconds", "allocatedBytes", "promotedBytes"] as const).map((figure) =>
     [0, 1].map((side) => median(rounds.map(({ costs }) => costs[side]?.[figure] ?? 0)).toFixed(0)).join("/"),
   );
+  cells.push(median(rounds.map(({ brokerCpuMicroseconds }) => brokerCpuMicroseconds)).toFixed(1));
   return rounds.length === 0 ? [] : [`| ${NAMES[transport]} | ${cells.join(" | ")} |`];
 }
 

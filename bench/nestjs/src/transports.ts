@@ -31,6 +31,7 @@ export interface Target {
   readonly transport: Transport;
   /** The broker URL, or the service's port for TCP. */
   readonly address: string;
+  readonly brokerPid: number | undefined;
   /** Topic name prefix. */
   readonly prefix: string;
 }
