@@ -12,10 +12,10 @@ describe.each([
     return (await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname })).stdout.trim();
   }
 
-  it("loads HTTP, TLS and zlib only on demand", async () => {
-    const program = `${load}("@pulsewire/client");
-      console.log(process.moduleLoadList.filter((name) => /^NativeModule (https?|tls|zlib)$/.test(name)));`;
-    expect(await run(program)).toBe("[]");
+  it("loads HTTP, TLS, zlib and crypto only on demand", async () => {
+    const loaded = (await run(`${load}("@pulsewire/client"); console.log(process.moduleLoadList.join());`)).split(",");
+    expect(loaded).toContain("NativeModule events");
+    expect(loaded.filter((name) => /^NativeModule (https?|tls|zlib|crypto)$/.test(name))).toEqual([]);
   });
 
   it("throws the main entry's error classes from another entry", async () => {

@@ -1,6 +1,6 @@
-import { randomUUID } from "node:crypto";
 import { type MessageIdData, SubType } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
+import { crypto } from "../../util/on-demand.cjs";
 import type { PartitionContext } from "../partition-context.ts";
 
 /** Runs `use` with a temporary subscription that starts at an entry. The consumer's own subscription is not affected. */
@@ -15,7 +15,7 @@ export async function withSideSubscription<R>(
     topic: options.topic,
     consumerId,
     // A namespace may require the prefix that the subscription has.
-    subscription: `${subscriptionName.current}-temporary-${randomUUID()}`,
+    subscription: `${subscriptionName.current}-temporary-${crypto().randomUUID()}`,
     subType: SubType.Exclusive,
     durable: false,
     startMessageId: { ledgerId, entryId, batchIndex: 0 },
