@@ -7,7 +7,6 @@ import { runCommand } from "../run-command.ts";
 import type { Cost } from "./step.ts";
 import { SCENARIOS, TABLES } from "./tables.ts";
 
-const MAX_GROWTH = 10;
 const program = fileURLToPath(new URL("step.ts", import.meta.url));
 const retentionPolicies = { retentionTimeInMinutes: -1, retentionSizeInMB: -1 };
 
@@ -45,6 +44,7 @@ const { values } = parseArgs({
 const rounds = parsePositive("rounds", values.rounds);
 const table = TABLES[values.table];
 if (table === undefined) throw new Error(`--table must be one of ${Object.keys(TABLES).join(", ")}`);
+if (values.write && values.table === "queues") throw new Error("the README has no table of queues; omit --write");
 const lines = [
   "| Workload | Size | Seconds | CPU seconds | Added RSS MB | Longest block ms |",
   "| --- | ---: | ---: | ---: | ---: | ---: |",
@@ -61,8 +61,7 @@ for (const name of parseList(values.cases, Object.keys(table), "case")) {
     const cells = [cell("seconds", 2, smaller), cell("cpuSeconds", 2, smaller), cell("addedMb", 0, smaller)];
     const row = `| ${[name, size.toLocaleString("en"), ...cells, cell("longestBlockMs", 0)].join(" | ")} |`;
     console.error(row);
-    // There are too many queues to list those that meet the goal.
-    if (smaller && (values.table !== "queues" || growth("cpuSeconds", smaller) > MAX_GROWTH)) lines.push(row);
+    if (smaller) lines.push(row);
     smaller = costs;
   }
 }
