@@ -228,6 +228,18 @@ describe("close()", () => {
     expect(connection.acked).toContain("1:2");
   });
 
+  it("does not retry another instance's batch if no acknowledgement waits for it", async () => {
+    const calls: unknown[] = [];
+    const handler: Options["handler"] = (value) => calls.push(value) && fail();
+    const { worker, advance, connection } = await start([], { ordering: "key", handler });
+    connection.deliver(keyed(1, ["a1", "a2"], { ackSet: [2] }), keyed(2, ["a3"]));
+    await advance(5);
+    const closed = worker.close();
+    await advance(20_000);
+    await closed;
+    expect(calls).toHaveLength(1);
+  });
+
   it("makes a last attempt rather than repeat many messages", async () => {
     const handler: Options["handler"] = (value, { attempt }) => value === "bad" && attempt === 1 && fail();
     const { worker, advance, connection } = await start([], { ordering: "key", retry: { maxAttempts: 2 }, handler });

@@ -100,8 +100,11 @@ export class Drain {
     if (job.dueAtMs === undefined) return jobs.some(({ entry }) => entry.isStarted);
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
     const spared = this.#held.withheldAcks < MANY_WITHHELD ? 1 : 0;
-    return job.attempt + spared <= this.#plan.options.retry.maxAttempts && jobs.some(({ entry }) => entry.hasProgress);
+    return job.attempt + spared <= this.#plan.options.retry.maxAttempts && jobs.some(this.#preventsRepeats);
   };
+
+  readonly #preventsRepeats = ({ entry }: Job): boolean =>
+    entry.hasProgress || (entry.isInherited && entry.blocked !== undefined && this.#held.withheldAcks > 0);
 
   /** The least time that the rest of the job's entry needs. If it does not fit, going on only adds repeats. */
   #timeAfter({ entry, received }: Job, lane: readonly Job[]): number {

@@ -164,8 +164,7 @@ export class HeldMessages {
     partition.latest = entry;
     if (this.#options.ordering === "key" && received.ackSet !== undefined) {
       addAllKeys(entry, received);
-      // A close must finish what another instance began, because later acknowledgements wait for it.
-      entry.isStarted = entry.hasProgress = true;
+      entry.isStarted = entry.isInherited = true;
     }
     return entry;
   }

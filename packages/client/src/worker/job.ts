@@ -62,6 +62,8 @@ export class HeldEntry {
   /** Whether a redelivery may be on its way. */
   mayReturn = false;
   isStarted = false;
+  /** Whether another instance began it. Later entries can then wait for it before it has any progress here. */
+  isInherited = false;
   /** Whether a message is finished, and would be repeated if the rest were left to another instance. */
   hasProgress = false;
   /** The messages that have a copy on the retry or dead letter topic. */
