@@ -7,7 +7,21 @@ import { CLOSE_TIMEOUT_MS, type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, ty
 import { schemaOf, toValue } from "./values.ts";
 
 /** The seven promises of docs/workers.md. */
-export type WorkerPromise = "order" | "restart" | "identity" | "attempts" | "storage" | "isolation" | "limits";
+export type WorkerPromise =
+  /** No update overtakes another, or continues after its instance has lost the key. */
+  | "order"
+  /** Nothing is acknowledged unfinished, or repeated without cause. */
+  | "restart"
+  /** `id` is unique, and survives retries and dead-lettering. */
+  | "identity"
+  /** Attempts count failed calls, and keep their delays and value. */
+  | "attempts"
+  /** Dead letters are stored unaltered, whatever the topic's schema. */
+  | "storage"
+  /** While slots are free, an update waits only for its own key or partition. */
+  | "isolation"
+  /** Concurrency, batch size, rate and held bytes stay within their limits. */
+  | "limits";
 
 /** A reconnect, a Failover switch and a tick of the broker's delayed delivery all fit into this time. */
 export const QUIET_MS = 4000;
