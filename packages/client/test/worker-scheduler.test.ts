@@ -214,6 +214,18 @@ describe("close()", () => {
     expect(calls).toHaveLength(expected);
   });
 
+  it("continues a rate-limited batch that just fits after one slow call", async () => {
+    const { deliver, succeed, advance, worker, calls } = await startManual({
+      retry: { mode: "nack" },
+      maxMessagesPerSecond: 1,
+    });
+    await deliver(batch(0, texts("a", 20)));
+    void worker.close();
+    await advance(7000);
+    await succeed("a0");
+    expect(calls).toHaveLength(2);
+  });
+
   it.each([
     ["failed", [keyed(1, ["a1", "b1"], { ackSet: [2] })], "b1"],
     ["not started", [keyed(0, ["b0"]), keyed(1, ["a1", "b1"], { ackSet: [2] })], "b0"],

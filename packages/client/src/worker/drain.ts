@@ -72,13 +72,14 @@ export class Drain {
   }
 
   hasTime(dueAtMs: number = Number.NEGATIVE_INFINITY, laterMs: number = 0): boolean {
-    const neededMs = MARGIN * this.#times.nextMs + laterMs;
+    // One slow call is a reason not to start another at the last moment, but not to give up a long batch.
+    const neededMs = Math.max(MARGIN * this.#times.nextMs, MARGIN * this.#times.fastestMs + laterMs);
     return Math.max(dueAtMs, this.#clock.monotonicNow()) + neededMs < this.#deadlineMs;
   }
 
   /** Whether a wait of this length still leaves time for a call. */
   canWait(waitMs: number): boolean {
-    return this.hasTime(undefined, waitMs);
+    return this.hasTime(this.#clock.monotonicNow() + waitMs);
   }
 
   /** Returns the calls to run, entry by entry. If the entries took turns, the time could run out with none finished. */
