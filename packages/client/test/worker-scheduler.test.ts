@@ -226,6 +226,38 @@ describe("close()", () => {
     expect(calls).toHaveLength(2);
   });
 
+  it("gives up a rate-limited batch whose last call would be too late, even if one call was fast", async () => {
+    const { deliver, succeed, advance, worker, calls } = await startManual({
+      retry: { mode: "nack" },
+      maxMessagesPerSecond: 0.2,
+    });
+    await deliver(batch(0, texts("a", 10)));
+    await succeed("a0");
+    await advance(9900);
+    await succeed("a1");
+    await advance(5000);
+    await succeed("a2");
+    await advance(2000);
+    void worker.close();
+    await advance(4900);
+    await succeed("a3");
+    await advance(1000);
+    expect(calls).toHaveLength(4);
+  });
+
+  it("continues a batch of slow calls once a retry is fast", async () => {
+    const { deliver, succeed, fail, advance, worker, calls } = await startManual({ ordering: "topic" });
+    await deliver(batch(0, texts("a", 5)));
+    await advance(10_000);
+    await succeed("a0");
+    await advance(10_000);
+    await fail("a1");
+    await advance(1000);
+    void worker.close();
+    await succeed("a1");
+    expect(calls).toEqual(["a0/1", "a1/1", "a1/2", "a2/1"]);
+  });
+
   it.each([
     ["failed", [keyed(1, ["a1", "b1"], { ackSet: [2] })], "b1"],
     ["not started", [keyed(0, ["b0"]), keyed(1, ["a1", "b1"], { ackSet: [2] })], "b0"],

@@ -17,8 +17,8 @@ export class CallTimes {
   nextMs = 0;
   /** Falls at once, and rises slowly. 0 until there have been two first attempts. */
   fastestMs = 0;
+  firstAttempts = 0;
   #lastMs = Number.POSITIVE_INFINITY;
-  #count = 0;
 
   get isKnown(): boolean {
     return this.#lastMs !== Number.POSITIVE_INFINITY;
@@ -29,9 +29,9 @@ export class CallTimes {
     this.#lastMs = durationMs;
     // One message that keeps timing out says nothing about the rest of its batch.
     if (isRetry) return;
-    if (this.#count > 0) this.fastestMs += (this.nextMs - this.fastestMs) / Math.min(this.#count, 32);
+    if (this.firstAttempts > 0) this.fastestMs += (this.nextMs - this.fastestMs) / Math.min(this.firstAttempts, 32);
     this.fastestMs = Math.min(this.fastestMs, durationMs);
-    this.#count += 1;
+    this.firstAttempts += 1;
   }
 }
 
@@ -72,8 +72,9 @@ export class Drain {
   }
 
   hasTime(dueAtMs: number = Number.NEGATIVE_INFINITY, laterMs: number = 0): boolean {
-    // One slow call is a reason not to start another at the last moment, but not to give up a long batch.
-    const neededMs = Math.max(MARGIN * this.#times.nextMs, MARGIN * this.#times.fastestMs + laterMs);
+    const callMs = MARGIN * this.#times.nextMs;
+    // One slow message is a reason not to start another at the last moment, but not to give up a long batch.
+    const neededMs = this.#times.firstAttempts > 1 ? callMs + laterMs : Math.max(callMs, laterMs);
     return Math.max(dueAtMs, this.#clock.monotonicNow()) + neededMs < this.#deadlineMs;
   }
 
