@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { Schema } from "../src/schema/schema.ts";
 import type { WorkerContext } from "../src/worker/worker.ts";
 import { batch, type EntryFields, single, texts } from "./consumer/entries.ts";
-import { outcome } from "./test-kit.ts";
+import { nth, outcome, TOPIC } from "./test-kit.ts";
 import { type Options, start } from "./worker-fixture.ts";
 
 /** An entry in which each value's first letter is its key. */
@@ -256,6 +256,32 @@ describe("close()", () => {
     void worker.close();
     await succeed("a1");
     expect(calls).toEqual(["a0/1", "a1/1", "a1/2", "a2/1"]);
+  });
+
+  it.each([
+    ["a failed message and the next one of its key", ["x1", "x2", "x3"], 1000],
+    ["retries that are due after the timeout", ["b1", "x1", "y1", "c1"], 60_000],
+  ])("finishes a batch while another topic fills the slots with %s", async (_, other, minDelayMs) => {
+    const calls: string[] = [];
+    const { broker, advance, worker } = await start([], {
+      topic: undefined,
+      topics: [TOPIC, `${TOPIC}2`],
+      subscriptionType: "Key_Shared",
+      concurrency: 2,
+      retry: { mode: "inline", minDelayMs },
+      handler: (value: string | null) => {
+        calls.push(`${value}`);
+        if (/^[xy]/.test(`${value}`)) throw new Error("the database is down");
+      },
+    } as Options);
+    nth(broker.connections, 0).deliver(keyed(0, texts("a", 10)));
+    nth(broker.connections, 1).deliver(keyed(0, other));
+    await advance(5);
+    const rest = texts("a", 10).filter((value) => !calls.includes(value));
+    expect(rest).not.toEqual([]);
+    calls.length = 0;
+    await worker.close();
+    expect(calls).toEqual(rest);
   });
 
   it.each([

@@ -83,6 +83,23 @@ export class Drain {
     return this.hasTime(this.#clock.monotonicNow() + waitMs);
   }
 
+  /** Whether to take more of the entry's messages. */
+  continues(entry: HeldEntry | undefined): boolean {
+    const { ordering, retry } = this.#plan.options;
+    const keepsSlots = ordering === "none" && retry.mode === "inline";
+    return entry?.isUnderWay === true && !(keepsSlots && entry.jobs.some(this.#waitsForSkippedRetry));
+  }
+
+  /** The jobs of entries that do not continue. They must not keep their slots from the other entries. */
+  get unneededJobs(): number {
+    return this.#held.entries.reduce((sum, entry) => sum + (this.continues(entry) ? 0 : entry.jobs.length), 0);
+  }
+
+  readonly #waitsForSkippedRetry = (job: Job): boolean => {
+    const first = this.#lanes.get(job.lane)?.[0] ?? job;
+    return first.dueAtMs !== undefined && !this.needs(first);
+  };
+
   /** Returns the calls to run, entry by entry. If the entries took turns, the time could run out with none finished. */
   select(ready: readonly Jobs[]): Jobs[] {
     const needed: Jobs[] = [];

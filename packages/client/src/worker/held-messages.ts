@@ -36,8 +36,12 @@ export class HeldMessages {
     this.#send = send;
   }
 
+  get entries(): HeldEntry[] {
+    return [...this.partitions.values()].flatMap(({ entries }) => entries);
+  }
+
   get jobs(): Job[] {
-    return [...this.partitions.values()].flatMap(({ entries }) => entries.flatMap(({ jobs }) => jobs));
+    return this.entries.flatMap(({ jobs }) => jobs);
   }
 
   laneOf(message: Message<unknown>): unknown {

@@ -140,8 +140,7 @@ export class Scheduler implements MessageTaker {
 
   /** Identifies the producer batches that are partly finished. */
   get unfinishedBatches(): string[] {
-    const entries = [...this.#held.partitions.values()].flatMap((partition) => partition.entries);
-    const started = entries.filter(({ hasProgress }) => hasProgress);
+    const started = this.#held.entries.filter(({ hasProgress }) => hasProgress);
     return started.map(({ partition, ledger, entry }) => `${partition.topic} ${ledger}:${entry}`);
   }
 
@@ -285,8 +284,7 @@ export class Scheduler implements MessageTaker {
     const { options, batch } = this.#plan;
     // Without `ordering`, an inline retry keeps its slot, so that later messages wait.
     if (!this.keepsOrder && options.retry.mode === "inline" && !this.protections.breaker?.isOpen) {
-      const unneeded = this.#drain ? this.#held.jobs.filter(({ entry }) => !entry.isUnderWay).length : 0;
-      if (this.#held.count - unneeded >= activeMessagesOf(this.#plan)) return false;
+      if (this.#held.count - (this.#drain?.unneededJobs ?? 0) >= activeMessagesOf(this.#plan)) return false;
     }
     if (this.#drain !== undefined) return this.#drain.hasTime();
     return this.#ready.length === 0 && (batch !== undefined || this.#calls.length < options.concurrency);
@@ -296,7 +294,7 @@ export class Scheduler implements MessageTaker {
   readonly #accepts = (next: Message<unknown>): boolean => {
     // A partition's receiver queue serves as its lane, so a blocked partition cannot crowd out the others.
     if (this.#plan.options.ordering === "topic" && this.#lanes.get(next.topic) !== undefined) return false;
-    if (this.#drain !== undefined) return this.#held.entryOf(next)?.isUnderWay === true;
+    if (this.#drain !== undefined) return this.#drain.continues(this.#held.entryOf(next));
     if (this.protections.prefetch?.holdsBack(next)) return false;
     return !this.#limits.areReached() || this.#held.entryOf(next) !== undefined;
   };
