@@ -179,6 +179,8 @@ describe("attempts", () => {
 });
 
 describe("close()", () => {
+  const twoTopics = { topic: undefined, topics: [TOPIC, `${TOPIC}2`] } as Options;
+
   it("finishes a started batch, with its retries, and starts no other", async () => {
     const test = await startManual({});
     await test.deliver(batch(0, ["a", "b"]), batch(1, ["c", "d"]));
@@ -245,6 +247,28 @@ describe("close()", () => {
     expect(calls).toHaveLength(4);
   });
 
+  it("gives up a batch whose queued messages cannot finish in time, and finishes another topic's", async () => {
+    const { broker, succeed, advance, worker, calls } = await startManual(twoTopics);
+    nth(broker.connections, 0).deliver(batch(0, texts("a", 100)));
+    nth(broker.connections, 1).deliver(batch(0, texts("b", 3)));
+    for (const value of ["a0", "b0"]) await advance(1000).then(() => succeed(value));
+    void worker.close();
+    for (const value of ["a1", "b1", "b2"]) await advance(1000).then(() => succeed(value));
+    expect(calls).toEqual(["a0/1", "b0/1", "a1/1", "b1/1", "b2/1"]);
+  });
+
+  it("continues a batch of fast calls after two slow ones", async () => {
+    const { deliver, succeed, advance, worker, calls } = await startManual({ ordering: "topic" });
+    await deliver(batch(0, texts("a", 110)));
+    for (const value of texts("a", 40)) await succeed(value);
+    await advance(10_000);
+    await succeed("a40");
+    await advance(10_000);
+    void worker.close();
+    await succeed("a41");
+    expect(calls.at(-1)).toBe("a42/1");
+  });
+
   it("continues a batch of slow calls once a retry is fast", async () => {
     const { deliver, succeed, fail, advance, worker, calls } = await startManual({ ordering: "topic" });
     await deliver(batch(0, texts("a", 5)));
@@ -264,8 +288,7 @@ describe("close()", () => {
   ])("finishes a batch while another topic fills the slots with %s", async (_, other, minDelayMs) => {
     const calls: string[] = [];
     const { broker, advance, worker } = await start([], {
-      topic: undefined,
-      topics: [TOPIC, `${TOPIC}2`],
+      ...twoTopics,
       subscriptionType: "Key_Shared",
       concurrency: 2,
       retry: { mode: "inline", minDelayMs },

@@ -1,7 +1,7 @@
 import { type Clock, Deferred } from "@pulsewire/protocol/internal";
 import type { HandlingPlan } from "./consumer-options.ts";
 import type { HeldMessages } from "./held-messages.ts";
-import type { HeldEntry, Job, Jobs } from "./job.ts";
+import { type HeldEntry, type Job, type Jobs, receivedEntryOf } from "./job.ts";
 import type { Lanes } from "./lanes.ts";
 import type { RateLimit } from "./rate-limit.ts";
 
@@ -71,10 +71,8 @@ export class Drain {
     this.#deadlineMs = Math.min(this.#deadlineMs, this.#clock.monotonicNow() + timeoutMs);
   }
 
-  hasTime(dueAtMs: number = Number.NEGATIVE_INFINITY, laterMs: number = 0): boolean {
-    const callMs = MARGIN * this.#times.nextMs;
-    // One slow message is a reason not to start another at the last moment, but not to give up a long batch.
-    const neededMs = this.#times.firstAttempts > 1 ? callMs + laterMs : Math.max(callMs, laterMs);
+  hasTime(dueAtMs: number = Number.NEGATIVE_INFINITY, entryMs: number = 0): boolean {
+    const neededMs = Math.max(MARGIN * this.#times.nextMs, entryMs);
     return Math.max(dueAtMs, this.#clock.monotonicNow()) + neededMs < this.#deadlineMs;
   }
 
@@ -87,7 +85,7 @@ export class Drain {
   continues(entry: HeldEntry | undefined): boolean {
     const { ordering, retry } = this.#plan.options;
     const keepsSlots = ordering === "none" && retry.mode === "inline";
-    return entry?.isUnderWay === true && !(keepsSlots && entry.jobs.some(this.#waitsForSkippedRetry));
+    return entry?.isUnderWay === true && !(keepsSlots && entry.jobs.some(this.#waitsForSkippedCall));
   }
 
   /** The jobs of entries that do not continue. They must not keep their slots from the other entries. */
@@ -95,9 +93,9 @@ export class Drain {
     return this.#held.entries.reduce((sum, entry) => sum + (this.continues(entry) ? 0 : entry.jobs.length), 0);
   }
 
-  readonly #waitsForSkippedRetry = (job: Job): boolean => {
+  readonly #waitsForSkippedCall = (job: Job): boolean => {
     const first = this.#lanes.get(job.lane)?.[0] ?? job;
-    return first.dueAtMs !== undefined && !this.needs(first);
+    return (first.state === "waiting" || first.state === "delayed") && !this.needs(first);
   };
 
   /** Returns the calls to run, entry by entry. If the entries took turns, the time could run out with none finished. */
@@ -115,7 +113,7 @@ export class Drain {
   readonly needs = (job: Job): boolean => {
     const lane = this.#lanes.get(job.lane);
     const jobs = lane?.[0] === job ? lane : [job];
-    if (!this.hasTime(job.dueAtMs, this.#timeAfter(job, jobs))) return false;
+    if (!this.hasTime(job.dueAtMs, this.#timeToFinish(job, jobs))) return false;
     if (job.dueAtMs === undefined) return jobs.some(({ entry }) => entry.isStarted);
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
     const spared = this.#held.withheldAcks < MANY_WITHHELD ? 1 : 0;
@@ -125,13 +123,24 @@ export class Drain {
   readonly #preventsRepeats = ({ entry }: Job): boolean =>
     entry.hasProgress || (entry.isInherited && entry.blocked !== undefined && this.#held.withheldAcks > 0);
 
-  /** The least time that the rest of the job's entry needs. If it does not fit, going on only adds repeats. */
-  #timeAfter({ entry, received }: Job, lane: readonly Job[]): number {
+  /** The least time that the job and the rest of its entry need. If it does not fit, going on only adds repeats. */
+  #timeToFinish({ entry, received }: Job, lane: readonly Job[]): number {
     const { ordering, concurrency } = this.#plan.options;
-    const rest =
-      (ordering === "topic" ? entry.batchSize - Math.max(0, received.messageId.batchIndex) : entry.jobs.length) - 1;
+    const { nextMs, fastestMs, firstAttempts } = this.#times;
+    const fromJob = entry.batchSize - Math.max(0, received.messageId.batchIndex);
+    const rest = (ordering === "topic" ? fromJob : entry.jobs.length + this.#queuedOf(entry)) - 1;
     const isSerial = ordering === "topic" || lane[rest]?.entry === entry;
     const width = isSerial ? 1 : concurrency * (this.#plan.batch?.maxMessages ?? 1);
-    return Math.max(0, Math.floor(rest / width) * this.#times.fastestMs, (1000 * (rest - width)) / this.#perSecond);
+    const callsMs = Math.floor(rest / width) * fastestMs + MARGIN * Math.min(nextMs, fastestMs);
+    // One slow message is no reason to give up a long batch.
+    const lastCallMs = firstAttempts > 1 ? MARGIN * nextMs : 0;
+    return Math.max(callsMs, (1000 * (rest - width)) / this.#perSecond + lastCallMs);
+  }
+
+  /** The least number of the entry's messages in the receiver queue. A partly acknowledged batch may have gaps. */
+  #queuedOf(entry: HeldEntry): number {
+    const next = entry.partition.incoming.peek();
+    if (next === undefined || this.#held.entryOf(next) !== entry) return 0;
+    return receivedEntryOf(next).ackSet === undefined ? entry.batchSize - next.messageId.batchIndex : 1;
   }
 }
