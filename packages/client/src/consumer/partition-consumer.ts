@@ -95,7 +95,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       onDisconnected: (error) => this.#onDisconnected(error),
       onFailed: (error) => this.#onFailed(error),
     });
-    const acks = new AckTracker(partition);
+    const acks = new AckTracker(partition, (ledger, entry) => this.#deliveries.negativeAcks.delete(ledger, entry));
     const discard = createDiscard(partition, acks, (message) => this.#acknowledger.acknowledge(message));
     this.#partition = partition;
     this.#interception = ConsumerInterception.of(options.interceptors, owner ?? this, context.logger);

@@ -93,6 +93,17 @@ describe("negative acknowledgement", () => {
     ]);
   });
 
+  it("is cancelled for a batch once all of its messages are acknowledged", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ subscriptionType: "Shared" });
+    broker.connection.deliver(batch(0, ["a", "b"]), batch(1, ["c", "d"]));
+    const messages = await takeAll(consumer);
+    consumer.negativeAcknowledge(messages);
+    await consumer.acknowledge(messages.slice(0, 3));
+    await broker.clock.advance(61_000);
+    expect(broker.connection.redeliveries).toMatchObject([{ messageIds: [{ entryId: 1 }] }]);
+  });
+
   it("is cancelled by a cumulative acknowledgement only if that covers it", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();

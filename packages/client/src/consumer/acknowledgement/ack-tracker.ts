@@ -38,6 +38,7 @@ export class AckTracker {
   /** Set if cumulative acknowledgements are possible. */
   readonly unseen: UnseenEntries | undefined;
   readonly #partition: PartitionContext<unknown>;
+  readonly #onBatchComplete: (ledger: Int64, entry: Int64) => void;
   /** Partially acknowledged batches. */
   readonly #openBatches: EntryMap<BatchAcks> = new EntryMap(MAX_OPEN_BATCHES);
   /** Those that were open at a disconnect, until they are redelivered. */
@@ -64,8 +65,9 @@ export class AckTracker {
   #isHeld = false;
   #sendsBatchIndexes: boolean;
 
-  constructor(partition: PartitionContext<unknown>) {
+  constructor(partition: PartitionContext<unknown>, onBatchComplete: (ledger: Int64, entry: Int64) => void) {
     this.#partition = partition;
+    this.#onBatchComplete = onBatchComplete;
     this.#sendsBatchIndexes = partition.options.batchIndexAckEnabled;
     this.unseen =
       isOrdered(partition.options.subscriptionType) && partition.isPersistent ? new UnseenEntries() : undefined;
@@ -127,6 +129,7 @@ export class AckTracker {
 
   #complete({ ledger, entry }: BatchAcks): Promise<void> {
     this.#openBatches.delete(ledger, entry);
+    this.#onBatchComplete(ledger, entry);
     return this.acknowledgeEntry(ledger, entry);
   }
 
