@@ -15,6 +15,8 @@ import { misbehave, UserCodeError } from "./user-code.ts";
 type Attempt = Pick<WorkerContext<unknown>, "attempt" | "signal">;
 
 const handlerStore = new AsyncLocalStorage<true>();
+/** The worker that last started each message. */
+const latestWorkers = new WeakMap<Tracked, WorkerApplication>();
 
 /** A worker and its handler. Checks the worker's own promises, and reports deliveries to the model. */
 export class WorkerApplication implements Application {
@@ -197,18 +199,26 @@ export class WorkerApplication implements Application {
         log(`a worker got #${message.properties["n"]} as ${message.messageId.toString()}, attempt ${attempt}`);
         const blocker = this.#unfinished.get(this.#orderOf(message)) ?? message;
         // After a reconnect, the broker starts again with its oldest message.
-        const isNext =
-          !message.messageId.isAfter(blocker.messageId) || this.#delivered.get(blocker)?.state !== "received";
+        const isNext = !message.messageId.isAfter(blocker.messageId) || !this.#blocksLaterMessages(blocker);
         ok(isNext, `#${message.properties["n"]} overtakes the unfinished #${blocker.properties["n"]}`);
         if (isOrdered && (message.key !== undefined || !isByKey)) this.#unfinished.set(this.#orderOf(message), message);
         const m = this.#delivered.get(message) ?? model.received(message);
         this.#delivered.set(message, m);
+        latestWorkers.set(m, this);
         return m;
       });
     } catch (violation) {
       fail(violation);
       throw violation;
     }
+  }
+
+  #blocksLaterMessages(message: Message<unknown>): boolean {
+    const m = this.#delivered.get(message);
+    if (m?.state !== "received") return false;
+    // Key_Shared routes a default batch by its first key, so one message can move to another worker without the next.
+    const mayMoveAlone = this.#context.program.consumer.type === "Key_Shared" && m.producer.batching === "Default";
+    return !mayMoveAlone || latestWorkers.get(m) === this;
   }
 
   /** Names the sequence in which an ordered worker must finish the message. */
