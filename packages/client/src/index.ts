@@ -104,6 +104,10 @@ export {
   ControlledClusterFailover,
   type ControlledClusterFailoverOptions,
 } from "./failover/controlled-cluster-failover.ts";
+export { DeadLetterError, RetryLaterError } from "./handling/calls/control-errors.ts";
+export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "./handling/plan/handling-options.ts";
+export type { CircuitBreakerOptions, ProtectionOptions } from "./handling/plan/protection-options.ts";
+export type { SubscriptionDeclaration, TopicDeclaration } from "./handling/plan/topic-declaration.ts";
 export type { Message } from "./message.ts";
 export { identityOf } from "./message-identity.ts";
 export type {
@@ -211,9 +215,5 @@ export type { ProducerStatistics } from "./statistics/producer-statistics.ts";
 // Transactions
 export type { Transaction, TransactionOptions, TransactionState } from "./transaction/transaction.ts";
 export type { TransactionId } from "./transaction/transaction-id.ts";
-export { DeadLetterError, RetryLaterError } from "./worker/control-errors.ts";
-export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "./worker/handling-options.ts";
-export type { CircuitBreakerOptions, ProtectionOptions } from "./worker/protection/protection-options.ts";
-export type { SubscriptionDeclaration, TopicDeclaration } from "./worker/topic-declaration.ts";
 export type { Worker, WorkerBatchContext, WorkerContext, WorkerEvents, WorkerFailure } from "./worker/worker.ts";
 export type { BatchWorkerOptions, WorkerOptions, WorkerSettings } from "./worker/worker-options.ts";

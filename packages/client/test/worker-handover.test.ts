@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { start } from "./worker-fixture.ts";
+import { start } from "./worker/worker-fixture.ts";
 
 it("acknowledges a message that finished just before the worker lost its partition", async () => {
   const handler = vi.fn();

@@ -7,8 +7,12 @@ import type {
   ObservableResult,
   UpDownCounter,
 } from "@opentelemetry/api";
+import {
+  BREAKER_STATES,
+  type MessageStatistics,
+  subscribedStatistics,
+} from "../handling/reports/message-statistics.ts";
 import type { HandlerDiagnostics } from "../monitoring/channels.ts";
-import { BREAKER_STATES, type MessageStatistics, subscribedStatistics } from "../worker/message-statistics.ts";
 import { type Actor, errorType, operationAttributes } from "./messaging-attributes.ts";
 
 /** Pulsewire's own metrics for workers and NestJS handlers. */

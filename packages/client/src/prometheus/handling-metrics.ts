@@ -1,6 +1,6 @@
+import { DURATION_BOUNDS, type HandlerStatistics } from "../handling/reports/handler-statistics.ts";
+import { BREAKER_STATES, type MessageStatistics } from "../handling/reports/message-statistics.ts";
 import { subscriptionTemplateOf, topicTemplateOf } from "../monitoring/name-templates.ts";
-import { DURATION_BOUNDS, type HandlerStatistics } from "../worker/handler-statistics.ts";
-import { BREAKER_STATES, type MessageStatistics } from "../worker/message-statistics.ts";
 import type { Metric, MetricLabels, MetricSample } from "./exposition.ts";
 
 /** Builds the metrics of workers or NestJS handlers. Releases may add metrics but must never rename one. */

@@ -1,9 +1,9 @@
 import { isScalable, parentTopicOf } from "@pulsewire/protocol/internal";
 import type { PulsarClient, StatisticsEvent } from "../client.ts";
+import type { MessageStatistics } from "../handling/reports/message-statistics.ts";
 import { subscriptionTemplateOf, topicTemplateOf } from "../monitoring/name-templates.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
-import type { MessageStatistics } from "../worker/message-statistics.ts";
 import { CONTENT_TYPE, expose, type Metric, type MetricLabels, type MetricSource, merge } from "./exposition.ts";
 import { handlingMetrics } from "./handling-metrics.ts";
 import { type Counts, RunningTotals } from "./running-totals.ts";

@@ -14,10 +14,7 @@ import type {
 } from "../consumer/options/consumer-options.ts";
 import { readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { fullName, readTopicSelection, type TopicSelection } from "../consumer/options/topic-selection.ts";
-import { OptionReader } from "../options/option-reader.ts";
-import type { Schema } from "../schema/schema.ts";
-import { checkScalableName, parseTopic } from "../topics/topic-partitions.ts";
-import type { HandlingPlan } from "./consumer-options.ts";
+import type { HandlingPlan } from "../handling/plan/consumer-options.ts";
 import {
   type BatchOptions,
   checkProtections,
@@ -27,8 +24,11 @@ import {
   readBatch,
   readHandlingOptions,
   readRateLimit,
-} from "./handling-options.ts";
-import type { ProtectionOptions } from "./protection/protection-options.ts";
+} from "../handling/plan/handling-options.ts";
+import type { ProtectionOptions } from "../handling/plan/protection-options.ts";
+import { OptionReader } from "../options/option-reader.ts";
+import type { Schema } from "../schema/schema.ts";
+import { checkScalableName, parseTopic } from "../topics/topic-partitions.ts";
 import type { WorkerBatchContext, WorkerContext } from "./worker.ts";
 
 /** Options for `client.createWorker`. `V` is the type of the handler's value. */

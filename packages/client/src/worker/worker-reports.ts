@@ -1,11 +1,11 @@
 import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+import { FailureLog } from "../handling/reports/failure-log.ts";
+import { WorkerState } from "../handling/reports/handling-state.ts";
+import type { FailedAttempt, HandlingReports } from "../handling/settlement.ts";
 import type { Message } from "../message.ts";
-import { FailureLog } from "./failure-log.ts";
-import type { FailedAttempt, HandlingReports } from "./settlement.ts";
 import type { WorkerEvents } from "./worker.ts";
-import { WorkerState } from "./worker-state.ts";
 
 /** Emits a worker's events and logs its failures. Without a logger or a listener, they become process warnings. */
 export class WorkerReports implements HandlingReports {

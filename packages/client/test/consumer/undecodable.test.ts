@@ -3,7 +3,7 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { ProducerMessage } from "../../src/producer-message.ts";
 import { nth } from "../test-kit.ts";
-import { type Options, start } from "../worker-fixture.ts";
+import { type Options, start } from "../worker/worker-fixture.ts";
 import { FakeConsumerBroker } from "./consumer-fixture.ts";
 import { chunk, damaged, single } from "./entries.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
+import { MessageStatistics, subscribedStatistics } from "../../src/handling/reports/message-statistics.ts";
 import { PrometheusMetrics } from "../../src/prometheus/prometheus-metrics.ts";
-import { MessageStatistics, subscribedStatistics } from "../../src/worker/message-statistics.ts";
-import { start } from "../worker-fixture.ts";
+import { start } from "../worker/worker-fixture.ts";
 
 it("records a worker's handler time in seconds, and a timeout as a failure", async () => {
   const { worker, advance } = await start(["a"], { handler: () => new Promise(() => {}), handlerTimeoutMs: 250 });

@@ -6,6 +6,8 @@ import { handlingMetrics, hintedUnknownOption, RateLimit, StoppingError } from "
 import { formatProblem, monotonicNow, systemClock } from "@pulsewire/protocol/internal";
 import { type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
+import { wrapExceptionFilters } from "../nest-patches/exception-filters.ts";
+import { watchApplications } from "../nest-patches/watch-applications.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
@@ -15,7 +17,6 @@ import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { fullPattern } from "../wire/topics-pattern.ts";
 import { checkHandlerConfigs, configureHandlers } from "./configure-handlers.ts";
 import { ControlTopic, controlTopicDeclaration } from "./control-topic.ts";
-import { wrapExceptionFilters } from "./exception-filters.ts";
 import { HandlerControl } from "./handler-control.ts";
 import { CONSUMER_OPTIONS, PER_HANDLER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
 import { readsNonPersistent } from "./handling-plan.ts";
@@ -27,7 +28,6 @@ import { INTERNALS, type ServerInternals, type SetupStep } from "./server-intern
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
 import { type PulsarServerEvents, ServerReports } from "./server-reports.ts";
 import type { StartGate } from "./start-gate.ts";
-import { watchApplications } from "./watch-applications.ts";
 
 const MAX_REPLY_PRODUCERS = 1000;
 /** Time to send acknowledgements and disconnect, even if handlers have used up `drainTimeoutMs`. */

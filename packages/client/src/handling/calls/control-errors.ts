@@ -1,0 +1,50 @@
+import type { ErrorClass } from "../plan/handling-options.ts";
+import { DONE, type Outcome } from "./outcome.ts";
+
+/** Released copies of the NestJS package use this name. */
+const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.control");
+
+/** A settlement that a handler requests by throwing. */
+export type Control =
+  | { readonly kind: "retry"; readonly delayMs: number | undefined }
+  | { readonly kind: "deadLetter" | "skip" };
+
+/** Throw from a worker's or NestJS handler to choose the delay before the next attempt. Counts as an attempt. */
+export class RetryLaterError extends Error {
+  override readonly name: string = "RetryLaterError";
+
+  /** @param delayMs replaces the retry backoff, unless it is negative or not finite. `retry.maxDelayMs` does not limit it. */
+  constructor(message: string, delayMs?: number, options?: { readonly cause?: unknown }) {
+    super(message, options);
+    withControl(this, { kind: "retry", delayMs });
+  }
+}
+
+/** Throw from a worker's or NestJS handler to dead-letter the message without retrying. */
+export class DeadLetterError extends Error {
+  override readonly name: string = "DeadLetterError";
+
+  constructor(reason: string, options?: { readonly cause?: unknown }) {
+    super(reason, options);
+    withControl(this, { kind: "deadLetter" });
+  }
+}
+
+export function withControl(error: object, control: Control | undefined): object {
+  return Object.defineProperty(error, BRAND, { value: control });
+}
+
+/** Returns the `Control` carried by an error, if any. */
+export function controlOf(error: unknown): Control | undefined {
+  if (typeof error !== "object" || error === null || !(BRAND in error)) return undefined;
+  return (error as { readonly [BRAND]: Control })[BRAND];
+}
+
+/** Returns the outcome of a call that threw. The handler's request takes precedence over `nonRetriable`. */
+export function outcomeOfError(error: unknown, reason: string, nonRetriable: readonly ErrorClass[]): Outcome {
+  const control = controlOf(error);
+  if (control?.kind === "skip") return DONE;
+  if (control?.kind === "retry") return { kind: "failed", reason, error, delayMs: control.delayMs };
+  const isFatal = control?.kind === "deadLetter" || nonRetriable.some((type) => error instanceof type);
+  return { kind: isFatal ? "fatal" : "failed", reason, error };
+}

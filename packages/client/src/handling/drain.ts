@@ -1,0 +1,146 @@
+import { type Clock, Deferred } from "@pulsewire/protocol/internal";
+import type { RateLimit } from "./calls/rate-limit.ts";
+import type { HeldMessages } from "./jobs/held-messages.ts";
+import { type HeldEntry, type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
+import type { Lanes } from "./jobs/lanes.ts";
+import type { HandlingPlan } from "./plan/consumer-options.ts";
+
+/** A call only starts if the time left is this many times what it needs, so that the timeout seldom interrupts one. */
+const MARGIN = 1.25;
+
+/** With this many acknowledgements withheld, the handler works, and leaving a failed message would repeat them all. */
+const MANY_WITHHELD = 100;
+
+/** Estimates how long handler calls take. A few slow calls do not count, because giving up too early repeats messages. */
+export class CallTimes {
+  /** The faster of the last two calls. */
+  nextMs = 0;
+  /** Falls at once, and rises slowly. 0 until there have been two first attempts. */
+  fastestMs = 0;
+  firstAttempts = 0;
+  #lastMs = Number.POSITIVE_INFINITY;
+
+  get isKnown(): boolean {
+    return this.#lastMs !== Number.POSITIVE_INFINITY;
+  }
+
+  add(durationMs: number, isRetry: boolean): void {
+    this.nextMs = Math.min(this.#lastMs, durationMs);
+    this.#lastMs = durationMs;
+    // One message that keeps timing out says nothing about the rest of its batch.
+    if (isRetry) return;
+    if (this.firstAttempts > 0) this.fastestMs += (this.nextMs - this.fastestMs) / Math.min(this.firstAttempts, 32);
+    this.fastestMs = Math.min(this.fastestMs, durationMs);
+    this.firstAttempts += 1;
+  }
+}
+
+/** Says what a closing scheduler still runs: the rest of its started entries, which the broker may redeliver whole. */
+export class Drain {
+  readonly ended: Deferred<void> = new Deferred();
+  /** Whether an open circuit breaker may still move the rest of its started batches to the retry topic. */
+  mayShare = true;
+  readonly #plan: HandlingPlan;
+  readonly #clock: Clock;
+  readonly #perSecond: number;
+  readonly #lanes: Lanes;
+  readonly #held: HeldMessages;
+  readonly #times: CallTimes;
+  /** Calls that are ready but not needed. A later message of their key can change that. */
+  readonly #parked: Jobs[] = [];
+  readonly #ranks: Map<HeldEntry, number> = new Map();
+  #deadlineMs = Number.POSITIVE_INFINITY;
+
+  constructor(
+    plan: HandlingPlan,
+    { clock, rate }: { clock: Clock; rate: RateLimit | undefined },
+    lanes: Lanes,
+    held: HeldMessages,
+    times: CallTimes,
+  ) {
+    this.#plan = plan;
+    this.#clock = clock;
+    this.#perSecond = rate?.perSecond ?? Number.POSITIVE_INFINITY;
+    this.#lanes = lanes;
+    this.#held = held;
+    this.#times = times;
+  }
+
+  /** Can only shorten the time. */
+  limitTo(timeoutMs: number): void {
+    this.#deadlineMs = Math.min(this.#deadlineMs, this.#clock.monotonicNow() + timeoutMs);
+  }
+
+  hasTime(dueAtMs: number = Number.NEGATIVE_INFINITY, entryMs: number = 0): boolean {
+    const neededMs = Math.max(MARGIN * this.#times.nextMs, entryMs);
+    return Math.max(dueAtMs, this.#clock.monotonicNow()) + neededMs < this.#deadlineMs;
+  }
+
+  /** Whether a wait of this length still leaves time for a call. */
+  canWait(waitMs: number): boolean {
+    return this.hasTime(this.#clock.monotonicNow() + waitMs);
+  }
+
+  /** Whether to take more of the entry's messages. */
+  continues(entry: HeldEntry | undefined): boolean {
+    const { ordering, retry } = this.#plan.options;
+    const keepsSlots = ordering === "none" && retry.mode === "inline";
+    return entry?.isUnderWay === true && !(keepsSlots && entry.jobs.some(this.#waitsForSkippedCall));
+  }
+
+  /** The jobs of entries that do not continue. They must not keep their slots from the other entries. */
+  get unneededJobs(): number {
+    return this.#held.entries.reduce((sum, entry) => sum + (this.continues(entry) ? 0 : entry.jobs.length), 0);
+  }
+
+  readonly #waitsForSkippedCall = (job: Job): boolean => {
+    const first = this.#lanes.get(job.lane)?.[0] ?? job;
+    return (first.state === "waiting" || first.state === "delayed") && !this.needs(first);
+  };
+
+  /** Returns the calls to run, entry by entry. If the entries took turns, the time could run out with none finished. */
+  select(ready: readonly Jobs[]): Jobs[] {
+    const needed: Jobs[] = [];
+    for (const jobs of [...this.#parked.splice(0), ...ready]) {
+      if (!this.#ranks.has(jobs[0].entry)) this.#ranks.set(jobs[0].entry, this.#ranks.size);
+      (jobs.some(this.needs) ? needed : this.#parked).push(jobs);
+    }
+    // All other calls may be waiting for a suspect to run alone.
+    const rankOf = ([job]: Jobs): number => (job.isSuspect ? -1 : (this.#ranks.get(job.entry) ?? 0));
+    return needed.sort((a, b) => rankOf(a) - rankOf(b));
+  }
+
+  readonly needs = (job: Job): boolean => {
+    const lane = this.#lanes.get(job.lane);
+    const jobs = lane?.[0] === job ? lane : [job];
+    if (!this.hasTime(job.retry?.dueAtMs, this.#timeToFinish(job, jobs))) return false;
+    if (job.retry === undefined) return jobs.some(({ entry }) => entry.isStarted);
+    // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
+    const spared = this.#held.withheldAcks < MANY_WITHHELD ? 1 : 0;
+    return job.attempt + spared <= this.#plan.options.retry.maxAttempts && jobs.some(this.#preventsRepeats);
+  };
+
+  readonly #preventsRepeats = ({ entry }: Job): boolean =>
+    entry.hasProgress || (entry.isInherited && entry.blocked !== undefined && this.#held.withheldAcks > 0);
+
+  /** The least time that the job and the rest of its entry need. If it does not fit, going on only adds repeats. */
+  #timeToFinish({ entry, received }: Job, lane: readonly Job[]): number {
+    const { ordering, concurrency } = this.#plan.options;
+    const { nextMs, fastestMs, firstAttempts } = this.#times;
+    const fromJob = entry.batchSize - Math.max(0, received.messageId.batchIndex);
+    const rest = (ordering === "topic" ? fromJob : entry.jobs.length + this.#queuedOf(entry)) - 1;
+    const isSerial = ordering === "topic" || lane[rest]?.entry === entry;
+    const width = isSerial ? 1 : concurrency * (this.#plan.batch?.maxMessages ?? 1);
+    const callsMs = Math.floor(rest / width) * fastestMs + MARGIN * Math.min(nextMs, fastestMs);
+    // One slow message is no reason to give up a long batch.
+    const lastCallMs = firstAttempts > 1 ? MARGIN * nextMs : 0;
+    return Math.max(callsMs, (1000 * (rest - width)) / this.#perSecond + lastCallMs);
+  }
+
+  /** The least number of the entry's messages in the receiver queue. A partly acknowledged batch may have gaps. */
+  #queuedOf(entry: HeldEntry): number {
+    const next = entry.partition.incoming.peek();
+    if (next === undefined || this.#held.entryOf(next) !== entry) return 0;
+    return receivedEntryOf(next).ackSet === undefined ? entry.batchSize - next.messageId.batchIndex : 1;
+  }
+}

@@ -1,0 +1,84 @@
+import { isNonPersistent, isRetryTopic } from "@pulsewire/protocol/internal";
+import { reconsumeTimesOf } from "../../consumer/dead-letter/dead-letter-message.ts";
+import type { HandlingPlan } from "../plan/consumer-options.ts";
+import type { HeldEntry, HeldPartition, Job } from "./job.ts";
+
+/** A record is left behind if the redelivery goes to another instance. */
+const MAX_RECORDS = 20_000;
+
+interface Progress {
+  readonly attempt: number;
+  dueAtMs?: number | undefined;
+  /** The epoch in which a redelivery needs no call. In a later one, an administrator may have asked for it. */
+  readonly finishedIn?: object;
+}
+
+/** Numbers a message's attempts, and carries its progress over to a redelivery. */
+export class Attempts {
+  readonly #plan: HandlingPlan;
+  readonly #records: Map<string, Progress> = new Map();
+  #partition: HeldPartition | undefined;
+  #isRetryTopic = false;
+
+  constructor(plan: HandlingPlan) {
+    this.#plan = plan;
+  }
+
+  /** Sets a new job's attempt and due time. Returns false if an earlier delivery has finished the message. */
+  resume(job: Job): boolean {
+    const { received, entry } = job;
+    const { options, isManual } = this.#plan;
+    if (entry.partition !== this.#partition) this.#isRetryTopic = isRetryTopic(received.topic, options.subscription);
+    this.#partition = entry.partition;
+    // A message that was forwarded from elsewhere may carry another subscription's count.
+    const copies = this.#isRetryTopic ? reconsumeTimesOf(received.properties) : 0;
+    const known = this.#records.size === 0 ? undefined : this.#records.get(keyOf(job));
+    job.attempt = Math.max(
+      1 + copies + (entry.isCountedByBroker || isManual ? received.redeliveryCount : 0),
+      known?.attempt ?? 1,
+    );
+    job.retry = known?.dueAtMs === undefined ? undefined : { dueAtMs: known.dueAtMs, via: "process" };
+    return known?.finishedIn !== entry.partition.epoch;
+  }
+
+  /** Call for a message that the broker will redeliver. */
+  remember(job: Job, attempt: number = job.attempt): void {
+    if (attempt > 1) this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs });
+  }
+
+  /** Call for a message that needs no more attempts. */
+  finish(job: Job): void {
+    const { mayReturn, isMoved, partition } = job.entry;
+    if (mayReturn && !isMoved) this.#set(keyOf(job), { attempt: 1, finishedIn: partition.epoch });
+    else if (this.#records.size > 0) this.#records.delete(keyOf(job));
+  }
+
+  /** Call once the message has a copy on the retry or dead letter topic. */
+  onCopied(job: Job): void {
+    job.entry.hasProgress = true;
+    job.entry.copied ??= [];
+    job.entry.copied.push(keyOf(job));
+    this.finish(job);
+  }
+
+  /** An unfinished batch may return whole, which must not start a second chain of retries. */
+  onRevoked({ copied = [], isMoved, partition }: HeldEntry): void {
+    if (!isMoved) for (const key of copied) this.#set(key, { attempt: 1, finishedIn: partition.epoch });
+  }
+
+  clearDelays(): void {
+    for (const progress of this.#records.values()) progress.dueAtMs = undefined;
+  }
+
+  #set(key: string, progress: Progress): void {
+    // Non-persistent messages all have the same id.
+    if (isNonPersistent(key)) return;
+    this.#records.set(key, progress);
+    if (this.#records.size > MAX_RECORDS) this.#records.delete(this.#records.keys().next().value ?? "");
+  }
+}
+
+/** Includes the time, because another cluster has the same ids. */
+function keyOf({ received: { topic, messageId, publishTime } }: Job): string {
+  return `${topic} ${messageId.toString()} ${publishTime}`;
+}

@@ -1,0 +1,70 @@
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { MAX_UNSENT } from "../../consumer/acknowledgement/ack-tracker.ts";
+import { DEFAULT_RECEIVER_QUEUE_BYTES } from "../../consumer/options/resolve-consumer-options.ts";
+import { activeMessagesOf, type HandlingPlan } from "../plan/consumer-options.ts";
+import type { HeldMessages } from "./held-messages.ts";
+import type { Call } from "./job.ts";
+import type { Lanes } from "./lanes.ts";
+
+/** Jobs that may wait behind running calls, unless those are retries or seem stuck. */
+const MAX_BEHIND_CALLS = 100;
+const STUCK_AFTER_MS = 1000;
+
+interface Workload {
+  readonly held: HeldMessages;
+  readonly lanes: Lanes;
+  readonly calls: readonly Call[];
+}
+
+/** Limits the messages that wait in a scheduler for their key, a retry or a copy. */
+export class HeldLimits {
+  readonly #workload: Workload;
+  readonly #clock: Clock;
+  readonly #onChange: () => void;
+  readonly #active: number;
+  readonly #maxWaiting: number;
+  readonly #maxBytes: number;
+  #timer: Timer | undefined;
+
+  /** @param onChange called when time alone may have made room */
+  constructor(plan: HandlingPlan, workload: Workload, clock: Clock, onChange: () => void) {
+    const { receiverQueueSizeBytes = DEFAULT_RECEIVER_QUEUE_BYTES } = plan.consumer;
+    this.#workload = workload;
+    this.#clock = clock;
+    this.#onChange = onChange;
+    this.#active = activeMessagesOf(plan);
+    // Messages leave for the retry topic within a second. Otherwise they can stay for all their attempts, or an outage.
+    const { retry, circuitBreaker } = plan.options;
+    this.#maxWaiting = retry.mode === "retryTopic" && circuitBreaker === undefined ? 1000 : 10_000;
+    // With `ordering: "topic"`, at most one message of each partition waits.
+    this.#maxBytes = plan.options.ordering === "topic" ? Number.POSITIVE_INFINITY : receiverQueueSizeBytes / 2;
+  }
+
+  areReached(): boolean {
+    const { count, bytes, withheldAcks } = this.#workload.held;
+    if (count >= this.#active + this.#maxWaiting || (count > this.#active && bytes >= this.#maxBytes)) return true;
+    return withheldAcks >= MAX_UNSENT || this.#hasLongLanes();
+  }
+
+  stopTimer(): void {
+    this.#clock.clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  /** A lane that moves must stay short, because another instance only gets its key once it is empty. */
+  #hasLongLanes(): boolean {
+    const { lanes, calls } = this.#workload;
+    if (lanes.queued < MAX_BEHIND_CALLS) return false;
+    const sinceMs = this.#clock.monotonicNow() - STUCK_AFTER_MS;
+    let queued = 0;
+    for (const { jobs, running } of calls) {
+      if (jobs[0].attempt === 1 && running.startedAtMs > sinceMs) queued += (lanes.get(jobs[0].lane)?.length ?? 1) - 1;
+    }
+    if (queued < MAX_BEHIND_CALLS) return false;
+    this.#timer ??= this.#clock.setTimeout(() => {
+      this.#timer = undefined;
+      this.#onChange();
+    }, STUCK_AFTER_MS);
+    return true;
+  }
+}

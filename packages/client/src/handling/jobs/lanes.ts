@@ -1,0 +1,34 @@
+import { BusyMap } from "../../util/busy-map.ts";
+import { type Job, remove } from "./job.ts";
+
+/** A queue for each key or partition. Only its first job may run. */
+export class Lanes {
+  /** The jobs that wait for their turn. */
+  queued = 0;
+  readonly #lanes: BusyMap<unknown, Job[]> = new BusyMap();
+
+  get(lane: unknown): readonly Job[] | undefined {
+    return this.#lanes.get(lane);
+  }
+
+  /** Returns whether it is the job's turn. A job that already has the turn keeps it. */
+  join(job: Job): boolean {
+    if (job.lane === undefined) return true;
+    const jobs = this.#lanes.get(job.lane);
+    if (jobs === undefined) this.#lanes.set(job.lane, [job]);
+    if (jobs === undefined || jobs[0] === job) return true;
+    jobs.push(job);
+    this.queued += 1;
+    return false;
+  }
+
+  /** Returns the job whose turn begins, if any. */
+  leave(job: Job): Job | undefined {
+    const jobs = job.lane === undefined ? undefined : this.#lanes.get(job.lane);
+    if (jobs === undefined) return undefined;
+    const index = remove(jobs, job);
+    if (jobs.length === 0) this.#lanes.delete(job.lane);
+    else if (index >= 0) this.queued -= 1;
+    return index === 0 ? jobs[0] : undefined;
+  }
+}

@@ -1,0 +1,23 @@
+import { type LocalWorker, localWorkers } from "@pulsewire/protocol/internal";
+import type { Consumer } from "../../consumer/consumer.ts";
+import { redeliveryDelayMs } from "../../consumer/options/redelivery-backoff.ts";
+import { fullName } from "../../consumer/options/topic-selection.ts";
+import type { Closable } from "../../core/client-context.ts";
+import type { HandlingPlan } from "../plan/consumer-options.ts";
+
+/** Makes a scheduler visible to the embedded broker's `waitUntilHandled`, until its consumer ends. */
+export function addLocalWorker(
+  plan: HandlingPlan,
+  consumer: Consumer<unknown>,
+  scheduler: Pick<LocalWorker, "isCircuitOpen" | "isCallingHandler" | "pendingMessages" | "skipDelays">,
+): void {
+  const { topic, topics = topic === undefined ? [] : [topic] } = plan.consumer as { topic?: string; topics?: string[] };
+  const { name: consumerName, subscription, ended } = consumer as Consumer<unknown> & Closable;
+  const { retry } = plan.options;
+  let retriesMs = 0;
+  for (let count = 1; count < Math.min(retry.maxAttempts, 100); count++)
+    retriesMs += redeliveryDelayMs(retry, count - 1);
+  const worker = { ...scheduler, consumerName, subscription, topics: topics.map(fullName), retriesMs };
+  localWorkers().add(worker);
+  void ended.then(() => localWorkers().delete(worker));
+}

@@ -1,0 +1,133 @@
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import type { Message } from "../../message.ts";
+import type { Outcome } from "../calls/outcome.ts";
+import { type Call, type HeldPartition, type Job, receivedEntryOf } from "../jobs/job.ts";
+import { activeMessagesOf, type HandlingPlan } from "../plan/consumer-options.ts";
+import type { Commands, Phase, Rule } from "../rule.ts";
+import type { Workload } from "../workload.ts";
+import { shareStartedBatches } from "./share-started-batches.ts";
+
+/** A prefetch with more work than this keeps too much from other instances. */
+const MAX_PREFETCH_MS = 2000;
+
+/** One call of this length shows that the handler has slowed down. Shorter ones must come twice in a row. */
+const LONG_CALL_MS = 5000;
+
+const CHECK_INTERVAL_MS = 100;
+const RETURN_INTERVAL_MS = 5000;
+
+/** Limits the first wait for running calls. It doubles each time that it was too short. */
+const FIRST_WAIT_MS = 2000;
+
+/** How often an open circuit breaker returns its messages, in case only this instance is failing. */
+const FAILING_INTERVAL_MS = 30_000;
+
+/**
+ * Returns a Shared subscription's messages to the broker when other instances could handle them sooner. It resubscribes,
+ * because a redelivery request would count as an attempt and leave the old permits with the broker. That returns running
+ * messages too, so a partition first finishes the entries that it has started.
+ */
+export class PrefetchReturn implements Rule {
+  readonly #workload: Workload;
+  readonly #clock: Clock;
+  readonly #active: number;
+  readonly #shareStarted: () => void;
+  readonly #commands: Commands;
+  readonly #oversized: Set<HeldPartition> = new Set();
+  /** Set while the oversized partitions start no new entries. */
+  #timer: Timer | undefined;
+  #nextCheckMs = Number.NEGATIVE_INFINITY;
+  #callMs = 0;
+  #maxWaitMs = FIRST_WAIT_MS;
+  #returnedAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(plan: HandlingPlan, workload: Workload, commands: Commands, clock: Clock) {
+    this.#shareStarted = () => shareStartedBatches(plan, workload, commands);
+    this.#workload = workload;
+    this.#commands = commands;
+    this.#clock = clock;
+    this.#active = activeMessagesOf(plan);
+  }
+
+  onCallEnded({ running }: Call, _outcome: Outcome, nowMs: number): void {
+    if (nowMs < this.#nextCheckMs) return;
+    this.#nextCheckMs = nowMs + CHECK_INTERVAL_MS;
+    const durationMs = nowMs - running.startedAtMs;
+    this.#callMs = durationMs >= LONG_CALL_MS ? durationMs : this.#workload.times.nextMs;
+    const partitions = [...this.#workload.held.partitions.values()];
+    const queued = partitions.reduce((sum, { incoming }) => sum + incoming.queuedMessages, 0);
+    if (queued * this.#callMs <= MAX_PREFETCH_MS * this.#active || queued <= 2 * this.#active) {
+      if (this.#timer === undefined) this.#stop();
+      return;
+    }
+    for (const partition of partitions) {
+      // The queue regrows to about this size, however slow the handler is.
+      if (partition.incoming.shrinkPrefetch(2 * this.#active + 2)) this.#oversized.add(partition);
+    }
+  }
+
+  mayTake(next: Message<unknown>): boolean {
+    return !this.#holdsBack(next);
+  }
+
+  /** Whether a queued message must stay, so that it can be returned. */
+  #holdsBack(next: Message<unknown>): boolean {
+    if (this.#oversized.size === 0) return false;
+    const { held } = this.#workload;
+    const partition = held.partitions.get(receivedEntryOf(next).source) as HeldPartition;
+    if (!this.#oversized.has(partition) || held.entryOf(next) !== undefined) return false;
+    if (this.#timer !== undefined) return true;
+    const nowMs = this.#clock.monotonicNow();
+    const waitMs = Math.min(this.#maxWaitMs, Math.ceil(CHECK_INTERVAL_MS + 1.5 * this.#callMs));
+    // Slots are idle meanwhile, so the wait is short and seldom repeated.
+    if (nowMs - this.#returnedAtMs < Math.max(RETURN_INTERVAL_MS, 5 * waitMs)) return false;
+    this.#returnedAtMs = nowMs;
+    const giveUp = (): void => {
+      this.#timer = undefined;
+      this.#maxWaitMs *= 2;
+      this.#commands.advance();
+    };
+    this.#timer = this.#clock.setTimeout(giveUp, waitMs);
+    return true;
+  }
+
+  /** Returns the prefetch of each oversized partition that has finished its entries. */
+  onAdvance(): void {
+    if (this.#oversized.size === 0 || this.#workload.drain !== undefined) return;
+    for (const partition of this.#oversized) {
+      if (partition.entries.length === 0 && partition.incoming.resubscribe()) this.#oversized.delete(partition);
+    }
+    if (this.#oversized.size === 0) this.#stop();
+  }
+
+  /** The fault may be in this instance only, so an outage gives messages away from time to time. */
+  onFailed(settled: Promise<void> | undefined): void {
+    const sinceMs = this.#workload.outageSinceMs;
+    if (sinceMs === undefined) return;
+    const nowMs = this.#clock.monotonicNow();
+    if (nowMs - Math.max(sinceMs, this.#returnedAtMs) < FAILING_INTERVAL_MS) return;
+    this.#returnedAtMs = nowMs;
+    for (const { entries, incoming } of this.#workload.held.partitions.values()) {
+      const mayRepeat = entries.some((entry) => entry.hasProgress || entry.jobs.some(isUnderWay));
+      incoming.shrinkPrefetch(1);
+      if (!mayRepeat && entries.length + incoming.queuedMessages > 0) incoming.resubscribe();
+    }
+    void settled?.then(() => this.#shareStarted());
+  }
+
+  onPhase(phase: Phase): void {
+    if (phase === "draining" || phase === "stopped") this.#stop();
+  }
+
+  #stop(): void {
+    this.#maxWaitMs = FIRST_WAIT_MS;
+    this.#oversized.clear();
+    this.#clock.clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+}
+
+/** A job that is settling without a due time is being copied. */
+function isUnderWay({ state, retry }: Job): boolean {
+  return state === "running" || (state === "settling" && retry === undefined);
+}

@@ -1,0 +1,271 @@
+import type { MessageId } from "@pulsewire/protocol";
+import { type Clock, deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
+import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
+import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
+import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
+import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
+import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
+import type { Message } from "../message.ts";
+import { type Failure, isFinal, type Outcome } from "./calls/outcome.ts";
+import { Attempts } from "./jobs/attempt-history.ts";
+import { HeldMessages } from "./jobs/held-messages.ts";
+import { classOf, type HeldPartition, type Job, type Retry, receivedEntryOf } from "./jobs/job.ts";
+import type { HandlingPlan } from "./plan/consumer-options.ts";
+import type { MessageStatistics } from "./reports/message-statistics.ts";
+
+/** As for a negative acknowledgement that goes to the broker. */
+const MIN_NACK_DELAY_MS = 100;
+
+/** This many messages that use up their attempts in a row suggest an outage. */
+const MANY_DEAD_LETTERS = 10;
+
+export interface FailedAttempt {
+  readonly attempt: number;
+  readonly maxAttempts: number;
+  readonly reason: string;
+  readonly error?: unknown;
+}
+
+export interface HandlingReports {
+  onFailed(message: Message<unknown>, attempt: FailedAttempt): void;
+  onDeadLetter(message: Message<unknown>, topic: string, reason: string): void;
+  /** The message will be retried. */
+  onDeadLetterFailed(message: Message<unknown>, error: unknown): void;
+  onSettleFailed(topic: string, error: unknown): void;
+  /** Something about the whole subscription. `text` continues a sentence that names it. */
+  onWarning(topic: string, code: `PULSEWIRE_${string}`, text: string): void;
+  /** The attempts are used up, and dead-lettering is disabled or failed. */
+  onExhausted?(message: Message<unknown>, reason: string): void;
+}
+
+export interface SettlementServices {
+  readonly clock: Clock;
+  readonly reports: HandlingReports;
+  readonly statistics: MessageStatistics;
+}
+
+/** Acknowledges, retries or dead-letters a job. One that is left unsettled with a due time is retried in process. */
+export class Settlement {
+  readonly held: HeldMessages;
+  readonly attempts: Attempts;
+  readonly #plan: HandlingPlan;
+  readonly #services: SettlementServices;
+  readonly #keepsOrder: boolean;
+  #lastReceipt: Promise<void> | undefined;
+  #exhaustedInRow = 0;
+  #hasSuggestedBreaker = false;
+
+  constructor(plan: HandlingPlan, services: SettlementServices) {
+    this.#plan = plan;
+    this.#services = services;
+    this.#keepsOrder = plan.options.ordering !== "none";
+    this.held = new HeldMessages(plan.options, (partition, message) => this.#send(partition, message));
+    this.attempts = new Attempts(plan);
+  }
+
+  /** Acts on an attempt's outcome, unless the handler has settled the job. Never rejects. */
+  conclude(job: Job, outcome: Outcome): Promise<void> | undefined {
+    const { storing } = job;
+    job.storing = undefined;
+    if (storing !== undefined) return Promise.allSettled([storing]).then(() => this.conclude(job, outcome));
+    if (job.isSettled || job.retry !== undefined) return undefined;
+    if (outcome.kind === "done") void this.ack(job);
+    else if (outcome.kind === "duplicate" && this.#claim(job)) {
+      // The batch may return once more.
+      if (!this.#keepsOrder) this.attempts.onCopied(job);
+      void this.#acknowledge(job);
+    } else if (outcome.kind === "abandoned") this.abandon(job);
+    else if ("reason" in outcome) return this.#fail(job, outcome);
+    return undefined;
+  }
+
+  ack(job: Job): Promise<void> | undefined {
+    if (!this.#claim(job)) return undefined;
+    this.#exhaustedInRow = 0;
+    this.#services.statistics.count(job.message, "handled");
+    return this.#acknowledge(job);
+  }
+
+  /** Leaves the message to the broker, which redelivers it without being asked, or has no more use for it. */
+  abandon(job: Job): void {
+    if (!this.#claim(job)) return;
+    job.entry.mayReturn = true;
+    this.attempts.remember(job);
+    job.entry.partition.incoming.abandon?.(job.received);
+    job.onSettled?.();
+  }
+
+  nack(job: Job, delayMs: number = this.#backoffMs(job)): void {
+    const { entry, received } = job;
+    checkDelay("negativeAcknowledge", delayMs);
+    this.#postpone(job, Math.max(MIN_NACK_DELAY_MS, delayMs));
+    if (this.#redeliversInProcess(job)) {
+      job.received = classOf(received).redeliver(received);
+      return;
+    }
+    if (!entry.isRevoked) entry.partition.consumer.negativeAcknowledge(received, { delayMs });
+    this.abandon(job);
+  }
+
+  /** Rejects like `reconsumeLater`. If the publish itself fails, the message is redelivered. */
+  async retryLater(job: Job, delayMs: number): Promise<void> {
+    const { consumer } = job.entry.partition;
+    if (this.#plan.options.retry.mode !== "retryTopic") return consumer.reconsumeLater(job.received, delayMs);
+    checkDelay("reconsumeLater", delayMs);
+    this.#postpone(job, delayMs);
+    await this.#copy(job, delayMs);
+  }
+
+  /** Gives a job a due time, at no cost in attempts, if the broker may still provide its missing schema. */
+  postponeForSchema(job: Job): boolean {
+    const { retry } = this.#plan.options;
+    if (receivedEntryOf(job.received).writer?.isUnavailable !== true) return false;
+    // A broker that has lost the schema fails in the same way, so the wait must end.
+    if (++job.schemaFailures >= retry.maxAttempts) return false;
+    const dueAtMs = this.#services.clock.monotonicNow() + redeliveryDelayMs(retry, job.schemaFailures - 1);
+    job.retry = { dueAtMs, via: "process" };
+    return true;
+  }
+
+  /** Publishes the retry of a job whose retry goes through the retry topic. Never rejects. */
+  publishRetry(job: Job, delayMs: number): Promise<void> {
+    const { reports } = this.#services;
+    return this.#copy(job, delayMs).catch((error: unknown) => reports.onSettleFailed(job.received.topic, error));
+  }
+
+  /** Moves a job to the retry topic, at no cost in attempts. If that fails, it leaves the job unsettled. */
+  async share(job: Job): Promise<void> {
+    try {
+      await job.entry.partition.incoming.storeRetry(job.received, job.attempt - 1);
+    } catch (error) {
+      return this.#services.reports.onSettleFailed(job.received.topic, error);
+    }
+    this.#claim(job);
+    this.attempts.onCopied(job);
+    void this.#acknowledge(job);
+  }
+
+  /** Resolves with false, and leaves the job unsettled, if dead-lettering is disabled or fails. */
+  async deadLetter(job: Job, reason: string): Promise<boolean> {
+    const { options, deadLetterTopic } = this.#plan;
+    const { reports, statistics } = this.#services;
+    const { received, entry } = job;
+    if (options.deadLetter === false || !this.#claim(job)) return job.isSettled;
+    job.resetValue();
+    try {
+      await entry.partition.incoming.storeDeadLetter(received, reasonProperty(reason));
+    } catch (error) {
+      job.isSettled = false;
+      statistics.held += 1;
+      reports.onDeadLetterFailed(received, error);
+      return false;
+    }
+    this.attempts.onCopied(job);
+    void this.#acknowledge(job);
+    statistics.count(job.message, "deadLettered");
+    reports.onDeadLetter(received, deadLetterTopic ?? deadLetterTopicOf(received.topic, options.subscription), reason);
+    return true;
+  }
+
+  async #fail(job: Job, failure: Failure): Promise<void> {
+    const { reports } = this.#services;
+    const { retry, deadLetter } = this.#plan.options;
+    const { received, attempt, entry } = job;
+    const { reason, error } = failure;
+    reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
+    // An aborted transaction makes the broker redeliver.
+    entry.mayReturn ||= failure.isTransient === true;
+    if (isFinal(failure, attempt, retry.maxAttempts)) {
+      // The instance that has the message now may still succeed.
+      if (entry.isLost) return this.abandon(job);
+      if (await this.deadLetter(job, reason)) return this.#suggestBreaker(failure);
+      reports.onExhausted?.(received, reason);
+      if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
+    }
+    const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
+    const chosenMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : undefined;
+    if (failure.isExcused) return this.#postpone(job, chosenMs ?? 0, "process", 0);
+    const delayMs = chosenMs ?? this.#backoffMs(job);
+    // In the retry topic, an undecodable entry's bytes would pass for a message.
+    const cannotCopy = retry.mode === "retryTopic" && receivedEntryOf(received).decodeError !== undefined;
+    if (retry.mode === "nack" || job.isOverdue || cannotCopy) return this.nack(job, delayMs);
+    const via = retry.mode === "retryTopic" ? "retryTopic" : "process";
+    this.#postpone(job, delayMs, via);
+    if (via === "retryTopic" && delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
+  }
+
+  #suggestBreaker({ kind }: Failure): void {
+    if (kind === "fatal" || this.#hasSuggestedBreaker || this.#plan.options.circuitBreaker !== undefined) return;
+    if (++this.#exhaustedInRow < MANY_DEAD_LETTERS) return;
+    this.#hasSuggestedBreaker = true;
+    const text = `dead-lettered ${MANY_DEAD_LETTERS} messages in a row: if a dependency is down, set circuitBreaker: true to wait for it`;
+    this.#services.reports.onWarning(this.#services.statistics.topic, "PULSEWIRE_MANY_DEAD_LETTERS", text);
+  }
+
+  async #copy(job: Job, delayMs: number): Promise<void> {
+    // The redelivery would start a second chain of retries.
+    if (job.entry.isRevoked) return this.abandon(job);
+    this.#claim(job);
+    // The consumer adds one, and the copy then has the number of failed attempts.
+    const properties = { [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(job.attempt - 2) };
+    try {
+      await job.entry.partition.consumer.reconsumeLater(job.received, delayMs, { properties });
+      this.attempts.onCopied(job);
+    } catch (error) {
+      job.entry.mayReturn = true;
+      this.attempts.remember(job);
+      throw error;
+    }
+  }
+
+  #postpone(job: Job, delayMs: number, via: Retry["via"] = "process", usedAttempts: number = 1): void {
+    job.attempt += usedAttempts;
+    job.retries += 1;
+    job.retry = { dueAtMs: this.#services.clock.monotonicNow() + delayMs, via };
+    this.#services.statistics.count(job.message, "retried");
+    job.resetValue();
+  }
+
+  /** True where the broker would break the order, miscount, or repeat a batch's other messages. */
+  #redeliversInProcess({ state, isOverdue, attempt, entry }: Job): boolean {
+    const { retry, subscriptionType } = this.#plan.options;
+    if (state === "released" || isOverdue) return false;
+    // A handler that keeps asking may be waiting for a later message.
+    if (this.#keepsOrder) return attempt <= retry.maxAttempts;
+    return !entry.isCountedByBroker && !isOrdered(subscriptionType) && !isNonPersistent(entry.partition.topic);
+  }
+
+  #backoffMs({ attempt }: Job): number {
+    return redeliveryDelayMs(this.#plan.options.retry, attempt - 1);
+  }
+
+  #claim(job: Job): boolean {
+    if (job.isSettled) return false;
+    job.isSettled = true;
+    this.#services.statistics.held -= 1;
+    return true;
+  }
+
+  #acknowledge(job: Job): Promise<void> | undefined {
+    // An earlier update may be repeated, so this one must be repeated too.
+    if (this.#keepsOrder && job.entry.isLost) return undefined;
+    this.attempts.finish(job);
+    const receipt = this.held.acknowledge(job);
+    job.onSettled?.();
+    return receipt;
+  }
+
+  #send(partition: HeldPartition, message: Message<unknown> | MessageId): Promise<void> {
+    const { consumer, epoch } = partition;
+    const receipt = consumer.acknowledge(message);
+    // Without receipts, every acknowledgement returns the same resolved promise.
+    if (receipt === this.#lastReceipt && this.#plan.consumer.ackReceiptEnabled !== true) return receipt;
+    this.#lastReceipt = receipt;
+    receipt.catch((error: unknown) => {
+      if (partition.epoch !== epoch) return;
+      this.#services.reports.onSettleFailed(partition.topic, error);
+      if (!this.#keepsOrder) consumer.negativeAcknowledge(message);
+    });
+    return receipt;
+  }
+}

@@ -1,0 +1,77 @@
+import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
+import { expect, it, vi } from "vitest";
+import { failureReasonOf, reasonProperty } from "../../src/consumer/dead-letter/failure-reason.ts";
+import { ConnectError } from "../../src/errors.ts";
+import { WorkerReports } from "../../src/worker/worker-reports.ts";
+import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
+import { start } from "./worker-fixture.ts";
+
+const circular = new Error("a");
+circular.cause = new Error("b", { cause: circular });
+const endless = (): object => Object.defineProperty(new Error("a"), "cause", { get: endless });
+
+it.each([
+  ["a chain", new Error("a", { cause: new Error("b", { cause: "c" }) }), "a: b: c"],
+  ["an AggregateError", new AggregateError([new Error("x"), new Error("y")]), "AggregateError: x: y"],
+  ["a quoted cause", new Error("a (b)", { cause: new Error("b") }), "a (b)"],
+  ["a cycle", circular, "a: b"],
+  ["an endless chain", endless(), "a"],
+  ["a cause that is data", new Error("a", { cause: { token: "secret" } }), "a"],
+  ["a cause that throws", Object.defineProperty(new Error("a"), "cause", { get: () => BigInt("x") }), "a"],
+  ["a long message", new Error("a".repeat(2000), { cause: "b" }), `${"a".repeat(400)}: b`],
+])("records the reason for %s", (_, error, reason) => {
+  expect(reasonProperty(failureReasonOf(error))).toEqual({ "pw-reason": reason });
+});
+
+it("prints ten failures without a logger, and summarizes the rest on close", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const handler = (value: string | null) => Promise.reject(new Error(String(value)));
+  const { worker, advance, stopListening } = await start(Array.from("0123456789abbbccde"), {
+    concurrency: 20,
+    handler,
+  });
+  stopListening();
+  await advance(10);
+  expect(emit).toHaveBeenCalledTimes(10);
+  await Promise.all([worker.close({ drain: false }), advance(10)]);
+  expect(emit.mock.calls.slice(10)).toMatchObject([
+    [
+      expect.stringContaining("had 8 more failed attempts: b (3); c (2); a (1); other reasons (2)"),
+      { code: "PULSEWIRE_FAILURE_SUMMARY" },
+    ],
+  ]);
+});
+
+it("limits a logger's errors while a storm lasts, but never its warnings", async () => {
+  const { clock } = new FakeConsumerBroker();
+  const logger = { ...silentLogger, warn: vi.fn(), error: vi.fn() };
+  const reports = new WorkerReports("t", "s", { clock, logger }, new TypedEmitter(logger));
+  const count = (text: string) => logger.error.mock.calls.filter(([line]) => String(line).includes(text)).length;
+  for (let second = 0; second < 180; second++) {
+    reports.onSettleFailed("t", "down");
+    reports.onWarning("t", "PULSEWIRE_CIRCUIT_OPEN", "is open");
+    await clock.advance(1000);
+  }
+  expect([count("could not settle"), count("more unsettled"), logger.warn.mock.calls.length]).toEqual([12, 16, 180]);
+  await clock.advance(60_000);
+  for (let each = 0; each < 10; each++) reports.onSettleFailed("t", "down");
+  expect(count("could not settle")).toBe(22);
+});
+
+it("warns once of each outage and of its end, but not of a quick reconnect", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const { broker, advance } = await start([], { handler() {} });
+  broker.connection.close();
+  await advance(60_000);
+  expect(emit).not.toHaveBeenCalled();
+  for (let outage = 0; outage < 2; outage++) {
+    const connect = vi.spyOn(broker.context.connector, "connect").mockRejectedValue(new ConnectError("refused"));
+    broker.connection.close();
+    await advance(60_000);
+    expect(emit.mock.calls).toMatchObject([[expect.any(String), { code: "PULSEWIRE_DISCONNECTED" }]]);
+    connect.mockRestore();
+    await advance(120_000);
+    expect(emit.mock.calls.slice(1)).toMatchObject([[expect.any(String), { code: "PULSEWIRE_RECONNECTED" }]]);
+    emit.mockClear();
+  }
+});

@@ -1,0 +1,100 @@
+import { type ArgumentsHost, HttpException } from "@nestjs/common";
+import { BaseRpcExceptionFilter } from "@nestjs/microservices";
+import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
+import { controlOf } from "@pulsewire/client/internal";
+import { catchError, from, isObservable, mergeMap, type Observable, of, throwError } from "rxjs";
+import { filterOutsideTransaction } from "../context/handler-transaction.ts";
+import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
+import { PulsarContext } from "../context/pulsar-context.ts";
+import { reasonOf } from "../reason-of.ts";
+import { FilteredError } from "../server/outcome.ts";
+import { failureLogs } from "../server/server-reports.ts";
+
+let isInstalled = false;
+
+/**
+ * Makes Nest's pipeline fail with a {@link FilteredError}, for Pulsar messages only.
+ *
+ * Nest gives a transport only what the exception filters make of an error, and no public hook sees errors from guards,
+ * so this wraps Nest's method.
+ */
+export function wrapExceptionFilters(): void {
+  if (isInstalled) return;
+  isInstalled = true;
+  limitLoggedStacks();
+  const prototype: ExceptionsHandler = RpcExceptionsHandler.prototype;
+  const { handle } = prototype;
+  prototype.handle = function (exception, host, ...rest) {
+    const runFilter = (): unknown => handle.call(this, exception, host, ...rest);
+    const context = host.getArgByIndex<unknown>(1);
+    if (!(context instanceof PulsarContext || context instanceof PulsarBatchContext)) return runFilter();
+    // oxlint-disable-next-line promise/valid-params -- this is the default filter, not a promise
+    const defaultFilter = (error: unknown): Observable<unknown> => this.catch(error, host);
+    return filterOutsideTransaction(context, () => filtered(exception, runFilter, defaultFilter));
+  };
+}
+
+/** Nest's default filter, and those that extend it, log every unknown error through one static logger. */
+function limitLoggedStacks(): void {
+  const base = BaseRpcExceptionFilter as unknown as DefaultFilterClass;
+  const { catch: filter } = base.prototype;
+  base.prototype.catch = function (exception, host) {
+    // An application's filter may call this without a host.
+    const given = host?.getArgByIndex?.<unknown>(1);
+    const context = given instanceof PulsarBatchContext ? given.getContexts()[0] : given;
+    const failures = context instanceof PulsarContext ? failureLogs.get(context.getConsumer()) : undefined;
+    if (failures === undefined) return filter.call(this, exception, host);
+    const { logger } = base;
+    base.logger = { error: (...args) => failures.record("exception", reasonOf(exception)) && logger.error(...args) };
+    try {
+      return filter.call(this, exception, host);
+    } finally {
+      base.logger = logger;
+    }
+  };
+}
+
+/** Emits the filter's values, or fails. Synchronous and asynchronous filters have the same result. */
+function filtered(
+  exception: unknown,
+  runFilter: () => unknown,
+  defaultFilter: (error: unknown) => Observable<unknown>,
+): Observable<unknown> {
+  let thrown = exception;
+  const noteControl = (error: unknown): void => {
+    const control = controlOf(error);
+    if (control !== undefined && control !== controlOf(thrown)) thrown = error;
+  };
+  const onFilterError = (error: unknown): Observable<unknown> => {
+    noteControl(error);
+    return defaultFilter(error);
+  };
+  return from(new Promise((resolve) => resolve(runFilter())).catch(onFilterError)).pipe(
+    // Nest would take a promise of nothing for the handler's result.
+    mergeMap((result) => (isObservable(result) ? result : result ? of(result) : defaultFilter(exception))),
+    // A filter's Observable fails with the reply, unless it only passes an error on.
+    catchError((error: unknown) => (isInternal(error) ? onFilterError(error) : throwError(() => error))),
+    catchError((reply: unknown) => {
+      noteControl(reply);
+      // Nest 12 lets the Error in `new RpcException(error)` through.
+      const safe = isInternal(reply) ? { status: "error", message: "Internal server error" } : reply;
+      return throwError(() => new FilteredError(thrown, safe));
+    }),
+  );
+}
+
+/** The message of an HttpException is written for callers. */
+function isInternal(error: unknown): boolean {
+  return error instanceof Error && !(error instanceof HttpException);
+}
+
+interface ExceptionsHandler {
+  handle: (this: ExceptionsHandler, exception: Error, host: ArgumentsHost, ...rest: never[]) => unknown;
+  /** The default filter. */
+  readonly catch: (exception: unknown, host: ArgumentsHost) => Observable<unknown>;
+}
+
+interface DefaultFilterClass {
+  logger: { error(...args: unknown[]): unknown };
+  readonly prototype: { catch: (exception: unknown, host?: Partial<ArgumentsHost>) => unknown };
+}
