@@ -1,26 +1,44 @@
+import type { Consumer } from "../consumer/consumer.ts";
 import type { Message } from "../message.ts";
 import type { Outcome } from "./calls/outcome.ts";
-import type { RateLimit } from "./calls/rate-limit.ts";
 import type { RunningCall } from "./calls/running-call.ts";
-import type { Jobs } from "./jobs/job.ts";
 import type { HandlerStatistics } from "./reports/handler-statistics.ts";
-import type { Settlement, SettlementServices } from "./settlement.ts";
 
-/** Calls the application's handlers. */
+/** Calls the application's handlers. `createWorker()` and NestJS each have one. */
 export interface Dispatch {
-  /** Must end once `call` is aborted. */
-  call(jobs: Jobs, call: RunningCall, settlement: Settlement): Outcome | Promise<Outcome>;
+  /** Where the scheduler records each call. A dispatch with several handlers measures them itself. */
+  readonly statistics?: HandlerStatistics;
+  /** Handles one message, or a handler's batch. Must end once `running` is aborted. */
+  call(attempts: Attempts, running: RunningCall): Outcome | Promise<Outcome>;
   /** Returns an outcome if the message needs no call, so it waits for neither a batch nor the rate limit. Never fails. */
   screen(message: Message<unknown>, lane: unknown): Outcome | undefined | Promise<Outcome | undefined>;
   /** Starts the batches that the dispatch is collecting itself. Urgent ones do not wait for the rate limit. */
   flush?(isUrgent: boolean): void;
 }
 
-export interface SchedulerServices extends SettlementServices {
-  readonly rate: RateLimit | undefined;
-  readonly dispatch: Dispatch;
-  /** Identifies the schedulers that share a process. */
-  readonly client: object;
-  /** Omitted if the dispatch measures its handlers itself. */
-  readonly handler?: HandlerStatistics;
+/** One attempt to handle a message. Only its first settlement counts. Without one, the call's outcome settles it. */
+export interface Attempt {
+  /** Starts at 1. */
+  readonly number: number;
+  readonly message: Message<unknown>;
+  /** The message before any consumer interceptor replaced it. */
+  readonly original: Message<unknown>;
+  readonly consumer: Consumer<unknown>;
+  /** A key for a WeakMap. Retries in process have the same one, and a redelivery by the broker has another. */
+  readonly deliveryKey: object;
+  /** Whether the message must stay out of a handler's batch. */
+  readonly runsAlone: boolean;
+  readonly isSettled: boolean;
+  /** Whether a later attempt is planned, for example because a handler has called {@link nack}. */
+  readonly isSuperseded: boolean;
+  /** Undoes what a handler has changed in the message's value. */
+  resetValue(): void;
+  ack(): Promise<void>;
+  nack(delayMs?: number): void;
+  retryLater(delayMs: number): Promise<void>;
+  /** Stores a dead letter. If that is disabled or fails, the message is retried. */
+  deadLetter(reason: string): Promise<void>;
 }
+
+/** The attempts of one handler call. */
+export type Attempts = readonly [Attempt, ...Attempt[]];

@@ -1,9 +1,12 @@
 import { type Clock, Deferred } from "@pulsewire/protocol/internal";
-import type { RateLimit } from "./calls/rate-limit.ts";
+import type { CallTimes } from "./calls/call-times.ts";
+import type { HeldEntry } from "./jobs/held-entry.ts";
 import type { HeldMessages } from "./jobs/held-messages.ts";
-import { type HeldEntry, type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
+import { type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
 import type { Lanes } from "./jobs/lanes.ts";
-import type { HandlingPlan } from "./plan/consumer-options.ts";
+import { type HandlingPlan, retriesKeepSlots } from "./plan/handling-plan.ts";
+import type { Services } from "./services.ts";
+import type { Workload } from "./workload.ts";
 
 /** A call only starts if the time left is this many times what it needs, so that the timeout seldom interrupts one. */
 const MARGIN = 1.25;
@@ -11,35 +14,11 @@ const MARGIN = 1.25;
 /** With this many acknowledgements withheld, the handler works, and leaving a failed message would repeat them all. */
 const MANY_WITHHELD = 100;
 
-/** Estimates how long handler calls take. A few slow calls do not count, because giving up too early repeats messages. */
-export class CallTimes {
-  /** The faster of the last two calls. */
-  nextMs = 0;
-  /** Falls at once, and rises slowly. 0 until there have been two first attempts. */
-  fastestMs = 0;
-  firstAttempts = 0;
-  #lastMs = Number.POSITIVE_INFINITY;
-
-  get isKnown(): boolean {
-    return this.#lastMs !== Number.POSITIVE_INFINITY;
-  }
-
-  add(durationMs: number, isRetry: boolean): void {
-    this.nextMs = Math.min(this.#lastMs, durationMs);
-    this.#lastMs = durationMs;
-    // One message that keeps timing out says nothing about the rest of its batch.
-    if (isRetry) return;
-    if (this.firstAttempts > 0) this.fastestMs += (this.nextMs - this.fastestMs) / Math.min(this.firstAttempts, 32);
-    this.fastestMs = Math.min(this.fastestMs, durationMs);
-    this.firstAttempts += 1;
-  }
-}
-
 /** Says what a closing scheduler still runs: the rest of its started entries, which the broker may redeliver whole. */
 export class Drain {
   readonly ended: Deferred<void> = new Deferred();
-  /** Whether an open circuit breaker may still move the rest of its started batches to the retry topic. */
-  mayShare = true;
+  /** Whether the close has asked for no more work at all, with a timeout of 0. */
+  isForced = false;
   readonly #plan: HandlingPlan;
   readonly #clock: Clock;
   readonly #perSecond: number;
@@ -51,13 +30,7 @@ export class Drain {
   readonly #ranks: Map<HeldEntry, number> = new Map();
   #deadlineMs = Number.POSITIVE_INFINITY;
 
-  constructor(
-    plan: HandlingPlan,
-    { clock, rate }: { clock: Clock; rate: RateLimit | undefined },
-    lanes: Lanes,
-    held: HeldMessages,
-    times: CallTimes,
-  ) {
+  constructor(plan: HandlingPlan, { clock, rate }: Services, { lanes, held, times }: Workload) {
     this.#plan = plan;
     this.#clock = clock;
     this.#perSecond = rate?.perSecond ?? Number.POSITIVE_INFINITY;
@@ -66,11 +39,12 @@ export class Drain {
     this.#times = times;
   }
 
-  /** Can only shorten the time. */
+  /** Sets the deadline, unless it is already earlier. */
   limitTo(timeoutMs: number): void {
     this.#deadlineMs = Math.min(this.#deadlineMs, this.#clock.monotonicNow() + timeoutMs);
   }
 
+  /** Whether a call that is due at `dueAtMs`, and `entryMs` of work on its entry, can end before the deadline. */
   hasTime(dueAtMs: number = Number.NEGATIVE_INFINITY, entryMs: number = 0): boolean {
     const neededMs = Math.max(MARGIN * this.#times.nextMs, entryMs);
     return Math.max(dueAtMs, this.#clock.monotonicNow()) + neededMs < this.#deadlineMs;
@@ -83,12 +57,10 @@ export class Drain {
 
   /** Whether to take more of the entry's messages. */
   continues(entry: HeldEntry | undefined): boolean {
-    const { ordering, retry } = this.#plan.options;
-    const keepsSlots = ordering === "none" && retry.mode === "inline";
-    return entry?.isUnderWay === true && !(keepsSlots && entry.jobs.some(this.#waitsForSkippedCall));
+    return entry?.isUnderWay === true && !(retriesKeepSlots(this.#plan) && entry.jobs.some(this.#waitsForSkippedCall));
   }
 
-  /** The jobs of entries that do not continue. They must not keep their slots from the other entries. */
+  /** The number of jobs in entries that do not continue. They must not keep their slots from the other entries. */
   get unneededJobs(): number {
     return this.#held.entries.reduce((sum, entry) => sum + (this.continues(entry) ? 0 : entry.jobs.length), 0);
   }
@@ -105,11 +77,12 @@ export class Drain {
       if (!this.#ranks.has(jobs[0].entry)) this.#ranks.set(jobs[0].entry, this.#ranks.size);
       (jobs.some(this.needs) ? needed : this.#parked).push(jobs);
     }
-    // All other calls may be waiting for a suspect to run alone.
-    const rankOf = ([job]: Jobs): number => (job.isSuspect ? -1 : (this.#ranks.get(job.entry) ?? 0));
+    // All other calls may be waiting for one job to run alone.
+    const rankOf = ([job]: Jobs): number => (job.skipsBatching ? -1 : (this.#ranks.get(job.entry) ?? 0));
     return needed.sort((a, b) => rankOf(a) - rankOf(b));
   }
 
+  /** Whether the close should still run the job. */
   readonly needs = (job: Job): boolean => {
     const lane = this.#lanes.get(job.lane);
     const jobs = lane?.[0] === job ? lane : [job];
@@ -123,7 +96,7 @@ export class Drain {
   readonly #preventsRepeats = ({ entry }: Job): boolean =>
     entry.hasProgress || (entry.isInherited && entry.blocked !== undefined && this.#held.withheldAcks > 0);
 
-  /** The least time that the job and the rest of its entry need. If it does not fit, going on only adds repeats. */
+  /** The least time that the job and the rest of its entry need. If it does not fit, continuing only adds repeats. */
   #timeToFinish({ entry, received }: Job, lane: readonly Job[]): number {
     const { ordering, concurrency } = this.#plan.options;
     const { nextMs, fastestMs, firstAttempts } = this.#times;

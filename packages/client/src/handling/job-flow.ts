@@ -1,12 +1,14 @@
-import { type Clock, isPromise } from "@pulsewire/protocol/internal";
+import type { Clock } from "@pulsewire/protocol/internal";
+import type { Incoming } from "../consumer/receiving/incoming.ts";
 import { inRootContext, newScope } from "../util/root-context.ts";
 import { MessageBatches } from "./calls/message-batches.ts";
 import { DUPLICATE, type Failure, isFinal, type Outcome } from "./calls/outcome.ts";
-import type { SchedulerServices } from "./dispatch.ts";
-import { type HeldEntry, isWaiting, type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
-import type { HandlingPlan } from "./plan/consumer-options.ts";
+import type { HeldEntry } from "./jobs/held-entry.ts";
+import { isWaiting, type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
+import type { HandlingPlan } from "./plan/handling-plan.ts";
 import type { Rule } from "./rule.ts";
-import { isOverdue } from "./rules/ack-timeouts.ts";
+import type { RuleSet } from "./rule-set.ts";
+import type { Services } from "./services.ts";
 import type { Settlement } from "./settlement.ts";
 import type { Workload } from "./workload.ts";
 
@@ -20,33 +22,33 @@ import type { Workload } from "./workload.ts";
 export class JobFlow {
   readonly batches: MessageBatches<Job> | undefined;
   readonly #plan: HandlingPlan;
-  readonly #services: SchedulerServices;
+  readonly #services: Services;
   readonly #clock: Clock;
   readonly #settlement: Settlement;
-  readonly #work: Workload;
-  readonly #rules: readonly Rule[];
+  readonly #workload: Workload;
+  readonly #rules: RuleSet;
   readonly #advance: () => void;
-  /** Jobs that wait for the broker to store a copy, or for their screening. */
+  /** The number of jobs that wait for the broker to store a copy, or for their screening. */
   #settling = 0;
 
   constructor(
     plan: HandlingPlan,
-    services: SchedulerServices,
+    services: Services,
     settlement: Settlement,
-    work: Workload,
-    rules: readonly Rule[],
+    workload: Workload,
+    rules: RuleSet,
     advance: () => void,
   ) {
     this.#plan = plan;
     this.#services = services;
     this.#clock = services.clock;
     this.#settlement = settlement;
-    this.#work = work;
+    this.#workload = workload;
     this.#rules = rules;
     this.#advance = advance;
     if (plan.batch === undefined) return;
     this.batches = new MessageBatches(plan.batch, services.clock, services.rate, (jobs) => {
-      work.ready.push(jobs);
+      workload.ready.push(jobs);
       queueMicrotask(advance);
     });
   }
@@ -58,34 +60,31 @@ export class JobFlow {
   // Before the call.
 
   add(job: Job): void {
-    const { held, calls } = this.#work;
-    const { ordering, retry } = this.#plan.options;
     this.#services.statistics.held += 1;
-    for (const rule of this.#rules) rule.onTaken?.(job);
-    const earlier = ordering !== "none" && job.lane !== undefined ? undefined : held.earlierDeliveryOf(job);
-    // An ack timeout asks for a second call while the first one is running.
-    const isRetriable = earlier !== undefined && earlier.attempt < retry.maxAttempts;
-    const runsAgain =
-      isRetriable && calls.some((call) => isOverdue(call, this.#plan, this.#clock) && call.jobs.includes(earlier));
-    if (earlier === undefined || runsAgain) this.#joinLane(job);
+    this.#rules.onTaken(job);
+    // A redelivery waits for the earlier delivery of its message. With ordering, the lane already sees to that.
+    const isOrdered = this.#plan.options.ordering !== "none" && job.lane !== undefined;
+    const earlier = isOrdered ? undefined : this.#workload.held.earlierDeliveryOf(job);
+    if (earlier === undefined || this.#rules.givesUpOn(earlier)) this.#joinLane(job);
     else earlier.redelivery = job;
   }
 
   #joinLane(job: Job): void {
-    const { lanes, held } = this.#work;
+    const { lanes, held } = this.#workload;
     job.state = "waiting";
     if (lanes.join(job)) this.#onTurn(job);
     else if (lanes.get(job.lane)?.[0]?.attempt !== 1) held.isolate(job);
   }
 
+  /** Decides what happens to a job that has become the first of its lane. */
   #onTurn(job: Job | undefined): void {
     if (job === undefined || job.entry.isRevoked) return;
     const isNew = job.attempt === 0;
     const { writer, decodeError: error } = receivedEntryOf(job.received);
-    if (isNew && !this.#settlement.attempts.resume(job)) this.#skipCall(job, DUPLICATE);
+    if (isNew && !this.#workload.history.resume(job)) this.#onScreened(job, DUPLICATE);
     else if (isNew && job.retry !== undefined && job.retry.dueAtMs > this.#clock.monotonicNow()) this.#delay(job);
-    else if (error !== undefined) this.#skipCall(job, { kind: "fatal", reason: error.message, error });
-    else if (isNew && job.isSurplus) this.share(job);
+    else if (error !== undefined) this.#onScreened(job, { kind: "fatal", reason: error.message, error });
+    else if (isNew && job.isForOthers) this.share(job);
     else if (writer?.isUnavailable) void this.#loadSchema(job);
     else this.#screen(job);
   }
@@ -100,36 +99,41 @@ export class JobFlow {
 
   #screen(job: Job): void {
     job.message = job.received;
-    const interception = this.#work.source?.incoming.interception;
-    if (interception !== undefined) {
-      inRootContext(() => {
-        job.message = interception.beforeConsume(job.received);
-        job.scope = newScope();
-      });
-    }
-    let outcome: ReturnType<SchedulerServices["dispatch"]["screen"]>;
-    for (const rule of this.#rules) outcome ??= rule.screen?.(job);
-    outcome ??= this.#services.dispatch.screen(job.message, job.lane);
-    if (outcome === undefined) this.makeReady(job);
-    else this.#skipCall(job, outcome);
+    const interception = this.#workload.source?.incoming.interception;
+    if (interception !== undefined) intercept(job, interception);
+    const outcome = this.#rules.screen(job) ?? this.#services.dispatch.screen(job.message, job.lane);
+    if (outcome === undefined) this.#makeReady(job);
+    else this.#onScreened(job, outcome);
   }
 
-  /** Asynchronous, because a long lane of messages that need no call would overflow the stack. */
-  #skipCall(job: Job, screening: Outcome | Promise<Outcome | undefined>): void {
+  /** Settles a job that needs no call. It does so later, because a long lane of such jobs would overflow the stack. */
+  #onScreened(job: Job, screening: Outcome | Promise<Outcome | undefined>): void {
     void this.#await(job, screening, (outcome) => {
       job.retry = undefined;
       if (job.entry.isRevoked) this.#drop(job);
-      else if (outcome === undefined) this.makeReady(job);
+      else if (outcome === undefined) this.#makeReady(job);
       else void this.#settle(job, outcome);
     });
   }
 
-  /** @param rules those that may still keep the job */
-  makeReady(job: Job, rules: readonly Rule[] = this.#rules): void {
+  /** @param rules the rules that may still keep the job */
+  #makeReady(job: Job, rules: RuleSet = this.#rules): void {
     job.state = "waiting";
-    for (const rule of rules) if (rule.keeps?.(job)) return;
-    if (this.batches === undefined) this.#work.ready.push([job]);
-    else this.batches.add(job, job.attempt > 1 || job.isSuspect);
+    if (rules.keeps(job)) return;
+    if (this.batches === undefined) this.#workload.ready.push([job]);
+    else this.batches.add(job, job.runsAlone);
+  }
+
+  handBack(rule: Rule, jobs: readonly Job[]): void {
+    const later = this.#rules.after(rule);
+    for (const job of jobs.filter(isWaiting)) this.#makeReady(job, later);
+    queueMicrotask(this.#advance);
+  }
+
+  runNext(job: Job): void {
+    const { ready } = this.#workload;
+    for (const jobs of [[job] as const, ...ready.drain()]) ready.push(jobs);
+    this.#advance();
   }
 
   // The call.
@@ -142,12 +146,13 @@ export class JobFlow {
     }
   }
 
+  /** Returns a promise if the last job is not settled or delayed at once. */
   onCallEnded(jobs: Jobs, outcome: Outcome): Promise<void> | undefined {
     let settled: Promise<void> | undefined;
     for (const job of jobs) {
       // Only a message that has failed alone may become a dead letter.
-      job.isSuspect = jobs.length > 1 && isFinal(outcome, job.attempt, this.#plan.options.retry.maxAttempts);
-      if (!job.isSuspect) settled = this.#settle(job, outcome);
+      job.skipsBatching = jobs.length > 1 && isFinal(outcome, job.attempt, this.#plan.options.retry.maxAttempts);
+      if (!job.skipsBatching) settled = this.#settle(job, outcome);
       else if (job.entry.isRevoked) this.#drop(job);
       else {
         job.resetValue();
@@ -161,28 +166,27 @@ export class JobFlow {
 
   #settle(job: Job, outcome: Outcome): Promise<void> | undefined {
     job.state = "settling";
-    // A listener of the `failed` event may close the worker.
+    // A listener of the `failed` event may close the worker, which must then wait for this job.
     this.#settling += 1;
-    const judged = outcome.kind === "failed" ? this.#judge(job, outcome) : outcome;
-    const settled = isPromise(judged)
-      ? judged.then((failure) => this.#settlement.conclude(job, failure as Failure))
-      : this.#settlement.conclude(job, judged);
+    const settled = outcome.kind === "failed" ? this.#fail(job, outcome) : this.#settlement.conclude(job, outcome);
     this.#settling -= 1;
     if (settled !== undefined) return this.#await(job, settled, () => this.#onSettled(job));
     this.#onSettled(job);
     return undefined;
   }
 
-  #judge(job: Job, failure: Failure): Failure | Promise<Failure> {
-    return this.#rules.find(({ judge }) => judge !== undefined)?.judge?.(job, failure) ?? failure;
+  #fail(job: Job, failure: Failure): Promise<void> | undefined {
+    const judged = this.#rules.judge(job, failure);
+    if ("kind" in judged) return this.#settlement.conclude(job, judged);
+    return judged.then((result) => this.#settlement.conclude(job, result));
   }
 
   #onSettled(job: Job): void {
-    for (const rule of this.#rules) rule.onSettled?.(job);
+    this.#rules.onSettled(job);
     if (job.isSettled) this.#release(job);
     else if (job.retry === undefined) {
       // The handler settles the message later.
-      this.#work.held.awaitSettlement(job, this.#clock);
+      this.#workload.held.awaitSettlement(job);
       this.#release(job);
     } else if (job.entry.isRevoked) this.#drop(job);
     else this.#delay(job);
@@ -198,17 +202,17 @@ export class JobFlow {
       this.#advance();
     };
     job.state = "delayed";
-    this.#work.held.isolate(job);
+    this.#workload.held.isolate(job);
     this.#clock.clearTimeout(job.timer);
-    if (job.retry?.via === "retryTopic" && this.#work.drain !== undefined) publish(delayMs);
+    if (job.retry?.via === "retryTopic" && this.#workload.drain !== undefined) publish(delayMs);
     else job.timer = this.#clock.setTimeout(onDue, delayMs, true);
-    if (this.#plan.options.retry.mode !== "inline") this.#onTurn(this.#work.lanes.leave(job));
+    if (this.#plan.options.retry.mode !== "inline") this.#onTurn(this.#workload.lanes.leave(job));
   }
 
   #release(job: Job): void {
     job.state = "released";
-    this.#work.held.release(job);
-    this.#onTurn(this.#work.lanes.leave(job));
+    this.#workload.held.release(job);
+    this.#onTurn(this.#workload.lanes.leave(job));
     if (job.redelivery?.state === "waiting") this.#joinLane(job.redelivery);
   }
 
@@ -218,28 +222,28 @@ export class JobFlow {
     this.#clock.clearTimeout(job.timer);
     void this.#await(job, this.#settlement.share(job), () => {
       if (job.isSettled || job.entry.isRevoked) return this.#drop(job);
-      for (const rule of this.#rules) rule.onShareFailed?.();
+      this.#rules.onShareFailed();
       this.#joinLane(job);
     });
   }
 
   onRevoked(entry: HeldEntry): void {
-    this.#settlement.attempts.onRevoked(entry);
-    for (const rule of this.#rules) rule.onRevoked?.(entry);
+    this.#workload.history.onRevoked(entry);
+    this.#rules.onRevoked(entry);
     for (const job of entry.jobs.filter((each) => isWaiting(each) || each.state === "delayed")) this.#drop(job);
   }
 
   /** A closing scheduler does not wait for a retry that can wait on the retry topic. */
   publishDelayed(): void {
-    for (const job of this.#work.held.jobs)
+    for (const job of this.#workload.held.jobs)
       if (job.state === "delayed" && job.retry?.via === "retryTopic") this.#delay(job);
   }
 
   skipDelays(): void {
     const nowMs = this.#clock.monotonicNow();
-    const { held } = this.#work;
-    for (const rule of this.#rules) rule.skipDelays?.();
-    this.#settlement.attempts.clearDelays();
+    const { held } = this.#workload;
+    this.#rules.skipDelays();
+    this.#workload.history.clearDelays();
     for (const { incoming } of held.partitions.values()) incoming.skipNegativeAckDelays?.();
     for (const job of held.jobs) {
       if (job.state !== "delayed" || job.retry === undefined || job.retry.dueAtMs <= nowMs) continue;
@@ -248,13 +252,15 @@ export class JobFlow {
     }
   }
 
+  /** Releases a job without an attempt. Unless it is settled, its message is left to the broker. */
   #drop(job: Job): void {
     this.#clock.clearTimeout(job.timer);
     this.#settlement.abandon(job);
-    for (const rule of this.#rules) rule.onSettled?.(job);
+    this.#rules.onSettled(job);
     this.#release(job);
   }
 
+  /** Keeps the job in the `settling` state until the work ends. A close waits for that. */
   async #await<T>(job: Job, work: T | Promise<T>, next: (result: T) => void): Promise<void> {
     job.state = "settling";
     this.#settling += 1;
@@ -262,4 +268,11 @@ export class JobFlow {
     this.#settling -= 1;
     this.#advance();
   }
+}
+
+function intercept(job: Job, interception: NonNullable<Incoming<unknown>["interception"]>): void {
+  inRootContext(() => {
+    job.message = interception.beforeConsume(job.received);
+    job.scope = newScope();
+  });
 }

@@ -1,53 +1,83 @@
 import type { Message } from "../message.ts";
 import type { Failure, Outcome } from "./calls/outcome.ts";
-import type { Call, HeldEntry, Job, Jobs } from "./jobs/job.ts";
-import type { CrashLogClient } from "./rules/crash-log.ts";
+import type { HeldEntry } from "./jobs/held-entry.ts";
+import type { Call, Job, Jobs } from "./jobs/job.ts";
+import type { HandlingPlan } from "./plan/handling-plan.ts";
+import type { Services } from "./services.ts";
+import type { Workload } from "./workload.ts";
 
-/** In `drained`, a rule may start some last work, which the scheduler then waits for. */
+/**
+ * The stages of a scheduler's work with one consumer. A closing scheduler may announce a phase several times. In
+ * `drained`, its calls have ended, and it waits for any messages that a rule still shares.
+ */
 export type Phase = "running" | "draining" | "drained" | "stopped";
 
-/** An optional behaviour of a scheduler. Rules are asked in order, and the first objection wins. They never call each other. */
+/**
+ * An optional behaviour of a scheduler, such as a protection. To add one, write its file in `rules/` and list it in
+ * `rules-of.ts`. A rule keeps its own data, reads the {@link Workload} and acts through its {@link Commands}. Most
+ * methods run for every message, so they should not allocate.
+ */
 export interface Rule {
-  /** Runs before each subscribe. */
-  open?(client: CrashLogClient, signal: AbortSignal): Promise<void>;
-  close?(): Promise<void>;
+  // Questions. The rules are asked in order, and the first one that objects decides.
 
-  /** Whether a message may leave the receiver queue. */
+  /** Returns false to leave a message in the receiver queue. */
   mayTake?(next: Message<unknown>): boolean;
+  /** Returns true if a redelivery of the job's message should run without waiting for the job's result. */
+  givesUpOn?(job: Job): boolean;
   /** Returns an outcome if the job needs no call. */
   screen?(job: Job): Outcome | undefined;
-  /** Returns true to keep a ready job, until the rule hands it back through its {@link Commands}. */
+  /** Returns true to keep a job that is ready to run, until the rule passes it to `handBack` or `runNext`. */
   keeps?(job: Job): boolean;
-  /** Whether the next call may start. After a refusal, call `advance` once the answer may have changed. */
+  /** Returns false to hold up the next call. The rule must call `advance` once its answer may have changed. */
   mayStart?(jobs: Jobs): boolean;
-  /** May excuse a failure, or wait for more evidence. */
-  judge?(job: Job, failure: Failure): Failure | Promise<Failure>;
+  /** Returns a failure to use in place of the given one. A promise delays the job's settlement, and must not reject. */
+  judge?(job: Job, failure: Failure): Failure | Promise<Failure> | undefined;
 
+  // Events, which every rule gets.
+
+  /** Called before each subscribe, which fails if this rejects. */
+  open?(signal: AbortSignal): Promise<void>;
+  /** Called once the last consumer is closed. */
+  close?(): Promise<void>;
   onPhase?(phase: Phase): void;
+  /** The scheduler is about to take messages and start calls. */
   onAdvance?(): void;
   onTaken?(job: Job): void;
   onCallStarted?(call: Call): void;
+  /** The handler has returned, and the outcome has not been applied to the jobs yet. */
   onCallEnded?(call: Call, outcome: Outcome, nowMs: number): void;
-  /** A failed call's jobs are postponed, and the next call has not started. */
+  /** A failed call has left its slot, and the next call has not started. `settled` resolves after `onSettled`. */
   onFailed?(settled: Promise<void> | undefined): void;
+  /** The job is settled, has a planned retry, or is left for its handler to settle. */
   onSettled?(job: Job): void;
+  /** The broker has taken the entry back. */
   onRevoked?(entry: HeldEntry): void;
+  /** A shared message could not be published, so its job runs here. */
   onShareFailed?(): void;
+  /** An application's test asks to end the running waits. */
   skipDelays?(): void;
 }
 
 /** All that a rule can ask of its scheduler. */
 export interface Commands {
-  /** Takes and starts as much as is allowed. */
+  /** Takes messages and starts calls, as far as the limits and rules allow. */
   readonly advance: () => void;
-  /** Hands kept jobs on to the later rules, and then to the ready queue. */
+  /** Passes jobs that `rule` has kept to the later rules, and then to the ready queue. */
   handBack(rule: Rule, jobs: readonly Job[]): void;
-  /** Hands a kept job to the front of the ready queue. */
+  /** Puts a kept job at the front of the ready queue. */
   runNext(job: Job): void;
-  /** Moves a job to the retry topic, for other instances. */
+  /** Moves a job to the retry topic for other instances, at no cost in attempts. */
   share(job: Job): void;
-  /** The same for queued messages. */
+  /** Takes the accepted messages from the receiver queues, and moves them to the retry topic. */
   shareQueued(accepts: (next: Message<unknown>) => boolean): void;
   /** Whether the scheduler would take this message if it had a free slot. */
   wouldTake(next: Message<unknown>): boolean;
+}
+
+/** What a rule is created with. */
+export interface RuleContext {
+  readonly plan: HandlingPlan;
+  readonly services: Services;
+  readonly workload: Workload;
+  readonly commands: Commands;
 }

@@ -1,5 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { type Clock, deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
+import { deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
 import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
 import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
@@ -7,60 +7,36 @@ import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
 import type { Message } from "../message.ts";
 import { type Failure, isFinal, type Outcome } from "./calls/outcome.ts";
-import { Attempts } from "./jobs/attempt-history.ts";
+import { AttemptHistory } from "./jobs/attempt-history.ts";
+import type { HeldPartition } from "./jobs/held-entry.ts";
 import { HeldMessages } from "./jobs/held-messages.ts";
-import { classOf, type HeldPartition, type Job, type Retry, receivedEntryOf } from "./jobs/job.ts";
-import type { HandlingPlan } from "./plan/consumer-options.ts";
-import type { MessageStatistics } from "./reports/message-statistics.ts";
+import { classOf, type Job, type Retry, receivedEntryOf } from "./jobs/job.ts";
+import type { HandlingPlan } from "./plan/handling-plan.ts";
+import { BreakerAdvice } from "./reports/breaker-advice.ts";
+import type { Services } from "./services.ts";
 
-/** As for a negative acknowledgement that goes to the broker. */
+/** A redelivery in process has the same minimum delay as a negative acknowledgement that goes to the broker. */
 const MIN_NACK_DELAY_MS = 100;
 
-/** This many messages that use up their attempts in a row suggest an outage. */
-const MANY_DEAD_LETTERS = 10;
-
-export interface FailedAttempt {
-  readonly attempt: number;
-  readonly maxAttempts: number;
-  readonly reason: string;
-  readonly error?: unknown;
-}
-
-export interface HandlingReports {
-  onFailed(message: Message<unknown>, attempt: FailedAttempt): void;
-  onDeadLetter(message: Message<unknown>, topic: string, reason: string): void;
-  /** The message will be retried. */
-  onDeadLetterFailed(message: Message<unknown>, error: unknown): void;
-  onSettleFailed(topic: string, error: unknown): void;
-  /** Something about the whole subscription. `text` continues a sentence that names it. */
-  onWarning(topic: string, code: `PULSEWIRE_${string}`, text: string): void;
-  /** The attempts are used up, and dead-lettering is disabled or failed. */
-  onExhausted?(message: Message<unknown>, reason: string): void;
-}
-
-export interface SettlementServices {
-  readonly clock: Clock;
-  readonly reports: HandlingReports;
-  readonly statistics: MessageStatistics;
-}
-
-/** Acknowledges, retries or dead-letters a job. One that is left unsettled with a due time is retried in process. */
+/** Acknowledges, retries or dead-letters a job. A job that is left unsettled with a `retry` waits in process. */
 export class Settlement {
   readonly held: HeldMessages;
-  readonly attempts: Attempts;
+  readonly history: AttemptHistory;
   readonly #plan: HandlingPlan;
-  readonly #services: SettlementServices;
+  readonly #services: Services;
   readonly #keepsOrder: boolean;
+  readonly #advice: BreakerAdvice;
+  /** The number of failed requests for each job's schema. */
+  readonly #schemaFailures: WeakMap<Job, number> = new WeakMap();
   #lastReceipt: Promise<void> | undefined;
-  #exhaustedInRow = 0;
-  #hasSuggestedBreaker = false;
 
-  constructor(plan: HandlingPlan, services: SettlementServices) {
+  constructor(plan: HandlingPlan, services: Services) {
     this.#plan = plan;
     this.#services = services;
     this.#keepsOrder = plan.options.ordering !== "none";
-    this.held = new HeldMessages(plan.options, (partition, message) => this.#send(partition, message));
-    this.attempts = new Attempts(plan);
+    this.#advice = new BreakerAdvice(plan, services.reports);
+    this.held = new HeldMessages(plan.options, services.clock, (partition, message) => this.#send(partition, message));
+    this.history = new AttemptHistory(plan);
   }
 
   /** Acts on an attempt's outcome, unless the handler has settled the job. Never rejects. */
@@ -71,8 +47,8 @@ export class Settlement {
     if (job.isSettled || job.retry !== undefined) return undefined;
     if (outcome.kind === "done") void this.ack(job);
     else if (outcome.kind === "duplicate" && this.#claim(job)) {
-      // The batch may return once more.
-      if (!this.#keepsOrder) this.attempts.onCopied(job);
+      // The broker may redeliver the message's batch once more.
+      if (!this.#keepsOrder) this.history.onCopied(job);
       void this.#acknowledge(job);
     } else if (outcome.kind === "abandoned") this.abandon(job);
     else if ("reason" in outcome) return this.#fail(job, outcome);
@@ -81,7 +57,7 @@ export class Settlement {
 
   ack(job: Job): Promise<void> | undefined {
     if (!this.#claim(job)) return undefined;
-    this.#exhaustedInRow = 0;
+    this.#advice.onHandled();
     this.#services.statistics.count(job.message, "handled");
     return this.#acknowledge(job);
   }
@@ -89,10 +65,10 @@ export class Settlement {
   /** Leaves the message to the broker, which redelivers it without being asked, or has no more use for it. */
   abandon(job: Job): void {
     if (!this.#claim(job)) return;
-    job.entry.mayReturn = true;
-    this.attempts.remember(job);
+    job.entry.expectRedelivery();
+    this.history.remember(job);
     job.entry.partition.incoming.abandon?.(job.received);
-    job.onSettled?.();
+    this.held.onSettled(job);
   }
 
   nack(job: Job, delayMs: number = this.#backoffMs(job)): void {
@@ -107,7 +83,7 @@ export class Settlement {
     this.abandon(job);
   }
 
-  /** Rejects like `reconsumeLater`. If the publish itself fails, the message is redelivered. */
+  /** Copies the message to the retry topic. Rejects like `reconsumeLater`. After a failed publish, it is redelivered. */
   async retryLater(job: Job, delayMs: number): Promise<void> {
     const { consumer } = job.entry.partition;
     if (this.#plan.options.retry.mode !== "retryTopic") return consumer.reconsumeLater(job.received, delayMs);
@@ -116,18 +92,20 @@ export class Settlement {
     await this.#copy(job, delayMs);
   }
 
-  /** Gives a job a due time, at no cost in attempts, if the broker may still provide its missing schema. */
+  /** Plans a retry, at no cost in attempts, if the broker may still provide the message's missing schema. */
   postponeForSchema(job: Job): boolean {
     const { retry } = this.#plan.options;
     if (receivedEntryOf(job.received).writer?.isUnavailable !== true) return false;
+    const failures = (this.#schemaFailures.get(job) ?? 0) + 1;
+    this.#schemaFailures.set(job, failures);
     // A broker that has lost the schema fails in the same way, so the wait must end.
-    if (++job.schemaFailures >= retry.maxAttempts) return false;
-    const dueAtMs = this.#services.clock.monotonicNow() + redeliveryDelayMs(retry, job.schemaFailures - 1);
+    if (failures >= retry.maxAttempts) return false;
+    const dueAtMs = this.#services.clock.monotonicNow() + redeliveryDelayMs(retry, failures - 1);
     job.retry = { dueAtMs, via: "process" };
     return true;
   }
 
-  /** Publishes the retry of a job whose retry goes through the retry topic. Never rejects. */
+  /** Publishes a job's planned retry to the retry topic. Never rejects. */
   publishRetry(job: Job, delayMs: number): Promise<void> {
     const { reports } = this.#services;
     return this.#copy(job, delayMs).catch((error: unknown) => reports.onSettleFailed(job.received.topic, error));
@@ -141,7 +119,7 @@ export class Settlement {
       return this.#services.reports.onSettleFailed(job.received.topic, error);
     }
     this.#claim(job);
-    this.attempts.onCopied(job);
+    this.history.onCopied(job);
     void this.#acknowledge(job);
   }
 
@@ -160,7 +138,7 @@ export class Settlement {
       reports.onDeadLetterFailed(received, error);
       return false;
     }
-    this.attempts.onCopied(job);
+    this.history.onCopied(job);
     void this.#acknowledge(job);
     statistics.count(job.message, "deadLettered");
     reports.onDeadLetter(received, deadLetterTopic ?? deadLetterTopicOf(received.topic, options.subscription), reason);
@@ -174,11 +152,11 @@ export class Settlement {
     const { reason, error } = failure;
     reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
     // An aborted transaction makes the broker redeliver.
-    entry.mayReturn ||= failure.isTransient === true;
+    if (failure.isTransient) entry.expectRedelivery();
     if (isFinal(failure, attempt, retry.maxAttempts)) {
       // The instance that has the message now may still succeed.
       if (entry.isLost) return this.abandon(job);
-      if (await this.deadLetter(job, reason)) return this.#suggestBreaker(failure);
+      if (await this.deadLetter(job, reason)) return this.#advice.onDeadLetter(failure);
       reports.onExhausted?.(received, reason);
       if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
     }
@@ -194,26 +172,18 @@ export class Settlement {
     if (via === "retryTopic" && delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
   }
 
-  #suggestBreaker({ kind }: Failure): void {
-    if (kind === "fatal" || this.#hasSuggestedBreaker || this.#plan.options.circuitBreaker !== undefined) return;
-    if (++this.#exhaustedInRow < MANY_DEAD_LETTERS) return;
-    this.#hasSuggestedBreaker = true;
-    const text = `dead-lettered ${MANY_DEAD_LETTERS} messages in a row: if a dependency is down, set circuitBreaker: true to wait for it`;
-    this.#services.reports.onWarning(this.#services.statistics.topic, "PULSEWIRE_MANY_DEAD_LETTERS", text);
-  }
-
   async #copy(job: Job, delayMs: number): Promise<void> {
-    // The redelivery would start a second chain of retries.
+    // The broker redelivers a revoked message, so a copy would start a second chain of retries.
     if (job.entry.isRevoked) return this.abandon(job);
     this.#claim(job);
-    // The consumer adds one, and the copy then has the number of failed attempts.
+    // `reconsumeLater` adds one to this count, and the copy then has the number of failed attempts.
     const properties = { [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(job.attempt - 2) };
     try {
       await job.entry.partition.consumer.reconsumeLater(job.received, delayMs, { properties });
-      this.attempts.onCopied(job);
+      this.history.onCopied(job);
     } catch (error) {
-      job.entry.mayReturn = true;
-      this.attempts.remember(job);
+      job.entry.expectRedelivery();
+      this.history.remember(job);
       throw error;
     }
   }
@@ -226,11 +196,11 @@ export class Settlement {
     job.resetValue();
   }
 
-  /** True where the broker would break the order, miscount, or repeat a batch's other messages. */
+  /** A retry stays in process if the broker would break the order, miscount, or repeat a batch's other messages. */
   #redeliversInProcess({ state, isOverdue, attempt, entry }: Job): boolean {
     const { retry, subscriptionType } = this.#plan.options;
     if (state === "released" || isOverdue) return false;
-    // A handler that keeps asking may be waiting for a later message.
+    // A handler that asks for retries beyond its last attempt may be waiting for a later message.
     if (this.#keepsOrder) return attempt <= retry.maxAttempts;
     return !entry.isCountedByBroker && !isOrdered(subscriptionType) && !isNonPersistent(entry.partition.topic);
   }
@@ -247,11 +217,11 @@ export class Settlement {
   }
 
   #acknowledge(job: Job): Promise<void> | undefined {
-    // An earlier update may be repeated, so this one must be repeated too.
+    // Another instance may repeat an earlier message of the lane, so it must repeat this one too.
     if (this.#keepsOrder && job.entry.isLost) return undefined;
-    this.attempts.finish(job);
+    this.history.finish(job);
     const receipt = this.held.acknowledge(job);
-    job.onSettled?.();
+    this.held.onSettled(job);
     return receipt;
   }
 

@@ -2,33 +2,42 @@ import type { Clock } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { Incoming } from "../consumer/receiving/incoming.ts";
 import { RingQueue } from "../util/ring-queue.ts";
-import { CallTimes, type Drain } from "./drain.ts";
+import { CallTimes } from "./calls/call-times.ts";
+import type { Drain } from "./drain.ts";
+import type { AttemptHistory } from "./jobs/attempt-history.ts";
 import { HeldLimits } from "./jobs/held-limits.ts";
 import type { HeldMessages } from "./jobs/held-messages.ts";
 import type { Call, Jobs } from "./jobs/job.ts";
 import { Lanes } from "./jobs/lanes.ts";
-import type { HandlingPlan } from "./plan/consumer-options.ts";
+import type { HandlingPlan } from "./plan/handling-plan.ts";
+import type { Settlement } from "./settlement.ts";
 
-/** What a scheduler holds and is doing. Its parts and rules read this, and not each other. */
+/** The facts that a scheduler's parts and rules share, so that they need not call each other. */
 export class Workload {
   readonly held: HeldMessages;
+  readonly history: AttemptHistory;
   readonly limits: HeldLimits;
   readonly lanes: Lanes = new Lanes();
+  /** The calls that wait for a free slot. */
   readonly ready: RingQueue<Jobs> = new RingQueue();
+  /** The running calls. */
   readonly calls: Call[] = [];
   readonly times: CallTimes = new CallTimes();
+  /** The current consumer and its receiver queues. */
   source: { readonly incoming: Incoming<unknown>; readonly consumer: Consumer<unknown> } | undefined;
+  /** Set once the scheduler is closing, or leaving its consumer. */
   drain: Drain | undefined;
   isPaused = false;
-  /** Set while every call fails. */
+  /** Set by a rule while it takes the handler's failures for an outage. */
   outageSinceMs: number | undefined;
 
-  constructor(plan: HandlingPlan, held: HeldMessages, clock: Clock, advance: () => void) {
+  constructor(plan: HandlingPlan, { held, history }: Settlement, clock: Clock, advance: () => void) {
     this.held = held;
+    this.history = history;
     this.limits = new HeldLimits(plan, this, clock, advance);
   }
 
-  /** The messages in the receiver queues. */
+  /** The number of messages in the receiver queues. */
   get queued(): number {
     return [...(this.source?.incoming.partitions() ?? [])].reduce((sum, { queuedMessages }) => sum + queuedMessages, 0);
   }

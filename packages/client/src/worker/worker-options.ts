@@ -14,7 +14,6 @@ import type {
 } from "../consumer/options/consumer-options.ts";
 import { readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { fullName, readTopicSelection, type TopicSelection } from "../consumer/options/topic-selection.ts";
-import type { HandlingPlan } from "../handling/plan/consumer-options.ts";
 import {
   type BatchOptions,
   checkProtections,
@@ -25,6 +24,7 @@ import {
   readHandlingOptions,
   readRateLimit,
 } from "../handling/plan/handling-options.ts";
+import type { HandlingPlan } from "../handling/plan/handling-plan.ts";
 import type { ProtectionOptions } from "../handling/plan/protection-options.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -126,8 +126,6 @@ const BROKER_TICK_MS = 1000;
 const CHUNK_REDELIVERY_DELAY_MS = 1000;
 
 export interface WorkerPlan extends HandlingPlan {
-  /** Labels the worker's telemetry. */
-  readonly label: string;
   readonly handler: (value: unknown, context: object) => unknown;
   readonly allowNull: boolean;
   readonly maxMessagesPerSecond: number | undefined;

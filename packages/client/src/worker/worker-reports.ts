@@ -1,9 +1,8 @@
 import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
-import type { Consumer } from "../consumer/consumer.ts";
+import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import { FailureLog } from "../handling/reports/failure-log.ts";
-import { WorkerState } from "../handling/reports/handling-state.ts";
-import type { FailedAttempt, HandlingReports } from "../handling/settlement.ts";
+import type { FailedAttempt, HandlingReports } from "../handling/reports/handling-reports.ts";
 import type { Message } from "../message.ts";
 import type { WorkerEvents } from "./worker.ts";
 
@@ -12,7 +11,6 @@ export class WorkerReports implements HandlingReports {
   readonly #subscription: string;
   readonly #logger: Logger;
   readonly #emitter: TypedEmitter<WorkerEvents>;
-  readonly #clock: Clock;
   readonly #failures: FailureLog;
 
   constructor(
@@ -24,26 +22,26 @@ export class WorkerReports implements HandlingReports {
     this.#subscription = subscription;
     this.#logger = logger;
     this.#emitter = emitter;
-    this.#clock = clock;
     this.#failures = new FailureLog(clock, (text) => this.#log("error", "PULSEWIRE_FAILURE_SUMMARY", topic, text, {}));
   }
 
-  /** Reports changes of state, and the failures that never reach the handler. */
-  watch(consumer: Consumer<unknown>): WorkerState {
+  /** Starts to report the failures that never reach the handler. */
+  onSubscribed(consumer: Consumer<unknown>): void {
     consumer.on("unreadableMessage", ({ error }) => {
-      // The consumer tells a logger itself.
+      // With a logger, the consumer logs this itself.
       if (this.#logger !== silentLogger) return;
       this.#onError("unreadable message", consumer.topic, "could not read a message", error);
     });
-    return new WorkerState(consumer, this.#clock, {
-      onWarning: (topic, code, text) => this.onWarning(topic, code, text),
-      onTopicFailed: (topic, error) => this.#onError("lost topic", topic, "lost one of its topics", error),
-      onChange: (change) => {
-        if (change.state !== "ready" && change.state !== "reconnecting") this.#failures.flush();
-        if (change.state === "failed") this.#onError("stop", consumer.topic, "can get no more messages", change.error);
-        this.#emitter.emit("stateChange", change);
-      },
-    });
+  }
+
+  onStateChange({ topic }: Consumer<unknown>, change: ConsumerStateChange): void {
+    if (change.state !== "ready" && change.state !== "reconnecting") this.#failures.flush();
+    if (change.state === "failed") this.#onError("stop", topic, "can get no more messages", change.error);
+    this.#emitter.emit("stateChange", change);
+  }
+
+  onTopicFailed(_consumer: Consumer<unknown>, topic: string, error: unknown): void {
+    this.#onError("lost topic", topic, "lost one of its topics", error);
   }
 
   onFailed({ topic, messageId }: Message<unknown>, { attempt, maxAttempts, reason, error }: FailedAttempt): void {

@@ -4,13 +4,12 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
 import { AuthorizationError, TimeoutError } from "../../src/errors.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { createWorker } from "../../src/worker/consumer-worker.ts";
 import type { Worker } from "../../src/worker/worker.ts";
 import { planWorker, type WorkerOptions } from "../../src/worker/worker-options.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { batch, chunk, single } from "../consumer/entries.ts";
 import { outcome, TOPIC } from "../test-kit.ts";
-import { base, type Options, start } from "./worker-fixture.ts";
+import { base, create, type Options, start } from "./worker-fixture.ts";
 
 it("limits concurrent calls", async () => {
   const release = new Deferred<void>();
@@ -328,11 +327,10 @@ it("warns once of a batch with several keys if it keeps order by key", async () 
 });
 
 it("explains a missing permission on the retry topic", async () => {
-  const { context } = new FakeConsumerBroker();
+  const broker = new FakeConsumerBroker();
   const cause = new AuthorizationError("not authorized", { topic: `${TOPIC}-s-RETRY` });
-  Object.assign(context.lookup, { partitions: () => Promise.reject(cause) });
-  const options = { ...base, handler() {} };
-  const created = createWorker(planWorker(options), context, new AbortController().signal);
+  Object.assign(broker.context.lookup, { partitions: () => Promise.reject(cause) });
+  const created = create({ handler() {} }, broker);
   await expect(created).rejects.toMatchObject({
     code: "AUTHORIZATION",
     message: expect.stringContaining("the retry topic is not permitted: grant access"),

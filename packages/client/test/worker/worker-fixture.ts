@@ -11,12 +11,16 @@ export type Options = Partial<WorkerOptions<string, string | null>>;
 
 export const base = { topic: TOPIC, subscription: "s", schema: Schema.string };
 
+/** Only `maxCrashes` opens topics through the client, so an empty one will do. */
+export function create(options: object, { context }: FakeConsumerBroker) {
+  return createWorker(planWorker({ ...base, ...options }), context, new AbortController().signal, {} as never);
+}
+
 /** Starts a worker that retries in process, and delivers the values to it. */
 export async function start(values: readonly string[], options: Options | Partial<BatchWorkerOptions<string>>) {
   const broker = new FakeConsumerBroker();
   Object.assign(broker.context, { logger: silentLogger });
-  const plan = planWorker({ ...base, retry: { mode: "inline" }, ...options });
-  const worker = await createWorker(plan, broker.context, new AbortController().signal);
+  const worker = await create({ retry: { mode: "inline" }, ...options }, broker);
   const failures: WorkerEvents["failed"][] = [];
   const stopListening = worker.on("failed", (failure) => failures.push(failure));
   const { connection } = broker;

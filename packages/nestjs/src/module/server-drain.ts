@@ -1,9 +1,7 @@
 import type { OnModuleDestroy } from "@nestjs/common";
 import type { ModulesContainer } from "@nestjs/core";
+import { destroyFirst } from "../nest-patches/destroy-order.ts";
 import { ApplicationServers } from "./application-servers.ts";
-
-/** Nest calls `onModuleDestroy` in order of distance from the root module (0), so -1 runs first. */
-const BEFORE_THE_ROOT = -1;
 
 /**
  * Drains handlers before the providers they use are destroyed. On a signal, and always in a hybrid application, Nest
@@ -14,9 +12,7 @@ export class ServerDrain implements OnModuleDestroy {
 
   constructor(modules: ModulesContainer) {
     this.#servers = new ApplicationServers(modules);
-    for (const module of modules.values()) {
-      if (module.providers.has(ServerDrain)) module.distance = BEFORE_THE_ROOT;
-    }
+    destroyFirst(modules, ServerDrain);
   }
 
   async onModuleDestroy(): Promise<void> {

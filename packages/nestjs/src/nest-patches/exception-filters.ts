@@ -34,7 +34,10 @@ export function wrapExceptionFilters(): void {
   };
 }
 
-/** Nest's default filter, and those that extend it, log every unknown error through one static logger. */
+/**
+ * Nest's default filter, and those that extend it, log every unknown error through one static logger. No public hook can
+ * limit that, so this swaps the logger while the filter runs.
+ */
 function limitLoggedStacks(): void {
   const base = BaseRpcExceptionFilter as unknown as DefaultFilterClass;
   const { catch: filter } = base.prototype;

@@ -20,8 +20,9 @@ interface Application extends Context {
 const gates: WeakMap<Application, StartGate> = new WeakMap();
 
 /**
- * Gives the servers of each hybrid application a {@link StartGate}. Nest passes a transport nothing about its
- * application, so this wraps `connectMicroservice`. Applications without a `PulsarServer` are not affected. Idempotent.
+ * Gives the servers of each hybrid application a {@link StartGate}. Nest has no public hook that shows a transport its
+ * application or the end of the start hooks, so this wraps `connectMicroservice` and the methods that run them.
+ * Applications without a `PulsarServer` are not affected. Idempotent.
  */
 export function watchApplications(): void {
   const prototype = NestApplication.prototype as unknown as Application;

@@ -1,4 +1,4 @@
-import { identityOf, type Job } from "@pulsewire/client/internal";
+import { type Attempt, identityOf } from "@pulsewire/client/internal";
 import type { EventRegistration } from "./plan-consumers.ts";
 
 const MAX_MESSAGES = 10_000;
@@ -8,7 +8,7 @@ const MAX_MESSAGES = 10_000;
  * the last 10 000 such messages.
  */
 export class CompletedHandlers {
-  readonly #byJob: WeakMap<Job, Set<EventRegistration>> = new WeakMap();
+  readonly #byDelivery: WeakMap<object, Set<EventRegistration>> = new WeakMap();
   readonly #byId: Map<string, Set<EventRegistration>> = new Map();
   readonly #keepsOrder: boolean;
 
@@ -17,18 +17,19 @@ export class CompletedHandlers {
     this.#keepsOrder = keepsOrder;
   }
 
-  /** Returns the set to read and add to. */
-  of(job: Job): Set<EventRegistration> {
-    const known = this.#byJob.get(job) ?? (this.#byId.size > 0 ? this.#byId.get(identityOf(job.received)) : undefined);
+  /** Returns the handlers that have completed the message. The caller adds to this set. */
+  of({ deliveryKey, original }: Attempt): Set<EventRegistration> {
+    const known =
+      this.#byDelivery.get(deliveryKey) ?? (this.#byId.size > 0 ? this.#byId.get(identityOf(original)) : undefined);
     const completed = known ?? new Set();
-    this.#byJob.set(job, completed);
+    this.#byDelivery.set(deliveryKey, completed);
     return completed;
   }
 
-  onAttemptEnded(job: Job, isDone: boolean): void {
+  onAttemptEnded(attempt: Attempt, isDone: boolean): void {
     if (this.#keepsOrder || (isDone && this.#byId.size === 0)) return;
-    if (isDone) this.#byId.delete(identityOf(job.received));
-    else this.#byId.set(identityOf(job.received), this.of(job));
+    if (isDone) this.#byId.delete(identityOf(attempt.original));
+    else this.#byId.set(identityOf(attempt.original), this.of(attempt));
     if (this.#byId.size > MAX_MESSAGES) this.#byId.delete(this.#byId.keys().next().value ?? "");
   }
 }

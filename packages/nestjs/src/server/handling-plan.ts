@@ -10,6 +10,7 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
   const { regexSubscriptionMode, patternAutoDiscoveryPeriodMs, ...others } = options.consumer;
   const isPattern = typeof topic !== "string";
   return {
+    label: String(topic),
     options,
     consumer: {
       // A broadcast needs one subscription per instance. The client's metrics group them by this form of name.

@@ -1,21 +1,20 @@
 import type { Message, PulsarClient } from "@pulsewire/client";
 import {
+  type Attempt,
+  type Attempts,
   type Dispatch,
   DONE,
   type HandlerStatistics,
   isFinal,
-  type Job,
-  type Jobs,
   type MessageStatistics,
   newScope,
   type Outcome,
   type RunningCall,
-  type Settlement,
   SKIPPED,
   UNSETTLED,
 } from "@pulsewire/client/internal";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
-import { PulsarContext, type PulsarDelivery } from "../context/pulsar-context.ts";
+import { PulsarContext } from "../context/pulsar-context.ts";
 import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
 import { decodePayload } from "../wire/payload.ts";
@@ -24,8 +23,7 @@ import { CompletedHandlers } from "./completed-handlers.ts";
 import type { ControlTopic } from "./control-topic.ts";
 import { EventBatches } from "./event-batches.ts";
 import { handleRequest } from "./handle-request.ts";
-import { HandlerTransactions, readOnlySettlement } from "./handler-transactions.ts";
-import { JobSettlement } from "./job-settlement.ts";
+import { type HandlerTransactions, readOnlySettlement } from "./handler-transactions.ts";
 import { measureCall } from "./measure-call.ts";
 import { failureOf, outcomeOf, worstOf } from "./outcome.ts";
 import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
@@ -52,8 +50,8 @@ export interface DispatchServices {
 const SPLIT: Outcome = { kind: "unsettled" };
 
 /** One attempt. Each handler gets a fork of its call. */
-interface Delivery extends PulsarDelivery {
-  readonly job: Job;
+interface Delivery {
+  readonly attempt: Attempt;
   readonly call: RunningCall;
 }
 
@@ -65,7 +63,7 @@ interface BatchedEvent {
 
 /** Routes messages to their handlers and returns the outcome. Does not settle messages. */
 export class MessageDispatch implements Dispatch {
-  readonly transactions: HandlerTransactions;
+  readonly #transactions: HandlerTransactions;
   readonly #plan: ConsumerPlan;
   readonly #services: DispatchServices;
   readonly #messages: MessageStatistics;
@@ -75,11 +73,16 @@ export class MessageDispatch implements Dispatch {
   readonly #batches: Map<EventRegistration, EventBatches<BatchedEvent>> = new Map();
   #hasWarned = false;
 
-  constructor(plan: ConsumerPlan, services: DispatchServices, messages: MessageStatistics) {
+  constructor(
+    plan: ConsumerPlan,
+    services: DispatchServices,
+    messages: MessageStatistics,
+    transactions: HandlerTransactions,
+  ) {
     this.#plan = plan;
     this.#services = services;
     this.#messages = messages;
-    this.transactions = new HandlerTransactions(services.client, plan, services.aborted);
+    this.#transactions = transactions;
     this.#completed = new CompletedHandlers(plan.options.ordering !== "none");
     const handlers = plan.request === undefined ? plan.events : [...plan.events, plan.request];
     this.#statistics = new Map(handlers.map((handler) => [handler, messages.addHandler(handler.name)]));
@@ -97,11 +100,9 @@ export class MessageDispatch implements Dispatch {
   }
 
   /** Calls every matching handler that has not completed the message. */
-  call([job]: Jobs, call: RunningCall, scheduler: Settlement): Outcome | Promise<Outcome> {
-    const { message, attempt, entry } = job;
-    const { maxAttempts } = this.#plan.options.retry;
-    const settlement = new JobSettlement(job, scheduler);
-    const delivery = { job, consumer: entry.partition.consumer, settlement, attempt, maxAttempts, call };
+  call([attempt]: Attempts, call: RunningCall): Outcome | Promise<Outcome> {
+    const { message } = attempt;
+    const delivery = { attempt, call };
     if (message.properties[PROPERTIES.kind] === "req") return this.#handleRequest(message, delivery);
     const handlers = this.#events.filter(
       ({ filter }) => filter === undefined || message.properties[filter.property] === filter.equals,
@@ -111,7 +112,7 @@ export class MessageDispatch implements Dispatch {
     try {
       // Each handler gets its own copy, because a pipe or handler may change it.
       payloads = handlers.map((_, index) => {
-        if (index > 0) job.resetValue();
+        if (index > 0) attempt.resetValue();
         return this.#decode(message);
       });
     } catch (error) {
@@ -144,7 +145,7 @@ export class MessageDispatch implements Dispatch {
   }
 
   #timeoutMsOf({ transactional }: EventRegistration): number {
-    return (transactional ? this.transactions : this.#plan.options).handlerTimeoutMs;
+    return (transactional ? this.#transactions : this.#plan.options).handlerTimeoutMs;
   }
 
   flush(isUrgent: boolean): void {
@@ -160,15 +161,14 @@ export class MessageDispatch implements Dispatch {
     const { transactional } = handler;
     // The wait for a batch to fill does not count.
     const call = delivery.call.fork(handler.batch === undefined ? this.#timeoutMsOf(handler) : 0);
-    const { consumer, attempt, maxAttempts, job } = delivery;
-    const settlement = transactional ? readOnlySettlement(delivery.settlement) : delivery.settlement;
+    const { attempt } = delivery;
     const context = new PulsarContext(message, {
-      consumer,
-      settlement,
-      attempt,
-      maxAttempts,
+      consumer: attempt.consumer,
+      settlement: transactional ? readOnlySettlement(attempt) : attempt,
+      attempt: attempt.number,
+      maxAttempts: this.#plan.options.retry.maxAttempts,
       call,
-      original: job.received,
+      original: attempt.original,
     });
     return new Promise((resolve, reject) => {
       let isStarted = false;
@@ -242,21 +242,22 @@ export class MessageDispatch implements Dispatch {
     delivery: Delivery,
     payloads: unknown[],
   ): Promise<Outcome> {
-    const { job } = delivery;
-    const completed = this.#completed.of(job);
+    const { attempt } = delivery;
+    const { deadLetter, retry } = this.#plan.options;
+    const completed = this.#completed.of(attempt);
     const handle = async (handler: EventRegistration, index: number): Promise<Outcome> => {
       const outcome = completed.has(handler)
         ? DONE
-        : await this.#handleEvent(handler, job.message, delivery, payloads[index]);
-      // If the attempt has moved on, this handler may be the one that asked for a retry.
-      if (outcome.kind === "done" && job.attempt === delivery.attempt) completed.add(handler);
+        : await this.#handleEvent(handler, attempt.message, delivery, payloads[index]);
+      // If a retry is planned, this handler may be the one that asked for it.
+      if (outcome.kind === "done" && !attempt.isSuperseded) completed.add(handler);
       return outcome;
     };
     const outcome = worstOf(await Promise.all(handlers.map(handle)));
     if (outcome.kind === "done") completed.clear();
     // The replay of a dead letter has the same id, and reaches every handler.
-    const isDead = this.#plan.options.deadLetter !== false && isFinal(outcome, delivery.attempt, delivery.maxAttempts);
-    this.#completed.onAttemptEnded(job, outcome.kind === "done" || isDead);
+    const isDead = deadLetter !== false && isFinal(outcome, attempt.number, retry.maxAttempts);
+    this.#completed.onAttemptEnded(attempt, outcome.kind === "done" || isDead);
     return outcome;
   }
 
@@ -265,16 +266,17 @@ export class MessageDispatch implements Dispatch {
     delivery: Delivery,
     payloads: unknown[],
   ): Promise<Outcome> {
-    const { job, attempt, maxAttempts, settlement } = delivery;
+    const { attempt } = delivery;
+    const { maxAttempts } = this.#plan.options.retry;
     const { reports } = this.#services;
     const handle = async (handler: EventRegistration, index: number): Promise<void> => {
-      const outcome = await this.#handleEvent(handler, job.message, delivery, payloads[index]);
-      if ("reason" in outcome) reports.onFailed(job.message, { attempt, maxAttempts, ...outcome });
+      const outcome = await this.#handleEvent(handler, attempt.message, delivery, payloads[index]);
+      if ("reason" in outcome) reports.onFailed(attempt.message, { attempt: attempt.number, maxAttempts, ...outcome });
     };
     await Promise.all(handlers.map(handle));
-    if (settlement.isSettled || this.#hasWarned || this.#services.aborted.aborted) return UNSETTLED;
+    if (attempt.isSettled || this.#hasWarned || this.#services.aborted.aborted) return UNSETTLED;
     this.#hasWarned = true;
-    reports.onUnsettled(job.message);
+    reports.onUnsettled(attempt.message);
     return UNSETTLED;
   }
 
@@ -286,12 +288,12 @@ export class MessageDispatch implements Dispatch {
     data: unknown,
   ): Promise<Outcome> {
     const outcome = await this.#withContext(handler, message, delivery, (context, call) =>
-      batches.add({ data, context, call }, delivery.attempt > 1 || delivery.job.isSuspect),
+      batches.add({ data, context, call }, delivery.attempt.runsAlone),
     );
     if (outcome !== SPLIT) return outcome;
-    if (delivery.settlement.isSettled) return DONE;
+    if (delivery.attempt.isSettled) return DONE;
     // A new call has its own timeout. A pipe may have changed the payload, so it is decoded again.
-    delivery.job.resetValue();
+    delivery.attempt.resetValue();
     return this.#withContext(handler, message, delivery, (context, call) =>
       batches.add({ data: this.#decode(message), context, call }, true),
     );
@@ -318,7 +320,7 @@ export class MessageDispatch implements Dispatch {
     const end = measureCall(this.#statistics.get(handler), context);
     try {
       const run = (): Promise<void> => runHandler(handler.callback, data, context, running, () => true);
-      await (handler.transactional ? this.transactions.run(context, running, run) : run());
+      await (handler.transactional ? this.#transactions.run(context, running, run) : run());
       end();
       return DONE;
     } catch (error) {

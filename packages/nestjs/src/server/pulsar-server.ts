@@ -167,7 +167,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   metrics(): readonly Metric[] {
     return handlingMetrics(
       "nestjs",
-      this.#consumers.map(({ statistics }) => statistics),
+      this.#consumers.map(({ processor }) => processor.statistics),
     );
   }
 
@@ -294,7 +294,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   async #drain(): Promise<void> {
     const { drainTimeoutMs } = this.#options;
-    const idle = Promise.all(this.#consumers.map((consumer) => consumer.drain(drainTimeoutMs)));
+    const idle = Promise.all(this.#consumers.map(({ processor }) => processor.drain(drainTimeoutMs)));
     const startedAtMs = monotonicNow();
     const isIdle = await resolvesWithin(idle, drainTimeoutMs);
     this.#drainDurationMs = monotonicNow() - startedAtMs;
@@ -302,13 +302,14 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.logger.warn?.(`timed out after ${drainTimeoutMs} ms waiting for handlers; their messages will be redelivered`);
     const reason = new StoppingError("the application is shutting down");
     this.#aborted.abort(reason);
-    for (const { scheduler } of this.#consumers) scheduler.abort(reason);
+    for (const { processor } of this.#consumers) processor.abort(reason);
   }
 
   async #close(): Promise<void> {
     this.#stopping.abort(new StoppingError("the server is closed"));
     await this.drain();
-    const parts = [...this.#consumers, this.#replies, this.#deadlines, this.#controlTopic];
+    const processors = this.#consumers.map(({ processor }) => processor);
+    const parts = [...processors, this.#replies, this.#deadlines, this.#controlTopic];
     const timeoutMs = Math.max(MIN_CLOSE_MS, this.#options.drainTimeoutMs - this.#drainDurationMs);
     const isClosed = await resolvesWithin(Promise.all(parts.map((part) => part.close())), timeoutMs);
     if (this.#connection.isOwned) await this.#connection.client.close({ drain: isClosed });

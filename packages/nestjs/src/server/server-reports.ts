@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { LoggerService } from "@nestjs/common";
-import type { Consumer, Message, MessageId } from "@pulsewire/client";
-import { type FailedAttempt, FailureLog, type HandlingReports, WorkerState } from "@pulsewire/client/internal";
+import type { Consumer, ConsumerStateChange, Message, MessageId } from "@pulsewire/client";
+import { type FailedAttempt, FailureLog, type HandlingReports } from "@pulsewire/client/internal";
 import { systemClock } from "@pulsewire/protocol/internal";
 import { reasonOf } from "../reason-of.ts";
 
@@ -27,7 +27,7 @@ export interface PulsarServerEvents {
   readonly consumerFailed: { readonly topic: string; readonly subscription: string; readonly error: unknown };
 }
 
-/** By consumer, for Nest's exception filter, which only has the message's context. */
+/** Each consumer's failure log, for Nest's exception filter, which only has the message's context. */
 export const failureLogs: WeakMap<object, FailureLog> = new WeakMap();
 
 /** Logs message outcomes and emits the server's events. */
@@ -35,34 +35,41 @@ export class ServerReports implements HandlingReports {
   readonly #logger: LoggerService;
   readonly #emitter: EventEmitter;
   readonly #failures: FailureLog;
+  readonly #afterStateChange: (() => void) | undefined;
 
-  constructor(logger: LoggerService, name = "the server", emitter: EventEmitter = new EventEmitter()) {
+  constructor(
+    logger: LoggerService,
+    name = "the server",
+    emitter: EventEmitter = new EventEmitter(),
+    afterStateChange?: () => void,
+  ) {
     this.#logger = logger;
     this.#emitter = emitter;
+    this.#afterStateChange = afterStateChange;
     this.#failures = new FailureLog(systemClock, (text) => logger.error(`${name} ${text} [PULSEWIRE_FAILURE_SUMMARY]`));
   }
 
   /** Returns reports with their own log limits, so that one consumer's failures cannot hide another's. */
-  forConsumer(topic: string, subscription: string): ServerReports {
-    return new ServerReports(this.#logger, `consumer "${subscription}" for ${topic}`, this.#emitter);
+  forConsumer(topic: string, subscription: string, afterStateChange: () => void): ServerReports {
+    return new ServerReports(this.#logger, `consumer "${subscription}" for ${topic}`, this.#emitter, afterStateChange);
   }
 
-  /** Reports changes of state, and the failures that never reach a handler. */
-  watch(consumer: Consumer<unknown>, onChange: () => void): WorkerState {
-    const { subscription } = consumer;
+  /** Starts to report the failures that never reach a handler. */
+  onSubscribed(consumer: Consumer<unknown>): void {
     failureLogs.set(consumer, this.#failures);
     consumer.on("unreadableMessage", ({ error }) =>
       this.#log("error", "unreadable message", `a message from ${consumer.topic} could not be read`, reasonOf(error)),
     );
-    return new WorkerState(consumer, systemClock, {
-      onWarning: (topic, code, text) => this.onWarning(topic, code, text),
-      onTopicFailed: (topic, error) => this.onConsumerFailed(topic, subscription, error),
-      onChange: ({ state, error }) => {
-        if (state !== "ready" && state !== "reconnecting") this.#failures.flush();
-        if (state === "failed") this.onConsumerFailed(consumer.topic, subscription, error);
-        onChange();
-      },
-    });
+  }
+
+  onStateChange({ topic, subscription }: Consumer<unknown>, { state, error }: ConsumerStateChange): void {
+    if (state !== "ready" && state !== "reconnecting") this.#failures.flush();
+    if (state === "failed") this.onConsumerFailed(topic, subscription, error);
+    this.#afterStateChange?.();
+  }
+
+  onTopicFailed({ subscription }: Consumer<unknown>, topic: string, error: unknown): void {
+    this.onConsumerFailed(topic, subscription, error);
   }
 
   on(event: string, listener: (event: never) => void): void {

@@ -23,7 +23,7 @@ export class MessageBatches<Member> {
     this.#clock = clock;
   }
 
-  /** @param isAlone true for a retry, so that a bad message cannot keep failing the others */
+  /** @param isAlone whether the member gets a batch of its own, at once */
   add(member: Member, isAlone: boolean): void {
     if (isAlone) this.#onBatch([member]);
     else if (this.#members.push(member) >= this.#maxMessages) this.flush();

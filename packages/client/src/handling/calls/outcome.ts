@@ -7,7 +7,7 @@ export interface Failure {
   readonly delayMs?: number | undefined;
   /** The message is not at fault, so it is retried even after its last attempt. */
   readonly isTransient?: true;
-  /** The circuit breaker is open, so the failure uses up no attempt. */
+  /** The failure is part of an outage, so it uses up no attempt. */
   readonly isExcused?: true;
 }
 

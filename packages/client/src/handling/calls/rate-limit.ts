@@ -1,7 +1,7 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 import { RingQueue } from "../../util/ring-queue.ts";
 
-/** Timers fire late, so a high rate is only reached if this much of it may start at once. */
+/** Timers fire late, so a high rate is only reached if the calls of this period may start at once. */
 const BURST_MS = 10;
 
 /** Spaces handler calls evenly, so that no second has more messages than the rate. Several schedulers can share one. */

@@ -9,11 +9,11 @@ export class StoppingError extends Error {
 export class RunningCall {
   readonly startedAtMs: number;
   /**
-   * Assign a named function. V8 puts a function literal that is assigned to a property in the old generation, where it
-   * keeps its message alive until a full garbage collection.
+   * Called by {@link abort}. Assign a named function: V8 puts a function literal that is assigned to a property in the
+   * old generation, where it keeps its message alive until a full garbage collection.
    */
   onAbort: ((reason: Error) => void) | undefined;
-  /** Set once the call is no longer waited for. */
+  /** Why the call was aborted. Once this is set, the handler is no longer waited for. */
   reason: Error | undefined;
   #signalled: Error | undefined;
   #controller: AbortController | undefined;
@@ -28,7 +28,7 @@ export class RunningCall {
     this.abortAfter(timeoutMs);
   }
 
-  /** Created lazily: most handlers never use it, and it costs more than the rest of the call. */
+  /** The signal is created lazily: most handlers never use it, and it costs more than the rest of the call. */
   get signal(): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
@@ -43,7 +43,7 @@ export class RunningCall {
     return this.#controller !== undefined || this.#children?.some((child) => child.isInterrupted) === true;
   }
 
-  /** If so, the handler may still be running. */
+  /** Whether the call has exceeded its timeout. The handler may then still be running. */
   get hasTimedOut(): boolean {
     if (this.reason !== undefined) return !(this.reason instanceof StoppingError);
     return this.#children?.some((child) => child.hasTimedOut) === true;

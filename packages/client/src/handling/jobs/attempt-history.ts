@@ -1,20 +1,21 @@
 import { isNonPersistent, isRetryTopic } from "@pulsewire/protocol/internal";
 import { reconsumeTimesOf } from "../../consumer/dead-letter/dead-letter-message.ts";
-import type { HandlingPlan } from "../plan/consumer-options.ts";
-import type { HeldEntry, HeldPartition, Job } from "./job.ts";
+import type { HandlingPlan } from "../plan/handling-plan.ts";
+import type { HeldEntry, HeldPartition } from "./held-entry.ts";
+import type { Job } from "./job.ts";
 
-/** A record is left behind if the redelivery goes to another instance. */
+/** The records need a limit, because one is left behind whenever its redelivery goes to another instance. */
 const MAX_RECORDS = 20_000;
 
 interface Progress {
   readonly attempt: number;
   dueAtMs?: number | undefined;
-  /** The epoch in which a redelivery needs no call. In a later one, an administrator may have asked for it. */
+  /** The epoch in which a redelivery needs no call. In a later epoch, an administrator may have asked for the repeat. */
   readonly finishedIn?: object;
 }
 
 /** Numbers a message's attempts, and carries its progress over to a redelivery. */
-export class Attempts {
+export class AttemptHistory {
   readonly #plan: HandlingPlan;
   readonly #records: Map<string, Progress> = new Map();
   #partition: HeldPartition | undefined;
@@ -24,7 +25,7 @@ export class Attempts {
     this.#plan = plan;
   }
 
-  /** Sets a new job's attempt and due time. Returns false if an earlier delivery has finished the message. */
+  /** Sets a new job's attempt number and planned retry. Returns false if an earlier delivery has finished the message. */
   resume(job: Job): boolean {
     const { received, entry } = job;
     const { options, isManual } = this.#plan;
@@ -41,12 +42,12 @@ export class Attempts {
     return known?.finishedIn !== entry.partition.epoch;
   }
 
-  /** Call for a message that the broker will redeliver. */
+  /** Keeps the attempt number and delay of a message that the broker will redeliver. */
   remember(job: Job, attempt: number = job.attempt): void {
     if (attempt > 1) this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs });
   }
 
-  /** Call for a message that needs no more attempts. */
+  /** Records that a message needs no more attempts, if it may be redelivered. Otherwise forgets it. */
   finish(job: Job): void {
     const { mayReturn, isMoved, partition } = job.entry;
     if (mayReturn && !isMoved) this.#set(keyOf(job), { attempt: 1, finishedIn: partition.epoch });
@@ -78,7 +79,7 @@ export class Attempts {
   }
 }
 
-/** Includes the time, because another cluster has the same ids. */
+/** The key includes the publish time, because another cluster has the same ids. */
 function keyOf({ received: { topic, messageId, publishTime } }: Job): string {
   return `${topic} ${messageId.toString()} ${publishTime}`;
 }

@@ -1,20 +1,12 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { MAX_UNSENT } from "../../consumer/acknowledgement/ack-tracker.ts";
 import { DEFAULT_RECEIVER_QUEUE_BYTES } from "../../consumer/options/resolve-consumer-options.ts";
-import { activeMessagesOf, type HandlingPlan } from "../plan/consumer-options.ts";
-import type { HeldMessages } from "./held-messages.ts";
-import type { Call } from "./job.ts";
-import type { Lanes } from "./lanes.ts";
+import { activeMessagesOf, type HandlingPlan, maxWaitingJobsOf } from "../plan/handling-plan.ts";
+import type { Workload } from "../workload.ts";
 
-/** Jobs that may wait behind running calls, unless those are retries or seem stuck. */
+/** The number of jobs that may wait behind running calls, unless those calls are retries or seem stuck. */
 const MAX_BEHIND_CALLS = 100;
 const STUCK_AFTER_MS = 1000;
-
-interface Workload {
-  readonly held: HeldMessages;
-  readonly lanes: Lanes;
-  readonly calls: readonly Call[];
-}
 
 /** Limits the messages that wait in a scheduler for their key, a retry or a copy. */
 export class HeldLimits {
@@ -33,9 +25,7 @@ export class HeldLimits {
     this.#clock = clock;
     this.#onChange = onChange;
     this.#active = activeMessagesOf(plan);
-    // Messages leave for the retry topic within a second. Otherwise they can stay for all their attempts, or an outage.
-    const { retry, circuitBreaker } = plan.options;
-    this.#maxWaiting = retry.mode === "retryTopic" && circuitBreaker === undefined ? 1000 : 10_000;
+    this.#maxWaiting = maxWaitingJobsOf(plan);
     // With `ordering: "topic"`, at most one message of each partition waits.
     this.#maxBytes = plan.options.ordering === "topic" ? Number.POSITIVE_INFINITY : receiverQueueSizeBytes / 2;
   }

@@ -1,5 +1,5 @@
 import { BatchReader, type MessageId } from "@pulsewire/protocol";
-import { type Clock, isNonPersistent } from "@pulsewire/protocol/internal";
+import { type Clock, isNonPersistent, type Timer } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../../consumer/consumer.ts";
 import { compareEntries } from "../../consumer/entry-map.ts";
 import type { Incoming, IncomingPartition } from "../../consumer/receiving/incoming.ts";
@@ -9,7 +9,8 @@ import type { ReceivedEntry, ReceivedMessage } from "../../consumer/receiving/re
 import type { Message } from "../../message.ts";
 import { BusyMap } from "../../util/busy-map.ts";
 import type { HandlingOptions } from "../plan/handling-options.ts";
-import { classOf, HeldEntry, type HeldPartition, Job, receivedEntryOf, remove } from "./job.ts";
+import { HeldEntry, type HeldPartition } from "./held-entry.ts";
+import { classOf, Job, receivedEntryOf, remove } from "./job.ts";
 
 /** A handler may settle through the consumer or never, which must not hold up other acknowledgements forever. */
 const MAX_UNSETTLED_MS = 60_000;
@@ -26,12 +27,18 @@ export class HeldMessages {
   /** The payload bytes that the jobs keep in memory. */
   bytes = 0;
   withheldAcks = 0;
-  /** By entry source. */
+  /** The partitions, by the `source` of their entries. */
   readonly partitions: Map<object, HeldPartition> = new Map();
   readonly #options: HandlingOptions;
+  readonly #clock: Clock;
   readonly #send: Send;
+  /** The jobs whose messages were copied out of their batch for a long wait. */
+  readonly #isolated: Set<Job> = new Set();
+  /** The released jobs that their handler has yet to settle, each with the timer that ends the wait. */
+  readonly #unsettled: Map<Job, Timer> = new Map();
 
-  constructor(options: HandlingOptions, send: Send) {
+  constructor(options: HandlingOptions, clock: Clock, send: Send) {
+    this.#clock = clock;
     this.#options = options;
     this.#send = send;
   }
@@ -74,7 +81,7 @@ export class HeldMessages {
     return jobs.findLast((job) => job.received.messageId.batchIndex === received.messageId.batchIndex);
   }
 
-  /** Returns the receipt, unless the acknowledgement is withheld. */
+  /** Sends the acknowledgement and returns its receipt, or withholds it until the earlier batches of its keys finish. */
   acknowledge(job: Job): Promise<void> | undefined {
     const { entry } = job;
     entry.hasProgress = true;
@@ -86,34 +93,42 @@ export class HeldMessages {
     return undefined;
   }
 
-  /** Call for a job that may wait for long. Otherwise a few failures in large batches would use up the byte limit. */
+  /**
+   * Copies a message that may wait for long out of its batch. Otherwise a few failures in large batches would use up the
+   * byte limit.
+   */
   isolate(job: Job): void {
     const { received, entry } = job;
     // A copy for the dead letter topic needs the original metadata to be encrypted.
-    if (job.isIsolated || entry.batchSize <= 1 || received.encryptionContext !== undefined) return;
+    if (this.#isolated.has(job) || entry.batchSize <= 1 || received.encryptionContext !== undefined) return;
     this.#subtractBytes(job);
     classOf(received).isolate(received);
-    job.isIsolated = true;
+    this.#isolated.add(job);
     this.bytes += receivedEntryOf(received).payload.length;
   }
 
-  #subtractBytes({ isIsolated, received, entry }: Job): void {
-    if (isIsolated) this.bytes -= receivedEntryOf(received).payload.length;
+  #subtractBytes(job: Job): void {
+    const { received, entry } = job;
+    if (this.#isolated.size > 0 && this.#isolated.delete(job)) this.bytes -= receivedEntryOf(received).payload.length;
     else if (--entry.sharers === 0) this.bytes -= entry.bytes;
   }
 
   /** Keeps a batch blocking its keys' later entries until a handler that has returned settles its message. */
-  awaitSettlement(job: Job, clock: Clock): void {
+  awaitSettlement(job: Job): void {
+    if (job.entry.keys === undefined) return;
+    job.entry.unsettled += 1;
+    const timer = this.#clock.setTimeout(() => this.onSettled(job), MAX_UNSETTLED_MS);
+    this.#unsettled.set(job, timer);
+  }
+
+  /** Ends the wait of {@link awaitSettlement}, if the job has one. */
+  onSettled(job: Job): void {
     const { entry } = job;
-    if (entry.keys === undefined) return;
-    entry.unsettled += 1;
-    job.onSettled = () => {
-      job.onSettled = undefined;
-      clock.clearTimeout(job.timer);
-      entry.unsettled -= 1;
-      if (isComplete(entry)) this.#close(entry);
-    };
-    job.timer = clock.setTimeout(job.onSettled, MAX_UNSETTLED_MS);
+    if (entry.unsettled === 0 || !this.#unsettled.has(job)) return;
+    this.#clock.clearTimeout(this.#unsettled.get(job));
+    this.#unsettled.delete(job);
+    entry.unsettled -= 1;
+    if (isComplete(entry)) this.#close(entry);
   }
 
   release(job: Job): void {
@@ -134,7 +149,7 @@ export class HeldMessages {
     partition.batchByKey = new BusyMap();
     const entries = [...partition.entries];
     for (const entry of entries) {
-      entry.mayReturn = true;
+      entry.expectRedelivery();
       entry.blocked = undefined;
       this.withheldAcks -= entry.withheld?.splice(0).length ?? 0;
       if (isComplete(entry)) this.#close(entry);
@@ -161,7 +176,10 @@ export class HeldMessages {
     if (partition.highest === undefined || compareEntries(received, partition.highest) > 0) {
       partition.highest = entry;
     } else if (!isNonPersistent(message.topic)) {
-      for (const other of otherDeliveries(entry)) other.mayReturn = entry.mayReturn = true;
+      for (const other of otherDeliveries(entry)) {
+        other.expectRedelivery();
+        entry.expectRedelivery();
+      }
     }
     partition.entries.push(entry);
     partition.taking = { entry, received };
@@ -222,7 +240,7 @@ function addKey(entry: HeldEntry, key: unknown): void {
   entry.keys.push(key);
 }
 
-/** The broker has left out what another consumer acknowledged, but may forget that at the next unload. */
+/** Also adds the keys of messages that another consumer acknowledged, which the broker may redeliver after an unload. */
 function addAllKeys(entry: HeldEntry, { payload, batchSize }: ReceivedEntry<unknown>): void {
   const reader = new BatchReader(payload, batchSize);
   for (let single = reader.next(); single !== undefined; single = reader.next()) {

@@ -1,9 +1,9 @@
 import { BusyMap } from "../../util/busy-map.ts";
 import { type Job, remove } from "./job.ts";
 
-/** A queue for each key or partition. Only its first job may run. */
+/** A queue for each key or partition. Only the first job of a lane may run. */
 export class Lanes {
-  /** The jobs that wait for their turn. */
+  /** The number of jobs that wait for their turn. */
   queued = 0;
   readonly #lanes: BusyMap<unknown, Job[]> = new BusyMap();
 

@@ -74,7 +74,7 @@ export type ErrorClass = abstract new (...args: never[]) => unknown;
 /** The defaults that differ between workers and NestJS handlers. */
 export interface HandlingDefaults
   extends Pick<HandlingOptions, "subscriptionInitialPosition" | "concurrency" | "nonRetriable"> {
-  /** Applies to shared subscriptions without ordering. */
+  /** The default retry mode of shared subscriptions without ordering. */
   readonly retryMode: RetryMode;
 }
 
@@ -193,7 +193,7 @@ function isShared(type: string): boolean {
   return type === "Shared" || type === "Key_Shared";
 }
 
-/** A circular import can leave an entry undefined. */
+/** Checks each class, because a circular import in the application can leave one undefined. */
 function areClasses(value: unknown): value is readonly ErrorClass[] {
   return Array.isArray(value) && value.every((type) => typeof type === "function");
 }

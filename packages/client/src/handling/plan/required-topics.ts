@@ -1,9 +1,10 @@
 import { isNonPersistent, isScalable, retryTopicOf } from "@pulsewire/protocol/internal";
 import { fullName } from "../../consumer/options/topic-selection.ts";
-import { consumerOptionsOf, crashTopicOf, type HandlingPlan } from "./consumer-options.ts";
+import { consumerOptionsOf } from "./consumer-options.ts";
+import { crashTopicOf, type HandlingPlan } from "./handling-plan.ts";
 import type { TopicDeclaration } from "./topic-declaration.ts";
 
-/** Lists the topics that a `Scheduler` consumes or publishes to, except those that depend on a pattern's matches. */
+/** Lists the topics that a `Processor` consumes or publishes to, except those that depend on a pattern's matches. */
 export function requiredTopicsOf(plan: HandlingPlan): TopicDeclaration[] {
   const options = consumerOptionsOf(plan);
   const { subscription, subscriptionType, subscriptionInitialPosition, deadLetterPolicy } = options;

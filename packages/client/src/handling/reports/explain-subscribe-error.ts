@@ -1,9 +1,9 @@
 import { isRetryTopic } from "@pulsewire/protocol/internal";
 import { AuthorizationError, ConsumerBusyError, PulsarError, TopicNotFoundError } from "../../errors.ts";
-import type { HandlingOptions } from "../plan/handling-options.ts";
+import type { HandlingPlan } from "../plan/handling-plan.ts";
 
-/** Adds what the broker's errors omit. @param label names the topics */
-export function explainSubscribeError(error: unknown, options: HandlingOptions, label: string): unknown {
+/** Adds the cause or remedy that the broker's error for a subscribe omits. */
+export function explainSubscribeError(error: unknown, { options, label }: HandlingPlan): unknown {
   if (!PulsarError.isPulsarError(error)) return error;
   const { subscription, subscriptionType, retry } = options;
   const context = { topic: error.topic, serverError: error.serverError, cause: error };

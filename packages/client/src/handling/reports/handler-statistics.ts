@@ -23,7 +23,7 @@ export class HandlerStatistics {
     this.name = name;
   }
 
-  /** Pass the result to {@link end}. */
+  /** Records the start of a call. Pass the result to {@link end}. */
   start<C>(call: C, messagesOf: (call: C) => Message<unknown>[]): HandlerDiagnostics | undefined {
     this.active += 1;
     if (!handlerStart.hasSubscribers && !handlerEnd.hasSubscribers) return undefined;

@@ -1,43 +1,37 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
-import type { Consumer, ConsumerState, ConsumerStateChange } from "../../consumer/consumer.ts";
+import type { Consumer, ConsumerState } from "../../consumer/consumer.ts";
 import { type PulsarError, TopicTerminatedError } from "../../errors.ts";
-import type { HandlingReports } from "../settlement.ts";
+import type { HandlingReports } from "./handling-reports.ts";
 
-/** A topic that moves to another broker is normally back sooner. */
+/** A disconnect of this length gets a warning. A topic that moves to another broker is normally back sooner. */
 const WARN_AFTER_MS = 5000;
 
 type WatchedConsumer = Consumer<unknown> & { readonly endOfInput?: "terminated" | "lost" | undefined };
-
-interface StateReports extends Pick<HandlingReports, "onWarning"> {
-  onChange(change: ConsumerStateChange): void;
-  /** One topic has failed, and the state has not changed because of it. */
-  onTopicFailed(topic: string, error: PulsarError): void;
-}
 
 /**
  * Derives the state of a worker or NestJS handler from its consumer, and warns of outages. The state is `failed` once no
  * new message can arrive, even if the consumer is still open. It is left open to finish the pending retries.
  */
-export class WorkerState {
+export class HandlingState {
   readonly #consumer: WatchedConsumer;
   readonly #clock: Clock;
-  readonly #reports: StateReports;
+  readonly #reports: HandlingReports;
   #reported: ConsumerState = "ready";
   #lastError: PulsarError | undefined;
   #timer: Timer | undefined;
   #hasWarned = false;
 
-  constructor(consumer: WatchedConsumer, clock: Clock, reports: StateReports) {
+  constructor(consumer: WatchedConsumer, clock: Clock, reports: HandlingReports) {
     this.#consumer = consumer;
     this.#clock = clock;
     this.#reports = reports;
     consumer.on("stateChange", ({ error }) => this.#update(error));
     consumer.on("endOfTopic", () => this.#update());
     consumer.on("topicFailed", ({ topic, error }) => {
-      if (this.current !== "failed" || this.#reported === "failed") reports.onTopicFailed(topic, error);
+      if (this.current !== "failed" || this.#reported === "failed") reports.onTopicFailed(consumer, topic, error);
       this.#update(error);
     });
-    // It changed while subscribing. The caller adds its listeners first.
+    // The state changed while subscribing. The report waits until the application has added its listeners.
     if (this.current !== "ready") this.#timer = clock.setTimeout(() => this.#update(), 0);
   }
 
@@ -46,7 +40,7 @@ export class WorkerState {
     return endOfInput !== undefined && (state === "ready" || state === "reconnecting") ? "failed" : state;
   }
 
-  /** Whether it has only failed because it has read its terminated topics to their end. */
+  /** Whether the state is only `failed` because the consumer has read its terminated topics to their end. */
   get isTerminated(): boolean {
     return this.#consumer.endOfInput === "terminated" && this.#consumer.state !== "failed";
   }
@@ -63,7 +57,7 @@ export class WorkerState {
       this.#reports.onWarning(topic, "PULSEWIRE_RECONNECTED", "has reconnected");
     this.#hasWarned = false;
     const error = state === "failed" ? this.#failure() : cause;
-    this.#reports.onChange(error === undefined ? { state } : { state, error });
+    this.#reports.onStateChange(this.#consumer, error === undefined ? { state } : { state, error });
   }
 
   #failure(): PulsarError | undefined {

@@ -3,13 +3,15 @@ import type { Consumer } from "../../consumer/consumer.ts";
 import { redeliveryDelayMs } from "../../consumer/options/redelivery-backoff.ts";
 import { fullName } from "../../consumer/options/topic-selection.ts";
 import type { Closable } from "../../core/client-context.ts";
-import type { HandlingPlan } from "../plan/consumer-options.ts";
+import type { HandlingPlan } from "../plan/handling-plan.ts";
+import type { Workload } from "../workload.ts";
 
 /** Makes a scheduler visible to the embedded broker's `waitUntilHandled`, until its consumer ends. */
 export function addLocalWorker(
   plan: HandlingPlan,
   consumer: Consumer<unknown>,
-  scheduler: Pick<LocalWorker, "isCircuitOpen" | "isCallingHandler" | "pendingMessages" | "skipDelays">,
+  workload: Workload,
+  skipDelays: () => void,
 ): void {
   const { topic, topics = topic === undefined ? [] : [topic] } = plan.consumer as { topic?: string; topics?: string[] };
   const { name: consumerName, subscription, ended } = consumer as Consumer<unknown> & Closable;
@@ -17,7 +19,16 @@ export function addLocalWorker(
   let retriesMs = 0;
   for (let count = 1; count < Math.min(retry.maxAttempts, 100); count++)
     retriesMs += redeliveryDelayMs(retry, count - 1);
-  const worker = { ...scheduler, consumerName, subscription, topics: topics.map(fullName), retriesMs };
+  const worker: LocalWorker = {
+    consumerName,
+    subscription,
+    topics: topics.map(fullName),
+    retriesMs,
+    isCircuitOpen: () => workload.outageSinceMs !== undefined,
+    isCallingHandler: () => workload.calls.length > 0,
+    pendingMessages: () => workload.held.count + workload.queued,
+    skipDelays,
+  };
   localWorkers().add(worker);
   void ended.then(() => localWorkers().delete(worker));
 }

@@ -1,53 +1,58 @@
-import type { Clock } from "@pulsewire/protocol/internal";
-import type { Attempts } from "../jobs/attempt-history.ts";
 import type { Call, Job } from "../jobs/job.ts";
-import type { HandlingPlan } from "../plan/consumer-options.ts";
-import type { Rule } from "../rule.ts";
+import type { Rule, RuleContext } from "../rule.ts";
 
 /** Makes the consumer's `ackTimeoutMs` run only while a handler has the message, and not while its job waits. */
 export class AckTimeouts implements Rule {
-  readonly #plan: HandlingPlan;
-  readonly #calls: readonly Call[];
-  readonly #attempts: Attempts;
-  readonly #clock: Clock;
+  readonly #context: RuleContext;
+  readonly #timeoutMs: number;
+  /** With ordering, a running call has no ack timeout, because the redelivery would come after later messages. */
+  readonly #limitsCalls: boolean;
 
-  constructor(plan: HandlingPlan, calls: readonly Call[], attempts: Attempts, clock: Clock) {
-    this.#plan = plan;
-    this.#calls = calls;
-    this.#attempts = attempts;
-    this.#clock = clock;
+  constructor(context: RuleContext, timeoutMs: number) {
+    this.#context = context;
+    this.#timeoutMs = timeoutMs;
+    this.#limitsCalls = context.plan.options.ordering === "none";
+  }
+
+  /** An ack timeout asks for a second call while the first one is running. */
+  givesUpOn(job: Job): boolean {
+    const { plan, workload } = this.#context;
+    if (job.attempt >= plan.options.retry.maxAttempts) return false;
+    return workload.calls.some((call) => this.#isOverdue(call) && call.jobs.includes(job));
   }
 
   onTaken(job: Job): void {
-    job.entry.partition.incoming.setAside(job.received);
+    this.#stop(job);
   }
 
   onCallStarted({ jobs }: Call): void {
-    // With ordering, the redelivery would come after later messages.
-    if (this.#plan.options.ordering === "none") for (const job of jobs) this.#start(job);
+    if (this.#limitsCalls) for (const job of jobs) this.#start(job);
   }
 
   onCallEnded(call: Call): void {
+    const isAnyOverdue = this.#context.workload.calls.some(this.#isOverdue);
     for (const job of call.jobs) {
-      job.entry.partition.incoming.setAside(job.received);
-      job.isOverdue = isOverdue(call, this.#plan, this.#clock);
-      job.entry.mayReturn ||= this.#calls.some((other) => isOverdue(other, this.#plan, this.#clock));
+      this.#stop(job);
+      job.isOverdue = this.#isOverdue(call);
+      // The redelivery of an overdue message can include others, such as the rest of its batch.
+      if (isAnyOverdue) job.entry.expectRedelivery();
     }
   }
 
   onSettled(job: Job): void {
-    // The handler settles the message later.
-    if (!job.isSettled && job.retry === undefined) this.#start(job);
+    const isLeftToHandler = !job.isSettled && job.retry === undefined;
+    if (isLeftToHandler) this.#start(job);
   }
+
+  readonly #isOverdue = ({ running }: Call): boolean =>
+    this.#limitsCalls && this.#context.services.clock.monotonicNow() - running.startedAtMs >= this.#timeoutMs;
 
   #start(job: Job): void {
     job.entry.partition.incoming.handOver(job.received);
-    if (!job.entry.isCountedByBroker) this.#attempts.remember(job, job.attempt + 1);
+    if (!job.entry.isCountedByBroker) this.#context.workload.history.remember(job, job.attempt + 1);
   }
-}
 
-/** Whether the call has outlasted the ack timeout. */
-export function isOverdue({ running }: Call, { consumer, options }: HandlingPlan, clock: Clock): boolean {
-  const { ackTimeoutMs = 0 } = consumer;
-  return ackTimeoutMs > 0 && options.ordering === "none" && clock.monotonicNow() - running.startedAtMs >= ackTimeoutMs;
+  #stop(job: Job): void {
+    job.entry.partition.incoming.setAside(job.received);
+  }
 }

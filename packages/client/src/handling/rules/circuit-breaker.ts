@@ -1,12 +1,11 @@
 import { Deferred, type Resolved, type Timer } from "@pulsewire/protocol/internal";
 import { identityOf } from "../../message-identity.ts";
 import { type Failure, isFinal, type Outcome } from "../calls/outcome.ts";
+import type { Drain } from "../drain.ts";
 import type { Call, Job } from "../jobs/job.ts";
-import type { HandlingPlan } from "../plan/consumer-options.ts";
 import type { CircuitBreakerOptions } from "../plan/protection-options.ts";
-import type { Commands, Phase, Rule } from "../rule.ts";
-import type { SettlementServices } from "../settlement.ts";
-import type { Workload } from "../workload.ts";
+import type { Phase, Rule, RuleContext } from "../rule.ts";
+import type { Services } from "../services.ts";
 import { FailedMessages } from "./failed-messages.ts";
 import { shareStartedBatches } from "./share-started-batches.ts";
 
@@ -16,22 +15,29 @@ const MAX_PROBES = 32;
 /** After this time, a probe that hangs no longer holds up the next one. */
 const HUNG_PROBE_MS = 60_000;
 
-/** How long a failed last attempt waits to see whether an outage has begun, and the limit while more results are due. */
+/** How long a failed last attempt waits to see whether an outage has begun. */
 const CONFIRM_MS = 3000;
+
+/** How long a failed last attempt waits at most, if other calls are still running or due. */
 const MAX_CONFIRM_MS = 600_000;
 
-/** Its multiples spread the probes over the failed messages. The oldest ones may be bad, and return first after a reconnect. */
+/**
+ * Multiples of this ratio spread the probes over the failed messages. Probing in order would not do: the oldest messages
+ * may be bad ones, and they return first after a reconnect.
+ */
 const GOLDEN_RATIO = 1.618034;
 
 interface Outage {
   readonly sinceMs: number;
   /** Jobs whose messages have failed. */
   kept: Job[];
-  /** The one of them that is being tried again. */
+  /** The failed job that is being tried again. */
   retried?: Job | undefined;
   rounds: number;
   probesLeft: number;
+  /** The running probe. Only one runs at a time. */
   probe?: Call | undefined;
+  /** Since when untried messages have waited behind failed ones. */
   blockedSinceMs?: number | undefined;
   timer?: Timer;
 }
@@ -41,34 +47,27 @@ interface Outage {
  * each round of probes tries one failed message and a growing number of new ones.
  */
 export class CircuitBreaker implements Rule {
-  readonly #plan: HandlingPlan;
+  readonly #context: RuleContext;
   readonly #options: Resolved<CircuitBreakerOptions>;
-  readonly #services: SettlementServices;
-  readonly #work: Workload;
-  readonly #commands: Commands;
+  readonly #services: Services;
   #failed: FailedMessages = new FailedMessages();
   /** The attempt at which each message first failed, since the last success. */
   #streak: Map<string, number> = new Map();
-  /** The streak that opened the breaker. */
+  /** The attempt numbers to restore for the messages whose failures opened the breaker. */
   #refunds: Map<string, number> = new Map();
   /** The messages of the streak that count towards the threshold. */
   readonly #counted: Set<string> = new Set();
   #lastFailure: Failure | undefined;
   #confirmation: { readonly ended: Deferred<void>; timer: Timer } | undefined;
+  /** Set while the breaker is open. */
   #outage: Outage | undefined;
+  /** The drain in which the started batches were last shared. */
+  #sharedIn: Drain | undefined;
 
-  constructor(
-    plan: HandlingPlan,
-    options: Resolved<CircuitBreakerOptions>,
-    services: SettlementServices,
-    work: Workload,
-    commands: Commands,
-  ) {
-    this.#plan = plan;
+  constructor(context: RuleContext, options: Resolved<CircuitBreakerOptions>) {
+    this.#context = context;
+    this.#services = context.services;
     this.#options = options;
-    this.#services = services;
-    this.#work = work;
-    this.#commands = commands;
   }
 
   mayStart(): boolean {
@@ -79,22 +78,27 @@ export class CircuitBreaker implements Rule {
     if (phase === "running") this.#services.statistics.breaker = "closed";
     else if (phase === "draining") this.#endConfirmation();
     else if (phase === "stopped") this.#stop();
-    else if (this.#outage !== undefined && this.#work.drain?.mayShare) {
-      this.#work.drain.mayShare = false;
-      shareStartedBatches(this.#plan, this.#work, this.#commands);
-    }
+    else this.#shareBeforeClose();
+  }
+
+  /** In an outage, a close cannot finish its started batches. It tries once to move their rest to the retry topic. */
+  #shareBeforeClose(): void {
+    const { drain } = this.#context.workload;
+    if (this.#outage === undefined || drain?.isForced || drain === this.#sharedIn) return;
+    this.#sharedIn = drain;
+    shareStartedBatches(this.#context);
   }
 
   onAdvance(): void {
     // No call can succeed, so a close has nothing to wait for.
-    if (this.#outage !== undefined) this.#work.drain?.limitTo(0);
+    if (this.#outage !== undefined) this.#context.workload.drain?.limitTo(0);
   }
 
   /** Whether untried messages wait behind failed ones, and none can run. */
   get #isBlocked(): boolean {
-    const { limits, ready, lanes } = this.#work;
-    const isFull = this.#plan.options.ordering === "topic" || limits.areReached();
-    return ready.length === 0 && (lanes.queued > 0 || (isFull && this.#work.queued > 0));
+    const { limits, ready, lanes } = this.#context.workload;
+    const isFull = this.#context.plan.options.ordering === "topic" || limits.areReached();
+    return ready.length === 0 && (lanes.queued > 0 || (isFull && this.#context.workload.queued > 0));
   }
 
   /** Whether a failure now uses up no attempt. */
@@ -103,7 +107,7 @@ export class CircuitBreaker implements Rule {
     return this.#outage !== undefined && nowMs - (this.#outage.blockedSinceMs ?? nowMs) < this.#options.maxBlockedMs;
   }
 
-  /** Call for a job that is ready to run. Returns true if the breaker keeps it until a probe or the end of the outage. */
+  /** In an outage, keeps a job that has failed until it is chosen as a probe or the outage ends. */
   keeps(job: Job): boolean {
     if (this.#outage === undefined && (job.attempt === 1 || this.#refunds.size === 0)) return false;
     const id = identityOf(job.received);
@@ -129,23 +133,23 @@ export class CircuitBreaker implements Rule {
       this.#services.statistics.breaker = "open";
     }
     if (outcome.kind === "failed") this.#onFailure(call, outcome);
-    // The handler may have asked for a retry itself.
+    // A call whose handler has asked for a retry is no success.
     else if (outcome.kind === "done" && !outcome.isSkipped && call.jobs[0].retry === undefined) this.#onSuccess(call);
   }
 
-  /** A failed last attempt that suggests an outage waits briefly for a success or more failures. */
-  judge(job: Job, failure: Failure): Failure | Promise<Failure> {
-    const verdict = (): Failure => (this.#excusesFailures ? { ...failure, isExcused: true } : failure);
-    const isLast =
-      this.#work.drain === undefined && isFinal(failure, job.attempt, this.#plan.options.retry.maxAttempts);
-    if (!isLast || this.#outage !== undefined || !this.#streak.has(identityOf(job.received))) return verdict();
+  /** Excuses failures in an outage. A last attempt that suggests one first waits for a success or more failures. */
+  judge(job: Job, failure: Failure): Failure | Promise<Failure> | undefined {
+    const { plan, workload } = this.#context;
+    const excuse = (): Failure | undefined => (this.#excusesFailures ? { ...failure, isExcused: true } : undefined);
+    const isLast = workload.drain === undefined && isFinal(failure, job.attempt, plan.options.retry.maxAttempts);
+    if (!isLast || this.#outage !== undefined || !this.#streak.has(identityOf(job.received))) return excuse();
     this.#confirmation ??= { ended: new Deferred(), timer: this.#waitForResults(MAX_CONFIRM_MS) };
-    return this.#confirmation.ended.promise.then(verdict);
+    return this.#confirmation.ended.promise.then(() => excuse() ?? failure);
   }
 
   #waitForResults(leftMs: number): Timer {
     const check = (): void => {
-      const { isPaused, calls, ready } = this.#work;
+      const { isPaused, calls, ready } = this.#context.workload;
       const isBusy = isPaused || calls.length + ready.length > 0;
       if (this.#confirmation === undefined || leftMs <= 0 || !isBusy) this.#endConfirmation();
       else this.#confirmation.timer = this.#waitForResults(leftMs - CONFIRM_MS);
@@ -159,7 +163,6 @@ export class CircuitBreaker implements Rule {
     this.#confirmation = undefined;
   }
 
-  /** Ends the running waits, for a test. */
   skipDelays(): void {
     this.#endConfirmation();
     if (this.#outage === undefined) return;
@@ -167,10 +170,10 @@ export class CircuitBreaker implements Rule {
     this.#startRound(this.#outage);
   }
 
-  /** Forgets everything, because the messages go back to the broker. */
+  /** Forgets the outage and its failures, because the messages go back to the broker. */
   #stop(): void {
     this.#services.clock.clearTimeout(this.#outage?.timer);
-    this.#outage = this.#work.outageSinceMs = undefined;
+    this.#outage = this.#context.workload.outageSinceMs = undefined;
     this.#failed = new FailedMessages();
     this.#endStreak();
     this.#services.statistics.breaker = undefined;
@@ -179,7 +182,7 @@ export class CircuitBreaker implements Rule {
   #onFailure({ jobs }: Call, failure: Failure): void {
     for (const { received, attempt } of jobs) {
       const id = identityOf(received);
-      if (!this.#failed.add(id, attempt >= this.#plan.options.retry.maxAttempts) || this.#outage) continue;
+      if (!this.#failed.add(id, attempt >= this.#context.plan.options.retry.maxAttempts) || this.#outage) continue;
       if (!this.#streak.has(id)) this.#streak.set(id, attempt);
       // One bad message can fail a handler's whole batch, so the messages that share a failure count once.
       if (failure !== this.#lastFailure) this.#counted.add(id);
@@ -199,11 +202,11 @@ export class CircuitBreaker implements Rule {
     this.#failed.outages += 1;
     const { clock, reports, statistics } = this.#services;
     clock.clearTimeout(outage.timer);
-    this.#outage = this.#work.outageSinceMs = undefined;
+    this.#outage = this.#context.workload.outageSinceMs = undefined;
     statistics.breaker = "closed";
     const seconds = Math.round((clock.monotonicNow() - outage.sinceMs) / 1000);
     reports.onWarning(statistics.topic, "PULSEWIRE_CIRCUIT_CLOSED", `closed its circuit breaker after ${seconds} s`);
-    this.#commands.handBack(this, outage.kept);
+    this.#context.commands.handBack(this, outage.kept);
   }
 
   #endStreak(): void {
@@ -216,7 +219,7 @@ export class CircuitBreaker implements Rule {
     const { clock, reports, statistics } = this.#services;
     const text = `opened its circuit breaker after ${this.#counted.size} messages failed in a row, and resumes when a probe succeeds: ${reason}`;
     this.#outage = { sinceMs: clock.monotonicNow(), kept: [], rounds: 0, probesLeft: 0 };
-    this.#work.outageSinceMs = this.#outage.sinceMs;
+    this.#context.workload.outageSinceMs = this.#outage.sinceMs;
     this.#refunds = this.#streak;
     this.#endStreak();
     this.#scheduleRound(this.#outage);
@@ -244,7 +247,7 @@ export class CircuitBreaker implements Rule {
     const index = Math.floor(((outage.rounds * GOLDEN_RATIO) % 1) * outage.kept.length);
     const probes = isRetrying ? [] : outage.kept.splice(index, isExcusing ? 1 : outage.probesLeft);
     outage.retried = probes.at(-1) ?? outage.retried;
-    for (const job of probes) job.isSuspect = true;
-    this.#commands.handBack(this, probes);
+    for (const job of probes) job.skipsBatching = true;
+    this.#context.commands.handBack(this, probes);
   }
 }

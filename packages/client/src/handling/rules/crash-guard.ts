@@ -2,15 +2,16 @@ import { Deferred, type Timer } from "@pulsewire/protocol/internal";
 import { failureReasonOf } from "../../consumer/dead-letter/failure-reason.ts";
 import { hasCode } from "../../util/has-code.ts";
 import { DUPLICATE, type Outcome } from "../calls/outcome.ts";
-import { type Call, type HeldEntry, type HeldPartition, type Job, type Jobs, receivedEntryOf } from "../jobs/job.ts";
-import { activeMessagesOf, crashTopicOf, type HandlingPlan } from "../plan/consumer-options.ts";
-import type { Commands, Phase, Rule } from "../rule.ts";
-import type { SettlementServices } from "../settlement.ts";
+import type { HeldEntry, HeldPartition } from "../jobs/held-entry.ts";
+import { type Call, type Job, type Jobs, receivedEntryOf } from "../jobs/job.ts";
+import { activeMessagesOf, crashTopicOf, type HandlingPlan } from "../plan/handling-plan.ts";
+import type { Commands, Phase, Rule, RuleContext } from "../rule.ts";
+import type { Services } from "../services.ts";
 import type { Workload } from "../workload.ts";
-import { CrashLog, type CrashLogClient } from "./crash-log.ts";
+import { CrashLog } from "./crash-log.ts";
 import { OVERRUN_MS, type SoloRuns } from "./solo-runs.ts";
 
-/** Finished entries whose acknowledgements a crash may have lost. They return ahead of the one that caused it. */
+/** A crash may lose the acknowledgements of this many entries. They return ahead of the entry that caused it. */
 const LOST_ACKS = 16;
 
 /** The count of a message whose dead letter is stored. Its batch returns whole if a neighbour crashes too. */
@@ -29,45 +30,40 @@ export class CrashGuard implements Rule {
   readonly #plan: HandlingPlan;
   readonly #maxCrashes: number;
   readonly #workload: Workload;
-  readonly #services: SettlementServices;
+  readonly #services: Services;
   readonly #commands: Commands;
-  readonly #soloQueue: SoloRuns;
+  readonly #soloRuns: SoloRuns;
   readonly #log: CrashLog = new CrashLog((error) => this.#onLogFailed(error));
   /** The entries taken since each partition's deliveries last went back. */
   readonly #passes: WeakMap<HeldPartition, { entry: HeldEntry; taken: number }> = new WeakMap();
   /** The keys of entries that need a count before the next call. */
   readonly #unrecorded: Set<string> = new Set();
-  /** The keys that this instance must clear, each with the timer that will, if any. */
+  /** The keys that this instance must clear, each with its timer if the clearing is delayed. */
   readonly #raised: Map<string, Timer | undefined> = new Map();
+  /** The entries with a call that has timed out, and so may still be running. */
   readonly #timedOut: WeakSet<HeldEntry> = new WeakSet();
   /** Jobs whose next or running call is counted. */
   readonly #counted: Set<Job> = new Set();
-  readonly #soloRuns: Map<Job, Deferred<void>> = new Map();
+  /** The jobs that must run alone, each with the end of that run. */
+  readonly #soloRunEnds: Map<Job, Deferred<void>> = new Map();
   /** Jobs whose dead letter is being stored. */
   readonly #exhausted: Set<Job> = new Set();
   #startedAt: number | undefined;
   #writes = 0;
   #warnedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(
-    plan: HandlingPlan,
-    workload: Workload,
-    services: SettlementServices,
-    commands: Commands,
-    solo: SoloRuns,
-  ) {
+  constructor({ plan, workload, services, commands }: RuleContext, maxCrashes: number, soloRuns: SoloRuns) {
     this.#plan = plan;
-    this.#maxCrashes = plan.options.maxCrashes as number;
+    this.#maxCrashes = maxCrashes;
     this.#workload = workload;
     this.#services = services;
     this.#commands = commands;
-    this.#soloQueue = solo;
+    this.#soloRuns = soloRuns;
   }
 
-  /** Call before subscribing. Rejects like `subscribe`. */
-  async open(client: CrashLogClient, signal: AbortSignal): Promise<void> {
+  async open(signal: AbortSignal): Promise<void> {
     if (this.#startedAt !== undefined) return;
-    await this.#log.open(client, crashTopicOf(this.#plan), this.#plan.options.subscription, signal);
+    await this.#log.open(this.#services.client, crashTopicOf(this.#plan), this.#plan.options.subscription, signal);
     this.#startedAt = this.#services.clock.now();
   }
 
@@ -127,10 +123,10 @@ export class CrashGuard implements Rule {
   /** Keeps a job that must run alone. */
   keeps(job: Job): boolean {
     if (this.#crashesOf(job) < Math.min(2, this.#maxCrashes - 1)) return false;
-    const ended = this.#soloRuns.get(job) ?? new Deferred<void>();
-    this.#soloRuns.set(job, ended);
-    job.isSuspect = true;
-    this.#soloQueue.request(job, () => this.#commands.runNext(job), ended.promise);
+    const ended = this.#soloRunEnds.get(job) ?? new Deferred<void>();
+    this.#soloRunEnds.set(job, ended);
+    job.skipsBatching = true;
+    this.#soloRuns.request(job, () => this.#commands.runNext(job), ended.promise);
     return true;
   }
 
@@ -145,7 +141,7 @@ export class CrashGuard implements Rule {
       const crashes = this.#crashesOf(job);
       if (crashes === 0 || this.#counted.has(job)) continue;
       this.#counted.add(job);
-      const limit = this.#soloRuns.has(job) ? this.#maxCrashes : this.#maxCrashes - 1;
+      const limit = this.#soloRunEnds.has(job) ? this.#maxCrashes : this.#maxCrashes - 1;
       this.#holdCalls(this.#write(messageKeyOf(job), Math.min(crashes + 1, limit)));
     }
     return this.#writes === 0;
@@ -158,7 +154,6 @@ export class CrashGuard implements Rule {
     }
   }
 
-  /** Call when a job is settled, postponed or about to be dropped. */
   onSettled(job: Job): void {
     this.#endRun(job, false);
     if (!this.#exhausted.delete(job) || !job.isSettled || job.entry.isRevoked || job.retry !== undefined) return;
@@ -166,15 +161,15 @@ export class CrashGuard implements Rule {
   }
 
   #endRun(job: Job, hasTimedOut: boolean): void {
-    if (this.#counted.size + this.#soloRuns.size === 0) return;
-    const soloRun = this.#soloRuns.get(job);
-    this.#soloRuns.delete(job);
+    if (this.#counted.size + this.#soloRunEnds.size === 0) return;
+    const soloRun = this.#soloRunEnds.get(job);
+    this.#soloRunEnds.delete(job);
     // Until the count is cleared, another message's crash would count against this one.
     if (this.#counted.delete(job)) void this.#clear(messageKeyOf(job), hasTimedOut).then(() => soloRun?.resolve());
     else soloRun?.resolve();
   }
 
-  /** The entry's crash is each message's first. */
+  /** Returns a message's crash count. The crash that was counted for its entry is its first. */
   #crashesOf(job: Job): number {
     const { counts } = this.#log;
     return counts.size > 0 && counts.has(entryKeyOf(job)) ? (counts.get(messageKeyOf(job)) ?? 1) : 0;
@@ -215,9 +210,10 @@ export class CrashGuard implements Rule {
   }
 }
 
+/** The name of each entry in the crash log. */
 const entryKeys: WeakMap<HeldEntry, string> = new WeakMap();
 
-/** Includes the time, because another cluster has the same positions. */
+/** The key includes the publish time, because another cluster has the same positions. */
 function entryKeyOf({ entry, received }: Job): string {
   const key = entryKeys.get(entry) ?? `${received.topic} ${entry.ledger}:${entry.entry} ${received.publishTime}`;
   entryKeys.set(entry, key);

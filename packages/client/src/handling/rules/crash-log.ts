@@ -1,12 +1,9 @@
 import type { Consumer } from "../../consumer/consumer.ts";
-import type { ConsumerOptions } from "../../consumer/options/consumer-options.ts";
 import type { Message } from "../../message.ts";
-import type { CallOptions } from "../../options/call-options.ts";
 import type { Producer } from "../../producer/producer.ts";
-import type { ProducerOptions } from "../../producer/producer-options.ts";
 import type { Reader } from "../../reader/reader.ts";
-import type { ReaderOptions } from "../../reader/reader-options.ts";
 import { hasCode } from "../../util/has-code.ts";
+import type { HandlingClient } from "../services.ts";
 
 /** The broker may delete a record that it has just announced, which must not hold up the start. */
 const READ_TIMEOUT_MS = 3000;
@@ -14,18 +11,12 @@ const READ_TIMEOUT_MS = 3000;
 /** Limits what a start reads in a namespace with long retention. */
 const MAX_AGE_MS = 7 * 24 * 3_600_000;
 
-export interface CrashLogClient {
-  createProducer(options: ProducerOptions, call: CallOptions): Promise<Producer<Uint8Array>>;
-  createReader(options: ReaderOptions, call: CallOptions): Promise<Reader<Uint8Array>>;
-  subscribe(options: ConsumerOptions, call: CallOptions): Promise<Consumer<Uint8Array>>;
-}
-
 /**
  * Crash counts in a topic that all instances follow, because the broker does not count a lost consumer's deliveries. A
  * record's key names an entry or a message, and its value is the count in decimal. The latest record of a key wins.
  */
 export class CrashLog {
-  /** Only what other processes have recorded, since this one has not crashed. */
+  /** The counts that other processes have recorded. This process has not crashed, so its own records are left out. */
   readonly counts: Map<string, number> = new Map();
   readonly #parts: { close(): Promise<void> }[] = [];
   #producer: Producer<Uint8Array> | undefined;
@@ -37,7 +28,7 @@ export class CrashLog {
   }
 
   /** Reads the log to its end. Rejects like `subscribe`. */
-  async open(client: CrashLogClient, topic: string, subscription: string, signal: AbortSignal): Promise<void> {
+  async open(client: HandlingClient, topic: string, subscription: string, signal: AbortSignal): Promise<void> {
     try {
       // The broker deletes a topic without subscriptions while all instances are down.
       const options = { topic, subscription, subscriptionType: "Shared", messageListener: acknowledge } as const;

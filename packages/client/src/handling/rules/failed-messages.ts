@@ -1,11 +1,11 @@
-/** Twice the messages that a scheduler can hold. */
+/** The number of failed messages to remember: twice what a scheduler can hold. */
 const MAX_MESSAGES = 20_000;
 
 /** A message that fails again after this many recoveries, or successes of new messages, is a bad one. */
 const MAX_RECOVERIES = 3;
 
 interface History {
-  /** The totals at its last failure. */
+  /** The first three fields are the totals at the message's last failure. */
   readonly successes: number;
   readonly newSuccesses: number;
   readonly outages: number;
@@ -15,9 +15,9 @@ interface History {
 /** Tells the circuit breaker which failures suggest an outage, and which a bad message. */
 export class FailedMessages {
   successes = 0;
-  /** Those of messages that had not failed before. */
+  /** The number of successes of messages that had not failed before. */
   newSuccesses = 0;
-  /** Those that have ended. */
+  /** The number of outages that have ended. */
   outages = 0;
   readonly #records: Map<string, History> = new Map();
 
@@ -30,7 +30,7 @@ export class FailedMessages {
     const { successes, newSuccesses, outages } = this;
     const last = this.#records.get(id) ?? { successes, newSuccesses, outages, recoveries: 0 };
     const followsSuccess = last.successes !== successes;
-    // The success that ended an outage may have been luck. One in normal work shows that the message is at fault.
+    // The success that ended an outage may have been luck. A success in normal work shows that the message is at fault.
     const weight = last.outages === outages ? MAX_RECOVERIES : Math.max(1, newSuccesses - last.newSuccesses);
     const recoveries = last.recoveries + (followsSuccess ? weight : 0);
     this.#records.set(id, { successes, newSuccesses, outages, recoveries });

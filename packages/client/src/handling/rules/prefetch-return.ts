@@ -1,9 +1,10 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
 import type { Outcome } from "../calls/outcome.ts";
-import { type Call, type HeldPartition, type Job, receivedEntryOf } from "../jobs/job.ts";
-import { activeMessagesOf, type HandlingPlan } from "../plan/consumer-options.ts";
-import type { Commands, Phase, Rule } from "../rule.ts";
+import type { HeldPartition } from "../jobs/held-entry.ts";
+import { type Call, type Job, receivedEntryOf } from "../jobs/job.ts";
+import { activeMessagesOf } from "../plan/handling-plan.ts";
+import type { Phase, Rule, RuleContext } from "../rule.ts";
 import type { Workload } from "../workload.ts";
 import { shareStartedBatches } from "./share-started-batches.ts";
 
@@ -16,7 +17,7 @@ const LONG_CALL_MS = 5000;
 const CHECK_INTERVAL_MS = 100;
 const RETURN_INTERVAL_MS = 5000;
 
-/** Limits the first wait for running calls. It doubles each time that it was too short. */
+/** Limits the first wait for running calls. The limit doubles each time that it was too short. */
 const FIRST_WAIT_MS = 2000;
 
 /** How often an open circuit breaker returns its messages, in case only this instance is failing. */
@@ -28,11 +29,10 @@ const FAILING_INTERVAL_MS = 30_000;
  * messages too, so a partition first finishes the entries that it has started.
  */
 export class PrefetchReturn implements Rule {
+  readonly #context: RuleContext;
   readonly #workload: Workload;
   readonly #clock: Clock;
   readonly #active: number;
-  readonly #shareStarted: () => void;
-  readonly #commands: Commands;
   readonly #oversized: Set<HeldPartition> = new Set();
   /** Set while the oversized partitions start no new entries. */
   #timer: Timer | undefined;
@@ -41,12 +41,11 @@ export class PrefetchReturn implements Rule {
   #maxWaitMs = FIRST_WAIT_MS;
   #returnedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(plan: HandlingPlan, workload: Workload, commands: Commands, clock: Clock) {
-    this.#shareStarted = () => shareStartedBatches(plan, workload, commands);
-    this.#workload = workload;
-    this.#commands = commands;
-    this.#clock = clock;
-    this.#active = activeMessagesOf(plan);
+  constructor(context: RuleContext) {
+    this.#context = context;
+    this.#workload = context.workload;
+    this.#clock = context.services.clock;
+    this.#active = activeMessagesOf(context.plan);
   }
 
   onCallEnded({ running }: Call, _outcome: Outcome, nowMs: number): void {
@@ -79,13 +78,13 @@ export class PrefetchReturn implements Rule {
     if (this.#timer !== undefined) return true;
     const nowMs = this.#clock.monotonicNow();
     const waitMs = Math.min(this.#maxWaitMs, Math.ceil(CHECK_INTERVAL_MS + 1.5 * this.#callMs));
-    // Slots are idle meanwhile, so the wait is short and seldom repeated.
+    // Slots are idle while the started entries finish, so the wait is short and seldom repeated.
     if (nowMs - this.#returnedAtMs < Math.max(RETURN_INTERVAL_MS, 5 * waitMs)) return false;
     this.#returnedAtMs = nowMs;
     const giveUp = (): void => {
       this.#timer = undefined;
       this.#maxWaitMs *= 2;
-      this.#commands.advance();
+      this.#context.commands.advance();
     };
     this.#timer = this.#clock.setTimeout(giveUp, waitMs);
     return true;
@@ -112,7 +111,7 @@ export class PrefetchReturn implements Rule {
       incoming.shrinkPrefetch(1);
       if (!mayRepeat && entries.length + incoming.queuedMessages > 0) incoming.resubscribe();
     }
-    void settled?.then(() => this.#shareStarted());
+    void settled?.then(() => shareStartedBatches(this.#context));
   }
 
   onPhase(phase: Phase): void {
@@ -127,7 +126,7 @@ export class PrefetchReturn implements Rule {
   }
 }
 
-/** A job that is settling without a due time is being copied. */
+/** A job that is settling without a planned retry is being copied to the retry or dead letter topic. */
 function isUnderWay({ state, retry }: Job): boolean {
   return state === "running" || (state === "settling" && retry === undefined);
 }

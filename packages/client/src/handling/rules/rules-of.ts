@@ -1,8 +1,5 @@
-import type { SchedulerServices } from "../dispatch.ts";
-import type { Attempts } from "../jobs/attempt-history.ts";
-import { canReturnPrefetch, type HandlingPlan } from "../plan/consumer-options.ts";
-import type { Commands, Rule } from "../rule.ts";
-import type { Workload } from "../workload.ts";
+import { canReturnPrefetch } from "../plan/handling-plan.ts";
+import type { Rule, RuleContext } from "../rule.ts";
 import { AckTimeouts } from "./ack-timeouts.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 import { CrashGuard } from "./crash-guard.ts";
@@ -10,23 +7,20 @@ import { PrefetchReturn } from "./prefetch-return.ts";
 import { SoloRuns } from "./solo-runs.ts";
 import { WorkSharing } from "./work-sharing.ts";
 
-/** The only place that names the rules, in the order in which they are asked. */
-export function rulesOf(
-  plan: HandlingPlan,
-  services: SchedulerServices,
-  work: Workload,
-  commands: Commands,
-  attempts: Attempts,
-): Rule[] {
+/** Creates the rules that a plan asks for, in the order in which they are asked. No other file names them. */
+export function rulesOf(context: RuleContext): Rule[] {
+  const { plan, services, commands } = context;
   const { circuitBreaker, maxCrashes, shareWork } = plan.options;
-  const { clock } = services;
-  const soloRuns = SoloRuns.of(services.client, clock);
+  const { ackTimeoutMs } = plan.consumer;
+  const soloRuns = SoloRuns.of(services.client, services.clock);
   const rules: Rule[] = [];
-  if (canReturnPrefetch(plan)) rules.push(new PrefetchReturn(plan, work, commands, clock));
-  if (circuitBreaker !== undefined) rules.push(new CircuitBreaker(plan, circuitBreaker, services, work, commands));
+  if (canReturnPrefetch(plan)) rules.push(new PrefetchReturn(context));
+  if (circuitBreaker !== undefined) rules.push(new CircuitBreaker(context, circuitBreaker));
+  // Every scheduler waits for solo runs, because another handler of its client may count crashes.
   rules.push(soloRuns.ruleFor(commands));
-  if (maxCrashes !== undefined) rules.push(new CrashGuard(plan, work, services, commands, soloRuns));
-  if (shareWork) rules.push(new WorkSharing(plan, work, commands, clock));
-  if (plan.consumer.ackTimeoutMs) rules.push(new AckTimeouts(plan, work.calls, attempts, clock));
+  // The crash guard stores counts when it is asked about a call, so it follows the rules that can hold one up.
+  if (maxCrashes !== undefined) rules.push(new CrashGuard(context, maxCrashes, soloRuns));
+  if (shareWork) rules.push(new WorkSharing(context));
+  if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
   return rules;
 }

@@ -5,8 +5,10 @@ import type { Commands, Rule } from "../rule.ts";
 /** A timeout cannot stop a handler, so it is assumed to run this much longer. */
 export const OVERRUN_MS = 20_000;
 
-/** How long a solo run holds up ordinary calls, and the next solo run. It may hang, or wait for another handler. */
+/** How long a solo run holds up ordinary calls at most. The run may hang, or wait for another handler. */
 const HOLDS_CALLS_MS = 20_000;
+
+/** How long a solo run holds up the next solo run at most. */
 const HOLDS_SOLO_RUNS_MS = 900_000;
 
 const byClient: WeakMap<object, SoloRuns> = new WeakMap();
@@ -31,11 +33,11 @@ export class SoloRuns {
     return runs;
   }
 
-  /** Every scheduler of the client needs this, even one that counts no crashes. */
+  /** Returns the rule that counts one scheduler's calls, and holds them up during a solo run. */
   ruleFor({ advance }: Commands): Rule {
     return {
-      mayStart: ([job]) => {
-        if (this.#job === undefined || this.#job === job) return true;
+      mayStart: (jobs) => {
+        if (this.#job === undefined || this.#job === jobs[0]) return true;
         this.#waiting.add(advance);
         return false;
       },
@@ -62,7 +64,7 @@ export class SoloRuns {
       start();
       await wait(HOLDS_CALLS_MS);
       this.#job = this.#idle = undefined;
-      // Later, so that the next solo run does not have to wait for new calls.
+      // Ordinary calls resume after a timer, so that the next solo run does not have to wait for them.
       this.#clock.setTimeout(() => this.#wake(), 0);
       await wait(HOLDS_SOLO_RUNS_MS);
     });

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { type Call, type Job, receivedEntryOf } from "../jobs/job.ts";
-import { activeMessagesOf, type HandlingPlan } from "../plan/consumer-options.ts";
-import type { Commands, Phase, Rule } from "../rule.ts";
+import { activeMessagesOf, type HandlingPlan } from "../plan/handling-plan.ts";
+import type { Commands, Phase, Rule, RuleContext } from "../rule.ts";
 import type { Workload } from "../workload.ts";
 
 const FIRST_CHECK_MS = 100;
@@ -9,7 +9,7 @@ const FIRST_CHECK_MS = 100;
 /** Checks slow down while no call ends, so that a stuck instance does not copy the backlog at full speed. */
 const LAST_CHECK_MS = 1600;
 
-/** A faster job costs less than its copy. */
+/** A job that is faster than this costs less to run than to republish. */
 const SLOW_JOB_MS = 20;
 
 /** Less waiting work than this is not worth sharing. */
@@ -29,7 +29,7 @@ export class WorkSharing implements Rule {
   #started = 0;
   readonly #createdAt: number;
 
-  constructor(plan: HandlingPlan, workload: Workload, commands: Commands, clock: Clock) {
+  constructor({ plan, workload, commands, services: { clock } }: RuleContext) {
     this.#plan = plan;
     this.#workload = workload;
     this.#clock = clock;
@@ -38,7 +38,7 @@ export class WorkSharing implements Rule {
   }
 
   onTaken(job: Job): void {
-    if (this.#splitsAtOnce(job)) job.isSurplus = true;
+    if (this.#splitsAtOnce(job)) job.isForOthers = true;
   }
 
   /**
@@ -49,7 +49,9 @@ export class WorkSharing implements Rule {
     const { isKnown, nextMs: callMs } = this.#workload.times;
     const rounds = entry.batchSize / activeMessagesOf(this.#plan);
     if (rounds <= 1 || (this.#timer !== undefined && this.#intervalMs === PAUSE_AFTER_FAILURE_MS)) return false;
-    return !isKnown ? received.publishTime < this.#createdAt : callMs >= SLOW_JOB_MS && callMs * rounds > LONG_WAIT_MS;
+    // Before the handler's speed is known, only a backlog from before the start is split.
+    if (!isKnown) return received.publishTime < this.#createdAt;
+    return callMs >= SLOW_JOB_MS && callMs * rounds > LONG_WAIT_MS;
   }
 
   onCallStarted({ jobs }: Call): void {

@@ -1,0 +1,69 @@
+import { withoutDomain } from "@pulsewire/protocol/internal";
+import { CRASH_TOPIC_PREFIX } from "../../consumer/dead-letter/retry-topics.ts";
+import type { ConsumerSettings } from "../../consumer/options/consumer-options.ts";
+import { fullName, readTopicSelection } from "../../consumer/options/topic-selection.ts";
+import { OptionReader } from "../../options/option-reader.ts";
+import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
+
+/** What a `Processor` subscribes to, and how it handles the messages. */
+export interface HandlingPlan {
+  /** Names the topics in logs and metrics. */
+  readonly label: string;
+  readonly options: HandlingOptions;
+  /** The topics, the schema and any consumer options of the user, which `subscribe` validates. */
+  readonly consumer: Partial<ConsumerSettings<unknown>>;
+  /** Undefined if each consumed topic has its own dead letter topic. */
+  readonly deadLetterTopic: string | undefined;
+  readonly readsNonPersistent: boolean;
+  /** Set if each call takes several messages. */
+  readonly batch?: BatchOptions | undefined;
+  /** Set if handlers settle their messages. They may do so through the consumer, so only the broker can count attempts. */
+  readonly isManual?: boolean | undefined;
+  readonly isTransactional?: boolean | undefined;
+  /** Delays of the `retryTopic` mode up to this length pass in process, before the copy is published. */
+  readonly maxLocalDelayMs?: number | undefined;
+}
+
+/** Returns how many messages keep the handlers busy. One more batch fills while the others run. */
+export function activeMessagesOf({ options: { concurrency }, batch }: HandlingPlan): number {
+  return batch === undefined ? concurrency : (concurrency + 1) * batch.maxMessages;
+}
+
+/** Returns how many jobs may wait for their key, a retry or a copy. */
+export function maxWaitingJobsOf({ options: { retry, circuitBreaker } }: HandlingPlan): number {
+  // Messages leave for the retry topic within a second. Otherwise they can stay for all their attempts, or an outage.
+  return retry.mode === "retryTopic" && circuitBreaker === undefined ? 1000 : 10_000;
+}
+
+/** Whether a job keeps its `concurrency` slot while it waits for a retry, so that later messages wait too. */
+export function retriesKeepSlots({ options: { ordering, retry } }: HandlingPlan): boolean {
+  return ordering === "none" && retry.mode === "inline";
+}
+
+/**
+ * Whether prefetched messages can go back to the broker for other instances. They cannot with manual acknowledgement,
+ * because the scheduler does not know which messages the application still holds.
+ */
+export function canReturnPrefetch({ options, consumer, isManual, readsNonPersistent }: HandlingPlan): boolean {
+  const isDurable = !readsNonPersistent && consumer.subscriptionMode !== "NonDurable";
+  return options.subscriptionType === "Shared" && isDurable && isManual !== true;
+}
+
+/**
+ * The receiver queue may grow only if its messages can go back to the broker. Otherwise a handler that slows down would
+ * keep them from other instances.
+ */
+export function mayGrowQueue(plan: HandlingPlan): boolean {
+  const { receiverQueueSize, maxTotalReceiverQueueSizeAcrossPartitions: total } = plan.consumer;
+  return canReturnPrefetch(plan) && (receiverQueueSize ?? total) === undefined;
+}
+
+/** Returns the topic of `maxCrashes`. Its name has a prefix, so that a pattern like `orders.*` does not match it. */
+export function crashTopicOf({ consumer, options }: HandlingPlan): string {
+  const selection = readTopicSelection(new OptionReader("consumer options", consumer));
+  const nameIn = (namespace: string): string =>
+    `persistent://${namespace}/${CRASH_TOPIC_PREFIX}${options.subscription}`;
+  if (selection.kind === "pattern") return nameIn(selection.pattern.namespace);
+  const first = selection.kind === "topic" ? selection.topic : (selection.topics[0] ?? "");
+  return nameIn(withoutDomain(fullName(first)).split("/", 2).join("/"));
+}

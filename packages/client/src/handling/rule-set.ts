@@ -1,0 +1,116 @@
+import type { Message } from "../message.ts";
+import type { Failure, Outcome } from "./calls/outcome.ts";
+import type { HeldEntry } from "./jobs/held-entry.ts";
+import type { Call, Job, Jobs } from "./jobs/job.ts";
+import type { Phase, Rule } from "./rule.ts";
+
+const PER_MESSAGE = [
+  "mayTake",
+  "screen",
+  "keeps",
+  "mayStart",
+  "onAdvance",
+  "onTaken",
+  "onCallStarted",
+  "onCallEnded",
+  "onSettled",
+] as const;
+
+type RulesByMethod = { readonly [Method in (typeof PER_MESSAGE)[number]]: readonly Required<Pick<Rule, Method>>[] };
+
+/** Passes each question and event to a scheduler's rules, in their order. */
+export class RuleSet implements Required<Rule> {
+  readonly #all: readonly Rule[];
+  /** The rules that have each frequent method. Looking for it in every rule would slow down every message. */
+  readonly #with: RulesByMethod;
+
+  constructor(rules: readonly Rule[]) {
+    this.#all = rules;
+    const lists = PER_MESSAGE.map((method) => [method, rules.filter((rule) => rule[method] !== undefined)]);
+    this.#with = Object.fromEntries(lists) as RulesByMethod;
+  }
+
+  /** Returns the rules that come after the given one. */
+  after(rule: Rule): RuleSet {
+    return new RuleSet(this.#all.slice(this.#all.indexOf(rule) + 1));
+  }
+
+  mayTake(next: Message<unknown>): boolean {
+    for (const rule of this.#with.mayTake) if (!rule.mayTake(next)) return false;
+    return true;
+  }
+
+  givesUpOn(job: Job): boolean {
+    return this.#all.some((rule) => rule.givesUpOn?.(job));
+  }
+
+  screen(job: Job): Outcome | undefined {
+    let outcome: Outcome | undefined;
+    for (const rule of this.#with.screen) outcome ??= rule.screen(job);
+    return outcome;
+  }
+
+  keeps(job: Job): boolean {
+    for (const rule of this.#with.keeps) if (rule.keeps(job)) return true;
+    return false;
+  }
+
+  mayStart(jobs: Jobs): boolean {
+    for (const rule of this.#with.mayStart) if (!rule.mayStart(jobs)) return false;
+    return true;
+  }
+
+  judge(job: Job, failure: Failure): Failure | Promise<Failure> {
+    let judged: Failure | Promise<Failure> | undefined;
+    for (const rule of this.#all) judged ??= rule.judge?.(job, failure);
+    return judged ?? failure;
+  }
+
+  async open(signal: AbortSignal): Promise<void> {
+    for (const rule of this.#all) if (rule.open !== undefined) await rule.open(signal);
+  }
+
+  async close(): Promise<void> {
+    for (const rule of this.#all) if (rule.close !== undefined) await rule.close();
+  }
+
+  onPhase(phase: Phase): void {
+    for (const rule of this.#all) rule.onPhase?.(phase);
+  }
+
+  onAdvance(): void {
+    for (const rule of this.#with.onAdvance) rule.onAdvance();
+  }
+
+  onTaken(job: Job): void {
+    for (const rule of this.#with.onTaken) rule.onTaken(job);
+  }
+
+  onCallStarted(call: Call): void {
+    for (const rule of this.#with.onCallStarted) rule.onCallStarted(call);
+  }
+
+  onCallEnded(call: Call, outcome: Outcome, nowMs: number): void {
+    for (const rule of this.#with.onCallEnded) rule.onCallEnded(call, outcome, nowMs);
+  }
+
+  onFailed(settled: Promise<void> | undefined): void {
+    for (const rule of this.#all) rule.onFailed?.(settled);
+  }
+
+  onSettled(job: Job): void {
+    for (const rule of this.#with.onSettled) rule.onSettled(job);
+  }
+
+  onRevoked(entry: HeldEntry): void {
+    for (const rule of this.#all) rule.onRevoked?.(entry);
+  }
+
+  onShareFailed(): void {
+    for (const rule of this.#all) rule.onShareFailed?.();
+  }
+
+  skipDelays(): void {
+    for (const rule of this.#all) rule.skipDelays?.();
+  }
+}

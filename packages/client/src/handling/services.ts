@@ -1,0 +1,31 @@
+import type { Clock } from "@pulsewire/protocol/internal";
+import type { Consumer } from "../consumer/consumer.ts";
+import type { ConsumerOptions } from "../consumer/options/consumer-options.ts";
+import type { CallOptions } from "../options/call-options.ts";
+import type { Producer } from "../producer/producer.ts";
+import type { ProducerOptions } from "../producer/producer-options.ts";
+import type { Reader } from "../reader/reader.ts";
+import type { ReaderOptions } from "../reader/reader-options.ts";
+import type { RateLimit } from "./calls/rate-limit.ts";
+import type { Dispatch } from "./dispatch.ts";
+import type { HandlingReports } from "./reports/handling-reports.ts";
+import type { MessageStatistics } from "./reports/message-statistics.ts";
+
+/** The part of `PulsarClient` with which a rule opens topics of its own. */
+export interface HandlingClient {
+  createProducer(options: ProducerOptions, call: CallOptions): Promise<Producer<Uint8Array>>;
+  createReader(options: ReaderOptions, call: CallOptions): Promise<Reader<Uint8Array>>;
+  subscribe(options: ConsumerOptions, call: CallOptions): Promise<Consumer<Uint8Array>>;
+}
+
+/** What the engine's parts use from outside. */
+export interface Services {
+  readonly clock: Clock;
+  /** Also identifies the schedulers that share a process. */
+  readonly client: HandlingClient;
+  /** Several schedulers can share a rate limit. */
+  readonly rate: RateLimit | undefined;
+  readonly dispatch: Dispatch;
+  readonly reports: HandlingReports;
+  readonly statistics: MessageStatistics;
+}

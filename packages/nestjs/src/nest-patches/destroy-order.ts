@@ -1,0 +1,15 @@
+import type { Type } from "@nestjs/common";
+import type { ModulesContainer } from "@nestjs/core";
+
+/** Nest calls `onModuleDestroy` in order of distance from the root module (0), so -1 runs first. */
+const BEFORE_THE_ROOT = -1;
+
+/**
+ * Makes a provider's `onModuleDestroy` run before those of other modules. Nest has no public hook for the start of a
+ * shutdown, so this changes the distance of the provider's module.
+ */
+export function destroyFirst(modules: ModulesContainer, provider: Type): void {
+  for (const module of modules.values()) {
+    if (module.providers.has(provider)) module.distance = BEFORE_THE_ROOT;
+  }
+}
