@@ -8,7 +8,7 @@ import { listedFlags } from "./flags.ts";
 import { openBroker } from "./open-broker.ts";
 import { BROWSER, packages, runtimeExports } from "./packages.ts";
 import { type RecordedData, readAdmin, readTopics, waitForRecovery } from "./read-data.ts";
-import { type RuntimeApi, releaseFile } from "./releases.ts";
+import { isPublic, type RuntimeApi, releaseFile } from "./releases.ts";
 import { writeData } from "./write-data.ts";
 
 const release = process.argv[2];
@@ -18,7 +18,7 @@ mkdirSync(releaseFile(release, "."));
 
 const entries = packages.flatMap(({ name, exports }) =>
   Object.entries(exports)
-    .filter(([subpath]) => !subpath.endsWith(".json"))
+    .filter(([subpath]) => isPublic(subpath) && !subpath.endsWith(".json"))
     .flatMap(([subpath, { browser }]) => (browser ? ["", BROWSER] : [""]).map((end) => name + subpath.slice(1) + end)),
 );
 const api: RuntimeApi = { exports: runtimeExports(entries, "import"), flags: {}, routes: {} };

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { root } from "./packages.ts";
+import { BROWSER, root } from "./packages.ts";
 
 /** The content of a release's `api.json`. */
 export interface RuntimeApi {
@@ -14,16 +14,15 @@ export interface RuntimeApi {
 
 export const releases = readdirSync(path.join(root, "releases")).filter((name) => !name.startsWith("."));
 
-/**
- * The parts of `@pulsewire/client/internal` that the scheduler replaces. That entry point is not public: only the other
- * packages import it, and each depends on its exact version of the client.
- */
-const REPLACED_INTERNALS =
-  /^(Delivery|HandlerConsumer|HandlingPlan|HandlingReports|MessageBatches|RateLimiter|rateLimiterOf|RunningCalls?|WorkerPlan)\b/;
+/** Only our own packages import an `/internal` entry point, and they depend on each other's exact versions. */
+export function isPublic(entry: string): boolean {
+  return !entry.replace(BROWSER, "").endsWith("/internal");
+}
 
-/** @param text an export's name, or a break that starts with one */
-export function isPromised(entry: string, text: string): boolean {
-  return entry !== "@pulsewire/client/internal" || !REPLACED_INTERNALS.test(text);
+/** Returns a release's exported values by public entry point. Some recordings also list the internal ones. */
+export function publicExports(release: string): RuntimeApi["exports"] {
+  const { exports } = readRelease<RuntimeApi>(release, "api.json");
+  return Object.fromEntries(Object.entries(exports).filter(([entry]) => isPublic(entry)));
 }
 
 export function releaseFile(release: string, file: string): string {

@@ -28,8 +28,8 @@ export async function writeData(dataDir: string, target: string, nowMs: number):
   paths.push(await writeTransactions(second));
   // The log is ordered, so this receipt means that everything before it is stored.
   await (await second.produce("plain")).send(text("second run"));
-  // The lock names this machine and process.
-  cpSync(dataDir, target, { recursive: true, filter: (file) => !basename(file).includes("lock") });
+  // The lock names this machine and process, and the reserve is megabytes of random bytes.
+  cpSync(dataDir, target, { recursive: true, filter: (file) => !/lock|^reserve$/.test(basename(file)) });
   mock.restoreAll();
   // Finishes the interrupted transactions, so that the client can close.
   await second.broker.restart();
@@ -79,6 +79,8 @@ async function writeCatalog({ broker, admin }: OpenBroker): Promise<string[]> {
     await admin("PUT", `${path}/properties`, { team: "billing" });
     await admin("POST", `${path}/permissions/carol`, ["consume"]);
     await admin("POST", `${path}/maxMessageSize`, 2048);
+    await admin("POST", `${path}/maxMessageSize?isGlobal=true`, 4096);
+    paths.push(`${path}/maxMessageSize?isGlobal=true`);
     paths.push(...["properties", "permissions", "maxMessageSize", "partitions"].map((name) => `${path}/${name}`));
   }
   return [...paths, "v2/non-persistent/public/default/live/partitions"];

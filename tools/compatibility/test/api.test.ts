@@ -3,16 +3,14 @@ import { EmbeddedBroker } from "@pulsewire/broker";
 import { describe, expect, it } from "vitest";
 import { listedFlags } from "../src/flags.ts";
 import { runBin, runtimeExports } from "../src/packages.ts";
-import { isPromised, type RuntimeApi, readRelease, releases } from "../src/releases.ts";
+import { publicExports, type RuntimeApi, readRelease, releases } from "../src/releases.ts";
 
-const allEntries = [
-  ...new Set(releases.flatMap((release) => Object.keys(readRelease<RuntimeApi>(release, "api.json").exports))),
-];
+const allEntries = [...new Set(releases.flatMap((release) => Object.keys(publicExports(release))))];
 
 it.each(["import", "require"] as const)("keeps every runtime export of every release for %s", (loader) => {
   const current = runtimeExports(allEntries, loader);
   for (const release of releases) {
-    expect(missing(readRelease<RuntimeApi>(release, "api.json").exports, current), release).toEqual([]);
+    expect(missing(publicExports(release), current), release).toEqual([]);
   }
 });
 
@@ -55,6 +53,6 @@ describe.each(releases)("the API of release %s", (release) => {
 
 function missing(released: Record<string, string[]>, current: Record<string, string[]>): string[] {
   return Object.entries(released).flatMap(([key, names]) =>
-    names.filter((name) => isPromised(key, name) && !current[key]?.includes(name)).map((name) => `${key}: ${name}`),
+    names.filter((name) => !current[key]?.includes(name)).map((name) => `${key}: ${name}`),
   );
 }
