@@ -14,7 +14,8 @@ it("agrees with RegExp on generated patterns", () => {
     seed = (seed * 48_271) % 2_147_483_647;
     return items[seed % items.length] as T;
   };
-  const atoms = String.raw`a a b . . - [ab] [^a] [\])|] \w \W \x61 \u0062 \u{1f600} \ud83d\ude00 😀 \( \*`.split(" ");
+  const atoms =
+    String.raw`a a b ab a.a 😀a . . - [ab] [^a] [\])|] \w \W \x61 \u0062 \u{1f600} \ud83d\ude00 😀 \( \*`.split(" ");
   const repeat = (): string => pick(["", "", "", "*", "*", "+", "?", "*?", "??", "{0}", "{2}", "{1,}", "{0,2}?"]);
   let groups = 0;
   const generate = (depth: number): string => {
@@ -55,10 +56,27 @@ it.each([
   ["backreference", "(a)\\1"],
   ["backreference", "(?<a>a)\\k<a>"],
   ["2000 states", "((){999}){99999999999}"],
-  ["2000 characters", "a".repeat(2001)],
+  ["2000 states", ".*".repeat(8000)],
+  ["2000 states", "(|.)".repeat(900)],
+  ["2000 states", "|".repeat(2000)],
+  ["16384 characters", "a".repeat(16_385)],
+  ["2000 brackets and backslashes", "(".repeat(1001) + ")".repeat(1001)],
   ["20 \\p classes", "\\p{L}".repeat(21)],
 ])("rejects a pattern and names the limit: %s", (reason, source) => {
   expect(() => compile(source)).toThrow(reason);
+});
+
+it.each(["device-(IDS)", ".*-(IDS)(-v\\d+)?", "device-(?=IDS).*", ".*(?<=IDS)"])("matches 400 ids in %s", (shape) => {
+  const id = (index: number): string => `${index}.`.padEnd(36, "0f-");
+  const ids = Array.from({ length: 400 }, (_, index) => id(index).replace(".", "\\."));
+  const { test, isSafeForBroker } = compile(shape.replace("IDS", ids.join("|")));
+  expect([0, 399, 400].map((index) => test(`device-${id(index)}`))).toEqual([true, true, false]);
+  expect(isSafeForBroker).toBe(false);
+});
+
+it("matches a list of 1900 short names", () => {
+  const { test } = compile(Array.from({ length: 1900 }, (_, index) => `t${index}`).join("|"));
+  expect(["t0", "t1899", "t1900"].map(test)).toEqual([true, true, false]);
 });
 
 it("limits the work for a very long name", () => {
@@ -86,6 +104,6 @@ it("runs one costly pattern in each turn of the event loop", async () => {
 
 it("sends the broker only patterns that are cheap with backtracking", () => {
   const cheap = ["orders-.*", "(?:(eu|us)-[a-z]+-\\d+(-v2)?)", ".*-.*-.*"];
-  const costly = ["(a+)+b", "(a|a){30}b", ".*.*.*.*b", "a?".repeat(25), ".*.{900}"];
+  const costly = ["(a+)+b", "(a|a){30}b", ".*.*.*.*b", "a?".repeat(25), ".*.{900}", `.*${"a".repeat(900)}`];
   expect([...cheap, ...costly].filter((source) => compile(source).isSafeForBroker)).toEqual(cheap);
 });

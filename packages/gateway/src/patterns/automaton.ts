@@ -7,10 +7,9 @@ const MAX_STATES = 2000;
 /** A state without a condition only branches. */
 interface State {
   readonly next: State[];
-  /** Matches one character. */
-  readonly character?: RegExp;
-  /** Matches no character: an anchor or a word boundary. */
-  readonly anchor?: RegExp;
+  readonly expression?: RegExp;
+  /** The number of characters that `expression` matches, which is 0 for an anchor or a word boundary. */
+  readonly width?: number;
   readonly lookaround?: Lookaround;
   /** Marks the state as visited at a position. */
   visit: number;
@@ -34,7 +33,11 @@ const GROUP = String.raw`\((?:\?(?:<?[=!]|<[^>]+>|[ims-]*:))?`;
 const CLASS = String.raw`\[(?:\\.|[^\\\]])*\]`;
 const ESCAPE = String.raw`\\(?:[pPu]\{[^}]*\}|u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|u\w{4}|x\w\w|c\w|.)`;
 const REPETITION = String.raw`(?:[*+?]|\{[\d,]+\})\??`;
-const TOKEN = new RegExp([GROUP, CLASS, ESCAPE, REPETITION, "."].join("|"), "gsu");
+const PLAIN = String.raw`[^\\^$*+?()[\]{}|]|\\\.`;
+/** Plain characters share a state, so a list of names stays small. A repetition applies only to the last character. */
+const TEXT = `(?:${PLAIN}){1,32}(?![*+?{])`;
+const IS_TEXT = new RegExp(`^${TEXT}$`, "u");
+const TOKEN = new RegExp([TEXT, GROUP, CLASS, ESCAPE, REPETITION, "."].join("|"), "gsu");
 
 /**
  * @param source must be valid with `flags`, which must include `u`
@@ -61,8 +64,8 @@ export function compileAutomaton(source: string, flags: string): Automaton {
       const prepend = (rest: State, part: Part): State => part(rest, isBackward);
       const join = (branch: Part[]): State =>
         isBackward ? branch.reduce(prepend, next) : branch.reduceRight(prepend, next);
-      // Each branch gets a state, so that empty ones count toward the limit.
-      return state({ next: branches.map((branch) => state({ next: [join(branch)] })) });
+      // An empty branch gets a state, so that it counts toward the limit.
+      return state({ next: branches.map((branch) => (branch.length > 0 ? join(branch) : state({ next: [next] }))) });
     };
   }
 
@@ -79,8 +82,8 @@ export function compileAutomaton(source: string, flags: string): Automaton {
   function single(token: string, flags: string): Part {
     if (/^\\[1-9k]/.test(token)) throw new SyntaxError("it has a backreference");
     const expression = new RegExp(token, `${flags}y`);
-    const condition = /^(?:[$^]|\\[bB])$/.test(token) ? { anchor: expression } : { character: expression };
-    return (next) => state({ next: [next], ...condition });
+    const width = widthOf(token);
+    return (next) => state({ next: [next], expression, width });
   }
 
   function repeated(part: Part): Part {
@@ -100,6 +103,11 @@ export function compileAutomaton(source: string, flags: string): Automaton {
 
   const start = alternatives(flags)(state({ next: [] }), false);
   return { start, size };
+}
+
+function widthOf(token: string): number {
+  if (IS_TEXT.test(token)) return Array.from(token.replaceAll("\\", "")).length;
+  return /^(?:[$^]|\\[bB])$/.test(token) ? 0 : 1;
 }
 
 let visits = 0;
@@ -126,23 +134,27 @@ export function matchesAutomaton(automaton: Automaton, text: string, onStep: () 
   /** Marks the positions at which the last state is reached. */
   function scan(start: State, isBackward: boolean, startsAnywhere: boolean): Uint8Array {
     const found = new Uint8Array(end + 1);
-    let active = [start];
-    for (let done = 0; done <= end && active.length > 0; done++) {
+    // The states to visit, by the number of characters read.
+    const waiting = new Map([[0, [start]]]);
+    for (let done = 0; done <= end && (startsAnywhere || waiting.size > 0); done++) {
       const at = isBackward ? end - done : done;
       const visit = ++visits;
-      const following = startsAnywhere ? [start] : [];
+      const active = waiting.get(done) ?? [];
+      if (startsAnywhere) active.push(start);
       for (let state = active.pop(); state !== undefined; state = active.pop()) {
         if (state.visit === visit) continue;
         state.visit = visit;
         onStep();
-        const { next, character, anchor, lookaround } = state;
+        const { next, expression, width = 0, lookaround } = state;
         if (next.length === 0) found[at] = 1;
-        if (character !== undefined && !test(character, isBackward ? at - 1 : at)) continue;
-        if (anchor !== undefined && !test(anchor, at)) continue;
+        if (done + width > end) continue;
+        if (expression !== undefined && !test(expression, isBackward ? at - width : at)) continue;
         if (lookaround !== undefined && !holds(lookaround, at)) continue;
-        for (const each of next) (character === undefined ? active : following).push(each);
+        const following = width === 0 ? active : waiting.get(done + width);
+        if (following === undefined) waiting.set(done + width, [...next]);
+        else for (const each of next) following.push(each);
       }
-      active = following;
+      waiting.delete(done);
     }
     return found;
   }

@@ -4,7 +4,10 @@ import { reasonOf } from "@pulsewire/protocol/internal";
 import { RefusedError } from "../upgrade/refusal.ts";
 import { type Automaton, compileAutomaton, matchesAutomaton } from "./automaton.ts";
 
-const MAX_LENGTH = 2000;
+/** Node's default limit for a request's URL and headers. */
+const MAX_LENGTH = 16_384;
+/** Groups, classes and escapes cost more to parse than plain text does. */
+const MAX_SYNTAX = 2000;
 /** Each `\p{…}` is slow to compile. */
 const MAX_PROPERTIES = 20;
 /** Enough for the largest automaton on a name of 255 characters. */
@@ -17,6 +20,9 @@ let lastTurn: Promise<void> = Promise.resolve();
 /** Returns consumer options for a caller's pattern, which must block neither this process nor the broker. */
 export function untrustedPattern(topicsPattern: string): { readonly topicsPattern: string } {
   if (topicsPattern.length > MAX_LENGTH) throw unsupported(`it is longer than ${MAX_LENGTH} characters`);
+  if ((topicsPattern.match(/[()[\]\\]/g)?.length ?? 0) > MAX_SYNTAX) {
+    throw unsupported(`it has more than ${MAX_SYNTAX} brackets and backslashes`);
+  }
   if ((topicsPattern.match(/\\p/gi)?.length ?? 0) > MAX_PROPERTIES) {
     throw unsupported(`it has more than ${MAX_PROPERTIES} \\p classes`);
   }
@@ -34,7 +40,7 @@ const compile: PatternCompiler = (source, flags) => {
   };
   let steps = STEPS_PER_TURN;
   return {
-    isSafeForBroker: automaton().size <= 100 && backtracksLittle(source),
+    isSafeForBroker: automaton().size <= 100 && source.length <= 200 && backtracksLittle(source),
     test: (name) => {
       steps += name.length;
       const limit = steps + MAX_STEPS_PER_NAME;

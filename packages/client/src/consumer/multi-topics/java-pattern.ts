@@ -16,10 +16,12 @@ const POSIX_CLASSES: ReadonlyMap<string, string> = new Map([
 ]);
 
 const QUOTE = /\\Q(.*?)(?:\\E|$)|\\./gsu;
-const ESCAPE = String.raw`\\[pPxu]\{[^}]*\}|\\[pP].|\\.`;
+const ESCAPE = String.raw`\\[pPxu]\{[^{}]*\}|\\[pP].|\\.`;
 /** In Java, a bracket at the start of a class does not close it. */
 const CLASS = String.raw`\[(\^?)(\]?(?:\\.|[^\\\]])*)\]`;
-const TOKEN = new RegExp(String.raw`${ESCAPE}|${CLASS}|\{\d+(?:,\d*)?\}|[\]{}]`, "gsu");
+/** Takes the rest of the pattern, because searching again from each later bracket would take quadratic time. */
+const UNCLOSED_CLASS = String.raw`\[.+`;
+const TOKEN = new RegExp(String.raw`${ESCAPE}|${CLASS}|${UNCLOSED_CLASS}|\{\d+(?:,\d*)?\}|[\]{}]`, "gsu");
 const CLASS_MEMBER = new RegExp(`${ESCAPE}|.`, "gsu");
 const SET = /^\\[dDsSwWpP]/;
 
