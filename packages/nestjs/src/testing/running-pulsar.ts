@@ -1,12 +1,16 @@
-import { type BrokerOptions, EmbeddedBroker } from "@pulsewire/broker";
+import { BrokerError, type BrokerOptions, EmbeddedBroker, type WaitUntilHandledOptions } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
 import { TestCaller } from "./test-caller.ts";
+
+/** Covers the first default retry, and fits in Mocha's default timeout of two seconds. */
+const REAL_TIME_MS = 1200;
 
 /** An embedded broker with a client and a Nest client proxy. */
 export class RunningPulsar {
   readonly broker: EmbeddedBroker;
   readonly client: PulsarClient;
   readonly caller: TestCaller;
+  #startsInRealTime = true;
 
   private constructor(broker: EmbeddedBroker) {
     this.broker = broker;
@@ -16,6 +20,22 @@ export class RunningPulsar {
 
   static async start(options: BrokerOptions): Promise<RunningPulsar> {
     return new RunningPulsar(await EmbeddedBroker.start(options));
+  }
+
+  /** See `PulsarFixture`. */
+  async waitUntilHandled(pattern: unknown, subscription?: string, options?: WaitUntilHandledOptions): Promise<void> {
+    const topic = this.caller.topicOf(pattern);
+    // Tests written for a release that skipped no delays pass no options, and may wait through a short outage.
+    if (options === undefined && this.#startsInRealTime) {
+      try {
+        return await this.broker.waitUntilHandled(topic, subscription, { skipDelays: false, timeoutMs: REAL_TIME_MS });
+      } catch (error) {
+        if (!(error instanceof BrokerError && error.code === "TIMEOUT")) throw error;
+        // A test that waits for several dead letters would time out if each wait took this long.
+        this.#startsInRealTime = false;
+      }
+    }
+    await this.broker.waitUntilHandled(topic, subscription, options);
   }
 
   async close(): Promise<void> {

@@ -2,7 +2,7 @@ import { Controller, Inject, Injectable, Module } from "@nestjs/common";
 import { Ctx, Payload } from "@nestjs/microservices";
 import { Test } from "@nestjs/testing";
 import type { Producer } from "@pulsewire/client";
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import {
   getProducerToken,
   getPulsarClientToken,
@@ -112,6 +112,35 @@ it.for(["nack", "retryTopic", "inline", "pattern"] as const)(
     expect(await pulsar.deadLetters(topic, "billing")).toMatchObject([{ text: "7" }]);
   },
 );
+
+describe("the start of a wait", () => {
+  const fresh = usePulsar({ beforeEach, afterEach });
+
+  async function start(mode: "nack" | "retryTopic" | "inline") {
+    const handler = vi.fn<() => Promise<void>>().mockRejectedValue(new Error("the bank is offline"));
+    const server = new PulsarServer({ client: fresh.client, subscription: "billing", retry: { mode } });
+    server.addHandler("orders", handler, true);
+    await listen(server);
+    return { handler, [Symbol.asyncDispose]: () => server.close() };
+  }
+
+  it.for(["nack", "retryTopic", "inline"] as const)("outlasts a short outage: %s", { tags: "slow" }, async (mode) => {
+    await using service = await start(mode);
+    await fresh.emit("orders", 7);
+    setTimeout(() => service.handler.mockResolvedValue(), 700);
+    await fresh.waitUntilHandled("orders");
+    expect(await fresh.deadLetters("orders", "billing")).toEqual([]);
+  });
+
+  it("passes in real time only once for messages that keep failing", { tags: "slow", timeout: 20_000 }, async () => {
+    await using _ = await start("inline");
+    for (let order = 0; order < 20; order++) {
+      await fresh.emit("orders", order);
+      await fresh.waitUntilHandled("orders");
+    }
+    expect(await fresh.deadLetters("orders", "billing")).toHaveLength(20);
+  });
+});
 
 it("rejects waitUntilHandled without a subscription and leaks no module producers", async () => {
   await pulsar.emit("unread", 1);
