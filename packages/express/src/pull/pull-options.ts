@@ -22,7 +22,7 @@ export interface PullOptions {
    * allow it, `false` for a 403, or `{ status, reason }`.
    *
    * If it denies one of those later requests or throws, it runs again with the pull's query and body fields (up to 8 KiB
-   * as JSON) as defaults. Headers are never carried over.
+   * as JSON) as defaults. Headers and the URL are never carried over, so read the subscription from the second argument.
    *
    * One denial rejects the whole request. Expired ack ids are not checked. Any allowed caller can use an ack id, but
    * cannot guess one.

@@ -196,6 +196,17 @@ it("authorizes an acknowledgement with the pull's query and body, but not its he
   expect(await read(await post(`${url}/pull/ack`, body, headers))).toEqual({ status: 200, body: { expired: [] } });
 });
 
+it.for(["ack", "nack", "modifyAckDeadline"])("denies /%s to a caller who may only pull", async (path) => {
+  const { url, pull } = await servePull({
+    authorize: (request) => request.path === "/jobs" || request.get("role") === "worker",
+  });
+  await post(`${url}/publish`, ["work"]);
+  const body = { ackIds: (await pull()).map(({ ackId }) => ackId), ackDeadlineMs: 60_000 };
+  expect((await post(`${url}/pull/${path}`, body)).status).toBe(403);
+  const allowed = await post(`${url}/pull/${path}`, body, { role: "worker" });
+  expect(await read(allowed)).toEqual({ status: 200, body: { expired: [] } });
+});
+
 it("accepts acknowledgements while long polls are at maxPendingRequestBytes", async () => {
   const { url } = await servePull({}, { maxPendingRequestBytes: 20_000 });
   const polls = [1, 2].map(() => post(`${url}/pull/jobs?waitMs=30000`, {}));
