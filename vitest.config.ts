@@ -25,7 +25,7 @@ const isolated = [
   "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,opentelemetry,several-addresses}.test.ts",
   // These expect a process warning, and a process emits only a limited number for each code.
   "**/test/{client,gateway,official-input}.test.ts",
-  "**/test/worker/*.test.ts",
+  "**/test/worker/worker-{dispatch,reports}.test.ts",
   "**/test/consumer/**/{dead-letters,listener,topics-consumer}.test.ts",
   "**/test/{internal/warn-once,options/mistakes,options/validators,schema/everyday-values}.test.ts",
 ];

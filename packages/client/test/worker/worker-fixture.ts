@@ -1,10 +1,10 @@
-import { silentLogger } from "@pulsewire/protocol/internal";
+import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import { Schema } from "../../src/schema/schema.ts";
 import { createWorker } from "../../src/worker/consumer-worker.ts";
-import type { WorkerEvents } from "../../src/worker/worker.ts";
+import type { WorkerContext, WorkerEvents } from "../../src/worker/worker.ts";
 import { type BatchWorkerOptions, planWorker, type WorkerOptions } from "../../src/worker/worker-options.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
-import { single } from "../consumer/entries.ts";
+import { batch, type EntryFields, single } from "../consumer/entries.ts";
 import { outcome, TOPIC } from "../test-kit.ts";
 
 export type Options = Partial<WorkerOptions<string, string | null>>;
@@ -30,4 +30,46 @@ export async function start(values: readonly string[], options: Options | Partia
     await broker.clock.advance(ms);
   };
   return { worker, broker, connection, advance, failures, stopListening };
+}
+
+/** An entry in which each value's first letter is its key. */
+export function keyed(entry: number, values: string[], fields: EntryFields = {}) {
+  const singles = values.map((value) => ({ orderingKey: Buffer.from(value.slice(0, 1)) }));
+  return batch(entry, values, { singles, ...fields });
+}
+
+/** Starts a worker whose calls run until the test ends them. */
+export async function startManual(options: Options) {
+  const calls: string[] = [];
+  const running = new Map<string | null, { result: Deferred<void>; context: WorkerContext<string> }>();
+  const handler: Options["handler"] = (value, context) => {
+    const result = new Deferred<void>();
+    calls.push(`${value}/${context.attempt}`);
+    running.set(value, { result, context });
+    return result.promise;
+  };
+  const started = await start([], { ...options, handler });
+  const end = (value: string, how: "resolve" | "reject"): Promise<void> => {
+    running.get(value)?.result[how](undefined);
+    return started.advance(5);
+  };
+  return {
+    ...started,
+    calls,
+    contextOf: (value: string) => running.get(value)?.context,
+    succeed: (value: string) => end(value, "resolve"),
+    fail: (value: string) => end(value, "reject"),
+    deliver: (...entries: ReturnType<typeof single>[]) => {
+      started.broker.connection.deliver(...entries);
+      return started.advance(5);
+    },
+    reconnect: () => {
+      started.broker.connection.close();
+      return started.broker.reconnect();
+    },
+  };
+}
+
+export function fail(): never {
+  throw new Error("not now");
 }

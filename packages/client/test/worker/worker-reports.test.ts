@@ -75,3 +75,16 @@ it("warns once of each outage and of its end, but not of a quick reconnect", asy
     emit.mockClear();
   }
 });
+
+it("prints every error with its stack if there is no logger and no listener", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const error = new Error("card declined");
+  const { advance, stopListening } = await start(["a"], { handler: () => Promise.reject(error) });
+  await advance(10);
+  expect(emit).not.toHaveBeenCalled();
+  stopListening();
+  await advance(3000);
+  expect(emit.mock.calls).toMatchObject(
+    [2, 3].map((attempt) => [expect.stringMatching(`attempt ${attempt} of 5.*card declined`), { detail: error.stack }]),
+  );
+});

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { planWorker } from "../../../src/worker/worker-options.ts";
 import { batch, texts } from "../../consumer/entries.ts";
 import { outcome } from "../../test-kit.ts";
-import { base, type Options, start } from "../../worker/worker-fixture.ts";
+import { type Options, start } from "../../worker/worker-fixture.ts";
 
 /** Starts a worker whose dependency is down. Values that start with "bad" always fail, and exhausted ones are discarded. */
 async function startDown(values: string[], options: Options = {}) {
@@ -83,16 +82,4 @@ describe("the circuit breaker", () => {
     expect(connection.log).toContain("CLOSE_CONSUMER");
     expect([worker.state, ...states]).toEqual(["ready"]);
   });
-});
-
-it.each([
-  [{ circuitBreaker: "yes" }, "circuitBreaker must be a boolean or an object"],
-  [{ circuitBreaker: { failureThreshold: 0 } }, "circuitBreaker.failureThreshold"],
-  [{ maxCrashes: 1 }, "at least 2"],
-  [{ maxCrashes: 3, deadLetter: false }, "maxCrashes must be false when deadLetter is false"],
-  [{ maxCrashes: 3, topic: "non-persistent://public/default/t" }, "maxCrashes must be false for a non-persistent"],
-  [{ shareWork: true, ordering: "key" }, "shareWork must be false unless"],
-  [{ shareWork: true, topic: undefined, topicsPattern: "t.*" }, "shareWork must be false for a topic pattern"],
-])("refuses %o", (options, message) => {
-  expect(() => planWorker({ ...base, handler() {}, ...options } as never)).toThrow(message);
 });

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import { keyed, startManual } from "../../worker/worker-fixture.ts";
+
+it("acknowledges a key's later entry only after all of its earlier batch", async () => {
+  const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 4 });
+  await deliver(keyed(0, ["a1", "b1"]), keyed(1, ["a2", "c1"]), keyed(2, ["c2"]), keyed(3, ["d1"]));
+  for (const value of ["a1", "a2", "c1", "c2", "d1"]) await succeed(value);
+  expect(connection.acked).toEqual(["1:0[2]", "1:3"]);
+  await succeed("b1");
+  expect(connection.acked.slice(2)).toEqual(["1:0", "1:1", "1:2"]);
+});
+
+it("also waits for a batch whose message of that key another consumer has acknowledged", async () => {
+  const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 2 });
+  await deliver(keyed(0, ["a1", "b1"], { ackSet: [2] }), keyed(1, ["a2"]));
+  await succeed("a2");
+  // These are the check for batch index acknowledgement, on its temporary subscription.
+  expect(connection.acked).toEqual(["1:0[1]", "1:0[2]"]);
+  await succeed("b1");
+  expect(connection.acked).toContain("1:1");
+});
