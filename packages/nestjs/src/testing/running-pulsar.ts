@@ -1,16 +1,20 @@
 import { BrokerError, type BrokerOptions, EmbeddedBroker, type WaitUntilHandledOptions } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
+import { monotonicNow } from "@pulsewire/protocol/internal";
 import { TestCaller } from "./test-caller.ts";
 
 /** Covers the first default retry, and fits in Mocha's default timeout of two seconds. */
 const REAL_TIME_MS = 1200;
+
+/** This many waits may pass a retry delay in real time. Together they fit the 5 s timeout of Jest and Vitest. */
+const MAX_REAL_DELAYS = 3;
 
 /** An embedded broker with a client and a Nest client proxy. */
 export class RunningPulsar {
   readonly broker: EmbeddedBroker;
   readonly client: PulsarClient;
   readonly caller: TestCaller;
-  #startsInRealTime = true;
+  #realDelaysLeft = MAX_REAL_DELAYS;
 
   private constructor(broker: EmbeddedBroker) {
     this.broker = broker;
@@ -26,13 +30,16 @@ export class RunningPulsar {
   async waitUntilHandled(pattern: unknown, subscription?: string, options?: WaitUntilHandledOptions): Promise<void> {
     const topic = this.caller.topicOf(pattern);
     // Tests written for a release that skipped no delays pass no options, and may wait through a short outage.
-    if (options === undefined && this.#startsInRealTime) {
+    if (options === undefined && this.#realDelaysLeft > 0) {
+      const startedAtMs = monotonicNow();
       try {
-        return await this.broker.waitUntilHandled(topic, subscription, { skipDelays: false, timeoutMs: REAL_TIME_MS });
+        await this.broker.waitUntilHandled(topic, subscription, { skipDelays: false, timeoutMs: REAL_TIME_MS });
+        if (monotonicNow() - startedAtMs > REAL_TIME_MS / 2) this.#realDelaysLeft -= 1;
+        return;
       } catch (error) {
         if (!(error instanceof BrokerError && error.code === "TIMEOUT")) throw error;
         // A test that waits for several dead letters would time out if each wait took this long.
-        this.#startsInRealTime = false;
+        this.#realDelaysLeft = 0;
       }
     }
     await this.broker.waitUntilHandled(topic, subscription, options);

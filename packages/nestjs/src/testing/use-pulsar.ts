@@ -27,8 +27,8 @@ export interface PulsarFixture {
    * Waits until every message on a topic, including pending retries, is handled or dead-lettered. Meanwhile it skips
    * the retry delays. Rejects with the remaining backlog after 10 seconds, or if the topic has no subscriptions.
    *
-   * Without options, it first waits up to 1.2 seconds in real time, until one of this broker's waits has needed longer.
-   * Set `skipDelays` if a test depends on either timing.
+   * Without options, it first waits up to 1.2 seconds in real time. That ends for this broker once a wait has needed
+   * longer, or three have needed half as long. Set `skipDelays` if a test depends on either timing.
    *
    * @param subscription defaults to all of the topic's subscriptions
    */

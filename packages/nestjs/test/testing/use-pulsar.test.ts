@@ -132,6 +132,20 @@ describe("the start of a wait", () => {
     expect(await fresh.deadLetters("orders", "billing")).toEqual([]);
   });
 
+  it("passes in real time only a few times for messages that fail once", {
+    tags: "slow",
+    timeout: 20_000,
+  }, async () => {
+    await using service = await start("inline");
+    service.handler.mockResolvedValue();
+    for (let order = 0; order < 25; order++) {
+      service.handler.mockRejectedValueOnce(new Error("the bank is offline"));
+      await fresh.emit("orders", order);
+      await fresh.waitUntilHandled("orders");
+    }
+    expect(service.handler).toHaveBeenCalledTimes(50);
+  });
+
   it("passes in real time only once for messages that keep failing", { tags: "slow", timeout: 20_000 }, async () => {
     await using _ = await start("inline");
     for (let order = 0; order < 20; order++) {
