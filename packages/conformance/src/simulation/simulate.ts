@@ -4,6 +4,7 @@ import { countSocketsTo, resetNetwork } from "./memory-network.ts";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { largePayloads, runCompressionJob, unfinishedCompressionJobs } from "@pulsewire/client/internal";
 import { compressionRegistry } from "@pulsewire/protocol";
+import { localWorkers } from "@pulsewire/protocol/internal";
 import { seededRandom } from "../fault-proxy/random-faults.ts";
 import { namespaceOf } from "../model/admin.ts";
 import { SUBSCRIPTION } from "../model/client-options.ts";
@@ -52,6 +53,8 @@ export async function simulate(
   };
   current = simulation;
   resetNetwork(random);
+  // A failed run leaves its workers open.
+  localWorkers().clear();
   Object.assign(largePayloads, "client" in program && program.client.hasLargeMessages ? LOW_SIZES : DEFAULT_SIZES);
   largePayloads.postToWorker = (job, respond) => {
     const timer = schedule(() => void runCompressionJob(job).then(respond), performance.now() + 150 * random() ** 3);
@@ -59,8 +62,18 @@ export async function simulate(
   };
   await runOnVirtualTime(
     () => run(program, random, simulation),
-    () => simulation.onIdle(),
+    () => {
+      simulation.onIdle();
+      checkWorkers(simulation);
+    },
   );
+}
+
+function checkWorkers(simulation: Simulation): void {
+  for (const worker of localWorkers()) {
+    const problem = worker.brokenInvariant?.();
+    if (problem !== undefined) simulation.onCrash(new Error(`worker ${worker.consumerName}: ${problem}`));
+  }
 }
 
 async function run(program: Program | Deployment, random: () => number, simulation: Simulation): Promise<void> {

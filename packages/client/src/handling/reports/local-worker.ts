@@ -3,10 +3,11 @@ import type { Consumer } from "../../consumer/consumer.ts";
 import { redeliveryDelayMs } from "../../consumer/options/redelivery-backoff.ts";
 import { fullName } from "../../consumer/options/topic-selection.ts";
 import type { Closable } from "../../core/client-context.ts";
+import { brokenInvariantOf } from "../invariants.ts";
 import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { Workload } from "../workload.ts";
 
-/** Makes a scheduler visible to the embedded broker's `waitUntilHandled`, until its consumer ends. */
+/** Makes a scheduler visible to the embedded broker's `waitUntilHandled` and the simulation, until its consumer ends. */
 export function addLocalWorker(
   plan: HandlingPlan,
   consumer: Consumer<unknown>,
@@ -28,6 +29,7 @@ export function addLocalWorker(
     isCallingHandler: () => workload.calls.length > 0,
     pendingMessages: () => workload.held.count + workload.queued,
     skipDelays,
+    brokenInvariant: () => brokenInvariantOf(workload),
   };
   localWorkers().add(worker);
   void ended.then(() => localWorkers().delete(worker));
