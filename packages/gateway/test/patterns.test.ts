@@ -103,7 +103,7 @@ it("runs one costly pattern in each turn of the event loop", async () => {
 });
 
 it("sends the broker only patterns that are cheap with backtracking", () => {
-  const cheap = ["orders-.*", "(?:(eu|us)-[a-z]+-\\d+(-v2)?)", ".*-.*-.*"];
+  const cheap = ["orders-.*", "(?:(eu|us)-[a-z]+-\\d+(-v2)?)", ".*-.*-.*", `d-${"[0-9a-fA-F]".repeat(24)}`];
   const costly = ["(a+)+b", "(a|a){30}b", ".*.*.*.*b", "a?".repeat(25), ".*.{900}", `.*${"a".repeat(900)}`];
   expect([...cheap, ...costly].filter((source) => compile(source).isSafeForBroker)).toEqual(cheap);
 });

@@ -23,6 +23,7 @@ interface Lookaround {
 
 export interface Automaton {
   readonly start: State;
+  /** The number of states that it would have with one for each character. */
   readonly size: number;
 }
 
@@ -45,9 +46,11 @@ const TOKEN = new RegExp([TEXT, GROUP, CLASS, ESCAPE, REPETITION, "."].join("|")
  */
 export function compileAutomaton(source: string, flags: string): Automaton {
   const tokens = Array.from(source.match(TOKEN) ?? []).reverse();
+  let states = 0;
   let size = 0;
   const state = (fields: Omit<State, "visit">): State => {
-    if (++size > MAX_STATES) throw new SyntaxError(`it expands to more than ${MAX_STATES} states`);
+    size += fields.width || 1;
+    if (++states > MAX_STATES) throw new SyntaxError(`it expands to more than ${MAX_STATES} states`);
     return { visit: 0, ...fields };
   };
 

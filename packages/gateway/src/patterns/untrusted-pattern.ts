@@ -40,7 +40,7 @@ const compile: PatternCompiler = (source, flags) => {
   };
   let steps = STEPS_PER_TURN;
   return {
-    isSafeForBroker: automaton().size <= 100 && source.length <= 200 && backtracksLittle(source),
+    isSafeForBroker: automaton().size <= 100 && backtracksLittle(source),
     test: (name) => {
       steps += name.length;
       const limit = steps + MAX_STEPS_PER_NAME;
