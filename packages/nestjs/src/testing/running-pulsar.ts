@@ -6,15 +6,15 @@ import { TestCaller } from "./test-caller.ts";
 /** Covers the first default retry, and fits in Mocha's default timeout of two seconds. */
 const REAL_TIME_MS = 1200;
 
-/** This many waits may pass a retry delay in real time. Together they fit the 5 s timeout of Jest and Vitest. */
-const MAX_REAL_DELAYS = 3;
+/** No wait starts in real time once earlier ones have taken this long. That fits Jest's and Vitest's 5 s timeout. */
+const REAL_TIME_BUDGET_MS = 2500;
 
 /** An embedded broker with a client and a Nest client proxy. */
 export class RunningPulsar {
   readonly broker: EmbeddedBroker;
   readonly client: PulsarClient;
   readonly caller: TestCaller;
-  #realDelaysLeft = MAX_REAL_DELAYS;
+  #realTimeLeftMs = REAL_TIME_BUDGET_MS;
 
   private constructor(broker: EmbeddedBroker) {
     this.broker = broker;
@@ -30,16 +30,16 @@ export class RunningPulsar {
   async waitUntilHandled(pattern: unknown, subscription?: string, options?: WaitUntilHandledOptions): Promise<void> {
     const topic = this.caller.topicOf(pattern);
     // Tests written for a release that skipped no delays pass no options, and may wait through a short outage.
-    if (options === undefined && this.#realDelaysLeft > 0) {
+    if (options === undefined && this.#realTimeLeftMs > 0) {
       const startedAtMs = monotonicNow();
       try {
         await this.broker.waitUntilHandled(topic, subscription, { skipDelays: false, timeoutMs: REAL_TIME_MS });
-        if (monotonicNow() - startedAtMs > REAL_TIME_MS / 2) this.#realDelaysLeft -= 1;
+        this.#realTimeLeftMs -= monotonicNow() - startedAtMs;
         return;
       } catch (error) {
         if (!(error instanceof BrokerError && error.code === "TIMEOUT")) throw error;
         // A test that waits for several dead letters would time out if each wait took this long.
-        this.#realDelaysLeft = 0;
+        this.#realTimeLeftMs = 0;
       }
     }
     await this.broker.waitUntilHandled(topic, subscription, options);

@@ -28,7 +28,7 @@ export interface PulsarFixture {
    * the retry delays. Rejects with the remaining backlog after 10 seconds, or if the topic has no subscriptions.
    *
    * Without options, it first waits up to 1.2 seconds in real time. That ends for this broker once a wait has needed
-   * longer, or three have needed half as long. Set `skipDelays` if a test depends on either timing.
+   * longer, or all waits together have taken 2.5 seconds. Set `skipDelays` if a test depends on either timing.
    *
    * @param subscription defaults to all of the topic's subscriptions
    */

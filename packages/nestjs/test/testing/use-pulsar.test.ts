@@ -116,9 +116,9 @@ it.for(["nack", "retryTopic", "inline", "pattern"] as const)(
 describe("the start of a wait", () => {
   const fresh = usePulsar({ beforeEach, afterEach });
 
-  async function start(mode: "nack" | "retryTopic" | "inline") {
+  async function start(mode: "nack" | "retryTopic" | "inline", minDelayMs = 1000) {
     const handler = vi.fn<() => Promise<void>>().mockRejectedValue(new Error("the bank is offline"));
-    const server = new PulsarServer({ client: fresh.client, subscription: "billing", retry: { mode } });
+    const server = new PulsarServer({ client: fresh.client, subscription: "billing", retry: { mode, minDelayMs } });
     server.addHandler("orders", handler, true);
     await listen(server);
     return { handler, [Symbol.asyncDispose]: () => server.close() };
@@ -136,14 +136,14 @@ describe("the start of a wait", () => {
     tags: "slow",
     timeout: 20_000,
   }, async () => {
-    await using service = await start("inline");
+    await using service = await start("inline", 400);
     service.handler.mockResolvedValue();
-    for (let order = 0; order < 25; order++) {
+    for (let order = 0; order < 60; order++) {
       service.handler.mockRejectedValueOnce(new Error("the bank is offline"));
       await fresh.emit("orders", order);
       await fresh.waitUntilHandled("orders");
     }
-    expect(service.handler).toHaveBeenCalledTimes(50);
+    expect(service.handler).toHaveBeenCalledTimes(120);
   });
 
   it("passes in real time only once for messages that keep failing", { tags: "slow", timeout: 20_000 }, async () => {
