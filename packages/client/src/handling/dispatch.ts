@@ -16,7 +16,10 @@ export interface Dispatch {
   flush?(isUrgent: boolean): void;
 }
 
-/** One attempt to handle a message. Only its first settlement counts. Without one, the call's outcome settles it. */
+/**
+ * One attempt to handle a message. Only its first settlement counts. Without one, the call's outcome settles it, unless
+ * the outcome is `UNSETTLED`.
+ */
 export interface Attempt {
   /** Starts at 1. */
   readonly number: number;
@@ -29,7 +32,7 @@ export interface Attempt {
   /** Whether the message must stay out of a handler's batch. */
   readonly runsAlone: boolean;
   readonly isSettled: boolean;
-  /** Whether a later attempt is planned, for example because a handler has called {@link nack}. */
+  /** Whether the message's attempt number has changed, for example after {@link nack}. */
   readonly isSuperseded: boolean;
   /** Undoes what a handler has changed in the message's value. */
   resetValue(): void;

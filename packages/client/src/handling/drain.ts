@@ -17,7 +17,7 @@ const MANY_WITHHELD = 100;
 /** Says what a closing scheduler still runs: the rest of its started entries, which the broker may redeliver whole. */
 export class Drain {
   readonly ended: Deferred<void> = new Deferred();
-  /** Whether the close has asked for no more work at all, with a timeout of 0. */
+  /** Whether a drain was requested with a timeout of 0. */
   isForced = false;
   readonly #plan: HandlingPlan;
   readonly #clock: Clock;

@@ -13,7 +13,7 @@ import type { Settlement } from "./settlement.ts";
 import type { Workload } from "./workload.ts";
 
 /**
- * Moves a job through its life, and is the only writer of its state.
+ * Moves a job through its life, and is the only writer of `job.state`.
  *
  *     add -> lane -> screening -> ready -> (the scheduler's call) -> settling -> released
  *             ^                                                         |
@@ -106,7 +106,7 @@ export class JobFlow {
     else this.#onScreened(job, outcome);
   }
 
-  /** Settles a job that needs no call. It does so later, because a long lane of such jobs would overflow the stack. */
+  /** Applies a screening's result asynchronously, so that a long lane cannot overflow the stack. */
   #onScreened(job: Job, screening: Outcome | Promise<Outcome | undefined>): void {
     void this.#await(job, screening, (outcome) => {
       job.retry = undefined;
@@ -233,7 +233,7 @@ export class JobFlow {
     for (const job of entry.jobs.filter((each) => isWaiting(each) || each.state === "delayed")) this.#drop(job);
   }
 
-  /** A closing scheduler does not wait for a retry that can wait on the retry topic. */
+  /** Publishes delayed `retryTopic` retries now, so that a close need not wait for them. */
   publishDelayed(): void {
     for (const job of this.#workload.held.jobs)
       if (job.state === "delayed" && job.retry?.via === "retryTopic") this.#delay(job);

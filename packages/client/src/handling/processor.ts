@@ -70,6 +70,7 @@ export class Processor {
 
   /**
    * Starts to handle messages, unless paused. Rejects like `client.subscribe`; then try again or call {@link close}.
+   * Resolves with a closed consumer if the shutdown began meanwhile.
    *
    * @param createConsumer subscribes with {@link consumerOptions}
    */

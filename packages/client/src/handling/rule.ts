@@ -14,13 +14,19 @@ export type Phase = "running" | "draining" | "drained" | "stopped";
 
 /**
  * An optional behaviour of a scheduler, such as a protection. To add one, write its file in `rules/` and list it in
- * `rules-of.ts`. A rule keeps its own data, reads the {@link Workload} and acts through its {@link Commands}. Most
- * methods run for every message, so they should not allocate.
+ * `rules-of.ts`. A rule keeps its own data, reads the {@link Workload} and acts through its {@link Commands}. It may
+ * also set `outageSinceMs`, shorten the drain, and set the fields that {@link Job} marks for rules.
+ *
+ * Take timers from `services.clock`, and clear them in the `stopped` phase, which `running` can follow. Most methods
+ * run for every message, so they should not allocate.
  */
 export interface Rule {
   // Questions. The rules are asked in order, and the first one that objects decides.
 
-  /** Returns false to leave a message in the receiver queue. */
+  /**
+   * Returns false to leave a message in the receiver queue. Not asked during a close. The rule must call `advance` once
+   * its answer may have changed.
+   */
   mayTake?(next: Message<unknown>): boolean;
   /** Returns true if a redelivery of the job's message should run without waiting for the job's result. */
   givesUpOn?(job: Job): boolean;
@@ -28,7 +34,10 @@ export interface Rule {
   screen?(job: Job): Outcome | undefined;
   /** Returns true to keep a job that is ready to run, until the rule passes it to `handBack` or `runNext`. */
   keeps?(job: Job): boolean;
-  /** Returns false to hold up the next call. The rule must call `advance` once its answer may have changed. */
+  /**
+   * Returns false to hold up the next call. The rule must call `advance` once its answer may have changed. A close waits
+   * for the calls that it needs. To leave them to the broker, call `workload.drain?.limitTo(0)` in `onAdvance`.
+   */
   mayStart?(jobs: Jobs): boolean;
   /** Returns a failure to use in place of the given one. A promise delays the job's settlement, and must not reject. */
   judge?(job: Job, failure: Failure): Failure | Promise<Failure> | undefined;
@@ -46,7 +55,11 @@ export interface Rule {
   onCallStarted?(call: Call): void;
   /** The handler has returned, and the outcome has not been applied to the jobs yet. */
   onCallEnded?(call: Call, outcome: Outcome, nowMs: number): void;
-  /** A failed call has left its slot, and the next call has not started. `settled` resolves after `onSettled`. */
+  /**
+   * A failed call has left its slot, and the next call has not started.
+   *
+   * @param settled resolves after `onSettled` of the call's last job. Undefined if that has already happened.
+   */
   onFailed?(settled: Promise<void> | undefined): void;
   /** The job is settled, has a planned retry, or is left for its handler to settle. */
   onSettled?(job: Job): void;
@@ -58,7 +71,7 @@ export interface Rule {
   skipDelays?(): void;
 }
 
-/** All that a rule can ask of its scheduler. */
+/** What a rule can ask of its scheduler. */
 export interface Commands {
   /** Takes messages and starts calls, as far as the limits and rules allow. */
   readonly advance: () => void;

@@ -21,7 +21,7 @@ export interface HandlingClient {
 /** What the engine's parts use from outside. */
 export interface Services {
   readonly clock: Clock;
-  /** Also identifies the schedulers that share a process. */
+  /** Schedulers with the same client wait for each other's solo runs. */
   readonly client: HandlingClient;
   /** Several schedulers can share a rate limit. */
   readonly rate: RateLimit | undefined;

@@ -28,7 +28,7 @@ export class Workload {
   /** Set once the scheduler is closing, or leaving its consumer. */
   drain: Drain | undefined;
   isPaused = false;
-  /** Set by a rule while it takes the handler's failures for an outage. */
+  /** When the current outage began. Set by a rule, and undefined without an outage. */
   outageSinceMs: number | undefined;
 
   constructor(plan: HandlingPlan, { held, history }: Settlement, clock: Clock, advance: () => void) {

@@ -60,6 +60,13 @@ it("closes a consumer that subscribes after the shutdown has begun", async () =>
   expect((await subscribing).state).toBe("closed");
 });
 
+it("keeps a first attempt in its handler's batch once a retry is planned", async () => {
+  const { attempts, subscribe, deliver } = create();
+  await subscribe();
+  await deliver(1100);
+  expect(attempts.map(({ runsAlone }) => runsAlone)).toEqual([false, true]);
+});
+
 it("lets only the latest attempt settle a message", async () => {
   const { broker, attempts, subscribe, deliver } = create();
   await subscribe();

@@ -41,7 +41,7 @@ class JobAttempt implements Attempt {
   }
 
   get runsAlone(): boolean {
-    return this.#job.runsAlone;
+    return this.number > 1 || this.#job.skipsBatching;
   }
 
   get isSuperseded(): boolean {

@@ -34,7 +34,7 @@ export class Job {
   /** A later delivery of the same message, which waits for this job's result. */
   redelivery: Job | undefined;
 
-  // The message's progress, which `Settlement` advances.
+  // The message's progress. `Settlement` advances it, `AttemptHistory` restores it, and a rule may refund an attempt.
 
   /** The message as the consumer received it. */
   received: ReceivedMessage<unknown>;
@@ -42,7 +42,7 @@ export class Job {
   attempt = 0;
   /** How often another call was planned. Unlike `attempt`, this also counts failures in an outage. */
   retries = 0;
-  /** The next attempt, from a failure until that attempt starts. */
+  /** The next attempt, from a failure until `JobFlow` starts that attempt. */
   retry: Retry | undefined;
   /** Whether the message is acknowledged, copied or left to the broker. Only the first of these counts. */
   isSettled = false;

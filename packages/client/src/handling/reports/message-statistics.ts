@@ -35,7 +35,7 @@ export class MessageStatistics {
   expired = 0;
   /** Messages taken but not yet settled, including those awaiting a manual ack. */
   held = 0;
-  /** Undefined without the `circuitBreaker` option, and once the scheduler has stopped for good. */
+  /** Undefined without the `circuitBreaker` option, and while there is no consumer. */
   breaker: (typeof BREAKER_STATES)[number] | undefined;
   #consumer: WatchedConsumer | undefined;
 

@@ -7,7 +7,7 @@ import { PrefetchReturn } from "./prefetch-return.ts";
 import { SoloRuns } from "./solo-runs.ts";
 import { WorkSharing } from "./work-sharing.ts";
 
-/** Creates the rules that a plan asks for, in the order in which they are asked. No other file names them. */
+/** Creates the rules that a plan asks for, in the order in which they are asked. Nothing outside `rules/` imports one. */
 export function rulesOf(context: RuleContext): Rule[] {
   const { plan, services, commands } = context;
   const { circuitBreaker, maxCrashes, shareWork } = plan.options;
