@@ -58,6 +58,7 @@ import { runInTransaction } from "./transaction/run-in-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction/transaction.ts";
 import { Transactions } from "./transaction/transactions.ts";
 import { Limiter } from "./util/limiter.ts";
+import { CLOSE_WORKERS } from "./worker/close-workers.ts";
 import { createWorker } from "./worker/consumer-worker.ts";
 import type { Worker } from "./worker/worker.ts";
 import {
@@ -209,6 +210,9 @@ export class PulsarClient {
       nextProducerId: () => producerId++,
       nextConsumerId: () => consumerId++,
     };
+    Object.defineProperty(this, CLOSE_WORKERS, {
+      value: (timeoutMs?: number) => Promise.all([...this.#workers].map((worker) => worker.stopListener?.(timeoutMs))),
+    });
     this.#transactions = new Transactions(this.#context);
     this.#statisticsReports = new PeriodicCheck({
       clock,
