@@ -200,6 +200,7 @@ export class PulsarClient {
       backoff,
       reconnectLimiter: createReconnectLimiter(clock),
       operationTimeoutMs,
+      isOperationTimeoutDefault: options.operationTimeoutMs === undefined,
       memoryLimiter: new Limiter(this.#options.memoryLimitBytes),
       deadLetterLimiter: new Limiter(this.#options.memoryLimitBytes),
       forceClose: this.#forceClose.signal,

@@ -1,6 +1,7 @@
-import type { MessageId } from "@pulsewire/protocol";
+import type { MessageId, MessageIdData } from "@pulsewire/protocol";
 import { printAs, type Timer, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
+import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
@@ -88,8 +89,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     const partition = new PartitionContext(settings, this.emitter, this.recorder.totals, {
       attach: (connection, attempt) => this.#attach(connection, attempt),
       release: (connection) => connection.detachConsumer(this.#partition.consumerId),
-      detach: (connection) =>
-        connection.request("CLOSE_CONSUMER", { consumerId: this.#partition.consumerId }, this.errorContext),
+      detach: (connection) => this.#detach(connection),
       onClosedByBroker: (connection, redirect) => this.#onClosedByBroker(connection, redirect),
       onReady: (connection) => this.#onReady(connection),
       onDisconnected: (error) => this.#onDisconnected(error),
@@ -186,6 +186,10 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   skipNegativeAckDelays(): void {
     this.#deliveries.negativeAcks.redeliverDue(Number.POSITIVE_INFINITY);
+  }
+
+  keepsAcksOf(batch: MessageIdData): Promise<boolean> {
+    return this.#receiverQueue.batchIndexes.keepsAcksOf(batch);
   }
 
   peek(): Message<T> | undefined {
@@ -407,6 +411,13 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       return true;
     });
     this.#release();
+  }
+
+  #detach(connection: Connection): Promise<unknown> {
+    const { consumerId, context, isDurable } = this.#partition;
+    // On a durable subscription, the response shows that the broker has read the last acknowledgements.
+    const timeoutMs = isDurable ? context.operationTimeoutMs : detachTimeoutMsOf(context);
+    return connection.request("CLOSE_CONSUMER", { consumerId }, { ...this.errorContext, timeoutMs });
   }
 
   /** Cancels all timers and pending work. */

@@ -19,6 +19,8 @@ export interface ClientContext {
   /** Rate-limits reconnect attempts across the client. */
   readonly reconnectLimiter: RateLimiter;
   readonly operationTimeoutMs: number;
+  /** If the application has not set the operation timeout, closing uses shorter ones. */
+  readonly isOperationTimeoutDefault?: boolean;
   /** Limits pending payload bytes across all producers. */
   readonly memoryLimiter: Limiter;
   /** Changes on a cluster switch, because message ids are only meaningful within one cluster. */

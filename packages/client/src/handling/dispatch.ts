@@ -11,7 +11,7 @@ export interface Dispatch {
   /** Handles one message, or a handler's batch. Must end once `running` is aborted. */
   call(attempts: Attempts, running: RunningCall): Outcome | Promise<Outcome>;
   /** Returns an outcome if the message needs no call, so it waits for neither a batch nor the rate limit. Never fails. */
-  screen(message: Message<unknown>, lane: unknown): Outcome | undefined | Promise<Outcome | undefined>;
+  screen(message: Message<unknown>): Outcome | undefined | Promise<Outcome | undefined>;
   /** Starts the batches that the dispatch is collecting itself. Urgent ones do not wait for the rate limit. */
   flush?(isUrgent: boolean): void;
 }

@@ -2,8 +2,9 @@ import { type Clock, Deferred } from "@pulsewire/protocol/internal";
 import type { CallTimes } from "./calls/call-times.ts";
 import type { HeldEntry } from "./jobs/held-entry.ts";
 import type { HeldMessages } from "./jobs/held-messages.ts";
-import { type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
+import { type Call, type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
 import type { Lanes } from "./jobs/lanes.ts";
+import { PartialBatches } from "./jobs/partial-batches.ts";
 import { type HandlingPlan, retriesKeepSlots } from "./plan/handling-plan.ts";
 import type { Services } from "./services.ts";
 import type { Workload } from "./workload.ts";
@@ -14,7 +15,10 @@ const MARGIN = 1.25;
 /** With this many acknowledgements withheld, the handler works, and leaving a failed message would repeat them all. */
 const MANY_WITHHELD = 100;
 
-/** Says what a closing scheduler still runs: the rest of its started entries, which the broker may redeliver whole. */
+/** The longest wait for a broker to show whether it redelivers batches whole. */
+const MAX_ASK_MS = 1000;
+
+/** Says what a closing scheduler still runs: the rest of its started batches, where leaving them would repeat messages. */
 export class Drain {
   readonly ended: Deferred<void> = new Deferred();
   /** Whether a drain was requested with a timeout of 0. */
@@ -25,18 +29,32 @@ export class Drain {
   readonly #lanes: Lanes;
   readonly #held: HeldMessages;
   readonly #times: CallTimes;
+  readonly #calls: readonly Call[];
+  readonly #batches: PartialBatches;
   /** Calls that are ready but not needed. A later message of their key can change that. */
   readonly #parked: Jobs[] = [];
   readonly #ranks: Map<HeldEntry, number> = new Map();
   #deadlineMs = Number.POSITIVE_INFINITY;
 
-  constructor(plan: HandlingPlan, { clock, rate }: Services, { lanes, held, times }: Workload) {
+  constructor(
+    plan: HandlingPlan,
+    { clock, rate }: Services,
+    { lanes, held, times, calls }: Workload,
+    advance: () => void,
+  ) {
     this.#plan = plan;
     this.#clock = clock;
     this.#perSecond = rate?.perSecond ?? Number.POSITIVE_INFINITY;
     this.#lanes = lanes;
     this.#held = held;
     this.#times = times;
+    this.#calls = calls;
+    this.#batches = new PartialBatches(clock, advance);
+  }
+
+  /** Whether a broker's answer may still make more calls necessary. */
+  get isUndecided(): boolean {
+    return this.#batches.isAsking && this.hasTime();
   }
 
   /** Sets the deadline, unless it is already earlier. */
@@ -57,7 +75,23 @@ export class Drain {
 
   /** Whether to take more of the entry's messages. */
   continues(entry: HeldEntry | undefined): boolean {
-    return entry?.isUnderWay === true && !(retriesKeepSlots(this.#plan) && entry.jobs.some(this.#waitsForSkippedCall));
+    if (entry?.isUnderWay !== true || this.#repeatsIfLeft(entry) !== true) return false;
+    return !(retriesKeepSlots(this.#plan) && entry.jobs.some(this.#waitsForSkippedCall));
+  }
+
+  /** Whether the rest of the entry is left to the broker, because that repeats nothing. */
+  leaves(entry: HeldEntry): boolean {
+    return this.#repeatsIfLeft(entry) === false;
+  }
+
+  /** Returns undefined while that is unknown. */
+  #repeatsIfLeft(entry: HeldEntry): boolean | undefined {
+    const leftMs = this.#deadlineMs - this.#clock.monotonicNow();
+    if (entry.batchSize <= 1 || leftMs <= 0) return true;
+    // On any broker, withheld acknowledgements are only sent once the batches before them are finished.
+    const isWithholding = this.#held.withheldAcks > 0 || this.#calls.some(({ jobs }) => jobs[0].entry.blockers > 0);
+    if (isWithholding && entry.blocked !== undefined) return true;
+    return this.#batches.repeatsWhole(entry, Math.min(MAX_ASK_MS, Math.ceil(leftMs / 10)));
   }
 
   /** The number of jobs in entries that do not continue. They must not keep their slots from the other entries. */
@@ -87,14 +121,15 @@ export class Drain {
     const lane = this.#lanes.get(job.lane);
     const jobs = lane?.[0] === job ? lane : [job];
     if (!this.hasTime(job.retry?.dueAtMs, this.#timeToFinish(job, jobs))) return false;
-    if (job.retry === undefined) return jobs.some(({ entry }) => entry.isStarted);
+    if (job.retry === undefined) return jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
     const spared = this.#held.withheldAcks < MANY_WITHHELD ? 1 : 0;
     return job.attempt + spared <= this.#plan.options.retry.maxAttempts && jobs.some(this.#preventsRepeats);
   };
 
   readonly #preventsRepeats = ({ entry }: Job): boolean =>
-    entry.hasProgress || (entry.isInherited && entry.blocked !== undefined && this.#held.withheldAcks > 0);
+    (entry.hasProgress || (entry.isInherited && entry.blocked !== undefined && this.#held.withheldAcks > 0)) &&
+    this.#repeatsIfLeft(entry) === true;
 
   /** The least time that the job and the rest of its entry need. If it does not fit, continuing only adds repeats. */
   #timeToFinish({ entry, received }: Job, lane: readonly Job[]): number {

@@ -101,7 +101,7 @@ export class JobFlow {
     job.message = job.received;
     const interception = this.#workload.source?.incoming.interception;
     if (interception !== undefined) intercept(job, interception);
-    const outcome = this.#rules.screen(job) ?? this.#services.dispatch.screen(job.message, job.lane);
+    const outcome = this.#rules.screen(job) ?? this.#services.dispatch.screen(job.message);
     if (outcome === undefined) this.#makeReady(job);
     else this.#onScreened(job, outcome);
   }

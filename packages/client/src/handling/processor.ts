@@ -63,6 +63,11 @@ export class Processor {
     return this.#scheduler.isInHandler;
   }
 
+  /** Whether a handler has returned, and has yet to settle its message. */
+  get awaitsSettlement(): boolean {
+    return this.#scheduler.awaitsSettlement;
+  }
+
   /** Identifies the producer batches that are partly finished. */
   get unfinishedBatches(): string[] {
     return this.#scheduler.unfinishedBatches;

@@ -58,10 +58,7 @@ export class Scheduler implements MessageTaker {
     this.#rules = new RuleSet(rulesOf({ plan, services, workload: this.#workload, commands: this.#commands() }));
     this.#intake = new Intake(plan, this.#workload, this.#rules, this.#advance);
     this.#flow = new JobFlow(plan, services, this.#settlement, this.#workload, this.#rules, this.#advance);
-    this.#pacing = new Pacing(services.clock, services.rate, () => {
-      this.#advance();
-      if (this.#workload.drain !== undefined) this.#flushDispatch();
-    });
+    this.#pacing = new Pacing(services.clock, services.rate, this.#afterWait);
   }
 
   get hasConsumer(): boolean {
@@ -75,6 +72,11 @@ export class Scheduler implements MessageTaker {
   /** Whether the caller is one of this scheduler's running handlers. */
   get isInHandler(): boolean {
     return this.#workload.calls.includes(current.getStore() as Call);
+  }
+
+  /** Whether a handler has returned, and has yet to settle its message. */
+  get awaitsSettlement(): boolean {
+    return this.#services.statistics.held > this.#workload.held.jobs.filter(({ isSettled }) => !isSettled).length;
   }
 
   /** Identifies the producer batches that are partly finished. */
@@ -131,7 +133,7 @@ export class Scheduler implements MessageTaker {
       this.#flow.batches.flush();
       this.#advance();
     }
-    const drain = workload.drain ?? new Drain(this.#plan, this.#services, workload);
+    const drain = workload.drain ?? new Drain(this.#plan, this.#services, workload, this.#afterWait);
     workload.drain = drain;
     drain.limitTo(workload.isPaused || this.isInHandler ? 0 : timeoutMs);
     drain.isForced ||= timeoutMs <= 0;
@@ -187,6 +189,12 @@ export class Scheduler implements MessageTaker {
       this.#isAdvancing = false;
     }
     if (workload.drain !== undefined) this.#endIfDrained(workload.drain);
+  };
+
+  /** Continues after a wait. During a close, the dispatch's batches must not wait to fill. */
+  readonly #afterWait = (): void => {
+    this.#advance();
+    if (this.#workload.drain !== undefined) this.#flushDispatch();
   };
 
   /** Returns false if no call can start now. */
@@ -259,7 +267,7 @@ export class Scheduler implements MessageTaker {
   #endIfDrained(drain: Drain): void {
     const { ready, calls, held, limits } = this.#workload;
     if (ready.length > 0 || this.#flow.isSettling || calls.some(({ isAwaited }) => isAwaited)) return;
-    if (held.jobs.some((job) => job.state === "delayed" && drain.needs(job))) return;
+    if (held.jobs.some((job) => job.state === "delayed" && drain.needs(job)) || drain.isUndecided) return;
     this.#rules.onPhase("drained");
     if (this.#flow.isSettling) return;
     this.#pacing.stop();

@@ -10,7 +10,7 @@ export interface CloseClientOptions {
   readonly drain?: boolean | undefined;
   /**
    * Stops draining after this many milliseconds, minimum 0. By default, listeners get the operation timeout and each
-   * send its own timeout.
+   * send its own timeout. Workers get 25 seconds, or the client's `operationTimeoutMs` if that is set.
    */
   readonly timeoutMs?: number | undefined;
   /** Stops draining when aborted, like `timeoutMs`. */

@@ -10,6 +10,7 @@ import {
 import { onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { SessionStateName } from "../core/client-context.ts";
+import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
 import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { registerSchema, requestAfterRejection } from "../schema/register-schema.ts";
@@ -297,7 +298,8 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   }
 
   detach(connection: Connection): Promise<unknown> {
-    const context = { topic: this.topic, producerName: this.#registeredName };
+    const timeoutMs = detachTimeoutMsOf(this.#settings.context);
+    const context = { topic: this.topic, producerName: this.#registeredName, timeoutMs };
     return connection.request("CLOSE_PRODUCER", { producerId: this.#encoder.producerId }, context);
   }
 

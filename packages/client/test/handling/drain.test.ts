@@ -205,11 +205,12 @@ describe("close()", () => {
   });
 
   it("frees the slot of a retry that close() leaves to the next instance", async () => {
-    const { worker, deliver, fail, succeed, calls } = await startManual({ concurrency: 2 });
+    const { worker, deliver, fail, succeed, advance, calls } = await startManual({ concurrency: 2 });
     await deliver(single(0, "x"), batch(1, texts("a", 3)));
     await fail("x");
     await succeed("a0");
     void worker.close();
+    await advance(5);
     expect(calls).toEqual(["x/1", "a0/1", "a1/1", "a2/1"]);
     await succeed("a1");
     await succeed("a2");

@@ -30,14 +30,14 @@ const DENIED =
 export class AckSetCheck {
   /** The number of checks started. A check covers only the frames that arrived before it. */
   started = 0;
+  readonly batchIndexes: BatchIndexCheck;
   readonly #partition: PartitionContext<unknown>;
-  readonly #batchIndexes: BatchIndexCheck;
   #lastPassed = 0;
   #pausedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(partition: PartitionContext<unknown>) {
     this.#partition = partition;
-    this.#batchIndexes = new BatchIndexCheck(partition);
+    this.batchIndexes = new BatchIndexCheck(partition);
   }
 
   /**
@@ -48,9 +48,10 @@ export class AckSetCheck {
   useOf(batch: MessageIdData, checksBefore: number): AckSetUse | Promise<void> {
     const isFinal = this.#isFinal(checksBefore);
     if (isFinal !== false) return isFinal === true ? "merge" : isFinal;
-    const isOff = this.#mayRepeat && this.#batchIndexes.isOff(batch);
-    if (isOff !== false) return isOff === true ? "repeat" : isOff;
-    return "skip";
+    if (!this.#mayRepeat) return "skip";
+    const setting = this.batchIndexes.settingFor(batch);
+    if (typeof setting !== "string") return setting;
+    return setting === "off" ? "repeat" : "skip";
   }
 
   get #mayRepeat(): boolean {

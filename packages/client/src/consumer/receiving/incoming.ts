@@ -1,3 +1,4 @@
+import type { MessageIdData } from "@pulsewire/protocol";
 import type { Message } from "../../message.ts";
 import type { ConsumerInterception } from "../interceptors.ts";
 import type { AsyncQueue, MessageQueue } from "./async-queue.ts";
@@ -13,6 +14,8 @@ export interface IncomingPartition<T> {
   handOver(message: Message<T>): boolean;
   /** Requests the redelivery of negatively acknowledged messages now. */
   skipNegativeAckDelays?(): void;
+  /** Whether the broker is known to redeliver only the unacknowledged messages of this batch. Never rejects. */
+  keepsAcksOf?(batch: MessageIdData): Promise<boolean>;
   /** Returns the oldest queued message, even if it cannot be taken yet. */
   peek(): Message<T> | undefined;
   /** Says that a message which the broker has taken back will not be settled. */

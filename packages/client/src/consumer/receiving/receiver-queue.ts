@@ -1,6 +1,7 @@
 import { type CommandMessage, encodeCommand, MessageId, type MessageIdData } from "@pulsewire/protocol";
 import { reasonOf } from "@pulsewire/protocol/internal";
 import { messageReceived, type ReceivedDiagnostics } from "../../monitoring/channels.ts";
+import type { BatchIndexCheck } from "../acknowledgement/batch-index-check.ts";
 import type { Deliveries } from "../acknowledgement/deliveries.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
 import { UnackedLimitCheck } from "../acknowledgement/unacked-limit-check.ts";
@@ -94,6 +95,10 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.#decoder = new EntryDecoder(partition, deliveries.acks, discard, this.chunks, this);
     if (partition.isPersistent && !isOrdered(options.subscriptionType))
       this.limitCheck = new UnackedLimitCheck(partition);
+  }
+
+  get batchIndexes(): BatchIndexCheck {
+    return this.#decoder.ackSetCheck.batchIndexes;
   }
 
   /** The consumer epoch, incremented by each full redelivery. Messages from earlier epochs are dropped. */

@@ -2,6 +2,7 @@ import { withoutDomain } from "@pulsewire/protocol/internal";
 import { CRASH_TOPIC_PREFIX } from "../../consumer/dead-letter/retry-topics.ts";
 import type { ConsumerSettings } from "../../consumer/options/consumer-options.ts";
 import { fullName, readTopicSelection } from "../../consumer/options/topic-selection.ts";
+import type { Message } from "../../message.ts";
 import { OptionReader } from "../../options/option-reader.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
@@ -20,6 +21,8 @@ export interface HandlingPlan {
   /** Set if handlers settle their messages. They may do so through the consumer, so only the broker can count attempts. */
   readonly isManual?: boolean | undefined;
   readonly isTransactional?: boolean | undefined;
+  /** Set if a caller may be waiting for a reply to some of the messages. */
+  readonly isRequest?: ((message: Message<unknown>) => boolean) | undefined;
   /** Delays of the `retryTopic` mode up to this length pass in process, before the copy is published. */
   readonly maxLocalDelayMs?: number | undefined;
 }

@@ -3,7 +3,9 @@ import type { Rule, RuleContext } from "../rule.ts";
 import { AckTimeouts } from "./ack-timeouts.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 import { CrashGuard } from "./crash-guard.ts";
+import { MixedKeys } from "./mixed-keys.ts";
 import { PrefetchReturn } from "./prefetch-return.ts";
+import { RequestReturn } from "./request-return.ts";
 import { SoloRuns } from "./solo-runs.ts";
 import { WorkSharing } from "./work-sharing.ts";
 
@@ -22,5 +24,7 @@ export function rulesOf(context: RuleContext): Rule[] {
   if (maxCrashes !== undefined) rules.push(new CrashGuard(context, maxCrashes, soloRuns));
   if (shareWork) rules.push(new WorkSharing(context));
   if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
+  if (plan.options.ordering === "key") rules.push(new MixedKeys(context));
+  if (plan.isRequest !== undefined && canReturnPrefetch(plan)) rules.push(new RequestReturn(context, plan.isRequest));
   return rules;
 }
