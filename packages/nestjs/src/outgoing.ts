@@ -13,3 +13,24 @@ export const outgoing: Channel = channel(Symbol.for("pulsewire.nestjs.outgoing")
 export function announce(topic: string, isRequest: boolean): void {
   if (outgoing.hasSubscribers) outgoing.publish({ topic, isRequest } satisfies OutgoingMessage);
 }
+
+/** A request that waits for its replies. */
+export interface OpenRequest {
+  readonly topic: string;
+  readonly proxy: object;
+  /** Called once the request has completed, failed or been cancelled. */
+  readonly onEnd: (() => void)[];
+}
+
+/** Servers with request handlers subscribe to this, to answer their own application during a shutdown. */
+export const openRequests: Channel = channel(Symbol.for("pulsewire.nestjs.openRequests"));
+
+/** Call in the async context of the sender. Returns a function to call when the request ends. */
+export function announceRequest(topic: string, proxy: object): () => void {
+  const request: OpenRequest = { topic, proxy, onEnd: [] };
+  announce(topic, true);
+  openRequests.publish(request);
+  return () => {
+    for (const listener of request.onEnd) listener();
+  };
+}

@@ -19,5 +19,5 @@ it("reports NestJS 10 as unsupported", (test) => {
   const unsupported = /NestJS version is unsupported.*11\.2 or later/u;
   expect(() => new PulsarServer({ client, subscription: "s" })).toThrow(unsupported);
   expect(() => new PulsarClientProxy({ client })).toThrow(unsupported);
-  expect(() => new ServerDrain(new ModulesContainer())).toThrow(unsupported);
+  expect(() => new ServerDrain(new ModulesContainer(), 0)).toThrow(unsupported);
 });

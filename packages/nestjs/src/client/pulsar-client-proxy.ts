@@ -8,7 +8,7 @@ import { connectable, defer, firstValueFrom, Observable, Subject } from "rxjs";
 import { openConnection } from "../connection.ts";
 import { publishEvent, trackEvents } from "../context/handler-transaction.ts";
 import { requireNestMember } from "../nest-version.ts";
-import { announce } from "../outgoing.ts";
+import { announce, announceRequest } from "../outgoing.ts";
 import { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
 import { DeclaringClient } from "../topics/client-topics.ts";
@@ -294,9 +294,12 @@ export class PulsarClientProxy extends ClientProxy {
     const open = this.#opened();
     const { requestTimeoutMs = this.#options.requestTimeoutMs } = toRecord(packet.data).options;
     const request = open.replies.expect(this.#topicOf(packet.pattern), requestTimeoutMs, callback);
-    announce(request.topic, true);
+    const end = announceRequest(request.topic, this);
     void this.#request(open, packet, request);
-    return () => void open.replies.forget(request.id);
+    return () => {
+      open.replies.forget(request.id);
+      end();
+    };
   }
 
   /** Skips a request that ends while connecting. Never rejects: the request's callback gets the error. */

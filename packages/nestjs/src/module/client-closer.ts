@@ -1,5 +1,6 @@
 import type { OnApplicationShutdown } from "@nestjs/common";
 import type { PulsarClient } from "@pulsewire/client";
+import { closeWorkers } from "@pulsewire/client/internal";
 
 /** Closes a client and its resources after the microservices have closed. */
 export class ClientCloser implements OnApplicationShutdown {
@@ -7,6 +8,11 @@ export class ClientCloser implements OnApplicationShutdown {
 
   constructor(client: PulsarClient) {
     this.#client = client;
+  }
+
+  /** Workers must not take new messages while the hooks run. */
+  closeWorkers(): void {
+    void closeWorkers(this.#client);
   }
 
   async onApplicationShutdown(): Promise<void> {

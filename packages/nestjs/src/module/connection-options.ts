@@ -29,6 +29,11 @@ interface ByProvider {
 export type PulsarModuleAsyncOptions = {
   /** Connection name, if the application has several. */
   readonly connection?: string | undefined;
+  /**
+   * Milliseconds to keep serving HTTP after the readiness check starts failing, so that load balancers can react.
+   * Handlers stop taking messages at once. Default 0.
+   */
+  readonly lameDuckMs?: number | undefined;
   /** Modules that export the injected providers. */
   readonly imports?: DynamicModule["imports"];
 } & (ByFactory | ByClass | ByProvider);

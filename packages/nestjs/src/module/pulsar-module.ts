@@ -2,8 +2,9 @@ import type { DynamicModule, FactoryProvider, Provider } from "@nestjs/common";
 import { ModulesContainer } from "@nestjs/core";
 import type { ProducerOptions, PulsarClient, ReaderOptions, TableViewOptions } from "@pulsewire/client";
 import type { PulsarConnection } from "../connection.ts";
+import { OptionReader } from "../option-reader.ts";
 import { PulsarConnectionModule } from "./connection-module.ts";
-import { type ConnectionSource, type PulsarModuleAsyncOptions, sourceOf } from "./connection-options.ts";
+import { type PulsarModuleAsyncOptions, sourceOf } from "./connection-options.ts";
 import { FeatureCloser } from "./feature-closer.ts";
 import { ServerDrain } from "./server-drain.ts";
 import {
@@ -20,6 +21,11 @@ export interface PulsarModuleOptions {
   readonly client: PulsarConnection;
   /** Connection name, if the application has several. */
   readonly connection?: string | undefined;
+  /**
+   * Milliseconds to keep serving HTTP after the readiness check starts failing, so that load balancers can react.
+   * Handlers stop taking messages at once. Default 0.
+   */
+  readonly lameDuckMs?: number | undefined;
 }
 
 /** An injectable producer, reader or table view, identified by its `topic`. */
@@ -38,13 +44,13 @@ export type PulsarFeature =
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
 export class PulsarModule {
   /** Registers a global connection. Import it in the root module, once per connection. */
-  static forRoot({ client, connection }: PulsarModuleOptions): DynamicModule {
-    return root(connection, [], sourceOf({ useFactory: () => client }));
+  static forRoot({ client, connection, lameDuckMs }: PulsarModuleOptions): DynamicModule {
+    return root({ connection, lameDuckMs, useFactory: () => client });
   }
 
   /** Like {@link forRoot}, with options resolved from other providers. */
   static forRootAsync(options: PulsarModuleAsyncOptions): DynamicModule {
-    return root(options.connection, options.imports, sourceOf(options));
+    return root(options);
   }
 
   /** Registers producers, readers and table views for one module. Startup fails if any cannot be created. */
@@ -59,18 +65,17 @@ export class PulsarModule {
   }
 }
 
-function root(
-  connection: string | undefined,
-  imports: DynamicModule["imports"],
-  source: ConnectionSource,
-): DynamicModule {
+function root(options: PulsarModuleAsyncOptions): DynamicModule {
+  const read = new OptionReader("PulsarModule options", { lameDuckMs: options.lameDuckMs });
+  const lameDuckMs = read.int32("lameDuckMs", 0, 0);
+  read.finish();
   return {
     module: PulsarModule,
-    imports: [PulsarConnectionModule.register(connection, imports, source)],
+    imports: [PulsarConnectionModule.register(options.connection, options.imports, sourceOf(options))],
     providers: [
       {
         provide: ServerDrain,
-        useFactory: (modules: ModulesContainer) => new ServerDrain(modules),
+        useFactory: (modules: ModulesContainer) => new ServerDrain(modules, lameDuckMs),
         inject: [ModulesContainer],
       },
     ],

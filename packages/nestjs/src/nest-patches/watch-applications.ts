@@ -1,4 +1,6 @@
+import type { EventEmitter } from "node:events";
 import { type ModulesContainer, NestApplication } from "@nestjs/core";
+import { HttpRequests } from "../module/http-requests.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { StartGate } from "../server/start-gate.ts";
 
@@ -13,6 +15,8 @@ interface Context {
 interface Application extends Context {
   readonly container: { getModules(): ModulesContainer };
   readonly isInitialized: boolean;
+  readonly appOptions?: { readonly forceCloseConnections?: boolean };
+  getHttpServer(): EventEmitter | undefined;
   connectMicroservice: (this: Application, ...args: unknown[]) => Context & { readonly serverInstance?: object };
   startAllMicroservices: () => Promise<unknown>;
 }
@@ -22,7 +26,7 @@ const gates: WeakMap<Application, StartGate> = new WeakMap();
 /**
  * Gives the servers of each hybrid application a {@link StartGate}. Nest has no public hook that shows a transport its
  * application or the end of the start hooks, so this wraps `connectMicroservice` and the methods that run them.
- * Applications without a `PulsarServer` are not affected. Idempotent.
+ * It also tracks the HTTP requests. Applications without a `PulsarServer` are not affected. Idempotent.
  */
 export function watchApplications(): void {
   const prototype = NestApplication.prototype as unknown as Application;
@@ -33,6 +37,9 @@ export function watchApplications(): void {
     const microservice = connectMicroservice.apply(this, args);
     const internals = internalsOf(microservice.serverInstance ?? {});
     if (internals === undefined) return microservice;
+    if (!gates.has(this) && this.appOptions?.forceCloseConnections !== true) {
+      HttpRequests.of(this.container.getModules()).watch(this.getHttpServer());
+    }
     const gate = gates.get(this) ?? createGate(this);
     // With `deferInitialization`, the microservice runs the hooks too.
     watchHooks(microservice, gate);

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { type HandlingPlan, temporarySubscription } from "@pulsewire/client/internal";
 import { isNonPersistent, sharedDeadLetterTopicOf } from "@pulsewire/protocol/internal";
+import { PROPERTIES } from "../wire/properties.ts";
 import { sourceOf } from "../wire/topics-pattern.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
 
@@ -22,6 +23,7 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     deadLetterTopic:
       (deadLetter || undefined)?.topic ?? (isPattern ? undefined : sharedDeadLetterTopicOf(topic, subscription)),
     readsNonPersistent: readsNonPersistent(plan),
+    isRequest: plan.request && (({ properties }) => properties[PROPERTIES.kind] === "req"),
     isManual: options.ackMode === "manual",
     isTransactional: plan.events.some(({ transactional }) => transactional),
   };

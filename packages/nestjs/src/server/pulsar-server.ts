@@ -1,9 +1,8 @@
-import { setMaxListeners } from "node:events";
 import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import type { Metric, MetricSource } from "@pulsewire/client";
 import { handlingMetrics, hintedUnknownOption, RateLimit, StoppingError } from "@pulsewire/client/internal";
-import { formatProblem, monotonicNow, systemClock } from "@pulsewire/protocol/internal";
+import { formatProblem, systemClock } from "@pulsewire/protocol/internal";
 import { type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 import { wrapExceptionFilters } from "../nest-patches/exception-filters.ts";
@@ -27,11 +26,10 @@ import { RequestDeadlines } from "./request-deadlines.ts";
 import { INTERNALS, type ServerInternals, type SetupStep } from "./server-internals.ts";
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
 import { type PulsarServerEvents, ServerReports } from "./server-reports.ts";
+import { ServerShutdown } from "./server-shutdown.ts";
 import type { StartGate } from "./start-gate.ts";
 
 const MAX_REPLY_PRODUCERS = 1000;
-/** Time to send acknowledgements and disconnect, even if handlers have used up `drainTimeoutMs`. */
-const MIN_CLOSE_MS = 1000;
 
 const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.server");
 
@@ -70,11 +68,9 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #controlTopic: ControlTopic;
   readonly #deadlines: RequestDeadlines;
   readonly #stopping: AbortController = new AbortController();
-  readonly #aborted: AbortController = new AbortController();
+  readonly #shutdown: ServerShutdown;
   #gate: StartGate | undefined;
   #isListening = false;
-  #drained: Promise<void> | undefined;
-  #drainDurationMs = 0;
   #closed: Promise<void> | undefined;
 
   /** @throws InvalidConfigurationError listing every invalid option. Handler options are validated in `listen()`. */
@@ -82,8 +78,6 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     super();
     requireNestMember(this, "status");
     wrapExceptionFilters();
-    // Each pending commit adds a listener.
-    setMaxListeners(0, this.#aborted.signal);
     Object.defineProperty(this, BRAND, { value: true });
     const internals: ServerInternals = {
       plan: () => this.#plan(),
@@ -91,10 +85,12 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       waitFor: (gate) => {
         this.#gate = gate;
       },
+      drainWith: (application) => this.#shutdown.drainWith(application),
       whyNotReady: () => this.#whyNotReady(),
     };
     Object.defineProperty(this, INTERNALS, { value: internals });
     this.#options = resolveServerOptions(options);
+    this.#shutdown = new ServerShutdown(this.#consumers, this.logger, this.#options.drainTimeoutMs);
     this.#handlerDefaults = options;
     this.transportId = this.#options.transportId;
     const { declareTopics } = this.#options;
@@ -134,12 +130,11 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   /**
-   * Waits for running handlers, and finishes the producer batches that they have started. After `drainTimeoutMs` they are
-   * aborted and their messages stay in the backlog. Idempotent.
+   * Takes no new messages, and waits for running handlers. Each consumer closes once its own handlers have ended. After
+   * `drainTimeoutMs` they are aborted and their messages stay in the backlog. Idempotent.
    */
   drain(): Promise<void> {
-    this.#drained ??= this.#drain();
-    return this.#drained;
+    return this.#shutdown.drain();
   }
 
   /** Waits up to `drainTimeoutMs` for running handlers, and at most a second longer for the broker. Idempotent. */
@@ -207,7 +202,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     for (const { options } of this.#configured()) {
       const { name } = options;
       if (name === undefined || this.#controls.has(name)) continue;
-      this.#controls.set(name, new HandlerControl(name, options, () => this.#drained !== undefined));
+      this.#controls.set(name, new HandlerControl(name, options, () => this.#shutdown.hasBegun));
     }
     return [...this.#controls.values()];
   }
@@ -221,7 +216,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   #whyNotReady(): string | undefined {
-    if (this.#drained !== undefined) return "the server is shutting down";
+    if (this.#shutdown.hasBegun) return "the server is shutting down";
     if (!this.#isListening) return "the server has not subscribed yet";
     return this.#gate?.isOpen === false ? "the handlers are waiting for the application's start hooks" : undefined;
   }
@@ -238,7 +233,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       onStart: (context, call) => this.onProcessingStartHook(this.transportId ?? PULSAR_TRANSPORT, context, call),
       onEnd: (context) => this.#onProcessingEnd(context),
       logger: this.logger,
-      aborted: this.#aborted.signal,
+      aborted: this.#shutdown.aborted,
       retriesStart: this.#options.startup === "retry",
       signal: this.#stopping.signal,
       onStatusChange: () => this.#updateStatus(),
@@ -250,6 +245,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       this.#consumers.push(consumer);
       this.#gate?.add(consumer);
     }
+    if (!this.#shutdown.hasBegun) this.#shutdown.ownRequests.watch();
     let opening: Promise<void>[] = [];
     try {
       for (const step of this.#setupSteps) await step(plans, this.#stopping.signal);
@@ -278,7 +274,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   #updateStatus(): void {
-    if (!this.#isListening || this.#closed !== undefined) return;
+    if (!this.#isListening || this.#shutdown.hasBegun) return;
     const states = this.consumers.map(({ state }) => state);
     if (states.includes("failed")) this._status$.next("failed");
     else this._status$.next(states.every((state) => state === "ready") ? "connected" : "reconnecting");
@@ -292,34 +288,11 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     }
   }
 
-  async #drain(): Promise<void> {
-    const { drainTimeoutMs } = this.#options;
-    const idle = Promise.all(this.#consumers.map(({ processor }) => processor.drain(drainTimeoutMs)));
-    const startedAtMs = monotonicNow();
-    const isIdle = await resolvesWithin(idle, drainTimeoutMs);
-    this.#drainDurationMs = monotonicNow() - startedAtMs;
-    if (isIdle) return;
-    this.logger.warn?.(`timed out after ${drainTimeoutMs} ms waiting for handlers; their messages will be redelivered`);
-    const reason = new StoppingError("the application is shutting down");
-    this.#aborted.abort(reason);
-    for (const { processor } of this.#consumers) processor.abort(reason);
-  }
-
   async #close(): Promise<void> {
     this.#stopping.abort(new StoppingError("the server is closed"));
     await this.drain();
-    const processors = this.#consumers.map(({ processor }) => processor);
-    const parts = [...processors, this.#replies, this.#deadlines, this.#controlTopic];
-    const timeoutMs = Math.max(MIN_CLOSE_MS, this.#options.drainTimeoutMs - this.#drainDurationMs);
-    const isClosed = await resolvesWithin(Promise.all(parts.map((part) => part.close())), timeoutMs);
+    const isClosed = await this.#shutdown.close([this.#replies, this.#deadlines, this.#controlTopic]);
     if (this.#connection.isOwned) await this.#connection.client.close({ drain: isClosed });
     this._status$.next("closed");
   }
-}
-
-function resolvesWithin(work: Promise<unknown>, timeoutMs: number): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const timer = systemClock.setTimeout(() => resolve(false), timeoutMs, true);
-    work.finally(() => systemClock.clearTimeout(timer)).then(() => resolve(true), reject);
-  });
 }

@@ -7,6 +7,15 @@ export const INTERNALS: unique symbol = Symbol.for("pulsewire.nestjs.server.inte
 /** @param signal aborts when the server closes */
 export type SetupStep = (plans: readonly ConsumerPlan[], signal: AbortSignal) => Promise<void>;
 
+/** An application whose shutdown has begun. */
+export interface ClosingApplication {
+  readonly providers: ReadonlySet<unknown>;
+  /** Resolves once load balancers have had their time to stop sending HTTP requests. */
+  readonly lameDuck: Promise<unknown>;
+  /** Waits for the HTTP requests that are running. */
+  readonly waitForHttp: (timeoutMs: number) => Promise<void>;
+}
+
 /** The parts of a `PulsarServer` that this package's modules use. */
 export interface ServerInternals {
   /** Plans the consumers of the handlers added so far, without connecting. @throws InvalidConfigurationError */
@@ -15,6 +24,8 @@ export interface ServerInternals {
   beforeSubscribe(step: SetupStep): void;
   /** Holds the handlers back while the gate is closed. Call before `listen()`. */
   waitFor(gate: StartGate): void;
+  /** Drains the server, and waits for the application's HTTP requests. An older copy of the package lacks it. */
+  drainWith?(application: ClosingApplication): Promise<void>;
   /** Returns undefined from the end of the start until shutdown begins. */
   whyNotReady(): string | undefined;
 }

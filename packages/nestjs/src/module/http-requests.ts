@@ -1,0 +1,43 @@
+import type { EventEmitter } from "node:events";
+import type { ServerResponse } from "node:http";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ModulesContainer } from "@nestjs/core";
+import { monotonicNow } from "@pulsewire/protocol/internal";
+
+const CHECK_MS = 10;
+
+const byApplication: WeakMap<ModulesContainer, HttpRequests> = new WeakMap();
+
+/** The running HTTP requests of a hybrid application. Nest destroys their providers before it waits for them. */
+export class HttpRequests {
+  readonly #running: Set<ServerResponse> = new Set();
+  #isLeaving = false;
+
+  static of(modules: ModulesContainer): HttpRequests {
+    const requests = byApplication.get(modules) ?? new HttpRequests();
+    byApplication.set(modules, requests);
+    return requests;
+  }
+
+  watch(server: Partial<EventEmitter> | undefined): void {
+    server?.prependListener?.("request", (_request: unknown, response: ServerResponse) => {
+      if (this.#isLeaving) response.shouldKeepAlive = false;
+      this.#running.add(response);
+      response.on("close", () => this.#running.delete(response));
+    });
+  }
+
+  /** Ends each connection after its next response. A busy one would otherwise keep the server open. */
+  endKeepAlive(): void {
+    this.#isLeaving = true;
+    for (const response of this.#running) response.shouldKeepAlive = false;
+  }
+
+  /** Waits until the requests that are running now have begun their responses. A stream may only end in a later hook. */
+  readonly wait = async (timeoutMs: number): Promise<void> => {
+    const deadlineMs = monotonicNow() + timeoutMs;
+    for (const response of [...this.#running]) {
+      while (this.#running.has(response) && !response.headersSent && monotonicNow() < deadlineMs) await sleep(CHECK_MS);
+    }
+  };
+}

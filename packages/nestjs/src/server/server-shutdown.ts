@@ -1,0 +1,90 @@
+import { setMaxListeners } from "node:events";
+import type { LoggerService } from "@nestjs/common";
+import { StoppingError } from "@pulsewire/client/internal";
+import { monotonicNow, systemClock } from "@pulsewire/protocol/internal";
+import type { ManagedConsumer } from "./managed-consumer.ts";
+import { OwnRequests } from "./own-requests.ts";
+import type { ClosingApplication } from "./server-internals.ts";
+
+/** Time to send acknowledgements and disconnect, even if handlers have used up `drainTimeoutMs`. */
+const MIN_CLOSE_MS = 1000;
+
+/** Ends a server's work. All its waits for handlers share one `drainTimeoutMs`. */
+export class ServerShutdown {
+  readonly ownRequests: OwnRequests;
+  readonly #consumers: readonly ManagedConsumer[];
+  readonly #logger: LoggerService;
+  readonly #timeoutMs: number;
+  readonly #aborted: AbortController = new AbortController();
+  #drained: Promise<void> | undefined;
+  #leftMs: number;
+
+  constructor(consumers: readonly ManagedConsumer[], logger: LoggerService, timeoutMs: number) {
+    this.ownRequests = new OwnRequests(consumers, logger, timeoutMs);
+    this.#consumers = consumers;
+    this.#logger = logger;
+    this.#timeoutMs = timeoutMs;
+    this.#leftMs = timeoutMs;
+    // Each pending commit adds a listener.
+    setMaxListeners(0, this.#aborted.signal);
+  }
+
+  get hasBegun(): boolean {
+    return this.#drained !== undefined;
+  }
+
+  /** Aborts when the handlers have run out of time. */
+  get aborted(): AbortSignal {
+    return this.#aborted.signal;
+  }
+
+  drain(): Promise<void> {
+    this.#drained ??= this.#drain();
+    return this.#drained;
+  }
+
+  /** Like {@link drain}, but also waits for the application's HTTP requests, which may call the handlers. */
+  async drainWith({ providers, lameDuck, waitForHttp }: ClosingApplication): Promise<void> {
+    this.ownRequests.providers = providers;
+    await Promise.all([this.drain(), lameDuck.then(() => waitForHttp(this.#timeoutMs))]);
+    await this.#waitForHandlers(this.ownRequests.release());
+  }
+
+  /** Closes the consumers and the given parts. Resolves with false if the broker has not confirmed that in time. */
+  async close(parts: readonly { close(): Promise<void> }[]): Promise<boolean> {
+    await this.#waitForHandlers(this.ownRequests.close());
+    const all = [...this.#all.map(({ processor }) => processor), ...parts];
+    return resolvesWithin(Promise.all(all.map((part) => part.close())), Math.max(MIN_CLOSE_MS, this.#leftMs));
+  }
+
+  get #all(): ManagedConsumer[] {
+    return [...this.#consumers, ...this.ownRequests.standIns];
+  }
+
+  #drain(): Promise<void> {
+    this.ownRequests.startAnswering();
+    const drained = Promise.all(this.#consumers.map((consumer) => consumer.drain(this.#timeoutMs)));
+    return this.#waitForHandlers(drained.then(() => this.ownRequests.release()));
+  }
+
+  async #waitForHandlers(ended: Promise<unknown>): Promise<void> {
+    const deadlineMs = monotonicNow() + this.#leftMs;
+    const hasEnded = await resolvesWithin(ended, this.#leftMs);
+    this.#leftMs = Math.max(0, deadlineMs - monotonicNow());
+    if (hasEnded) return;
+    this.#logger.warn?.(
+      `timed out after ${this.#timeoutMs} ms waiting for handlers; their messages will be redelivered`,
+    );
+    const reason = new StoppingError("the application is shutting down");
+    this.#aborted.abort(reason);
+    void this.ownRequests.close();
+    for (const { processor } of this.#all) processor.abort(reason);
+  }
+}
+
+function resolvesWithin(work: Promise<unknown>, timeoutMs: number): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const timer = systemClock.setTimeout(() => resolve(false), timeoutMs, true);
+    work.finally(() => systemClock.clearTimeout(timer)).then(() => resolve(true), reject);
+  });
+}
