@@ -54,6 +54,8 @@ export interface ClientSettings extends ProxyOptions {
    *
    * As in the Java client, each stage of creating a producer, consumer or reader gets the whole timeout: loading the
    * schema and keys, looking up partitions, and attaching.
+   *
+   * If set, it also replaces the 25 seconds for which a closing worker waits for its handlers.
    */
   readonly operationTimeoutMs?: number | undefined;
   /** Timeout for a lookup, including redirects. Defaults to `operationTimeoutMs`, minimum 1. */

@@ -66,8 +66,8 @@ export interface Worker extends AsyncDisposable {
   statistics(): ConsumerStatistics;
 
   /**
-   * Waits for running handlers, finishes the producer batches that it has started, and disconnects. After `timeoutMs` (by
-   * default the operation timeout), or at once with `drain: false`, it aborts the handlers' signals and leaves their
+   * Waits for running handlers, and disconnects. It also finishes a started batch if the broker would redeliver it whole.
+   * After `timeoutMs` (by default 25 seconds), or at once with `drain: false`, it aborts the handlers' signals and leaves their
    * messages on the subscription. A second call can cut the draining short. Only rejects with InvalidConfigurationError.
    *
    * Called from one of the worker's handlers, it resolves at once, and the worker closes after that handler returns. A

@@ -217,6 +217,21 @@ describe("close()", () => {
     expect(worker.state).toBe("closed");
   });
 
+  it.each([
+    [true, 25_000],
+    [false, 40_000],
+  ])("gives handlers 25 s, unless the operation timeout is set (default: %s)", async (isDefault, timeoutMs) => {
+    const { broker, worker, deliver, advance, contextOf } = await startManual({});
+    Object.assign(broker.context, { isOperationTimeoutDefault: isDefault, operationTimeoutMs: 40_000 });
+    await deliver(single(0, "a"));
+    const closed = worker.close();
+    await advance(timeoutMs - 1);
+    expect(contextOf("a")?.signal.aborted).toBe(false);
+    await advance(2);
+    expect(contextOf("a")?.signal.aborted).toBe(true);
+    await closed;
+  });
+
   it("handles a partial batch and waits for it", async () => {
     const release = new Deferred<void>();
     const { worker, advance, connection } = await start(["a"], {

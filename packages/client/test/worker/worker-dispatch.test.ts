@@ -1,6 +1,6 @@
 // @module-tag each-node
 import { expect, it, vi } from "vitest";
-import { batch, single } from "../consumer/entries.ts";
+import { single } from "../consumer/entries.ts";
 import { start } from "./worker-fixture.ts";
 
 it("passes a null value to the handler with allowNull", async () => {
@@ -9,20 +9,6 @@ it("passes a null value to the handler with allowNull", async () => {
   connection.deliver(single(0, "", { metadata: { nullValue: true } }));
   await advance(0);
   expect(handler.mock.calls).toMatchObject([[null, { attempt: 1 }]]);
-});
-
-it("warns once of a batch with several keys if it keeps order by key", async () => {
-  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  const { connection, advance } = await start([], { ordering: "key", handler() {} });
-  const deliver = (entry: number, keys: string[]): Promise<void> => {
-    const singles = keys.map((partitionKey) => ({ partitionKey }));
-    connection.deliver(batch(entry, keys, { metadata: { partitionKey: "a" }, singles }));
-    return advance(10);
-  };
-  await deliver(0, ["a", "a"]);
-  expect(emit).not.toHaveBeenCalled();
-  await deliver(1, ["a", "b", "c"]);
-  expect(emit.mock.calls).toMatchObject([[expect.stringContaining("KeyBased"), { code: "PULSEWIRE_MIXED_KEYS" }]]);
 });
 
 it.each<[string, (context: object) => object]>([

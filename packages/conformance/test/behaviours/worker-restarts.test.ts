@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
-import { onProfile } from "../../src/suite/on-each-broker.ts";
+import { onEachBroker, onProfile } from "../../src/suite/on-each-broker.ts";
 import { type Handler, instances, SOON, send, untilHandled } from "./worker-instances.ts";
 
 function fail(): never {
@@ -95,3 +95,45 @@ for (const profile of ["defaults", "transactions"] as const) {
     }
   });
 }
+
+onEachBroker(
+  "with batch index acknowledgement",
+  (behaviour) => {
+    for (const [name, start] of Object.entries(instances)) {
+      for (const ordering of ["none", "key", "topic"] as const) {
+        behaviour(`${name} stops within a batch, and nothing repeats (ordering: ${ordering})`, async (context) => {
+          const [calls, release] = [[] as string[], new Deferred<void>()];
+          const handler: Handler = (value) => calls.push(value) === 2 && release.promise;
+          const first = await start(context, { ordering }, handler);
+          await send(context, ["a1", "a2", "a3", "a4"], ["a5"]);
+          await expect.poll(() => calls, SOON).toHaveLength(2);
+          const closed = first.close();
+          release.resolve();
+          await closed;
+          expect(calls).toEqual(["a1", "a2"]);
+          await start(context, { ordering }, handler);
+          await untilHandled(context);
+          expect(calls).toEqual(["a1", "a2", "a3", "a4", "a5"]);
+        });
+      }
+    }
+
+    behaviour("a closing client's idle worker leaves while another worker is busy", async (context) => {
+      const [client, started, release] = [context.connect(), new Deferred<void>(), new Deferred<void>()];
+      const { topic } = context;
+      const handler = (): Promise<void> => {
+        started.resolve();
+        return release.promise;
+      };
+      const busy = await client.createWorker({ topic, subscription: "busy", handler });
+      const idle = await client.createWorker({ topic, subscription: "idle", handler() {} });
+      await send(context, ["a"]);
+      await started.promise;
+      const closed = client.close();
+      await expect.poll(() => [idle.state, busy.state], SOON).toEqual(["closed", "closing"]);
+      release.resolve();
+      await closed;
+    });
+  },
+  { tags: () => ["long"] },
+);
