@@ -49,6 +49,11 @@ export class ProducerPools {
     return new Publisher(own, this.#options.sendTimeoutMs);
   }
 
+  /** Waits for the producers that are being created. Never rejects. */
+  async whenCreated(): Promise<void> {
+    await Promise.all(this.#pools.map((pool) => pool.whenCreated()));
+  }
+
   /** Closes all producers, flushing until the signal aborts. */
   async close(signal: AbortSignal): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.close(signal)));

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import type { Producer } from "@pulsewire/client";
 import { tooMany } from "../http/problem-of.ts";
 
@@ -44,6 +45,13 @@ export class RouteProducer<T> {
     return this.#creating.finally(() => {
       this.#waiting -= 1;
     });
+  }
+
+  /** Resolves once the waiting requests have sent their messages or failed. */
+  async whenCreated(): Promise<void> {
+    if (this.#waiting === 0) return;
+    await this.#creating.catch(() => {});
+    await setImmediate();
   }
 
   /** Waits for the producer and closes it, flushing until the signal aborts. Never rejects. */

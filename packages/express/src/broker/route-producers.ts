@@ -1,4 +1,5 @@
 import type { Producer, ProducerOptions, ProducerState } from "@pulsewire/client";
+import { batchByKeyInOrder } from "@pulsewire/client/internal";
 import { tooMany, unavailable } from "../http/problem-of.ts";
 import type { Availability } from "./availability.ts";
 import { RouteProducer } from "./route-producer.ts";
@@ -66,6 +67,11 @@ export class RouteProducers<T = Uint8Array> {
     return known.get();
   }
 
+  /** Waits for the producers that are being created. Never rejects. */
+  async whenCreated(): Promise<void> {
+    await Promise.all([...this.#producers.values()].map((producer) => producer.whenCreated()));
+  }
+
   /** Closes all producers, flushing until the signal aborts. */
   async close(signal: AbortSignal): Promise<void> {
     const producers = [...this.#producers.values()];
@@ -76,6 +82,8 @@ export class RouteProducers<T = Uint8Array> {
   #add(topic: string): RouteProducer<T> {
     if (this.#producers.size >= this.#options.maxTopics) this.#evictIdle();
     const options = { ...this.#options.producer, topic };
+    // Key_Shared routes a batch by one key. "KeyBased" would also separate the keys, but changes the order across them.
+    if (options.batchingType === undefined) options.batcher ??= batchByKeyInOrder();
     const creating = this.#availability.attach((signal) => this.#create(options, signal));
     const producer = new RouteProducer(creating, options.maxPendingMessages);
     this.#producers.set(topic, producer);
