@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type ClientSettings, type Logger, PulsarClient } from "@pulsewire/client";
-import { adaptPino } from "@pulsewire/client/internal";
+import { adaptPino, closeWorkers } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
 import { safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import type { ErrorRequestHandler, RequestHandler } from "express";
@@ -17,8 +17,9 @@ import type { PublishOptions } from "./publish/publish-options.ts";
 import { createPublishRoute } from "./publish/publish-route.ts";
 import type { PullOptions } from "./pull/pull-options.ts";
 import { createPullRoute } from "./pull/pull-route.ts";
-import { type GracefulShutdownOptions, type HttpServer, prepareShutdown } from "./shutdown/graceful-shutdown.ts";
+import { type GracefulShutdownOptions, prepareShutdown } from "./shutdown/graceful-shutdown.ts";
 import { Lifecycle } from "./shutdown/lifecycle.ts";
+import type { HttpServer } from "./shutdown/server-connections.ts";
 import {
   resolveSharedSseOptions,
   resolveSseOptions,
@@ -35,11 +36,12 @@ export interface ExpressPulsarOptions {
   readonly serviceUrl?: string | undefined;
   /** Additional options for the client created from `serviceUrl`, such as authentication and TLS. */
   readonly clientOptions?: ClientSettings | undefined;
-  /** An existing client to use. You are responsible for closing it. */
+  /** An existing client to use. You are responsible for closing it and its workers. */
   readonly client?: PulsarClient | undefined;
   /**
    * Producer options for all routes. The client's defaults apply, except `maxPendingMessages` (1000, responds with 429
-   * when exceeded) and `sendTimeoutMs` (10 000, responds with 504).
+   * when exceeded) and `sendTimeoutMs` (10 000, responds with 504). Unless you set `batchingType` or `batcher`, a batch
+   * holds only consecutive messages with the same key.
    */
   readonly producer?: RouteProducerOptions | undefined;
   /**
@@ -111,10 +113,11 @@ export interface ExpressPulsar extends AsyncDisposable {
   /** Sends client and `request.pulsar` errors as JSON with the matching status. Other errors go to `next`. */
   errorHandler(): ErrorRequestHandler;
   /**
-   * Returns a function that shuts the server down gracefully.
+   * Shuts the server down gracefully on SIGTERM or SIGINT, and returns a function that does the same.
    *
-   * Readiness fails first. After `lameDuckMs`, the server stops accepting connections and waits for running requests.
-   * The client then flushes pending messages and closes. Further signals are ignored meanwhile.
+   * Readiness fails first, and workers and pull routes take no more messages. After `lameDuckMs`, the server stops
+   * accepting connections and finishes the requests that have reached it. The client then flushes pending messages and
+   * closes. A client that you supplied stays open, as do its workers.
    *
    * Connections that other code has upgraded are destroyed at `timeoutMs`, so close them first.
    *
@@ -174,7 +177,9 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   const close = async (timeoutMs: number): Promise<void> => {
     const { signal } = forceClose;
     const expired = once(signal, "abort");
-    await Promise.race([lifecycle.end(timeoutMs), expired]);
+    await Promise.race([lifecycle.close(timeoutMs), expired]);
+    // A route with `wait: "none"` has already answered for the messages that wait for their producer.
+    await Promise.race([producers.whenCreated(), expired]);
     if (ownsClient) await client.close({ signal });
     else await Promise.race([producers.close(signal), expired]);
     availability.close();
@@ -214,7 +219,13 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     liveness: () => createLiveness(health),
     readiness: (given = {}) => createReadiness(given, health),
     errorHandler: createErrorHandler,
-    gracefulShutdown: (server, given = {}) => prepareShutdown(server, given, { lifecycle, logger, close: closeOnce }),
+    gracefulShutdown: (server, given = {}) =>
+      prepareShutdown(server, given, {
+        lifecycle,
+        logger,
+        closeWorkers: async (timeoutMs) => (ownsClient ? closeWorkers(client, timeoutMs) : undefined),
+        close: closeOnce,
+      }),
     close: ({ timeoutMs } = {}) => closeOnce(timeoutMs),
     [Symbol.asyncDispose]: () => closeOnce(),
   };

@@ -19,7 +19,8 @@ export type { Validate, ValidationIssue, ValidationResult, Validator } from "./p
 export type { PullOptions, PullSubscription } from "./pull/pull-options.ts";
 export type { RequestPulsar } from "./request-pulsar.ts";
 // Shutdown
-export type { GracefulShutdownOptions, HttpServer } from "./shutdown/graceful-shutdown.ts";
+export type { GracefulShutdownOptions } from "./shutdown/graceful-shutdown.ts";
+export type { HttpServer } from "./shutdown/server-connections.ts";
 // Streams
 export type { SharedSseOptions, SseOptions } from "./sse/sse-options.ts";
 export type { ExpressGateway, WebSocketOptions } from "./websocket/express-gateway.ts";

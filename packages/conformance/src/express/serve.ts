@@ -22,7 +22,12 @@ export async function serve(
   build(app, pulsar, server);
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  context.onEnd(pulsar.gracefulShutdown(server, { signals: [] }));
+  const shutdown = pulsar.gracefulShutdown(server, { signals: [] });
+  context.onEnd(() => {
+    // Saves the wait for another request on these connections.
+    server.closeIdleConnections();
+    return shutdown();
+  });
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 

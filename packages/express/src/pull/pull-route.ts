@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import { requireAllowed } from "../http/authorization.ts";
@@ -23,6 +24,8 @@ export interface PullParts extends Omit<PulledSubscriptionParts, "options"> {
 }
 
 const MAX_MESSAGES = 100;
+/** Keeps a long-polling caller out of a busy loop while a load balancer still sends it to a leaving server. */
+const LEAVING_WAIT_MS = 100;
 
 /**
  * Serves `POST /SUBSCRIPTION`, `/ack`, `/nack` and `/modifyAckDeadline` under `app.use("/pull", ...)`.
@@ -46,7 +49,7 @@ class PullRoute {
   readonly #acknowledgements: PendingRequests;
   readonly #subscriptions: ReadonlyMap<string, PulledSubscription>;
   readonly #leases: Leases = new Leases();
-  /** Aborted on shutdown, which completes long polls with an empty result. */
+  /** Aborted when the shutdown begins, which completes pulls with an empty result. */
   readonly #ending: AbortController = new AbortController();
 
   constructor(options: ResolvedPullOptions, { lifecycle, callbacks, pulls, acknowledgements, ...parts }: PullParts) {
@@ -59,7 +62,7 @@ class PullRoute {
       ([name, subscription]) => [name, new PulledSubscription(subscription, { ...parts, options })] as const,
     );
     this.#subscriptions = new Map(subscriptions);
-    lifecycle.add({ end: () => this.#end() });
+    lifecycle.add({ leave: () => this.#leave(), close: () => this.#close() });
   }
 
   async serve(request: Request, response: Response): Promise<void> {
@@ -83,6 +86,7 @@ class PullRoute {
     const { ackDeadlineMs, maxWaitMs } = this.#options;
     const max = numberOf(request.query["max"], "max", { fallback: 10, from: 1, to: MAX_MESSAGES });
     const waitMs = numberOf(request.query["waitMs"], "waitMs", { fallback: 0, from: 0, to: maxWaitMs });
+    if (this.#lifecycle.phase === "leaving") await sleep(Math.min(waitMs, LEAVING_WAIT_MS));
     const gone = new AbortController();
     whenClosed(response, () => gone.abort());
     const pulled = new PullResponse(response, max, gone.signal);
@@ -147,8 +151,12 @@ class PullRoute {
     response.json({ expired: this.#leases.extend(ackIds, deadlineMs) });
   }
 
-  async #end(): Promise<void> {
+  #leave(): void {
     this.#ending.abort();
+    for (const subscription of this.#subscriptions.values()) subscription.leave();
+  }
+
+  async #close(): Promise<void> {
     this.#leases.clear();
     await Promise.all([...this.#subscriptions.values()].map((subscription) => subscription.close()));
   }

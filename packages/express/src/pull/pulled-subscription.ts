@@ -23,10 +23,12 @@ export class PulledSubscription {
   readonly allowed: PullSubscription;
   readonly #parts: PulledSubscriptionParts;
   #consumer: Promise<Consumer<Uint8Array>> | undefined;
+  #closing: Promise<void> | undefined;
   #idle: NodeJS.Timeout | undefined;
   /** Pulls receive one at a time, in order. Otherwise every long poll would get a message, whatever the limits. */
   readonly #waiting: Set<() => void> = new Set();
   #isReceiving = false;
+  #isLeaving = false;
   #pulling = 0;
   #unacknowledged = 0;
 
@@ -80,12 +82,19 @@ export class PulledSubscription {
     this.#scheduleIdleClose();
   }
 
+  /** Closes the consumer as soon as every pulled message is settled. */
+  leave(): void {
+    this.#isLeaving = true;
+    this.#scheduleIdleClose();
+  }
+
   /** Closes the consumer. Never rejects. */
   async close(): Promise<void> {
     clearTimeout(this.#idle);
     const consumer = this.#consumer;
     this.#consumer = undefined;
-    await consumer?.then((opened) => opened.close()).catch(() => {});
+    if (consumer !== undefined) this.#closing = consumer.then((opened) => opened.close()).catch(() => {});
+    await this.#closing;
   }
 
   get #hasRoom(): boolean {
@@ -159,7 +168,7 @@ export class PulledSubscription {
   #scheduleIdleClose(): void {
     clearTimeout(this.#idle);
     if (this.#pulling > 0 || this.#unacknowledged > 0 || this.#consumer === undefined) return;
-    this.#idle = setTimeout(() => void this.close(), this.#parts.options.idleMs).unref();
+    this.#idle = setTimeout(() => void this.close(), this.#isLeaving ? 0 : this.#parts.options.idleMs).unref();
   }
 }
 

@@ -1,37 +1,72 @@
 import { shuttingDown } from "../http/problem-of.ts";
 
-/** A long-lived resource, such as a stream, long poll or gateway. */
+/** A long-lived resource, such as a stream, pull route or gateway. No method throws or rejects. */
 export interface Resource {
-  /** Closes gracefully. Never rejects. */
-  end(timeoutMs: number): Promise<void>;
+  /** Called when the shutdown begins. */
+  leave?(): void;
+  /** Called when the server stops accepting connections. Ends whatever would keep one open. */
+  end?(timeoutMs: number): Promise<void>;
+  /** Called when requests are no longer served. */
+  close?(): Promise<void>;
 }
 
-/** `leaving`: still serving, but the readiness probe fails. `closing`: new requests are rejected. */
+/** `leaving`: still serving, but the readiness probe fails. `closing`: streams end, and the last requests finish. */
 export type LifecyclePhase = "open" | "leaving" | "closing";
 
 /** Tracks the shutdown phase and the resources to close. */
 export class Lifecycle {
   readonly #resources: Set<Resource> = new Set();
+  readonly #drains: Promise<unknown>[] = [];
   #phase: LifecyclePhase = "open";
   #ending: Promise<unknown> | undefined;
+  #closing: Promise<unknown> | undefined;
 
   get phase(): LifecyclePhase {
     return this.#phase;
   }
 
   leave(): void {
-    if (this.#phase === "open") this.#phase = "leaving";
+    if (this.#phase !== "open") return;
+    this.#phase = "leaving";
+    for (const resource of this.#resources) resource.leave?.();
   }
 
-  /** Rejects new requests and closes long-lived resources. In-flight requests continue. Idempotent. */
-  end(timeoutMs: number): Promise<unknown> {
+  /** Ends streams and sessions, and rejects new ones. Other requests are still served. Idempotent. */
+  endStreams(timeoutMs: number): void {
+    this.leave();
     this.#phase = "closing";
-    this.#ending ??= Promise.all([...this.#resources].map((resource) => resource.end(timeoutMs)));
-    return this.#ending;
+    this.#ending ??= Promise.all([...this.#resources].map((resource) => resource.end?.(timeoutMs)));
   }
 
-  /** Call only when a request arrives. @throws HttpProblem 503 in the `closing` phase */
+  /** Waits for a server's last work and, until the timeout, for that of other servers, which need the same client. */
+  async drain(work: Promise<unknown>, timeoutMs: number): Promise<void> {
+    let timer: NodeJS.Timeout | undefined;
+    const expired = new Promise((resolve) => {
+      timer = setTimeout(resolve, timeoutMs);
+    });
+    this.#drains.push(work);
+    try {
+      await work;
+      await Promise.race([Promise.allSettled(this.#drains), expired]);
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** Rejects new requests and closes all resources. In-flight requests continue. Idempotent. */
+  close(timeoutMs: number): Promise<unknown> {
+    this.endStreams(timeoutMs);
+    this.#closing ??= Promise.all([this.#ending, ...[...this.#resources].map((resource) => resource.close?.())]);
+    return this.#closing;
+  }
+
+  /** Call only when a request reaches its route. @throws HttpProblem 503 after `close()` */
   requireOpen(): void {
+    if (this.#closing !== undefined) throw shuttingDown();
+  }
+
+  /** @throws HttpProblem 503 after `endStreams()` */
+  requireStreaming(): void {
     if (this.#phase === "closing") throw shuttingDown();
   }
 

@@ -67,7 +67,7 @@ class SseRoute {
   }
 
   async serve(request: Request, response: Response): Promise<void> {
-    this.#parts.lifecycle.requireOpen();
+    this.#parts.lifecycle.requireStreaming();
     if (this.#connections >= this.#options.maxConnections) throw tooMany(503, "Too many open streams.");
     this.#connections += 1;
     const ending = new AbortController();
@@ -78,7 +78,7 @@ class SseRoute {
       await this.#stream(request, response, ending);
     } catch (error) {
       if (error !== ENDING) throw error;
-      if (!response.headersSent) this.#parts.lifecycle.requireOpen();
+      if (!response.headersSent) this.#parts.lifecycle.requireStreaming();
     } finally {
       unregister();
       this.#connections -= 1;

@@ -76,6 +76,13 @@ it("publishes, streams and shuts down gracefully over HTTP/2", async () => {
   await vi.waitFor(() => expect(broker.topics.get(topic).consumers).toHaveLength(1), 30_000);
 
   const ended = once(news.stream, "end");
-  await Promise.all([shutdown(), ended]);
+  const uploading = session.request(json);
+  uploading.write("[9");
+  await once(server, "request");
+  const done = shutdown();
+  await Promise.all([ended, once(session, "goaway")]);
+  const [answer] = (await once(uploading.end("]").resume(), "response")) as [IncomingHttpHeaders];
+  expect(answer[":status"]).toBe(202);
+  await done;
   expect(pulsar.client.state).toBe("closed");
 });

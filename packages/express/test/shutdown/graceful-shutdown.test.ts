@@ -28,7 +28,8 @@ it("finishes in-flight requests, rejects new ones and closes everything", async 
   const done = shutdown();
   expect(shutdown()).toBe(done);
   expect(await read(await fetch(`${url}/readyz`))).toMatchObject({ status: 503, body: { phase: "leaving" } });
-  expect((await fetch(`${url}/livez`)).status).toBe(200);
+  const live = await fetch(`${url}/livez`);
+  expect([live.status, live.headers.get("connection")]).toEqual([200, "close"]);
   expect((await inFlight).status).toBe(202);
   await done;
   expect(pulsar.client.state).toBe("closed");
