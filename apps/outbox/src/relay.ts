@@ -7,9 +7,10 @@ import { type Order, ordersTopic } from "./order.ts";
 /** Publishes the oldest rows that no other relay holds, and returns their count. A rollback restores them. */
 async function publishRows(sql: PoolClient, producer: Producer<Order>): Promise<number> {
   const { rows } = await sql.query<{ id: string; event: Order }>(`
-    WITH batch AS (SELECT position FROM outbox ORDER BY position LIMIT 100 FOR UPDATE SKIP LOCKED)
-    DELETE FROM outbox USING batch WHERE outbox.position = batch.position RETURNING id, event`);
-  await Promise.all(rows.map((row) => producer.send({ value: row.event, idempotencyKey: row.id })));
+    WITH batch AS (SELECT position FROM outbox ORDER BY position LIMIT 100 FOR UPDATE SKIP LOCKED),
+      deleted AS (DELETE FROM outbox USING batch WHERE outbox.position = batch.position RETURNING outbox.*)
+    SELECT id, event FROM deleted ORDER BY position`);
+  await Promise.all(rows.map((row) => producer.send({ value: row.event, key: row.event.id, idempotencyKey: row.id })));
   return rows.length;
 }
 
@@ -21,6 +22,8 @@ export function startRelay(pool: Pool, client: PulsarClient): () => Promise<void
     const producer = await client.createProducer({
       topic: ordersTopic,
       schema: Schema.json<Order>(),
+      // The broker routes a batch by one key, so `ordering: "key"` needs a batch for each.
+      batchingType: "KeyBased",
       sendTimeoutMs: 10_000,
       // A topic without a subscription may discard its messages, and billing may not have started yet.
       initialSubscriptionName: "billing",
