@@ -55,7 +55,8 @@ export function prepareShutdown(
     const endsAt = performance.now() + timeoutMs;
     const left = (): number => Math.max(1, Math.floor(endsAt - performance.now()));
     const closeServer = async (): Promise<void> => {
-      connections.stopKeepAlive();
+      // Without the delay, callers would reconnect just as the listener closes, and be reset.
+      if (lameDuckMs > 0) connections.stopKeepAlive();
       await sleep(Math.min(lameDuckMs, timeoutMs));
       lifecycle.endStreams(left());
       await connections.close(left());

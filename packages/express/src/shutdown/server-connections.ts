@@ -54,6 +54,7 @@ export class ServerConnections {
     const inTransitMs = Math.min(IN_TRANSIT_MS, timeoutMs / 4);
     const endsAt = performance.now() + timeoutMs;
     await this.#acceptBacklog(inTransitMs);
+    this.stopKeepAlive();
     // Timers run before sockets are read, when a connection with an unread request still looks idle.
     const sweep = setInterval(() => setImmediate(() => this.#closeIdle(inTransitMs)), SWEEP_MS);
     const forceClose = setTimeout(() => this.#destroy(), Math.max(1, endsAt - performance.now()));
