@@ -52,12 +52,15 @@ export async function measure(
   return results;
 }
 
-/** Renders medians as a Markdown table. Ratios to the hand-written route are computed per round to cancel out noise. */
+/**
+ * Renders medians as a Markdown table. Ratios to the hand-written route, or else the last, are computed per round to
+ * cancel out noise.
+ */
 export function render(results: ReadonlyMap<Route, readonly Round[]>): string {
-  const byHand = results.get("by-hand") ?? [];
+  const baseline = results.get("by-hand") ?? [...results.values()].at(-1) ?? [];
   const rows = Array.from(results, ([route, rounds]) => {
     const ratio = (figure: keyof Round): number =>
-      median(rounds.map((round, index) => round[figure] / (byHand[index]?.[figure] ?? Number.NaN)));
+      median(rounds.map((round, index) => round[figure] / (baseline[index]?.[figure] ?? Number.NaN)));
     const cells = [
       (median(rounds.map(({ requestsPerSecond }) => requestsPerSecond)) / 1000).toFixed(1),
       ratio("requestsPerSecond").toFixed(2),

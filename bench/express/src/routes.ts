@@ -3,7 +3,7 @@ import { createPulsar } from "@pulsewire/express";
 import express, { type Express } from "express";
 
 /** Each route runs in its own process. */
-export const ROUTES = ["publish", "by-hand", "middleware", "nothing"] as const;
+export const ROUTES = ["publish", "by-hand", "middleware", "nothing", "keys", "mixed-keys"] as const;
 export type Route = (typeof ROUTES)[number];
 
 const TOPIC = "persistent://public/default/bench-express";
@@ -14,6 +14,13 @@ export async function createApp(route: Route, serviceUrl: string): Promise<Expre
   switch (route) {
     case "publish": {
       app.post("/", express.json(), createPulsar({ serviceUrl }).publish({ topic: TOPIC }));
+      return app;
+    }
+    case "keys":
+    case "mixed-keys": {
+      const pulsar = createPulsar({ serviceUrl, producer: route === "keys" ? {} : { batchingType: "Default" } });
+      let count = 0;
+      app.post("/", express.json(), pulsar.publish({ topic: TOPIC, key: () => String(count++ % 1000) }));
       return app;
     }
     case "by-hand": {
