@@ -108,7 +108,7 @@ it("answers the next request of a connection that was just used", async () => {
   await done;
 });
 
-it("finishes a response that the caller is still downloading", async () => {
+it("finishes a response that the caller is still downloading", { tags: "long" }, async () => {
   const advance = freezeTime();
   const { app, server, shutdown } = await start();
   const body = Buffer.alloc(16 * 1024 * 1024);
