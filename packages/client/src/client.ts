@@ -49,6 +49,7 @@ import { withConflictingVersion } from "./schema/conflicting-version.ts";
 import type { Schema, SchemaInput } from "./schema/schema.ts";
 import { PeriodicCheck } from "./session/periodic-check.ts";
 import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
+import { RETRIED_REFUSALS, RetriedRefusals } from "./session/retried-refusals.ts";
 import type { ConsumerStatistics } from "./statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "./statistics/producer-statistics.ts";
 import { fetchLayout } from "./topics/layout-watch.ts";
@@ -198,6 +199,7 @@ export class PulsarClient {
       random,
       logger,
       backoff,
+      refusals: new RetriedRefusals(),
       reconnectLimiter: createReconnectLimiter(clock),
       operationTimeoutMs,
       isOperationTimeoutDefault: options.operationTimeoutMs === undefined,
@@ -215,6 +217,7 @@ export class PulsarClient {
       value: (timeoutMs?: number) => Promise.all([...this.#workers].map((worker) => worker.stopListener?.(timeoutMs))),
     });
     this.#transactions = new Transactions(this.#context);
+    Object.defineProperty(this, RETRIED_REFUSALS, { value: this.#context.refusals });
     this.#statisticsReports = new PeriodicCheck({
       clock,
       intervalMs: statsIntervalMs,

@@ -1,6 +1,7 @@
 import type { BackoffOptions, Clock, Logger, Random } from "@pulsewire/protocol/internal";
 import type { LookupService, TopicConnector } from "../lookup/lookup-service.ts";
 import type { CallOptions } from "../options/call-options.ts";
+import type { RetriedRefusals } from "../session/retried-refusals.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import type { Limiter } from "../util/limiter.ts";
@@ -16,6 +17,7 @@ export interface ClientContext {
   readonly random: Random;
   readonly logger: Logger;
   readonly backoff: BackoffOptions;
+  readonly refusals?: RetriedRefusals;
   /** Rate-limits reconnect attempts across the client. */
   readonly reconnectLimiter: RateLimiter;
   readonly operationTimeoutMs: number;

@@ -41,7 +41,7 @@ export function createMessageRouter<T>(
   const start = Math.floor(random() * partitions);
   const keyless = options.messageRoutingMode === "SinglePartition" ? () => start : roundRobin(options, clock, start);
   return (message, { numPartitions }) => {
-    const { key } = message;
+    const key = message.key ?? (options.routesByOrderingKey ? message.orderingKey : undefined);
     if (typeof key === "string") return hash(key) % numPartitions;
     if (key instanceof Uint8Array) return hash(Buffer.from(key).toString("base64")) % numPartitions;
     return keyless(numPartitions);

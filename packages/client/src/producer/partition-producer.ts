@@ -217,7 +217,9 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
 
   #onSendTimeout(): void {
     const message = `timed out after ${this.#settings.options.sendTimeoutMs} ms waiting for a send receipt`;
-    const error = new TimeoutError(message, { topic: this.topic, producerName: this.name });
+    const cause = this.#session.state === "ready" ? undefined : this.#settings.context.refusals?.find(this.topic);
+    const explained = cause === undefined ? message : `${message}: ${cause.message}`;
+    const error = new TimeoutError(explained, { topic: this.topic, producerName: this.name, cause });
     this.#settings.onQueueFailed(error);
     this.#pipeline.onTimeout(error);
     this.#transactionalSends?.rejectAll(error);

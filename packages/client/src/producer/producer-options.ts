@@ -21,6 +21,9 @@ import { INT64_MAX } from "./sequence-ids.ts";
  */
 export const CPP_BATCHING: unique symbol = Symbol.for("pulsewire.usesCppBatching");
 
+/** An internal option: a message with only an ordering key is routed by that key, which the Java client ignores. */
+export const ROUTES_BY_ORDERING_KEY: unique symbol = Symbol.for("pulsewire.routesByOrderingKey");
+
 /** How a producer shares its topic with others. */
 export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 
@@ -178,6 +181,7 @@ export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDef
   readonly hasDefaultDelay: boolean;
   readonly memoryAccount?: MemoryAccount | undefined;
   readonly usesCppBatching: boolean;
+  readonly routesByOrderingKey?: boolean | undefined;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
   /** Returns the schema to attach with if the topic rejects `schema`. Every message must then set its own. */
@@ -242,6 +246,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     }),
     hasDefaultDelay: !reader.has("batchingMaxPublishDelayMs"),
     usesCppBatching: CPP_BATCHING in options,
+    routesByOrderingKey: ROUTES_BY_ORDERING_KEY in options || undefined,
     memoryAccount: memoryAccountOf(options),
     maxPendingMessages,
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),

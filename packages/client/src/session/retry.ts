@@ -12,6 +12,7 @@ export interface RetryOptions {
   readonly signal?: AbortSignal | undefined;
   /** Never abandons an attempt, because its outcome matters. Each one must then end at the timeout and on abort. */
   readonly awaitsAttempts?: boolean;
+  readonly onRetry?: (error: unknown) => void;
 }
 
 /**
@@ -34,6 +35,7 @@ export async function retry<T>(attempt: () => Promise<T>, options: RetryOptions)
       if (isFinal(error, true)) throw error;
       const remainingMs = deadline - clock.monotonicNow();
       if (remainingMs < options.backoff.initialMs) throw error;
+      options.onRetry?.(error);
       const { maxMs, unreachableMaxMs } = options.backoff;
       const delayMs = delays.next(isUnreachable(error) ? Math.min(unreachableMaxMs, maxMs) : maxMs);
       // Like a session, shorten the delay so that some attempts fall close to the deadline.

@@ -9,7 +9,7 @@ import type { Attachment, Redirect, SessionKind } from "./session-types.ts";
 export interface SessionOptions
   extends Pick<
     ClientContext,
-    "connector" | "clock" | "random" | "logger" | "backoff" | "reconnectLimiter" | "operationTimeoutMs"
+    "connector" | "clock" | "random" | "logger" | "backoff" | "reconnectLimiter" | "operationTimeoutMs" | "refusals"
   > {
   readonly kind: SessionKind;
   readonly topic: string;
@@ -389,6 +389,7 @@ export class Session {
       delayMs = Math.min(delayMs, Math.ceil(remainingMs / 2));
     }
     const { topic, kind, logger } = this.#options;
+    this.#options.refusals?.record(this, topic, error);
     // An error such as a revoked permission may need an operator.
     const level = error.retryable ? "info" : "warn";
     logger[level]("failed to attach, retrying", { topic, kind, delayMs, code: error.code, error: error.message });
@@ -423,6 +424,7 @@ export class Session {
     const previous = this.#state;
     const { clock } = this.#options;
     this.#state = next;
+    if (!("attempt" in next)) this.#options.refusals?.clear(this);
     if (previous.kind === "connecting" || previous.kind === "reconnecting") {
       const { attempt } = previous;
       clock.clearTimeout(attempt?.timer);

@@ -34,7 +34,9 @@ export function parseTopic(topic: string): TopicName {
 export function countPartitions(topic: string, context: ClientContext, options: PartitionsOptions): Promise<number> {
   const { lookup, backoff, clock, random, operationTimeoutMs: timeoutMs } = context;
   const { signal } = options;
-  return retry(() => lookup.partitions(topic, options), { timeoutMs, backoff, clock, random, signal });
+  const onRetry = (error: unknown): void => context.refusals?.record(onRetry, topic, error);
+  const count = retry(() => lookup.partitions(topic, options), { timeoutMs, backoff, clock, random, signal, onRetry });
+  return count.finally(() => context.refusals?.clear(onRetry));
 }
 
 /** Lists a topic's partitions. Retries like {@link countPartitions}. */

@@ -372,7 +372,7 @@ export class PulsarClientProxy extends ClientProxy {
     const attacher = declaring?.attacher ?? client;
     const producers = new Producers(attacher, maxProducers, settingsOf);
     const events = new EventPublisher(producers, settingsOf);
-    const replies = new ReplyConsumer(attacher, replyTopicOf(this.#options, client));
+    const replies = new ReplyConsumer(attacher, replyTopicOf(this.#options, client), client);
     // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
     if (replyTopic !== undefined) {
       replies.open().catch((error: unknown) => {

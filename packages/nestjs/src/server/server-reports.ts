@@ -115,7 +115,8 @@ export class ServerReports implements HandlingReports {
   }
 
   onCancellationUnavailable(topic: string, error: unknown): void {
-    const advice = "create it as a partitioned topic and grant access to it, or some abandoned reply streams never end";
+    const advice =
+      "check the brokers' enableNonPersistentTopics, create it as a partitioned topic and grant access to it, or some abandoned reply streams never end";
     this.#logger.warn?.(`the control topic ${topic} is unavailable; ${advice}: ${reasonOf(error)}`);
   }
 

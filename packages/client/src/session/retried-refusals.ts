@@ -1,0 +1,32 @@
+import { PulsarError } from "../errors.ts";
+
+/** A registered symbol, because the client may come from another copy of this package. */
+export const RETRIED_REFUSALS: unique symbol = Symbol.for("pulsewire.retriedRefusals");
+
+/** The brokers' errors that a client is still retrying, such as a full backlog. They explain timeouts. */
+export class RetriedRefusals {
+  readonly #byOwner: Map<object, { readonly topic: string; readonly error: PulsarError }> = new Map();
+
+  /** Records the latest failure of a session or lookup. Call {@link clear} once it stops retrying. */
+  record(owner: object, topic: string, error: unknown): void {
+    if (PulsarError.isPulsarError(error) && error.serverError !== undefined) this.#byOwner.set(owner, { topic, error });
+    else this.clear(owner);
+  }
+
+  clear(owner: object): void {
+    this.#byOwner.delete(owner);
+  }
+
+  /** Returns a refusal of the topic or one of its partitions. */
+  find(name: string): PulsarError | undefined {
+    for (const { topic, error } of this.#byOwner.values()) {
+      if (topic === name || topic.startsWith(`${name}-partition-`)) return error;
+    }
+    return undefined;
+  }
+}
+
+/** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */
+export function retriedRefusalOf(client: object, topic: string): PulsarError | undefined {
+  return (client as { readonly [RETRIED_REFUSALS]?: RetriedRefusals })[RETRIED_REFUSALS]?.find(topic);
+}
