@@ -1,10 +1,11 @@
+import { ROUTES_BY_ORDERING_KEY } from "@pulsewire/client/internal";
 import { isNonPersistent, isRecord, type Resolved } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
 import type { ProducerSettings } from "../producers.ts";
 import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
-import { defaultBatching } from "./default-batching.ts";
+import { defaultBatching, hasOwnGrouping } from "./default-batching.ts";
 
 /** Options for {@link PulsarClientProxy}. */
 export interface PulsarClientProxyOptions {
@@ -26,7 +27,10 @@ export interface PulsarClientProxyOptions {
    *
    * This adds no delay, and messages without a key go to each partition in turn.
    *
-   * Any batching option restores the client's batching defaults, here also for requests. Larger batches raise
+   * A batch holds only consecutive messages with the same key, as `ordering: "key"` requires, unless you set
+   * `batchingType` or `batcher`.
+   *
+   * Any batching option restores the client's sizes and delay, here also for requests. Larger batches raise
    * throughput and compress better, but one instance may get a whole burst. For slow handlers, `batchingEnabled: false`
    * spreads events most evenly, at a much lower maximum rate.
    *
@@ -106,13 +110,12 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions): Resolved
 const MAX_PENDING_NON_PERSISTENT = 250;
 
 function withDefaults(topic: string, settings: ProducerSettings): ProducerSettings {
-  const hasBatchOption = Object.entries(settings).some(
-    ([name, value]) => name.startsWith("batch") && value !== undefined,
-  );
   const { batchingEnabled = true, blockIfQueueFull = true } = settings;
-  const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption);
+  const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasOwnGrouping(settings));
   const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
-  return { ...settings, ...(hasBatchOption ? {} : defaultBatching()), blockIfQueueFull, maxPendingMessages };
+  // Round-robin routing would spread one ordering key over all partitions.
+  const routing = settings.messageRoutingMode === undefined && { [ROUTES_BY_ORDERING_KEY]: true };
+  return { ...settings, ...defaultBatching(settings), ...routing, blockIfQueueFull, maxPendingMessages };
 }
 
 function areSettings(value: unknown): value is Readonly<Record<string, ProducerSettings>> {
