@@ -65,7 +65,7 @@ it("offers its reply topic for cancellations only if it may publish there", asyn
       .subscribe({ error: () => {} });
     offers.push((await requests.receive()).properties["pw-cancel-via-reply"]);
   }
-  expect(offers).toEqual(["1", undefined, undefined]);
+  expect(offers).toEqual(["1", undefined, "1"]);
 });
 
 it("ends only a dead caller's stream when the control topic is refused", { tags: "slow" }, async (test) => {

@@ -7,6 +7,7 @@ import {
   type Consumer,
   type Message,
   type ProducerMessage,
+  type PulsarClient,
   PulsarError,
   TimeoutError,
   TopicNotFoundError,
@@ -16,6 +17,7 @@ import {
   inRootContext,
   neverCloses,
   requiredPrefixOf,
+  retriedRefusalOf,
   temporarySubscription,
 } from "@pulsewire/client/internal";
 import { isNonPersistent, now } from "@pulsewire/protocol/internal";
@@ -23,9 +25,12 @@ import type { Attacher } from "../connection.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import type { ReplyTopic } from "./reply-topic.ts";
+import { ReplyTopicCheck } from "./reply-topic-check.ts";
 import { StreamControl } from "./stream-control.ts";
 
 const MAX_ANSWERED_TOPICS = 1000;
+/** Bounds the memory of a stream whose next reply never arrives. */
+const MAX_EARLY_REPLIES = 10_000;
 
 export interface PendingRequest {
   readonly id: string;
@@ -38,7 +43,11 @@ export interface PendingRequest {
   isStored: boolean;
   /** Next expected sequence number. A redelivered request produces duplicate replies. */
   next: number;
+  /** Replies that overtook the next one on another partition, by sequence number. */
+  early: Map<number, Message<unknown>> | undefined;
   timer: NodeJS.Timeout;
+  /** Checks the reply topic if the first reply is late, so that the result is known by the timeout. */
+  readonly checkTimer: NodeJS.Timeout;
   /** The topics that get heartbeats. A redelivered request can run on several instances. */
   controlTopics: Set<string> | undefined;
 }
@@ -48,10 +57,10 @@ export class ReplyConsumer {
   readonly topic: string;
   /** Whether replies can arrive without a call of {@link open}. */
   isOpen = false;
-  readonly #client: Attacher;
+  readonly #attacher: Attacher;
+  readonly #client: PulsarClient;
   readonly #replyTopic: ReplyTopic;
-  /** Whether services without a control topic can use this topic instead. */
-  #canPublish = false;
+  readonly #check: ReplyTopicCheck = new ReplyTopicCheck(() => this.#control.tryProducer(this.topic));
   readonly #pending: BusyMap<string, PendingRequest> = new BusyMap();
   readonly #countByTopic: Map<string, number> = new Map();
   readonly #control: StreamControl;
@@ -59,10 +68,11 @@ export class ReplyConsumer {
   readonly #closing: AbortController = new AbortController();
   #consumer: Promise<Consumer<Uint8Array>> | undefined;
 
-  constructor(client: Attacher, replyTopic: ReplyTopic) {
+  constructor(attacher: Attacher, replyTopic: ReplyTopic, client: PulsarClient) {
+    this.#attacher = attacher;
     this.#client = client;
     this.#replyTopic = replyTopic;
-    this.#control = new StreamControl(client);
+    this.#control = new StreamControl(attacher);
     this.topic = replyTopic.topic;
   }
 
@@ -85,7 +95,11 @@ export class ReplyConsumer {
       callback: (packet) => context.runInAsyncScope(callback, undefined, packet),
       isStored: false,
       next: 0,
+      early: undefined,
       timer: this.#startTimer(id, timeoutMs),
+      checkTimer: setTimeout(() => {
+        if (request.isStored && request.next === 0) this.#check.repeat();
+      }, timeoutMs / 2),
       controlTopics: undefined,
     };
     this.#pending.set(id, request);
@@ -107,7 +121,7 @@ export class ReplyConsumer {
 
   /** Adds the properties that are only known once the consumer is open. */
   complete(message: ProducerMessage<unknown>): ProducerMessage<unknown> {
-    if (!this.#canPublish) return message;
+    if (!this.#check.canPublish) return message;
     return { ...message, properties: { ...message.properties, [PROPERTIES.cancelViaReply]: "1" } };
   }
 
@@ -124,6 +138,7 @@ export class ReplyConsumer {
     const pending = this.#pending.get(id);
     if (pending === undefined) return undefined;
     clearTimeout(pending.timer);
+    clearTimeout(pending.checkTimer);
     this.#pending.delete(id);
     const others = this.countPending(pending.topic) - 1;
     if (others === 0) this.#countByTopic.delete(pending.topic);
@@ -160,8 +175,7 @@ export class ReplyConsumer {
         this.isOpen = false;
         this.#consumer = undefined;
       });
-      // A random reply topic implies that topics are created automatically, and so is the control topic.
-      if (this.#replyTopic.isNamed) this.#canPublish = await this.#control.canPublishTo(this.topic);
+      await this.#check.run();
       this.isOpen = consumer.state !== "failed";
       return consumer;
     } catch (error) {
@@ -171,7 +185,7 @@ export class ReplyConsumer {
   }
 
   async #subscribe(isDurable: boolean): Promise<Consumer<Uint8Array>> {
-    return await this.#client.subscribe(
+    return await this.#attacher.subscribe(
       {
         topic: this.topic,
         ...(isDurable ? { subscription: this.#replyTopic.subscription } : temporarySubscription("replies")),
@@ -196,9 +210,26 @@ export class ReplyConsumer {
       this.#onControlTopic(controlTopic, id, pending);
     }
     if (pending === undefined) return;
-    const isError = properties[PROPERTIES.error] !== undefined;
+    const isAhead = Number(sequence) > pending.next;
     // Drops duplicates. An error may skip ahead, because it can replace replies that failed to send.
-    if (sequence !== String(pending.next) && !(isError && Number(sequence) > pending.next)) return;
+    if (sequence === String(pending.next) || (isAhead && properties[PROPERTIES.error] !== undefined)) {
+      let reply: Message<unknown> | undefined = message;
+      while (reply !== undefined && this.isPending(id)) {
+        this.#deliver(pending, reply);
+        reply = pending.early?.get(pending.next);
+        pending.early?.delete(pending.next);
+      }
+    } else if (isAhead) {
+      // Services of older releases spread a stream over the partitions.
+      pending.early ??= new Map();
+      if (pending.early.size < MAX_EARLY_REPLIES) pending.early.set(Number(sequence), message);
+    }
+  }
+
+  #deliver(pending: PendingRequest, message: Message<unknown>): void {
+    const { id } = pending;
+    const { properties } = message;
+    const isError = properties[PROPERTIES.error] !== undefined;
     if (this.#answeredTopics.size > MAX_ANSWERED_TOPICS) this.#answeredTopics.clear();
     this.#answeredTopics.add(pending.topic);
     pending.next += 1;
@@ -234,9 +265,17 @@ export class ReplyConsumer {
       const pending = this.forget(id);
       if (pending === undefined) return;
       const { topic } = pending;
-      const message = `timed out after ${timeoutMs} ms waiting for a reply from ${topic}: ${this.#explain(pending)}`;
-      pending.callback({ err: new TimeoutError(message, { topic }) });
+      const { reason, cause } = this.#findRefusal(pending) ?? { reason: this.#explain(pending) };
+      const message = `timed out after ${timeoutMs} ms waiting for a reply from ${topic}: ${reason}`;
+      pending.callback({ err: new TimeoutError(message, { topic, cause }) });
     }, timeoutMs);
+  }
+
+  #findRefusal({ topic, isStored }: PendingRequest): { reason: string; cause: PulsarError } | undefined {
+    const ofRequest = isStored ? undefined : retriedRefusalOf(this.#client, topic);
+    const cause =
+      ofRequest ?? retriedRefusalOf(this.#client, this.topic) ?? (isStored ? this.#check.refusal : undefined);
+    return cause && { reason: `the broker refuses ${ofRequest ? "requests" : "replies"}: ${cause.message}`, cause };
   }
 
   /** The binary protocol cannot list a topic's subscriptions, so this goes by the replies received so far. */

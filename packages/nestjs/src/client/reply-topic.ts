@@ -8,7 +8,6 @@ type Options = Pick<ResolvedProxyOptions, "replyTopic" | "replySubscription" | "
 
 export interface ReplyTopic {
   readonly topic: string;
-  readonly isNamed: boolean;
   /** The name of the durable subscription. */
   readonly subscription: string;
   /** Whether to use the durable subscription, which keeps the broker from deleting the topic while the caller is down. */
@@ -42,7 +41,7 @@ export function replyTopicOf(options: Options, client: PulsarClient): ReplyTopic
       (await hasDurableSubscription(client, topic, subscription, signal))
     );
   };
-  return { topic, isNamed, subscription, isDurable };
+  return { topic, subscription, isDurable };
 }
 
 /** Looks up a missing topic in the same namespace. The lookup of a partition's name creates nothing. */

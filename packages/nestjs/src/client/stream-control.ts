@@ -24,9 +24,9 @@ export class StreamControl {
     this.#producers = new Producers(client, 0, () => ({}));
   }
 
-  /** Never rejects. */
-  canPublishTo(topic: string): Promise<boolean> {
-    return this.#producers.use(topic, () => true).catch(() => false);
+  /** Rejects unless the topic accepts a producer. */
+  tryProducer(topic: string): Promise<void> {
+    return this.#producers.use(topic, () => {});
   }
 
   /** Never rejects: the next reply triggers another attempt. */

@@ -1,7 +1,14 @@
 import { randomUUID } from "node:crypto";
 import { type Consumer, type Message, type PulsarClient, PulsarError } from "@pulsewire/client";
-import { inRootContext, temporarySubscription } from "@pulsewire/client/internal";
-import { isNonPersistent, monotonicNow, withDomain, withoutDomain } from "@pulsewire/protocol/internal";
+import { inRootContext, retriedRefusalOf, temporarySubscription } from "@pulsewire/client/internal";
+import {
+  anySignal,
+  isNonPersistent,
+  monotonicNow,
+  systemClock,
+  withDomain,
+  withoutDomain,
+} from "@pulsewire/protocol/internal";
 import { isString, type OptionReader } from "../option-reader.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import { topicOfPattern, WITHOUT_DOMAIN } from "../wire/topic-of-pattern.ts";
@@ -10,6 +17,8 @@ type Listener = (message: Message<unknown>) => void;
 
 /** An operator may create the topic or grant the permission while the service runs. */
 const RETRY_AFTER_MS = 10_000;
+/** Pulsar reports some policies as temporary errors, such as disabled non-persistent topics. Requests cannot wait for those. */
+const REFUSAL_CHECK_MS = 2000;
 
 /** Reads the `controlTopic` option. Callers of older releases only publish to non-persistent control topics. */
 export function readControlTopic(read: OptionReader, subscription: string): string {
@@ -118,6 +127,13 @@ export class ControlTopic {
       if (!isReply) for (const listener of this.#listeners.get(id) ?? []) listener(message);
       return consumer.acknowledge(message);
     };
+    const refused = new AbortController();
+    const checkRefusal = (): void => {
+      const refusal = retriedRefusalOf(this.#client, this.topic);
+      if (refusal === undefined) timer = systemClock.setTimeout(checkRefusal, REFUSAL_CHECK_MS);
+      else refused.abort(refusal);
+    };
+    let timer = systemClock.setTimeout(checkRefusal, REFUSAL_CHECK_MS);
     try {
       this.#consumer = await this.#client.subscribe(
         {
@@ -125,7 +141,7 @@ export class ControlTopic {
           ...temporarySubscription(`cancellations-${randomUUID()}`),
           messageListener,
         },
-        { signal },
+        { signal: anySignal(signal, refused.signal) },
       );
       this.#refusedAtMs = undefined;
       this.#consumer.on("stateChange", ({ state }) => {
@@ -135,7 +151,10 @@ export class ControlTopic {
     } catch (error) {
       this.#opened = undefined;
       if (!signal.aborted && !this.isRefused) this.#onFailed(error);
-      if (!PulsarError.isPulsarError(error) || !error.retryable) this.#refusedAtMs = monotonicNow();
+      const isTemporary = PulsarError.isPulsarError(error) && error.retryable && !refused.signal.aborted;
+      if (!isTemporary) this.#refusedAtMs = monotonicNow();
+    } finally {
+      systemClock.clearTimeout(timer);
     }
   }
 }

@@ -103,8 +103,10 @@ export class ReplyWriter {
 
   #send({ value, properties }: Payload, marks: Readonly<Record<string, string>>): Promise<unknown> {
     const { kind, id, sequence } = PROPERTIES;
+    // The key keeps a stream on one partition, and so in order.
+    const key = this.#sequence === 0 && PROPERTIES.end in marks ? undefined : this.#id;
     const own = { [kind]: "rep", [id]: this.#id, [sequence]: String(this.#sequence++) };
-    const sent = this.#producer.send({ value, properties: Object.assign(own, properties, marks) });
+    const sent = this.#producer.send({ value, key, properties: Object.assign(own, properties, marks) });
     this.#pending += 1;
     sent.then(
       () => {
