@@ -1,4 +1,4 @@
-export { featureSettings } from "./broker-config/broker-settings.ts";
+export { defaultSettings, featureSettings } from "./broker-config/broker-settings.ts";
 export { quickStart } from "./broker-config/jvm-arguments.ts";
 export type { Settings } from "./broker-config/properties-text.ts";
 export { type Cluster, startCluster } from "./cluster/cluster.ts";

@@ -1,20 +1,10 @@
-import type { Settings } from "@pulsewire/apache-pulsar";
+import { defaultSettings, type Settings } from "@pulsewire/apache-pulsar";
 import type { OwnBrokerOptions } from "../broker/broker-adapter.ts";
-
-/** Apache Pulsar 4.0's own values for the features that the launcher and the embedded broker change. */
-const defaults = {
-  acknowledgmentAtBatchIndexLevelEnabled: false,
-  transactionCoordinatorEnabled: false,
-  webSocketServiceEnabled: false,
-  brokerDeleteInactiveTopicsEnabled: true,
-  exposingBrokerEntryMetadataToClientEnabled: false,
-  brokerEntryMetadataInterceptors: "",
-} as const;
 
 /** The brokers that test files share, besides the one with every feature that `onEachBroker` uses. */
 export const profiles = {
-  defaults: { config: defaults },
-  transactions: { config: { ...defaults, transactionCoordinatorEnabled: true } },
+  defaults: { config: defaultSettings },
+  transactions: { config: { ...defaultSettings, transactionCoordinatorEnabled: true } },
   secured: {
     tls: { authenticate: true },
     authorization: true,

@@ -58,6 +58,16 @@ export const featureSettings: Settings = {
   brokerShutdownTimeoutMs: 10_000,
 };
 
+/** Apache Pulsar 4.0's own values for the features that the launcher and the embedded broker change. */
+export const defaultSettings = {
+  acknowledgmentAtBatchIndexLevelEnabled: false,
+  transactionCoordinatorEnabled: false,
+  webSocketServiceEnabled: false,
+  brokerDeleteInactiveTopicsEnabled: true,
+  exposingBrokerEntryMetadataToClientEnabled: false,
+  brokerEntryMetadataInterceptors: "",
+} as const;
+
 /** Returns a broker's port, TLS and authentication settings. */
 export function accessSettings(ports: BrokerPorts, security: BrokerSecurity): Settings {
   return {
