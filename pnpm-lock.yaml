@@ -396,6 +396,55 @@ importers:
         specifier: 5.0.6
         version: 5.0.6
 
+  bench/deploy:
+    dependencies:
+      '@nestjs/common':
+        specifier: 12.5.1
+        version: 12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
+      '@nestjs/core':
+        specifier: 12.5.1
+        version: 12.5.1(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/microservices@12.1.1)(@nestjs/platform-express@12.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/microservices':
+        specifier: 12.1.1
+        version: 12.1.1(@nats-io/transport-node@3.5.0)(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(ioredis@6.2.0(supports-color@8.1.1))(kafkajs@2.2.4)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/platform-express':
+        specifier: 12.5.1
+        version: 12.5.1(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(rxjs@7.8.2)(supports-color@8.1.1)
+      '@pulsewire/admin':
+        specifier: workspace:*
+        version: link:../../packages/admin
+      '@pulsewire/apache-pulsar':
+        specifier: workspace:*
+        version: link:../../tools/apache-pulsar
+      '@pulsewire/bench-client':
+        specifier: workspace:*
+        version: link:../client
+      '@pulsewire/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@pulsewire/express':
+        specifier: workspace:*
+        version: link:../../packages/express
+      '@pulsewire/nestjs':
+        specifier: workspace:*
+        version: link:../../packages/nestjs
+      express:
+        specifier: 5.3.0
+        version: 5.3.0(supports-color@8.1.1)
+      reflect-metadata:
+        specifier: 0.2.2
+        version: 0.2.2
+      rxjs:
+        specifier: 7.8.2
+        version: 7.8.2
+      tsx:
+        specifier: 4.23.15
+        version: 4.23.15
+    devDependencies:
+      '@types/express':
+        specifier: 5.0.6
+        version: 5.0.6
+
   bench/express:
     dependencies:
       '@pulsewire/bench-client':

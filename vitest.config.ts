@@ -115,6 +115,8 @@ export default defineConfig({
       project("installs", "tools/package-check", { ...installs, include: ["test/*.test.ts"], exclude: tutorial }),
       project("release", "tools/package-check", { ...installs, include: ["test/before-release/*.test.ts"] }),
       project("apps", "apps/start", { include: ["test/end-to-end/*.test.ts"], isolate: true, maxWorkers: 2 }),
+      // The first test may download Apache Pulsar.
+      project("deploy", "bench/deploy", { include: real, testTimeout: 1_200_000 }),
       project("go", "tools/go-client-suite", { include: real, globalSetup, maxConcurrency: 8 }),
       project("launcher", "tools/apache-pulsar", { include: real, maxWorkers: 2, testTimeout: 180_000 }),
     ],

@@ -72,7 +72,7 @@ export const tiers = {
     { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
     { name: "long-docs", projects: ["docs"], tags: ["long"] },
     { name: "docs-on-pulsar", projects: ["docs"], tags: ["apache-pulsar"] },
-    ...["tutorial", "apps", "installs", "go"].map((name) => ({ name, projects: [name] })),
+    ...["tutorial", "apps", "deploy", "installs", "go"].map((name) => ({ name, projects: [name] })),
     // The outage and security tests already use the launcher's restarts, clusters, TLS and tokens.
     { ...launcher, paths: ["parent-crash"] },
     ...otherNodes,
@@ -83,7 +83,7 @@ export const tiers = {
 export const versionSteps = [
   { ...launcher, name: "launcher-4.0.7" },
   ...["4.2.4", "5.0.1"].flatMap((version) =>
-    ["launcher", "docs", "apps", "pulsar"].map((project) => ({
+    ["launcher", "docs", "apps", "deploy", "pulsar"].map((project) => ({
       name: `${project}-${version}`,
       projects: [project],
       env: { ...allPeers, ...(project === "pulsar" && fewAtOnce), PULSEWIRE_PULSAR_VERSION: version },

@@ -1,0 +1,54 @@
+import { reservePort } from "@pulsewire/apache-pulsar";
+import type { Settings } from "../services/contract.ts";
+import { Balancer } from "./balancer.ts";
+import { type Exit, Instance, type Service, type StopSignal } from "./instance.ts";
+import { until } from "./until.ts";
+
+type SharedSettings = Omit<Settings, "name" | "port">;
+
+/** Owns the services' processes and their balancer. */
+export class Fleet {
+  readonly balancer = new Balancer();
+  readonly #instances: Instance[] = [];
+  readonly #settings: SharedSettings;
+  readonly #log: (line: string) => void;
+
+  constructor(settings: SharedSettings, log: (line: string) => void) {
+    this.#settings = settings;
+    this.#log = log;
+  }
+
+  /** Resolves once the balancer has found the new instance ready. */
+  async start(service: Service): Promise<Instance> {
+    const port = await reservePort();
+    const name = `${service}-${this.#instances.filter((each) => each.service === service).length + 1}`;
+    const instance = new Instance(service, { ...this.#settings, name, port }, this.#log);
+    this.#instances.push(instance);
+    this.balancer.add(instance);
+    await until(`${name} to be ready`, () => {
+      instance.assertNotCrashed();
+      return this.balancer.isReady(instance);
+    });
+    this.#log(`${name} is ready`);
+    return instance;
+  }
+
+  /** Resolves once the process has ended and the balancer has noticed. */
+  async stop(instance: Instance, signal: StopSignal): Promise<Exit> {
+    this.#log(`${instance.name} gets ${signal}`);
+    const exit = await instance.stop(signal);
+    this.#log(`${instance.name} ended with ${exit.status}`);
+    await until(`the balancer to drop ${instance.name}`, () => !this.balancer.isReady(instance));
+    this.balancer.stopProbing(instance);
+    return exit;
+  }
+
+  assertNoneCrashed(): void {
+    for (const instance of this.#instances) instance.assertNotCrashed();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.balancer.close();
+    await Promise.all(this.#instances.map((instance) => instance.stop("SIGKILL")));
+  }
+}

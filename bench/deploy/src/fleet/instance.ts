@@ -1,0 +1,58 @@
+import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import type { Settings } from "../services/contract.ts";
+
+const GRACE_PERIOD_MS = 30_000;
+
+export type Service = "express" | "hybrid" | "worker";
+export type StopSignal = "SIGTERM" | "SIGKILL";
+
+export interface Exit {
+  readonly instance: string;
+  /** The exit code, or the signal that ended the process. */
+  readonly status: number | NodeJS.Signals | null;
+  readonly afterMs: number;
+}
+
+/** One process of a service. */
+export class Instance {
+  readonly service: Service;
+  readonly name: string;
+  readonly port: number;
+  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #closed: Promise<unknown>;
+
+  constructor(service: Service, settings: Settings, log: (line: string) => void) {
+    this.service = service;
+    this.name = settings.name;
+    this.port = settings.port;
+    // Compiling at each start would take CPU time from the running instances.
+    const program = fileURLToPath(new URL(`../../dist/esm/services/${service}.js`, import.meta.url));
+    this.#child = spawn(process.execPath, [program, JSON.stringify(settings)]);
+    this.#closed = once(this.#child, "close");
+    for (const input of [this.#child.stdout, this.#child.stderr]) {
+      createInterface({ input }).on("line", (line) => log(`${this.name}: ${line}`));
+    }
+  }
+
+  /** Throws if the process has ended without being stopped. */
+  assertNotCrashed(): void {
+    if (this.#status !== null && !this.#child.killed) throw new Error(`${this.name} crashed with ${this.#status}`);
+  }
+
+  /** Sends the signal, and SIGKILL after the grace period, as Kubernetes does. */
+  async stop(signal: StopSignal): Promise<Exit> {
+    const startedAt = performance.now();
+    const kill = setTimeout(() => this.#child.kill("SIGKILL"), GRACE_PERIOD_MS);
+    this.#child.kill(signal);
+    await this.#closed;
+    clearTimeout(kill);
+    return { instance: this.name, status: this.#status, afterMs: Math.round(performance.now() - startedAt) };
+  }
+
+  get #status(): Exit["status"] {
+    return this.#child.exitCode ?? this.#child.signalCode;
+  }
+}

@@ -1,0 +1,102 @@
+// Follows docs/nestjs.md. Set no option here that the guides don't show.
+import "reflect-metadata";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Controller, Get, Inject, Module, Param, ServiceUnavailableException } from "@nestjs/common";
+import { NestFactory } from "@nestjs/core";
+import { ClientsModule, Payload } from "@nestjs/microservices";
+import type { PulsarClient } from "@pulsewire/client";
+import {
+  getPulsarClientToken,
+  PulsarClientProxy,
+  PulsarEvent,
+  PulsarHealthIndicator,
+  PulsarModule,
+  PulsarRecord,
+  PulsarRequest,
+  PulsarServer,
+} from "@pulsewire/nestjs";
+import { firstValueFrom, type Observable, of, timeout, toArray } from "rxjs";
+import { CALL_TIMEOUT_MS, JOB_MS, LAME_DUCK_MS, type Update } from "./contract.ts";
+import { settings } from "./settings.ts";
+import { durationMsOf, store } from "./store.ts";
+
+@Controller()
+class Handlers {
+  readonly #proxy: PulsarClientProxy;
+
+  constructor(@Inject("SHOP") proxy: PulsarClientProxy) {
+    this.#proxy = proxy;
+  }
+
+  @PulsarEvent("orders", { ordering: "key" })
+  async onOrder(@Payload() update: Update): Promise<void> {
+    await store("orders", update, async () => {
+      await sleep(durationMsOf(update));
+      await firstValueFrom(this.#proxy.emit("invoices", new PulsarRecord(update, { key: update.key })));
+    });
+  }
+
+  @PulsarEvent("jobs")
+  async onJob(@Payload() job: Update): Promise<void> {
+    await store("jobs", job, async () => {
+      await sleep(JOB_MS);
+      await firstValueFrom(this.#proxy.send("orders.price", job.key).pipe(timeout(CALL_TIMEOUT_MS)));
+    });
+  }
+
+  @PulsarRequest("orders.price")
+  price(@Payload() id: string): string {
+    return `price of ${id}`;
+  }
+
+  @PulsarRequest("orders.history")
+  history(@Payload() id: string): Observable<string> {
+    return of(`placed ${id}`, `paid ${id}`, `shipped ${id}`);
+  }
+}
+
+@Controller()
+class Routes {
+  readonly #proxy: PulsarClientProxy;
+  readonly #health: PulsarHealthIndicator;
+
+  constructor(@Inject("SHOP") proxy: PulsarClientProxy, @Inject(PulsarHealthIndicator) health: PulsarHealthIndicator) {
+    this.#proxy = proxy;
+    this.#health = health;
+  }
+
+  @Get("readyz")
+  async readiness(): Promise<void> {
+    const result = await this.#health.isHealthy();
+    if (result["pulsar"]?.status !== "up") throw new ServiceUnavailableException(result);
+  }
+
+  @Get("price/:id")
+  price(@Param("id") id: string): Promise<string> {
+    return firstValueFrom(this.#proxy.send<string>("orders.price", id));
+  }
+
+  @Get("history/:id")
+  history(@Param("id") id: string): Promise<string[]> {
+    return firstValueFrom(this.#proxy.send<string>("orders.history", id).pipe(toArray()));
+  }
+}
+
+const { serviceUrl, port } = settings;
+
+@Module({
+  imports: [
+    PulsarModule.forRoot({ client: { serviceUrl }, lameDuckMs: LAME_DUCK_MS }),
+    ClientsModule.register([{ name: "SHOP", customClass: PulsarClientProxy, options: { client: { serviceUrl } } }]),
+  ],
+  controllers: [Handlers, Routes],
+})
+class AppModule {}
+
+const app = await NestFactory.create(AppModule, { logger: ["warn", "error"] });
+const client = app.get<PulsarClient>(getPulsarClientToken());
+const strategy = new PulsarServer({ client, subscription: "shop", subscriptionInitialPosition: "Earliest" });
+app.connectMicroservice({ strategy }, { inheritAppConfig: true });
+app.enableShutdownHooks();
+await app.startAllMicroservices();
+await app.listen(port, "127.0.0.1");

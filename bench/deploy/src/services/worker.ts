@@ -1,0 +1,28 @@
+// Follows docs/workers.md and docs/operations.md. Set no option here that the guides don't show.
+import { createServer } from "node:http";
+import { setTimeout as sleep } from "node:timers/promises";
+import { PulsarClient, Schema } from "@pulsewire/client";
+import type { Update } from "./contract.ts";
+import { settings } from "./settings.ts";
+import { durationMsOf, store } from "./store.ts";
+
+const client = new PulsarClient({ serviceUrl: settings.serviceUrl });
+await client.createWorker({
+  topic: "invoices",
+  subscription: "billing",
+  schema: Schema.json<Update>(),
+  ordering: "key",
+  concurrency: 8,
+  handler: (update) => store("invoices", update, () => sleep(durationMsOf(update))),
+});
+
+const server = createServer((_request, response) => {
+  void client
+    .checkHealth({ timeoutMs: 2000 })
+    .catch(() => undefined)
+    .then((health) => response.writeHead(health?.isHealthy ? 200 : 503).end());
+}).listen(settings.port, "127.0.0.1");
+
+for (const signal of ["SIGTERM", "SIGINT"]) {
+  process.once(signal, () => void client.close().then(() => server.close()));
+}
