@@ -32,11 +32,13 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     const maxHeldBack = this.host.core.config.dispatcherMaxReadBatchSize;
     try {
       while (!this.isBlockedOnUnacked && (heldBack === undefined || heldBack.length < maxHeldBack)) {
-        const consumer = this.#nextConsumer();
-        if (consumer === undefined) break;
+        const at = this.#indexOfNextConsumer();
+        const consumer = at === undefined ? undefined : this.consumers[at];
+        if (at === undefined || consumer === undefined) break;
         const entry = this.#takeReplayed(maxRead) ?? takeNext(this.host, reader, maxRead);
         if (entry === undefined) break;
         if (this.deferIfDelayed(entry, nowMs)) continue;
+        this.#next = at + 1;
         const target =
           entry.metadata.uuid === undefined ? consumer : this.#chunkTarget(entry, entry.metadata.uuid, consumer);
         if (target.canReceive) this.deliver(target, entry, 0, nowMs);
@@ -63,11 +65,11 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     return undefined;
   }
 
-  #nextConsumer(): Consumer | undefined {
+  #indexOfNextConsumer(): number | undefined {
     const { consumers } = this;
     const count = consumers.length;
     let best: Consumer | undefined;
-    let bestAt = 0;
+    let bestAt: number | undefined;
     for (let i = 0; i < count; i++) {
       const at = (this.#next + i) % count;
       const consumer = consumers[at] as Consumer;
@@ -76,8 +78,7 @@ export class SharedDispatcher extends IndividualAckDispatcher {
       bestAt = at;
       if (!this.#hasPriorities) break;
     }
-    this.#next = bestAt + 1;
-    return best;
+    return bestAt;
   }
 
   #chunkTarget(entry: Entry, uuid: string, consumer: Consumer): Consumer {

@@ -29,6 +29,16 @@ describe("a shared subscription", () => {
     expect(two.client.texts).toEqual(["b", "d", "e"]);
   });
 
+  it("also alternates between two consumers when messages arrive one by one", async () => {
+    const { topic, subscription } = openSubscription();
+    const consumers = [await attach(subscription, 10), await attach(subscription, 10)];
+    for (const text of ["a", "b", "c", "d"]) {
+      topic.publish(text);
+      await settle();
+    }
+    expect(consumers.map(({ client }) => client.texts.join(""))).toEqual(["ac", "bd"]);
+  });
+
   it("serves the lower priority level first", async () => {
     const { topic, subscription } = openSubscription();
     const low = await attach(subscription, 10, 1);
