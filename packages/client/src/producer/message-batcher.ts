@@ -23,23 +23,3 @@ export function keySharedKeyOf({ orderingKey, partitionKey, partitionKeyB64Encod
   if (partitionKey === undefined) return "";
   return partitionKeyB64Encoded === true ? `b${partitionKey}` : `t${partitionKey}`;
 }
-
-/**
- * Returns a batcher for one producer, whose batches hold consecutive messages with the same keys. Key_Shared can route
- * them, as it can `KeyBased` batches, but no message overtakes one with another key.
- */
-export function batchByKeyInOrder(): MessageBatcher<unknown> {
-  let batch = 0;
-  let name = "0";
-  let previous = "";
-  return ({ key, orderingKey }) => {
-    const routingKey = orderingKey ?? key ?? undefined;
-    let current = "";
-    if (routingKey instanceof Uint8Array) {
-      current = `${routingKey === orderingKey ? "o" : "b"}${Buffer.from(routingKey).toString("base64")}`;
-    } else if (routingKey !== undefined) current = `t${routingKey}`;
-    if (current !== previous) name = String(++batch);
-    previous = current;
-    return name;
-  };
-}

@@ -1,3 +1,4 @@
+import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 
 /** A registered symbol, because the client may come from another copy of this package. */
@@ -20,7 +21,7 @@ export class RetriedRefusals {
   /** Returns a refusal of the topic or one of its partitions. */
   find(name: string): PulsarError | undefined {
     for (const { topic, error } of this.#byOwner.values()) {
-      if (topic === name || topic.startsWith(`${name}-partition-`)) return error;
+      if (topic === name || withoutPartitionSuffix(topic) === name) return error;
     }
     return undefined;
   }

@@ -1,4 +1,5 @@
 import type { ProducerState, PulsarClient, Schema } from "@pulsewire/client";
+import { keyOrderOptions } from "@pulsewire/client/internal";
 import type { Availability } from "./availability.ts";
 import { Publisher } from "./publisher.ts";
 import { RouteProducers, type RouteProducersOptions } from "./route-producers.ts";
@@ -24,7 +25,7 @@ export class ProducerPools {
     this.#availability = availability;
     this.#options = options;
     this.shared = new RouteProducers(availability, options, (producer, signal) =>
-      client.createProducer(producer, { signal }),
+      client.createProducer({ ...producer, ...keyOrderOptions(producer) }, { signal }),
     );
     this.publisher = new Publisher(this.shared, options.sendTimeoutMs);
     this.#pools = [this.shared];
@@ -43,7 +44,10 @@ export class ProducerPools {
   publisherWith({ schema, name }: ProducerOverrides): Publisher<unknown> {
     if (schema === undefined && name === undefined) return this.publisher;
     const own = new RouteProducers<unknown>(this.#availability, this.#options, (producer, signal) =>
-      this.#client.createProducer({ ...producer, schema, name }, { signal }),
+      this.#client.createProducer(
+        { ...producer, ...keyOrderOptions({ ...producer, schema }), schema, name },
+        { signal },
+      ),
     );
     this.#pools.push(own);
     return new Publisher(own, this.#options.sendTimeoutMs);

@@ -1,5 +1,4 @@
 import type { Producer, ProducerOptions, ProducerState } from "@pulsewire/client";
-import { batchByKeyInOrder } from "@pulsewire/client/internal";
 import { tooMany, unavailable } from "../http/problem-of.ts";
 import type { Availability } from "./availability.ts";
 import { RouteProducer } from "./route-producer.ts";
@@ -82,8 +81,6 @@ export class RouteProducers<T = Uint8Array> {
   #add(topic: string): RouteProducer<T> {
     if (this.#producers.size >= this.#options.maxTopics) this.#evictIdle();
     const options = { ...this.#options.producer, topic };
-    // Key_Shared routes a batch by one key. "KeyBased" would also separate the keys, but changes the order across them.
-    if (options.batchingType === undefined) options.batcher ??= batchByKeyInOrder();
     const creating = this.#availability.attach((signal) => this.#create(options, signal));
     const producer = new RouteProducer(creating, options.maxPendingMessages);
     this.#producers.set(topic, producer);

@@ -1,4 +1,3 @@
-import { ROUTES_BY_ORDERING_KEY } from "@pulsewire/client/internal";
 import { isNonPersistent, isRecord, type Resolved } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
@@ -113,9 +112,7 @@ function withDefaults(topic: string, settings: ProducerSettings): ProducerSettin
   const { batchingEnabled = true, blockIfQueueFull = true } = settings;
   const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasOwnGrouping(settings));
   const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
-  // Round-robin routing would spread one ordering key over all partitions.
-  const routing = settings.messageRoutingMode === undefined && { [ROUTES_BY_ORDERING_KEY]: true };
-  return { ...settings, ...defaultBatching(settings), ...routing, blockIfQueueFull, maxPendingMessages };
+  return { ...settings, ...defaultBatching(settings), blockIfQueueFull, maxPendingMessages };
 }
 
 function areSettings(value: unknown): value is Readonly<Record<string, ProducerSettings>> {
