@@ -87,7 +87,7 @@ it("closes consumers and workers at once, and destroys providers after the runni
   expect(onStatus.mock.calls.flat()).toEqual(["connected", "closed"]);
 });
 
-it("waits at most drainTimeoutMs for an HTTP request", async (test) => {
+it("runs the hooks when an HTTP request takes too long", async (test) => {
   const { app, url, arrived, release, log } = await start(test, { drainTimeoutMs: 20 });
   const responding = fetch(url);
   await arrived.promise;
@@ -114,6 +114,21 @@ it("keeps a consumer open for a hook that acknowledges manually", async (test) =
   await expect.poll(() => held, SOON).toHaveLength(1);
   await app.close();
   await expect(pulsar.waitUntilHandled(`${topic}-clicks`)).resolves.toBeUndefined();
+});
+
+it("leaves other callers' requests in the backlog while it answers its own", async (test) => {
+  const { app, server, topic, url, arrived, release, log } = await start(test);
+  const responding = fetch(url);
+  await arrived.promise;
+  const closed = app.close();
+  await expect.poll(() => server.consumers[0]?.state, SOON).toBe("closed");
+  const others = Promise.all([1, 2, 3].map((value) => pulsar.send(topic, value)));
+  release.resolve();
+  expect(await (await responding).text()).toBe("7");
+  await closed;
+  expect(log).toEqual(["answered", "destroyed"]);
+  await start(test);
+  expect(await others).toEqual(["7", "7", "7"]);
 });
 
 it("rejects an invalid lameDuckMs", () => {

@@ -415,8 +415,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   #detach(connection: Connection): Promise<unknown> {
     const { consumerId, context, isDurable } = this.#partition;
-    // On a durable subscription, the response shows that the broker has read the last acknowledgements.
-    const timeoutMs = isDurable ? context.operationTimeoutMs : detachTimeoutMsOf(context);
+    const timeoutMs = detachTimeoutMsOf(context, isDurable);
     return connection.request("CLOSE_CONSUMER", { consumerId }, { ...this.errorContext, timeoutMs });
   }
 

@@ -1,4 +1,4 @@
-// Together, these defaults fit the 30 seconds that Kubernetes gives a process to end.
+// The default operation timeout would use up the 30 seconds that Kubernetes gives a process to end.
 import type { ClientContext } from "./client-context.ts";
 
 /** Returns how long a closing worker waits for its handlers by default. */
@@ -6,7 +6,12 @@ export function drainTimeoutMsOf({ isOperationTimeoutDefault, operationTimeoutMs
   return isOperationTimeoutDefault ? 25_000 : operationTimeoutMs;
 }
 
-/** Returns how long to wait for the broker to confirm a close on which no message or acknowledgement depends. */
-export function detachTimeoutMsOf({ isOperationTimeoutDefault, operationTimeoutMs }: ClientContext): number {
-  return isOperationTimeoutDefault ? 3000 : operationTimeoutMs;
+/**
+ * Returns how long to wait for the broker to confirm the close of a producer or consumer.
+ *
+ * @param confirmsAcks whether the response also shows that the broker has read the last acknowledgements
+ */
+export function detachTimeoutMsOf(context: ClientContext, confirmsAcks: boolean = false): number {
+  if (!context.isOperationTimeoutDefault) return context.operationTimeoutMs;
+  return confirmsAcks ? 10_000 : 3000;
 }

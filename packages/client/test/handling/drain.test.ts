@@ -232,6 +232,18 @@ describe("close()", () => {
     await closed;
   });
 
+  it("sets the time limit of a worker that was stopped without one", async () => {
+    const { worker, deliver, advance, contextOf } = await startManual({});
+    await deliver(single(0, "a"));
+    void worker.stopListener?.(Number.POSITIVE_INFINITY);
+    await advance(60_000);
+    expect(contextOf("a")?.signal.aborted).toBe(false);
+    const closed = worker.close();
+    await advance(60_000);
+    expect(contextOf("a")?.signal.aborted).toBe(true);
+    await closed;
+  });
+
   it("handles a partial batch and waits for it", async () => {
     const release = new Deferred<void>();
     const { worker, advance, connection } = await start(["a"], {

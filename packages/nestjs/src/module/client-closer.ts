@@ -10,9 +10,9 @@ export class ClientCloser implements OnApplicationShutdown {
     this.#client = client;
   }
 
-  /** Workers must not take new messages while the hooks run. */
+  /** Workers must not take new messages while the hooks run. A later `close()` sets their time limit. */
   closeWorkers(): void {
-    void closeWorkers(this.#client);
+    void closeWorkers(this.#client, Number.POSITIVE_INFINITY);
   }
 
   async onApplicationShutdown(): Promise<void> {

@@ -33,11 +33,18 @@ export class HttpRequests {
     for (const response of this.#running) response.shouldKeepAlive = false;
   }
 
-  /** Waits until the requests that are running now have begun their responses. A stream may only end in a later hook. */
-  readonly wait = async (timeoutMs: number): Promise<void> => {
+  /**
+   * Waits until the requests that are running now have begun their responses, and resolves with false after the timeout.
+   * It does not wait for their end, because a later hook may be what ends a stream.
+   */
+  readonly wait = async (timeoutMs: number): Promise<boolean> => {
     const deadlineMs = monotonicNow() + timeoutMs;
     for (const response of [...this.#running]) {
-      while (this.#running.has(response) && !response.headersSent && monotonicNow() < deadlineMs) await sleep(CHECK_MS);
+      while (this.#running.has(response) && !response.headersSent) {
+        if (monotonicNow() >= deadlineMs) return false;
+        await sleep(CHECK_MS);
+      }
     }
+    return true;
   };
 }

@@ -23,7 +23,10 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     deadLetterTopic:
       (deadLetter || undefined)?.topic ?? (isPattern ? undefined : sharedDeadLetterTopicOf(topic, subscription)),
     readsNonPersistent: readsNonPersistent(plan),
-    isRequest: plan.request && (({ properties }) => properties[PROPERTIES.kind] === "req"),
+    requests: plan.request && {
+      isRequest: ({ properties }) => properties[PROPERTIES.kind] === "req",
+      isWanted: plan.isWanted,
+    },
     isManual: options.ackMode === "manual",
     isTransactional: plan.events.some(({ transactional }) => transactional),
   };

@@ -1,7 +1,9 @@
 import type { LoggerService } from "@nestjs/common";
+import type { Message } from "@pulsewire/client";
 import { monotonicNow, systemClock, type Timer } from "@pulsewire/protocol/internal";
 import { type OpenRequest, openRequests } from "../outgoing.ts";
 import { reasonOf } from "../reason-of.ts";
+import { PROPERTIES } from "../wire/properties.ts";
 import type { ManagedConsumer } from "./managed-consumer.ts";
 
 /** How long other instances get to answer, and how long a stand-in waits for the next request. */
@@ -31,7 +33,8 @@ export class OwnRequests {
   readonly #consumers: readonly ManagedConsumer[];
   readonly #logger: LoggerService;
   readonly #drainTimeoutMs: number;
-  readonly #pending: Set<Request> = new Set();
+  /** By request id. */
+  readonly #pending: Map<string, Request> = new Map();
   /** By the consumer that each replaces. */
   readonly #standIns: Map<ManagedConsumer, StandIn> = new Map();
   /** The stand-ins that are closing, with the end of their calls. */
@@ -75,15 +78,15 @@ export class OwnRequests {
   }
 
   readonly #onRequest = (message: unknown): void => {
-    const { topic, proxy, onEnd } = message as OpenRequest;
+    const { id, topic, proxy, onEnd } = message as OpenRequest;
     const consumer = this.#consumers.find((each) => each.handles({ topic, isRequest: true }));
     if (consumer === undefined) return;
     const isFromHandler = [...this.#consumers, ...this.standIns].some(({ processor }) => processor.isInHandler);
     const request = { consumer, proxy, isFromHandler, sentAtMs: monotonicNow() };
-    this.#pending.add(request);
+    this.#pending.set(id, request);
     this.#schedule();
     onEnd.push(() => {
-      this.#pending.delete(request);
+      this.#pending.delete(id);
       const standIn = this.#standIns.get(consumer);
       if (standIn !== undefined && this.#isOwn(request)) standIn.usedAtMs = monotonicNow();
     });
@@ -91,11 +94,16 @@ export class OwnRequests {
 
   readonly #isOwn = ({ isFromHandler, proxy }: Request): boolean => isFromHandler || this.providers.has(proxy);
 
+  readonly #isWanted = ({ properties }: Message<unknown>): boolean => {
+    const request = this.#pending.get(properties[PROPERTIES.id] ?? "");
+    return request !== undefined && this.#isOwn(request);
+  };
+
   #schedule(): void {
     if (!this.#isAnswering || this.#pending.size + this.#standIns.size === 0) return;
     this.#timer ??= systemClock.setTimeout(() => {
       this.#timer = undefined;
-      for (const { consumer, sentAtMs } of [...this.#pending].filter(this.#isOwn)) {
+      for (const { consumer, sentAtMs } of [...this.#pending.values()].filter(this.#isOwn)) {
         if (monotonicNow() - sentAtMs >= PATIENCE_MS && !this.#standIns.has(consumer)) this.#open(consumer);
       }
       this.#closeUnused(PATIENCE_MS);
@@ -105,7 +113,7 @@ export class OwnRequests {
 
   #open(replaced: ManagedConsumer): void {
     const leaving = new AbortController();
-    const consumer = replaced.createStandIn(leaving.signal);
+    const consumer = replaced.createStandIn(this.#isWanted, leaving.signal);
     if (consumer === undefined) return;
     this.#standIns.set(replaced, { consumer, leaving, usedAtMs: monotonicNow() });
     consumer.open().catch((error: unknown) => {
@@ -115,7 +123,7 @@ export class OwnRequests {
   }
 
   #closeUnused(idleMs: number): void {
-    const needed = new Set([...this.#pending].filter(this.#isOwn).map(({ consumer }) => consumer));
+    const needed = new Set([...this.#pending.values()].filter(this.#isOwn).map(({ consumer }) => consumer));
     for (const [replaced, { consumer, leaving, usedAtMs }] of this.#standIns) {
       if (needed.has(replaced) || monotonicNow() - usedAtMs < idleMs) continue;
       this.#standIns.delete(replaced);

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { MessageHandler } from "@nestjs/microservices";
+import type { Message } from "@pulsewire/client";
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
 import { checkProtections, readBatch } from "@pulsewire/client/internal";
 import { invalidOption, isDeadLetterOrRetryTopic, scopedProblem } from "@pulsewire/protocol/internal";
@@ -35,6 +36,8 @@ export interface ConsumerPlan {
   readonly names: readonly string[];
   readonly events: readonly EventRegistration[];
   readonly request: { readonly callback: MessageHandler; readonly name: string | undefined } | undefined;
+  /** Set for a stand-in, which leaves other messages to other instances where it can. */
+  readonly isWanted?: (message: Message<unknown>) => boolean;
 }
 
 /**

@@ -12,8 +12,8 @@ export interface ClosingApplication {
   readonly providers: ReadonlySet<unknown>;
   /** Resolves once load balancers have had their time to stop sending HTTP requests. */
   readonly lameDuck: Promise<unknown>;
-  /** Waits for the HTTP requests that are running. */
-  readonly waitForHttp: (timeoutMs: number) => Promise<void>;
+  /** Waits for the HTTP requests that are running. Resolves with false after the timeout. */
+  readonly waitForHttp: (timeoutMs: number) => Promise<boolean>;
 }
 
 /** The parts of a `PulsarServer` that this package's modules use. */

@@ -46,7 +46,12 @@ export class ServerShutdown {
   /** Like {@link drain}, but also waits for the application's HTTP requests, which may call the handlers. */
   async drainWith({ providers, lameDuck, waitForHttp }: ClosingApplication): Promise<void> {
     this.ownRequests.providers = providers;
-    await Promise.all([this.drain(), lameDuck.then(() => waitForHttp(this.#timeoutMs))]);
+    await Promise.all([this.drain(), lameDuck]);
+    // A long poll may be waiting for a shutdown hook, which must still run within Docker's 10 seconds.
+    const httpMs = this.#timeoutMs / 2;
+    if (!(await waitForHttp(httpMs))) {
+      this.#logger.warn?.(`timed out after ${httpMs} ms waiting for HTTP requests; running the shutdown hooks`);
+    }
     await this.#waitForHandlers(this.ownRequests.release());
   }
 

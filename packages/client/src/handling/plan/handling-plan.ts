@@ -22,9 +22,15 @@ export interface HandlingPlan {
   readonly isManual?: boolean | undefined;
   readonly isTransactional?: boolean | undefined;
   /** Set if a caller may be waiting for a reply to some of the messages. */
-  readonly isRequest?: ((message: Message<unknown>) => boolean) | undefined;
+  readonly requests?: RequestPlan | undefined;
   /** Delays of the `retryTopic` mode up to this length pass in process, before the copy is published. */
   readonly maxLocalDelayMs?: number | undefined;
+}
+
+export interface RequestPlan {
+  readonly isRequest: (message: Message<unknown>) => boolean;
+  /** If set, all other messages are left to other instances, provided that the subscription can return them. */
+  readonly isWanted?: ((message: Message<unknown>) => boolean) | undefined;
 }
 
 /** Returns how many messages keep the handlers busy. One more batch fills while the others run. */
@@ -47,9 +53,13 @@ export function retriesKeepSlots({ options: { ordering, retry } }: HandlingPlan)
  * Whether prefetched messages can go back to the broker for other instances. They cannot with manual acknowledgement,
  * because the scheduler does not know which messages the application still holds.
  */
-export function canReturnPrefetch({ options, consumer, isManual, readsNonPersistent }: HandlingPlan): boolean {
-  const isDurable = !readsNonPersistent && consumer.subscriptionMode !== "NonDurable";
-  return options.subscriptionType === "Shared" && isDurable && isManual !== true;
+export function canReturnPrefetch(plan: HandlingPlan): boolean {
+  return canReturnMessages(plan) && plan.isManual !== true;
+}
+
+/** Whether the broker can pass a returned message to another instance. */
+export function canReturnMessages({ options, consumer, readsNonPersistent }: HandlingPlan): boolean {
+  return options.subscriptionType === "Shared" && !readsNonPersistent && consumer.subscriptionMode !== "NonDurable";
 }
 
 /**

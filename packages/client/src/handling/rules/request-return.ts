@@ -1,5 +1,7 @@
 import type { Timer } from "@pulsewire/protocol/internal";
+import type { IncomingPartition } from "../../consumer/receiving/incoming.ts";
 import type { Message } from "../../message.ts";
+import type { RequestPlan } from "../plan/handling-plan.ts";
 import type { Phase, Rule, RuleContext } from "../rule.ts";
 
 const INTERVAL_MS = 25;
@@ -7,42 +9,60 @@ const INTERVAL_MS = 25;
 /**
  * Returns the requests that reach a closing consumer, so that their callers need not wait for its last slow call. The
  * broker keeps sending them, because a consumer cannot take its permits back. Other messages stay until the consumer
- * closes, since returning one raises its redelivery count.
+ * closes, since returning one raises its redelivery count. A running consumer treats unwanted messages in the same way.
  */
 export class RequestReturn implements Rule {
   readonly #context: RuleContext;
-  readonly #isRequest: (message: Message<unknown>) => boolean;
+  readonly #requests: RequestPlan;
   #timer: Timer | undefined;
 
-  constructor(context: RuleContext, isRequest: (message: Message<unknown>) => boolean) {
+  constructor(context: RuleContext, requests: RequestPlan) {
     this.#context = context;
-    this.#isRequest = isRequest;
+    this.#requests = requests;
+  }
+
+  mayTake(next: Message<unknown>): boolean {
+    return this.#requests.isWanted === undefined || !this.#isLeft(next);
   }
 
   onPhase(phase: Phase): void {
     this.#context.services.clock.clearTimeout(this.#timer);
-    if (phase === "draining") this.#schedule();
+    if (phase === "draining" || (phase === "running" && this.#requests.isWanted !== undefined)) this.#schedule();
   }
 
   #schedule(): void {
     this.#timer = this.#context.services.clock.setTimeout(() => {
       this.#schedule();
       this.#returnQueued();
+      this.#context.commands.advance();
     }, INTERVAL_MS);
   }
 
+  readonly #isLeft = (next: Message<unknown>): boolean => {
+    const { held, drain } = this.#context.workload;
+    const entry = held.entryOf(next);
+    if (drain !== undefined) return entry === undefined || drain.leaves(entry);
+    return entry === undefined && this.#requests.isWanted?.(next) === false;
+  };
+
   #returnQueued(): void {
-    const { source, held, drain } = this.#context.workload;
-    if (source === undefined || drain === undefined) return;
+    const { source, held } = this.#context.workload;
+    if (source === undefined) return;
     const { incoming, consumer } = source;
-    const isLeft = (next: Message<unknown>): boolean => {
-      const entry = held.entryOf(next);
-      return entry === undefined || drain.leaves(entry);
-    };
-    for (let next = incoming.queue.tryTake(isLeft); next !== undefined; next = incoming.queue.tryTake(isLeft)) {
+    const returning = new Set<IncomingPartition<unknown> | undefined>();
+    for (
+      let next = incoming.queue.tryTake(this.#isLeft);
+      next !== undefined;
+      next = incoming.queue.tryTake(this.#isLeft)
+    ) {
+      const partition = incoming.partitionOf(next);
       // The rest of a started batch would return together with its running messages.
-      if (this.#isRequest(next) && held.entryOf(next) === undefined) consumer.negativeAcknowledge(next, { delayMs: 0 });
-      else incoming.partitionOf(next)?.setAside(next);
+      if (this.#requests.isRequest(next) && held.entryOf(next) === undefined) {
+        consumer.negativeAcknowledge(next);
+        returning.add(partition);
+      } else partition?.setAside(next);
     }
+    // This also ends the backoff of failed messages, as the consumer's close would.
+    for (const partition of returning) partition?.skipNegativeAckDelays?.();
   }
 }

@@ -1,4 +1,4 @@
-import { canReturnPrefetch } from "../plan/handling-plan.ts";
+import { canReturnMessages, canReturnPrefetch } from "../plan/handling-plan.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 import { AckTimeouts } from "./ack-timeouts.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
@@ -25,6 +25,6 @@ export function rulesOf(context: RuleContext): Rule[] {
   if (shareWork) rules.push(new WorkSharing(context));
   if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
   if (plan.options.ordering === "key") rules.push(new MixedKeys(context));
-  if (plan.isRequest !== undefined && canReturnPrefetch(plan)) rules.push(new RequestReturn(context, plan.isRequest));
+  if (plan.requests !== undefined && canReturnMessages(plan)) rules.push(new RequestReturn(context, plan.requests));
   return rules;
 }
