@@ -214,7 +214,8 @@ export class PulsarClient {
       nextConsumerId: () => consumerId++,
     };
     Object.defineProperty(this, CLOSE_WORKERS, {
-      value: (timeoutMs?: number) => Promise.all([...this.#workers].map((worker) => worker.stopListener?.(timeoutMs))),
+      value: (timeoutMs?: number) =>
+        Promise.all([...this.#workers].map(async (worker) => worker.stopListener?.(timeoutMs))),
     });
     this.#transactions = new Transactions(this.#context);
     Object.defineProperty(this, RETRIED_REFUSALS, { value: this.#context.refusals });

@@ -35,7 +35,7 @@ export class Lifecycle {
   endStreams(timeoutMs: number): void {
     this.leave();
     this.#phase = "closing";
-    this.#ending ??= Promise.all([...this.#resources].map((resource) => resource.end?.(timeoutMs)));
+    this.#ending ??= Promise.all([...this.#resources].map(async (resource) => resource.end?.(timeoutMs)));
   }
 
   /** Waits for a server's last work and, until the timeout, for that of other servers, which need the same client. */

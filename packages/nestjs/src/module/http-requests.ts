@@ -39,7 +39,8 @@ export class HttpRequests {
    */
   readonly wait = async (timeoutMs: number): Promise<boolean> => {
     const deadlineMs = monotonicNow() + timeoutMs;
-    for (const response of [...this.#running]) {
+    const runningNow = [...this.#running];
+    for (const response of runningNow) {
       while (this.#running.has(response) && !response.headersSent) {
         if (monotonicNow() >= deadlineMs) return false;
         await sleep(CHECK_MS);
