@@ -62,8 +62,10 @@ export function onEachBroker(
 
 /** Declares tests that run on a broker with a profile's settings. */
 export function onProfile(title: string, profile: Profile, declare: DeclareGroup): void {
+  // The gate has no time to start a JVM for every profile.
+  const tags = profile === "transactions" ? (["long-on-pulsar"] as const) : [];
   forEachAdapter(title, undefined, (adapter) =>
-    brokerGroup(title, adapter, [], () => adapter.borrow(profile), declare),
+    brokerGroup(title, adapter, [...tags], () => adapter.borrow(profile), declare),
   );
 }
 
