@@ -34,8 +34,8 @@ function updateListener(): void {
 }
 
 function onInterrupt(): void {
-  if (process.listenerCount("SIGINT") > 1) {
-    // The application handles SIGINT. Libraries such as signal-exit only do so if they see no other listener.
+  if (process.listenerCount("SIGINT") > 1 + countExitHooks()) {
+    // The application handles SIGINT. Some libraries only do so if they see no other listener.
     process.off("SIGINT", onInterrupt);
     process.nextTick(updateListener);
   } else if (interruptedAt === undefined) {
@@ -43,6 +43,15 @@ function onInterrupt(): void {
     const shutdowns = [...beforeInterrupt].map((shutdown) => shutdown());
     void Promise.all(shutdowns).then(() => setTimeout(endProcess, EXIT_MS).unref());
   } else if (performance.now() - interruptedAt > REPEAT_MS) endProcess();
+}
+
+/** Many packages load signal-exit, whose listeners would end the process at once. Versions 3 and 4 each count theirs. */
+function countExitHooks(): number {
+  const emitters = [
+    Reflect.get(process, "__signal_exit_emitter__"),
+    Reflect.get(globalThis, Symbol.for("signal-exit emitter")),
+  ] as ({ readonly count?: number } | undefined)[];
+  return emitters.reduce((sum, emitter) => sum + (emitter?.count ?? 0), 0);
 }
 
 function endProcess(): void {

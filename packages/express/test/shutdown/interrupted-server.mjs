@@ -13,7 +13,9 @@ server.on("request", (_, response) => {
 process.on("message", () => {});
 
 if (listener === "own") process.once("SIGINT", () => process.send("own"));
-if (listener === "signal-exit") process.on("SIGINT", () => process.listenerCount("SIGINT") === 1 && process.exit(7));
+if (listener === "signal-exit") globalThis[Symbol.for("signal-exit emitter")] = { count: 1 };
+if (listener === "signal-exit" || listener === "alone")
+  process.on("SIGINT", () => process.listenerCount("SIGINT") === 1 && process.exit(7));
 
 // An idle server, which must not end the process for the other.
 createPulsar({ serviceUrl }).gracefulShutdown(createServer());

@@ -53,7 +53,14 @@ describe.skipIf(process.platform === "win32")("SIGINT", () => {
     expect(await next()).toBe("closing");
   });
 
+  it("finishes requests although signal-exit is loaded", async () => {
+    const { child, exit, next, answer } = await interrupt("signal-exit");
+    expect(await next()).toBe("closing");
+    child.send("respond");
+    expect([await answer, await exit]).toEqual(["200 close", 130]);
+  });
+
   it("is left to a listener that acts only if it is alone", async () => {
-    expect(await (await interrupt("signal-exit")).exit).toBe(7);
+    expect(await (await interrupt("alone")).exit).toBe(7);
   });
 });
