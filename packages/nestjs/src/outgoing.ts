@@ -16,7 +16,7 @@ export function announce(topic: string, isRequest: boolean): void {
 
 /** A request that waits for its replies. */
 export interface OpenRequest {
-  readonly id: string;
+  readonly replyTopic: string;
   readonly topic: string;
   readonly proxy: object;
   /** Called once the request has completed, failed or been cancelled. */
@@ -27,8 +27,8 @@ export interface OpenRequest {
 export const openRequests: Channel = channel(Symbol.for("pulsewire.nestjs.openRequests"));
 
 /** Call in the async context of the sender. Returns a function to call when the request ends. */
-export function announceRequest({ id, topic }: Pick<OpenRequest, "id" | "topic">, proxy: object): () => void {
-  const request: OpenRequest = { id, topic, proxy, onEnd: [] };
+export function announceRequest(topic: string, replyTopic: string, proxy: object): () => void {
+  const request: OpenRequest = { topic, replyTopic, proxy, onEnd: [] };
   announce(topic, true);
   openRequests.publish(request);
   return () => {

@@ -12,6 +12,7 @@ import {
   PulsarEvent,
   PulsarHealthIndicator,
   PulsarModule,
+  PulsarRecord,
   PulsarRequest,
   PulsarServer,
 } from "../src/index.ts";
@@ -129,6 +130,23 @@ it("leaves other callers' requests in the backlog while it answers its own", asy
   expect(log).toEqual(["answered", "destroyed"]);
   await start(test);
   expect(await others).toEqual(["7", "7", "7"]);
+});
+
+it("answers its own request behind one that has timed out", { tags: "long" }, async (test) => {
+  const { app, server, topic, url, arrived, release } = await start(test);
+  const proxy = app.get<PulsarClientProxy>("SHOP");
+  await firstValueFrom(proxy.send(topic, 0));
+  const responding = fetch(url);
+  await arrived.promise;
+  const closed = app.close();
+  await expect.poll(() => server.consumers[0]?.state, SOON).toBe("closed");
+  // The later requests of a burst share batches.
+  const ask = (requestTimeoutMs: number) =>
+    firstValueFrom(proxy.send(topic, new PulsarRecord(1, { requestTimeoutMs })));
+  void Promise.allSettled(Array.from({ length: 40 }, () => ask(50)));
+  expect(await ask(20_000)).toBe("7");
+  release.resolve();
+  await Promise.all([responding, closed]);
 });
 
 it("rejects an invalid lameDuckMs", () => {

@@ -47,9 +47,10 @@ describe.for<ProducerSettings>([{}, { batchingEnabled: true }, { batchingMaxMess
     expect(entriesOf(await emitBatch(test, { ...producer, schema }, events))).toEqual([0, 1]);
   });
 
-  it("limits pending messages on a non-persistent topic, where each key may take an entry", () => {
+  it("mixes keys on a non-persistent topic, which would drop a burst of small entries", () => {
     const { settingsOf } = resolveProxyOptions({ client: { serviceUrl: pulsar.serviceUrl }, producer });
-    expect(settingsOf("non-persistent://public/default/readings").maxPendingMessages).toBe(250);
+    const { batcher } = settingsOf("non-persistent://public/default/readings");
+    expect(batcher?.({ key: "a", value: 1 })).toBe(batcher?.({ key: "b", value: 2 }));
   });
 });
 

@@ -1,11 +1,11 @@
 import type { BackoffOptions, Clock, Logger, Random } from "@pulsewire/protocol/internal";
 import type { LookupService, TopicConnector } from "../lookup/lookup-service.ts";
 import type { CallOptions } from "../options/call-options.ts";
-import type { RetriedRefusals } from "../session/retried-refusals.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import type { Limiter } from "../util/limiter.ts";
 import type { RateLimiter } from "../util/rate-limiter.ts";
+import type { RetriedRefusals } from "./retried-refusals.ts";
 
 /** Services that a client shares with its producers, consumers and readers. */
 export interface ClientContext {

@@ -4,7 +4,7 @@ import { OptionReader } from "../option-reader.ts";
 import type { ProducerSettings } from "../producers.ts";
 import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
-import { defaultBatching, hasOwnGrouping } from "./default-batching.ts";
+import { defaultBatching, hasBatchOption } from "./default-batching.ts";
 
 /** Options for {@link PulsarClientProxy}. */
 export interface PulsarClientProxyOptions {
@@ -27,7 +27,7 @@ export interface PulsarClientProxyOptions {
    * This adds no delay, and messages without a key go to each partition in turn.
    *
    * A batch holds only consecutive messages with the same key, as `ordering: "key"` requires, unless you set
-   * `batchingType` or `batcher`.
+   * `batchingType` or `batcher`, or the topic is non-persistent.
    *
    * Any batching option restores the client's sizes and delay, here also for requests. Larger batches raise
    * throughput and compress better, but one instance may get a whole burst. For slow handlers, `batchingEnabled: false`
@@ -110,9 +110,9 @@ const MAX_PENDING_NON_PERSISTENT = 250;
 
 function withDefaults(topic: string, settings: ProducerSettings): ProducerSettings {
   const { batchingEnabled = true, blockIfQueueFull = true } = settings;
-  const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasOwnGrouping(settings));
+  const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption(settings));
   const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
-  return { ...settings, ...defaultBatching(settings), blockIfQueueFull, maxPendingMessages };
+  return { ...settings, ...defaultBatching(topic, settings), blockIfQueueFull, maxPendingMessages };
 }
 
 function areSettings(value: unknown): value is Readonly<Record<string, ProducerSettings>> {

@@ -294,7 +294,7 @@ export class PulsarClientProxy extends ClientProxy {
     const open = this.#opened();
     const { requestTimeoutMs = this.#options.requestTimeoutMs } = toRecord(packet.data).options;
     const request = open.replies.expect(this.#topicOf(packet.pattern), requestTimeoutMs, callback);
-    const end = announceRequest(request, this);
+    const end = announceRequest(request.topic, open.replies.topic, this);
     void this.#request(open, packet, request);
     return () => {
       open.replies.forget(request.id);

@@ -271,11 +271,18 @@ export class ReplyConsumer {
     }, timeoutMs);
   }
 
-  #findRefusal({ topic, isStored }: PendingRequest): { reason: string; cause: PulsarError } | undefined {
-    const ofRequest = isStored ? undefined : retriedRefusalOf(this.#client, topic);
-    const cause =
-      ofRequest ?? retriedRefusalOf(this.#client, this.topic) ?? (isStored ? this.#check.refusal : undefined);
-    return cause && { reason: `the broker refuses ${ofRequest ? "requests" : "replies"}: ${cause.message}`, cause };
+  #findRefusal(pending: PendingRequest): { reason: string; cause: PulsarError } | undefined {
+    const ofRequest = pending.isStored ? undefined : retriedRefusalOf(this.#client, pending.topic);
+    const cause = ofRequest ?? retriedRefusalOf(this.#client, this.topic);
+    if (cause) return { reason: `the broker refuses ${ofRequest ? "requests" : "replies"}: ${cause.message}`, cause };
+    // The broker may refuse only this caller's test producer, and not the service's.
+    const likely = pending.isStored ? this.#check.refusal : undefined;
+    return (
+      likely && {
+        reason: `either the broker refuses replies: ${likely.message}; or ${this.#explain(pending)}`,
+        cause: likely,
+      }
+    );
   }
 
   /** The binary protocol cannot list a topic's subscriptions, so this goes by the replies received so far. */

@@ -13,6 +13,7 @@ const CHECK_MS = 50;
 interface Request {
   readonly consumer: ManagedConsumer;
   readonly proxy: object;
+  readonly replyTopic: string;
   readonly isFromHandler: boolean;
   readonly sentAtMs: number;
 }
@@ -33,8 +34,7 @@ export class OwnRequests {
   readonly #consumers: readonly ManagedConsumer[];
   readonly #logger: LoggerService;
   readonly #drainTimeoutMs: number;
-  /** By request id. */
-  readonly #pending: Map<string, Request> = new Map();
+  readonly #pending: Set<Request> = new Set();
   /** By the consumer that each replaces. */
   readonly #standIns: Map<ManagedConsumer, StandIn> = new Map();
   /** The stand-ins that are closing, with the end of their calls. */
@@ -78,15 +78,15 @@ export class OwnRequests {
   }
 
   readonly #onRequest = (message: unknown): void => {
-    const { id, topic, proxy, onEnd } = message as OpenRequest;
+    const { topic, replyTopic, proxy, onEnd } = message as OpenRequest;
     const consumer = this.#consumers.find((each) => each.handles({ topic, isRequest: true }));
     if (consumer === undefined) return;
     const isFromHandler = [...this.#consumers, ...this.standIns].some(({ processor }) => processor.isInHandler);
-    const request = { consumer, proxy, isFromHandler, sentAtMs: monotonicNow() };
-    this.#pending.set(id, request);
+    const request = { consumer, proxy, replyTopic, isFromHandler, sentAtMs: monotonicNow() };
+    this.#pending.add(request);
     this.#schedule();
     onEnd.push(() => {
-      this.#pending.delete(id);
+      this.#pending.delete(request);
       const standIn = this.#standIns.get(consumer);
       if (standIn !== undefined && this.#isOwn(request)) standIn.usedAtMs = monotonicNow();
     });
@@ -94,16 +94,15 @@ export class OwnRequests {
 
   readonly #isOwn = ({ isFromHandler, proxy }: Request): boolean => isFromHandler || this.providers.has(proxy);
 
-  readonly #isWanted = ({ properties }: Message<unknown>): boolean => {
-    const request = this.#pending.get(properties[PROPERTIES.id] ?? "");
-    return request !== undefined && this.#isOwn(request);
-  };
+  /** Goes by the sender, because a pending request can share a batch with one that has timed out. */
+  readonly #isWanted = ({ properties }: Message<unknown>): boolean =>
+    [...this.#pending].some((request) => request.replyTopic === properties[PROPERTIES.replyTo] && this.#isOwn(request));
 
   #schedule(): void {
     if (!this.#isAnswering || this.#pending.size + this.#standIns.size === 0) return;
     this.#timer ??= systemClock.setTimeout(() => {
       this.#timer = undefined;
-      for (const { consumer, sentAtMs } of [...this.#pending.values()].filter(this.#isOwn)) {
+      for (const { consumer, sentAtMs } of [...this.#pending].filter(this.#isOwn)) {
         if (monotonicNow() - sentAtMs >= PATIENCE_MS && !this.#standIns.has(consumer)) this.#open(consumer);
       }
       this.#closeUnused(PATIENCE_MS);
@@ -123,7 +122,7 @@ export class OwnRequests {
   }
 
   #closeUnused(idleMs: number): void {
-    const needed = new Set([...this.#pending.values()].filter(this.#isOwn).map(({ consumer }) => consumer));
+    const needed = new Set([...this.#pending].filter(this.#isOwn).map(({ consumer }) => consumer));
     for (const [replaced, { consumer, leaving, usedAtMs }] of this.#standIns) {
       if (needed.has(replaced) || monotonicNow() - usedAtMs < idleMs) continue;
       this.#standIns.delete(replaced);

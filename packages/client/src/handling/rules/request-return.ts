@@ -4,7 +4,8 @@ import type { Message } from "../../message.ts";
 import type { RequestPlan } from "../plan/handling-plan.ts";
 import type { Phase, Rule, RuleContext } from "../rule.ts";
 
-const INTERVAL_MS = 25;
+/** The interval is random. In step, two consumers could keep swapping each other's requests. */
+const MAX_INTERVAL_MS = 50;
 
 /**
  * Returns the requests that reach a closing consumer, so that their callers need not wait for its last slow call. The
@@ -31,11 +32,14 @@ export class RequestReturn implements Rule {
   }
 
   #schedule(): void {
-    this.#timer = this.#context.services.clock.setTimeout(() => {
-      this.#schedule();
-      this.#returnQueued();
-      this.#context.commands.advance();
-    }, INTERVAL_MS);
+    this.#timer = this.#context.services.clock.setTimeout(
+      () => {
+        this.#schedule();
+        this.#returnQueued();
+        this.#context.commands.advance();
+      },
+      Math.ceil(MAX_INTERVAL_MS * Math.random()),
+    );
   }
 
   readonly #isLeft = (next: Message<unknown>): boolean => {
