@@ -257,19 +257,24 @@ onEachBroker("unloading a topic", (behaviour) => {
     expect(proxy.acceptedConnections).toBe(accepted);
   });
 
-  behaviour("loses nothing when repeated 50 times", async ({ connect, topic, admin }) => {
-    const client = connect();
-    const producer = await client.createProducer({ topic });
-    const consumer = await client.subscribe({ topic, subscription: "s" });
-    const collector = new NumberCollector(consumer);
-    const traffic = new SteadyTraffic(producer);
-    for (let round = 0; round < 50; round++) {
+  // A busy Apache Pulsar needs more than a second for each unload.
+  behaviour(
+    "loses nothing when repeated 50 times",
+    async ({ connect, topic, admin }) => {
+      const client = connect();
+      const producer = await client.createProducer({ topic });
+      const consumer = await client.subscribe({ topic, subscription: "s" });
+      const collector = new NumberCollector(consumer);
+      const traffic = new SteadyTraffic(producer);
+      for (let round = 0; round < 50; round++) {
+        await traffic.moreReceipts(20);
+        await admin.topics.unload(topic);
+      }
       await traffic.moreReceipts(20);
-      await admin.topics.unload(topic);
-    }
-    await traffic.moreReceipts(20);
-    const { resolved, rejected } = await traffic.stop();
-    expect(rejected).toEqual([]);
-    expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
-  });
+      const { resolved, rejected } = await traffic.stop();
+      expect(rejected).toEqual([]);
+      expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
+    },
+    180_000,
+  );
 });
