@@ -23,7 +23,7 @@ export interface OpenRequest {
   readonly onEnd: (() => void)[];
 }
 
-/** Servers with request handlers subscribe to this, to answer their own application during a shutdown. */
+/** Each server subscribes to this, to answer its own application during a shutdown. */
 export const openRequests: Channel = channel(Symbol.for("pulsewire.nestjs.openRequests"));
 
 /** Call in the async context of the sender. Returns a function to call when the request ends. */

@@ -71,7 +71,7 @@ export interface Rule {
   skipDelays?(): void;
 }
 
-/** What a rule can ask of its scheduler. */
+/** The scheduler's operations that a rule may call. */
 export interface Commands {
   /** Takes messages and starts calls, as far as the limits and rules allow. */
   readonly advance: () => void;
