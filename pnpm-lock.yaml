@@ -216,7 +216,7 @@ importers:
         version: 12.5.1(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/microservices@12.1.1)(@nestjs/platform-express@12.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/microservices':
         specifier: 12.1.1
-        version: 12.1.1(@nats-io/transport-node@3.5.0)(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(kafkajs@2.2.4)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.1.1(@nats-io/transport-node@3.5.0)(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(ioredis@6.2.0(supports-color@8.1.1))(kafkajs@2.2.4)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@pulsewire/client':
         specifier: workspace:*
         version: link:../../packages/client
@@ -611,7 +611,7 @@ importers:
         version: link:../../packages/client
       bullmq:
         specifier: 6.9.0
-        version: 6.9.0(ioredis@6.2.0(supports-color@8.1.1))
+        version: 6.9.0(ioredis@6.2.0(supports-color@8.1.1))(pg@8.23.1)
       ioredis:
         specifier: 6.2.0
         version: 6.2.0(supports-color@8.1.1)
@@ -922,6 +922,9 @@ importers:
       ws:
         specifier: 8.23.2
         version: 8.23.2
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/gateway:
     dependencies:
@@ -993,6 +996,9 @@ importers:
       rxjs:
         specifier: 7.8.2
         version: 7.8.2
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/protocol:
     dependencies:
@@ -1015,6 +1021,9 @@ importers:
       wabt:
         specifier: 1.0.39
         version: 1.0.39
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/websocket:
     dependencies:
@@ -1034,6 +1043,9 @@ importers:
       publint:
         specifier: 0.3.25
         version: 0.3.25
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   tools/apache-pulsar:
     dependencies:
@@ -9294,7 +9306,7 @@ snapshots:
       base64-js: 1.5.1
       ieee754: 1.2.1
 
-  bullmq@6.9.0(ioredis@6.2.0(supports-color@8.1.1)):
+  bullmq@6.9.0(ioredis@6.2.0(supports-color@8.1.1))(pg@8.23.1):
     dependencies:
       cron-parser: 5.10.7
       msgpackr: 2.1.4
@@ -9303,6 +9315,7 @@ snapshots:
       tslib: 2.9.1
     optionalDependencies:
       ioredis: 6.2.0(supports-color@8.1.1)
+      pg: 8.23.1
 
   busboy@1.6.0:
     dependencies:

@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { formatServiceUrl } from "@pulsewire/protocol";
 import {
+  type AnyName,
   anySignal,
   type Clock,
   isScalable,
@@ -9,6 +10,7 @@ import {
   printAs,
   type Random,
   systemClock,
+  type TopicOption,
   TypedEmitter,
   untilAborted,
   waitFor,
@@ -40,6 +42,7 @@ import { checkHealth } from "./monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "./monitoring/health-report.ts";
 import { type CallOptions, callOptions } from "./options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./options/close-options.ts";
+import { applyProducerDefinition } from "./producer/definition-options.ts";
 import type { BulkProducer, Producer } from "./producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "./producer/producer-options.ts";
 import type { Reader } from "./reader/reader.ts";
@@ -47,6 +50,7 @@ import { type ReaderOptions, resolveReaderOptions } from "./reader/reader-option
 import type { TableView } from "./reader/table-view/table-view.ts";
 import { resolveTableViewOptions, type TableViewOptions } from "./reader/table-view/table-view-options.ts";
 import { withConflictingVersion } from "./schema/conflicting-version.ts";
+import { applyDefinition } from "./schema/definition-schema.ts";
 import type { Schema, SchemaInput } from "./schema/schema.ts";
 import { PeriodicCheck } from "./session/periodic-check.ts";
 import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
@@ -248,20 +252,23 @@ export class PulsarClient {
    * the call rejects.
    *
    * @typeParam Created never set it. It lets a mock or an override return a plain {@link Producer}.
+   * @typeParam Name never set it, on any method. It lets a mock or an override read `topic` as a string.
    */
-  createProducer<T = Uint8Array, Input = never, Created = CreatedProducer<T, Input>>(
-    options: ProducerOptions<T> & SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
+  createProducer<T = Uint8Array, Input = never, Created = CreatedProducer<T, Input>, Name extends string = AnyName>(
+    options: ProducerOptions<T, TopicOption<Name, T, Input>> &
+      SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
   ): Promise<NoInfer<Created> & Producer<T>>;
   /** The signature that mocks and overrides implement. A call always matches the first. */
   // Both need the same type parameters, or a mock's parameters would have no types.
-  createProducer<T = Uint8Array, Input = never, _Created = CreatedProducer<T, Input>>(
-    options: ProducerOptions<T> & SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
+  createProducer<T = Uint8Array, Input = never, _Created = CreatedProducer<T, Input>, Name extends string = AnyName>(
+    options: ProducerOptions<T, TopicOption<Name, T, Input>> &
+      SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
   ): Promise<Producer<T>>;
   createProducer<T>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
     return this.#create(call, this.#listenersDone, async (context, signal) =>
-      createProducer(resolveProducerOptions(options), context, signal),
+      createProducer(resolveProducerOptions(applyProducerDefinition(options)), context, signal),
     );
   }
 
@@ -270,22 +277,27 @@ export class PulsarClient {
    * If one topic or partition fails, the others are closed and the call rejects. Topics matched by a pattern are
    * retried later instead, unless all of them fail. Otherwise behaves like {@link createProducer}.
    */
-  subscribe<T = Uint8Array>(
-    options: MultiTopicsConsumerOptions<T> & SchemaOption<T>,
+  subscribe<T = Uint8Array, Name extends string = AnyName>(
+    options: MultiTopicsConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T>,
     call?: CallOptions,
   ): Promise<MultiTopicsConsumer<T> & Seekable>;
-  subscribe<T = Uint8Array>(
-    options: ConsumerOptions<T> & SchemaOption<T>,
+  subscribe<T = Uint8Array, Name extends string = AnyName>(
+    options: ConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T>,
     call?: CallOptions,
   ): Promise<Consumer<T> & Seekable>;
-  subscribe<T = Uint8Array>(
-    options: ConsumerOptions<T> & SchemaOption<T>,
+  subscribe<T, Name extends string>(
+    options: ConsumerOptions<T, TopicOption<Name, T>>,
     call: CallOptions = {},
   ): Promise<Consumer<T> & Seekable> {
     return this.#create(
       call,
       this.#closing,
-      async (context, signal) => createConsumer(resolveConsumerOptions(options, context.random), context, signal),
+      async (context, signal) =>
+        createConsumer(
+          resolveConsumerOptions(applyDefinition("consumer options", options), context.random),
+          context,
+          signal,
+        ),
       options?.subscription,
     );
   }
@@ -295,15 +307,30 @@ export class PulsarClient {
    * handler throws, the error is reported, and the message is retried with backoff and finally dead-lettered. Resolves
    * and rejects like {@link subscribe}.
    */
-  createWorker<T = Uint8Array, AllowNull extends boolean = false>(
-    options: WorkerOptions<T, WorkerValue<T, AllowNull>> & { readonly allowNull?: AllowNull | undefined },
+  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
+    options: WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
+      readonly allowNull?: AllowNull | undefined;
+    },
     call?: CallOptions,
   ): Promise<Worker>;
-  createWorker<T = Uint8Array, AllowNull extends boolean = false>(
-    options: BatchWorkerOptions<T, WorkerValue<T, AllowNull>> & { readonly allowNull?: AllowNull | undefined },
+  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
+    options: BatchWorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
+      readonly allowNull?: AllowNull | undefined;
+    },
     call?: CallOptions,
   ): Promise<Worker>;
-  createWorker<T>(options: WorkerSettings<T>, call: CallOptions = {}): Promise<Worker> {
+  /** A call never needs this signature. The compiler reports the last one, and would blame a handler for taking no array. */
+  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
+    options: (
+      | BatchWorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>
+      | (Name extends string ? never : WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>)
+    ) & { readonly allowNull?: AllowNull | undefined },
+    call?: CallOptions,
+  ): Promise<Worker>;
+  createWorker<T, Name extends string>(
+    options: WorkerSettings<T, TopicOption<Name, T>>,
+    call: CallOptions = {},
+  ): Promise<Worker> {
     return this.#create(
       call,
       this.#closing,
@@ -316,12 +343,12 @@ export class PulsarClient {
    * Creates a reader for one or more topics and resolves once the brokers have registered it. Retries and rejects like
    * {@link createProducer}.
    */
-  createReader<T = Uint8Array>(
-    options: ReaderOptions<T> & SchemaOption<T>,
+  createReader<T = Uint8Array, Name extends string = AnyName>(
+    options: ReaderOptions<T, TopicOption<Name, T>> & SchemaOption<T>,
     call: CallOptions = {},
   ): Promise<Reader<T> & Seekable> {
     return this.#create(call, this.#closing, async (context, signal) =>
-      createReader(resolveReaderOptions(options, context.random), context, signal),
+      createReader(resolveReaderOptions(applyDefinition("reader options", options), context.random), context, signal),
     );
   }
 
@@ -365,12 +392,16 @@ export class PulsarClient {
    * are read. Retries and rejects like {@link createProducer}. The initial read times out only if it makes no progress
    * for the operation timeout.
    */
-  createTableView<T = Uint8Array>(
-    options: TableViewOptions<T> & SchemaOption<T>,
+  createTableView<T = Uint8Array, Name extends string = AnyName>(
+    options: TableViewOptions<T, TopicOption<Name, T>> & SchemaOption<T>,
     call: CallOptions = {},
   ): Promise<TableView<T>> {
     return this.#create(call, this.#closing, async (context, signal) =>
-      createTableView(resolveTableViewOptions(options, context.random), context, signal),
+      createTableView(
+        resolveTableViewOptions(applyDefinition("table view options", options), context.random),
+        context,
+        signal,
+      ),
     );
   }
 

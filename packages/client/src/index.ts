@@ -1,7 +1,7 @@
 // Values and schemas
 export type { KeyValueBytes, KeyValueEncodingType, SchemaDecoder, SchemaInfo, SchemaType } from "@pulsewire/protocol";
 export { MessageId } from "@pulsewire/protocol";
-export type { BackoffOptions, Listener, LogFields, Logger } from "@pulsewire/protocol/internal";
+export type { BackoffOptions, Listener, LogFields, Logger, StandardValidator } from "@pulsewire/protocol/internal";
 export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client.ts";
 export { PulsarClient } from "./client.ts";
 export type { ClientOptions, ClientServiceOptions, ClientSettings } from "./connection/client-options.ts";
@@ -176,7 +176,6 @@ export type {
 } from "./schema/avro/avro-definition.ts";
 export type { LoadableSchema } from "./schema/avro/avro-schema.ts";
 export type { JsonSchemaOptions } from "./schema/json/json-schema.ts";
-export type { StandardValidator } from "./schema/json/standard-schema.ts";
 export type { KeyValue } from "./schema/key-value-schema.ts";
 export type { ProtobufCodec, ProtobufNativeOptions, ProtobufOptions } from "./schema/protobuf/protobuf-schema.ts";
 export type { BuiltInSchemas } from "./schema/schema.ts";

@@ -1,10 +1,18 @@
-import { anySignal, type Listener, readCallOptions, systemClock } from "@pulsewire/protocol/internal";
+import {
+  type AnyName,
+  anySignal,
+  type Listener,
+  readCallOptions,
+  systemClock,
+  type TopicOption,
+} from "@pulsewire/protocol/internal";
 import type { Consumer } from "./consumer/consumer.ts";
 import { type ConsumerOptions, resolveConsumerOptions } from "./consumer/consumer-options.ts";
 import { openConsumer } from "./consumer/websocket-consumer.ts";
 import { AlreadyClosedError, withCallerStack } from "./errors.ts";
 import { DRAIN, SIGNAL } from "./options/call-options.ts";
 import { type ClientOptions, resolveClientOptions } from "./options/client-options.ts";
+import { applyDefinition } from "./options/definition.ts";
 import type { CloseProducerOptions, Producer } from "./producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "./producer/producer-options.ts";
 import { openProducer } from "./producer/websocket-producer.ts";
@@ -54,32 +62,36 @@ export class WebSocketClient implements AsyncDisposable {
   /**
    * Creates a producer and resolves once the service has registered it. Retries transient errors until the operation
    * timeout. Rejects with a PulsarError, such as InvalidConfigurationError.
+   *
+   * @typeParam Name never set it, on any method. It lets a mock or an override read `topic` as a string.
    */
-  createProducer<T = Uint8Array>(
-    options: ProducerOptions<T> & { readonly schema?: Schema<T> | undefined },
+  createProducer<T = Uint8Array, Input = never, Name extends string = AnyName>(
+    options: ProducerOptions<T, TopicOption<Name, T, Input>> & { readonly schema?: Schema<T> | undefined },
     call: CallOptions = {},
-  ): Promise<Producer<T>> {
+  ): Promise<Producer<T | NoInfer<Input>>> {
     return this.#create(call, async (signal) =>
-      openProducer(resolveProducerOptions(options), this.#environment, signal),
+      openProducer(resolveProducerOptions<T | Input>(options), this.#environment, signal),
     );
   }
 
   /** Subscribes to a topic, a list of topics or a pattern. Retries and rejects like `createProducer`. */
-  subscribe<T = Uint8Array>(
-    options: ConsumerOptions<T> & { readonly schema?: Schema<T> | undefined },
+  subscribe<T = Uint8Array, Name extends string = AnyName>(
+    options: ConsumerOptions<T, TopicOption<Name, T>> & { readonly schema?: Schema<T> | undefined },
     call: CallOptions = {},
   ): Promise<Consumer<T>> {
     return this.#create(call, async (signal) =>
-      openConsumer(resolveConsumerOptions(options), this.#environment, signal),
+      openConsumer(resolveConsumerOptions(applyDefinition(options)), this.#environment, signal),
     );
   }
 
   /** Creates a reader. Retries and rejects like `createProducer`. */
-  createReader<T = Uint8Array>(
-    options: ReaderOptions<T> & { readonly schema?: Schema<T> | undefined },
+  createReader<T = Uint8Array, Name extends string = AnyName>(
+    options: ReaderOptions<T, TopicOption<Name, T>> & { readonly schema?: Schema<T> | undefined },
     call: CallOptions = {},
   ): Promise<Reader<T>> {
-    return this.#create(call, async (signal) => openReader(resolveReaderOptions(options), this.#environment, signal));
+    return this.#create(call, async (signal) =>
+      openReader(resolveReaderOptions(applyDefinition(options)), this.#environment, signal),
+    );
   }
 
   /**

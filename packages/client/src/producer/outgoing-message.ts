@@ -27,6 +27,13 @@ export type SendReject = (error: unknown) => void;
 /** The part of a schema that a producer needs. */
 export type ValueEncoder<T> = Pick<Schema<T>, "encode" | "split">;
 
+/** Holds the payload of a value that was encoded before routing. */
+export const ENCODED: unique symbol = Symbol("encoded");
+
+export type EncodedMessage<T> = ProducerMessage<T> & {
+  readonly [ENCODED]?: { readonly value: T; readonly payload: Uint8Array };
+};
+
 /** An encoder that derives the key from the value. */
 type SplittingEncoder<T> = ValueEncoder<T> & { split(value: T): KeyValueBytes };
 
@@ -129,7 +136,7 @@ export function createOutgoingMessage<T>(
   const outgoing =
     value !== null && isSplitting(encoder)
       ? splitMessage(value, encoder, message.key)
-      : new OutgoingMessage(value === null ? EMPTY : encodeValue(value, encoder));
+      : new OutgoingMessage(value === null ? EMPTY : encodeValue(value, encoder, message));
   if (value === null) outgoing.nullValue = true;
   else if (outgoing.payload.length === 0) requireAttached(outgoing.payload);
   if (own !== undefined && own !== schema) setSchema(outgoing, own.info);
@@ -170,11 +177,12 @@ function toSequenceId(field: string, value: bigint | number): Int64 {
   return toInt64(value);
 }
 
-function encodeValue<T>(value: T, schema: ValueEncoder<T>): Uint8Array {
+function encodeValue<T>(value: T, schema: ValueEncoder<T>, { [ENCODED]: encoded }: EncodedMessage<T>): Uint8Array {
   if (value === undefined) throw invalid("value", value, "defined (use null for a message without a value)");
   let payload: Uint8Array;
   try {
-    payload = schema.encode(value);
+    // A diagnostics subscriber may have replaced the value.
+    payload = encoded?.value === value ? encoded.payload : schema.encode(value);
   } catch (error) {
     throw toSchemaError(error);
   }
@@ -184,7 +192,7 @@ function encodeValue<T>(value: T, schema: ValueEncoder<T>): Uint8Array {
   return payload;
 }
 
-function toSchemaError(error: unknown): PulsarError {
+export function toSchemaError(error: unknown): PulsarError {
   if (PulsarError.isPulsarError(error)) return error;
   return new SchemaSerializationError(`the schema could not encode the value: ${reasonOf(error)}`, { cause: error });
 }

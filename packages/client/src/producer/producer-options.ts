@@ -1,6 +1,6 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import { COMPRESSION_TYPES, type CompressionType, toInt64 } from "@pulsewire/protocol";
-import { isScalable, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, isScalable, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../options/option-reader.ts";
 import { readSchemaOption } from "../schema/is-schema.ts";
 import { Schema } from "../schema/schema.ts";
@@ -24,6 +24,9 @@ export const CPP_BATCHING: unique symbol = Symbol.for("pulsewire.usesCppBatching
 /** An internal option: a message with only an ordering key is routed by that key, which the Java client ignores. */
 export const ROUTES_BY_ORDERING_KEY: unique symbol = Symbol.for("pulsewire.routesByOrderingKey");
 
+/** An internal option: the parts of the topic definition that the other options came from. */
+export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinition");
+
 /** How a producer shares its topic with others. */
 export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 
@@ -31,9 +34,9 @@ export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive"
 export type BatchingType = "Default" | "KeyBased";
 
 /** Options for `client.createProducer`. Durations are in milliseconds, sizes in bytes. */
-export interface ProducerOptions<T = Uint8Array> {
-  /** Topic to publish to, e.g. `orders` or `persistent://tenant/namespace/orders`. */
-  readonly topic: string;
+export interface ProducerOptions<T = Uint8Array, Topic = string> {
+  /** Topic to publish to, e.g. `orders` or `persistent://tenant/namespace/orders`, or its definition. */
+  readonly topic: Topic;
   /** Must be unique on the topic. Assigned by the broker by default. Required for deduplication. */
   readonly name?: string | undefined;
   /** Encodes message values. Default `Schema.bytes`. */
@@ -181,6 +184,7 @@ export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDef
   readonly hasDefaultDelay: boolean;
   readonly memoryAccount?: MemoryAccount | undefined;
   readonly usesCppBatching: boolean;
+  readonly definition?: DefinitionParts | undefined;
   readonly routesByOrderingKey?: boolean | undefined;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
@@ -247,6 +251,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     hasDefaultDelay: !reader.has("batchingMaxPublishDelayMs"),
     usesCppBatching: CPP_BATCHING in options,
     routesByOrderingKey: ROUTES_BY_ORDERING_KEY in options || undefined,
+    definition: (options as { readonly [DEFINITION]?: DefinitionParts })[DEFINITION],
     memoryAccount: memoryAccountOf(options),
     maxPendingMessages,
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),

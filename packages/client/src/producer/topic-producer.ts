@@ -14,6 +14,7 @@ import { MessageEncryption } from "../security/crypto/message-encryption.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
 import { guarded } from "../util/guarded.ts";
+import { withDefinedKey } from "./defined-message.ts";
 import { type Failure, MessageLists } from "./message-lists.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import { isSendObserved, observeSend } from "./prepare-send.ts";
@@ -190,15 +191,21 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
     reject: SendReject,
     failure: Failure | undefined,
   ): void {
-    if (failure === undefined && this.#options.interceptors.length === 0) {
+    const { interceptors, definition } = this.#options;
+    if (failure === undefined && interceptors.length === 0 && definition === undefined) {
       this.#target.send(given, options, resolve, reject);
       return;
     }
     const result = { resolve, reject };
     // Interceptors see messages of every type, and can tell them apart by `schema`.
-    const message = this.#intercept(given as ProducerMessage<T>, result);
+    let message = this.#intercept(given as ProducerMessage<T>, result);
     // An interceptor may have stopped the producer.
-    const ended = failure ?? this.#stopped;
+    let ended = failure ?? this.#stopped;
+    try {
+      if (ended === undefined) message = withDefinedKey(message, this.#options);
+    } catch (error) {
+      ended = { error };
+    }
     if (ended === undefined) {
       this.#target.send(message, options, result.resolve, result.reject);
       return;
@@ -210,6 +217,7 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
   /** Returns the message to send, and reports its result to the interceptors. */
   #intercept(message: ProducerMessage<T>, result: SendResult): ProducerMessage<T> {
     const { interceptors } = this.#options;
+    if (interceptors.length === 0) return message;
     let outgoing = message;
     for (const interceptor of interceptors) {
       outgoing = this.#guard(() => interceptor.beforeSend?.(this, outgoing)) ?? outgoing;

@@ -18,19 +18,21 @@ import { type ReaderStart, type ReaderStartFunction, type ReaderStartId, readRea
 import type { SkippedEntry } from "./skip-listener.ts";
 
 /** Options for `client.createReader`. */
-export type ReaderOptions<T = Uint8Array> = TopicReaderOptions<T> | MultiTopicsReaderOptions<T>;
+export type ReaderOptions<T = Uint8Array, Topic = string> =
+  | TopicReaderOptions<T, Topic>
+  | MultiTopicsReaderOptions<T, Topic>;
 
 /** Options for reading a single topic, which may be partitioned. */
-export interface TopicReaderOptions<T = Uint8Array> extends ReaderSettings<T> {
-  /** Topic to read, e.g. `orders` or `persistent://tenant/namespace/orders`. */
-  readonly topic: string;
+export interface TopicReaderOptions<T = Uint8Array, Topic = string> extends ReaderSettings<T> {
+  /** Topic to read, e.g. `orders` or `persistent://tenant/namespace/orders`, or its definition. */
+  readonly topic: Topic;
   readonly topics?: undefined;
 }
 
 /** Options for reading multiple topics. */
-export interface MultiTopicsReaderOptions<T = Uint8Array> extends ReaderSettings<T> {
+export interface MultiTopicsReaderOptions<T = Uint8Array, Topic = string> extends ReaderSettings<T> {
   /** A non-empty list of distinct topics, which may be partitioned. If one fails, creating the reader fails. */
-  readonly topics: readonly string[];
+  readonly topics: readonly Topic[];
   readonly topic?: undefined;
 }
 

@@ -1,5 +1,5 @@
 import type { BaseOptionReader } from "@pulsewire/protocol/internal";
-import { isValidator } from "./json/standard-schema.ts";
+import { isValidator } from "@pulsewire/protocol/internal";
 import type { Schema } from "./schema.ts";
 
 export function isSchema<T>(value: unknown): value is Schema<T> {

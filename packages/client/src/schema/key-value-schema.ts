@@ -7,9 +7,8 @@ import {
   unpackKeyValue,
   unpackKeyValueSchema,
 } from "@pulsewire/protocol";
-import { invalidOption } from "@pulsewire/protocol/internal";
+import { InvalidValueError, invalidOption } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
-import { InvalidValueError } from "./invalid-value.ts";
 import { expectedSchema, isSchema } from "./is-schema.ts";
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import type { InfoWithFallback } from "./register-schema.ts";

@@ -1,4 +1,5 @@
 import type { KeyValueEncodingType, Schema as SchemaOf } from "@pulsewire/protocol";
+import type { InputOf, OutputOf, StandardValidator } from "@pulsewire/protocol/internal";
 import { autoConsume } from "./auto/auto-consume.ts";
 import { autoProduceBytes } from "./auto/auto-produce.ts";
 import type { GenericRecord } from "./auto/generic-record.ts";
@@ -11,7 +12,6 @@ import type {
 } from "./avro/avro-definition.ts";
 import { avroSchema, type LoadableSchema } from "./avro/avro-schema.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
-import type { InputOf, OutputOf, StandardValidator } from "./json/standard-schema.ts";
 import { type KeyValue, keyValueSchema } from "./key-value-schema.ts";
 import { boolean, double, float, int8, int16, int32, int64 } from "./primitive/number-schemas.ts";
 import { bytes, string } from "./primitive/text-schemas.ts";

@@ -27,19 +27,20 @@ import {
 import type { HandlingPlan } from "../handling/plan/handling-plan.ts";
 import type { ProtectionOptions } from "../handling/plan/protection-options.ts";
 import { OptionReader } from "../options/option-reader.ts";
+import { applyDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";
 import { checkScalableName, parseTopic } from "../topics/topic-partitions.ts";
 import type { WorkerBatchContext, WorkerContext } from "./worker.ts";
 
 /** Options for `client.createWorker`. `V` is the type of the handler's value. */
-export type WorkerOptions<T = Uint8Array, V = T> = WorkerSettings<T> & {
+export type WorkerOptions<T = Uint8Array, V = T, Topic = string> = WorkerSettings<T, Topic> & {
   /** The message is acknowledged when this returns or resolves, and retried if it throws or rejects. */
   readonly handler: (value: V, context: WorkerContext<T>) => unknown;
   readonly batch?: undefined;
 };
 
 /** Options for a worker whose handler takes many messages at a time. */
-export type BatchWorkerOptions<T = Uint8Array, V = T> = WorkerSettings<T> & {
+export type BatchWorkerOptions<T = Uint8Array, V = T, Topic = string> = WorkerSettings<T, Topic> & {
   /** If it throws or rejects, each message of the batch is retried alone. */
   readonly handler: (values: V[], context: WorkerBatchContext<T>) => unknown;
   /** Incompatible with `ordering`. */
@@ -47,13 +48,13 @@ export type BatchWorkerOptions<T = Uint8Array, V = T> = WorkerSettings<T> & {
 };
 
 /** Options common to all workers. Set one of `topic`, `topics` and `topicsPattern`. */
-export interface WorkerSettings<T = Uint8Array>
+export interface WorkerSettings<T = Uint8Array, Topic = string>
   extends ProtectionOptions,
     Pick<PatternConsumerOptions, "regexSubscriptionMode" | "patternAutoDiscoveryPeriodMs"> {
-  /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`. */
-  readonly topic?: string | undefined;
+  /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`, or its definition. */
+  readonly topic?: Topic | undefined;
   /** Several topics. The dead letter topic is named after the first. */
-  readonly topics?: readonly string[] | undefined;
+  readonly topics?: readonly Topic[] | undefined;
   /**
    * As for `subscribe`, but skips topics that end in `-DLQ` or `-RETRY` unless the pattern contains that word. The dead
    * letter topic is `<subscription>-DLQ` in the pattern's namespace.
@@ -73,8 +74,9 @@ export interface WorkerSettings<T = Uint8Array>
   /**
    * Preserves order per key or per partition, also across retries. Default `none`.
    *
-   * `key` needs producers with `batchingType: "KeyBased"`. While a message in a batch with several keys fails, the later
-   * messages of all those keys stay unacknowledged. They are repeated if the instance stops meanwhile.
+   * `key` needs producers with a topic definition or `batchingType: "KeyBased"`. While a message in a batch with several
+   * keys fails, the later messages of all those keys stay unacknowledged. They are repeated if the instance stops
+   * meanwhile.
    */
   readonly ordering?: "none" | "key" | "topic" | undefined;
   /** Default: 5 attempts, with delays of 1, 2, 4 and 8 seconds. */
@@ -132,7 +134,8 @@ export interface WorkerPlan extends HandlingPlan {
 }
 
 /** Validates the options and applies defaults. @throws InvalidConfigurationError listing every invalid option */
-export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
+export function planWorker<T>(settings: WorkerSettings<T>): WorkerPlan {
+  const given = applyDefinition("worker options", settings);
   const read = new OptionReader("worker options", given);
   const selection = readTopicSelection(read);
   const names = namesOf(selection);

@@ -1,8 +1,13 @@
 // Utilities shared by the Pulsewire packages. Not a public API. Imports no Node module, so browsers can load it.
 
 export * from "../avro/index.ts";
+export * from "../definitions/definition-options.ts";
+export * from "../definitions/definition-parts.ts";
 export * from "../topic/naming.ts";
 export * from "../topic/scalable-names.ts";
+export * from "../validation/invalid-value.ts";
+export * from "../validation/json-codec.ts";
+export * from "../validation/standard-schema.ts";
 export * from "./any-signal.ts";
 export * from "./backoff.ts";
 export * from "./call-options.ts";

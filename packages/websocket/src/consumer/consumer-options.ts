@@ -36,16 +36,16 @@ export interface DeadLetterPolicy {
 }
 
 /** Options for `client.subscribe`. Set one of `topic`, `topics` or `topicsPattern`. */
-export type ConsumerOptions<T = Uint8Array> =
+export type ConsumerOptions<T = Uint8Array, Name = string> =
   | (ConsumerSettings<T> & {
-      /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`. */
-      readonly topic: string;
+      /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`, or its definition. */
+      readonly topic: Name;
       readonly topics?: undefined;
       readonly topicsPattern?: undefined;
     })
   | (ConsumerSettings<T> & {
       /** Topics to consume from, at least one. */
-      readonly topics: readonly string[];
+      readonly topics: readonly Name[];
       readonly topic?: undefined;
       readonly topicsPattern?: undefined;
     })

@@ -1,9 +1,9 @@
-import { isRecord, nearestName, reasonOf, showValue } from "@pulsewire/protocol/internal";
+import { isRecord, type KeyedEncode, nearestName, reasonOf, showValue } from "@pulsewire/protocol/internal";
 import { type PublishJson, toBase64 } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
-import type { Schema } from "../schema/schema.ts";
 import type { EncryptedPayload } from "./message-encryptor.ts";
 import type { ProducerMessage } from "./producer-message.ts";
+import type { ResolvedProducerOptions } from "./producer-options.ts";
 
 /** Publish fields other than those the producer adds. */
 export type PublishFields = Omit<PublishJson, "payload" | "context" | "encryptionParam">;
@@ -31,17 +31,25 @@ export function describeUnknownField(name: string): string {
   return `unknown message field ${showValue(name)} is ignored: ${advice}`;
 }
 
-/** @throws InvalidMessageError for null or undefined, SchemaSerializationError if encoding fails */
-export function encodeValue<T>(value: T, schema: Schema<T>): Uint8Array {
+/**
+ * Returns the payload and the key, which a topic definition derives from the value.
+ *
+ * @throws InvalidMessageError for null or undefined, SchemaSerializationError if encoding fails
+ */
+export function encodeValue<T>(
+  { value, key }: ProducerMessage<T>,
+  { schema, encodeWithKey }: ResolvedProducerOptions<T>,
+): ReturnType<KeyedEncode> {
   if (value === undefined || value === null) throw invalid("value", value, "set");
   let payload: Uint8Array;
   try {
-    payload = schema.encode(value);
+    if (encodeWithKey) ({ payload, key } = encodeWithKey(schema, value, key));
+    else payload = schema.encode(value);
   } catch (error) {
     if (PulsarError.isPulsarError(error)) throw error;
     throw new SchemaSerializationError(`failed to encode the value: ${reasonOf(error)}`, { cause: error });
   }
-  if (payload instanceof Uint8Array) return payload;
+  if (payload instanceof Uint8Array) return { payload, key };
   throw new SchemaSerializationError(`the schema must return bytes, got ${typeof payload}`);
 }
 
@@ -51,8 +59,8 @@ export function encodeValue<T>(value: T, schema: Schema<T>): Uint8Array {
  *
  * @throws InvalidMessageError naming the field
  */
-export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
-  const { key, properties, eventTime, deliverAt, deliverAfterMs, replicationClusters } = message;
+export function toPublishFields<T>(message: ProducerMessage<T>, key: string | undefined): PublishFields {
+  const { properties, eventTime, deliverAt, deliverAfterMs, replicationClusters } = message;
   if (key !== undefined && typeof key !== "string") throw invalid("key", key, "a string");
   if (replicationClusters !== undefined && !isStringArray(replicationClusters)) {
     throw invalid("replicationClusters", replicationClusters, "an array of cluster names");

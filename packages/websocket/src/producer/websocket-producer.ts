@@ -124,8 +124,8 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
     if (this.#closed !== undefined || this.state === "failed") return rejected(this.#endError());
     if (signal?.aborted) return rejected(signal.reason);
     try {
-      const fields = toPublishFields(message);
-      const payload = encodeValue(message.value, this.#options.schema);
+      const { payload, key } = encodeValue(message, this.#options);
+      const fields = toPublishFields(message, key);
       for (const name in message) if (!this.#seenFields.has(name)) this.#onUnknownField(message, name);
       if (fields.key === undefined) this.#hasKeylessMessages = true;
       const { encryption, sendTimeoutMs } = this.#options;

@@ -40,8 +40,7 @@ const string: Schema<string> = {
 };
 
 function json<T>(options?: unknown): Schema<T> {
-  if (options)
-    warnOnce(silentLogger, "PULSEWIRE_IGNORED_OPTION", "Schema.json() ignores options: use @pulsewire/client");
+  if (options) warnOnce(silentLogger, "PULSEWIRE_IGNORED_OPTION", "Schema.json() ignores options: use defineTopic()");
   return {
     info: undefined,
     encode: (value) => string.encode(formatJson(value)),

@@ -20,15 +20,15 @@ export type SubscriptionInitialPosition = "Latest" | "Earliest";
 export type SubscriptionMode = "Durable" | "NonDurable";
 
 /** Options for `client.subscribe`, with one topic, a list of topics or a pattern. */
-export type ConsumerOptions<T = Uint8Array> =
-  | TopicConsumerOptions<T>
-  | MultiTopicsConsumerOptions<T>
+export type ConsumerOptions<T = Uint8Array, Topic = string> =
+  | TopicConsumerOptions<T, Topic>
+  | MultiTopicsConsumerOptions<T, Topic>
   | PatternConsumerOptions<T>;
 
 /** Options for consuming one topic, partitioned or not. */
-export interface TopicConsumerOptions<T = Uint8Array> extends ConsumerSettings<T> {
-  /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`. */
-  readonly topic: string;
+export interface TopicConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerSettings<T> {
+  /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`, or its definition. */
+  readonly topic: Topic;
   readonly topics?: undefined;
   readonly topicsPattern?: undefined;
   readonly regexSubscriptionMode?: undefined;
@@ -36,12 +36,12 @@ export interface TopicConsumerOptions<T = Uint8Array> extends ConsumerSettings<T
 }
 
 /** Options for consuming multiple topics. */
-export interface MultiTopicsConsumerOptions<T = Uint8Array> extends ConsumerSettings<T> {
+export interface MultiTopicsConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerSettings<T> {
   /**
    * One or more distinct topics from any namespace. They may be partitioned or non-persistent. All use the same
    * subscription name. If subscribing to one fails, the consumer is closed on all of them.
    */
-  readonly topics: readonly string[];
+  readonly topics: readonly Topic[];
   readonly topic?: undefined;
   readonly topicsPattern?: undefined;
   readonly regexSubscriptionMode?: undefined;

@@ -18,7 +18,8 @@ const FIXED_OPTIONS = {
 } as const;
 
 /** Options for `client.createTableView`: the single-topic reader options without a start position. */
-export interface TableViewOptions<T = Uint8Array> extends Omit<TopicReaderOptions<T>, keyof typeof FIXED_OPTIONS> {
+export interface TableViewOptions<T = Uint8Array, Topic = string>
+  extends Omit<TopicReaderOptions<T, Topic>, keyof typeof FIXED_OPTIONS> {
   /** Called for each unreadable message, including during the initial read. The view skips it and continues. */
   readonly unreadableMessageListener?: Listener<UnreadableTableMessage> | undefined;
 }

@@ -1,7 +1,12 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { type AvroSchema, formatJson, parseAvroSchema, parseLenientJson } from "@pulsewire/protocol/internal";
+import {
+  type AvroSchema,
+  formatJson,
+  isValidator,
+  parseAvroSchema,
+  parseLenientJson,
+} from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
-import { isValidator } from "../json/standard-schema.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
 

@@ -4,9 +4,10 @@ import {
   type AvroUnion,
   avroTypeName,
   formatJson,
+  InvalidValueError,
   StepBudget,
+  type ValueIssue,
 } from "@pulsewire/protocol/internal";
-import { InvalidValueError, type ValueIssue } from "../invalid-value.ts";
 import { shown } from "../primitive/primitive-schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
 import { conversionOf } from "./avro-logical-types.ts";

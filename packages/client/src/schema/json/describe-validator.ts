@@ -1,5 +1,5 @@
+import type { StandardValidator } from "@pulsewire/protocol/internal";
 import type { JsonSchema } from "./avro-of-json-schema.ts";
-import type { StandardValidator } from "./standard-schema.ts";
 
 /** How the types that JSON Schema lacks are stored. Any other, such as the result of a transform, is untyped. */
 const STAND_INS: ReadonlyMap<unknown, JsonSchema> = new Map<unknown, JsonSchema>([

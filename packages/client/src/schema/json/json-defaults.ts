@@ -1,9 +1,9 @@
 // Gives JSON values from older versions of a schema the fields that they lack.
 import { checkDecodedSize, HEAP_BYTES } from "@pulsewire/protocol";
+import type { ValueIssue } from "@pulsewire/protocol/internal";
 import { type AvroField, type AvroRecord, type AvroSchema, formatJson, parseJson } from "@pulsewire/protocol/internal";
 import { type Fields, fieldOf, hasType, isObject } from "../avro/avro-values.ts";
 import { defaultValue } from "../avro/default-value.ts";
-import type { ValueIssue } from "../invalid-value.ts";
 
 export class JsonDefaults {
   readonly #schema: AvroSchema;

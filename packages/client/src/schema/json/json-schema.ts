@@ -1,10 +1,14 @@
 import {
   type AvroSchema,
   formatJson,
+  isValidator,
   parseJson,
   parseLenientJson,
+  type StandardValidator,
   showValue,
   silentLogger,
+  validatingEncode,
+  validatingParser,
   warnOnce,
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
@@ -18,18 +22,12 @@ import { explainStackOverflow } from "../stack-overflow.ts";
 import { avroOfJsonSchema } from "./avro-of-json-schema.ts";
 import { describerOf } from "./describe-validator.ts";
 import { JsonDefaults } from "./json-defaults.ts";
-import { reviveValues } from "./revive-values.ts";
-import { isValidator, type StandardValidator, toIssue, type ValidationIssue, validate } from "./standard-schema.ts";
-import { validatedJson } from "./validated-json.ts";
 import { withValidatorDefaults } from "./validator-defaults.ts";
 
 const ADVICE: Readonly<Record<string, string>> = {
   zod: ' (only "zod" 4.2 and newer have it, not "zod/mini" or "zod/v3")',
   valibot: " (add it with toStandardJsonSchema() from @valibot/to-json-schema)",
 };
-
-/** A repair can expose the next issue, such as a date inside a default. */
-const MAX_REPAIRS = 3;
 
 /** Options for a JSON schema. Provide a definition, a validator or both. */
 export interface JsonSchemaOptions {
@@ -92,36 +90,24 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
   const schema = info && parse(info, isChecked);
   const integers = bigints ? "unsafe" : "none";
   const defaults = schema && new JsonDefaults(schema, integers);
-  const read = (json: string): unknown => {
+  const fill = (json: string): unknown => {
     const value = parseJson(json, integers);
-    if (validator === undefined) {
-      defaults?.fill(value);
-      return value;
-    }
-    const repairs: (readonly ValidationIssue[])[] = [];
-    return validate(validator, value, (issues) => {
-      if (repairs.push(issues) > MAX_REPAIRS) return undefined;
-      // Starts again, because each run may have transformed the value in place.
-      const root = { value: parseJson(json, integers) };
-      let hasChanged = false;
-      for (const found of repairs) {
-        const hasDefaults = defaults?.repair(root.value, Array.from(found, toIssue)) === true;
-        hasChanged = reviveValues(root, found) || hasDefaults;
-      }
-      return hasChanged ? root.value : undefined;
-    });
+    defaults?.fill(value);
+    return value;
+  };
+  const read = validator === undefined ? fill : validatingParser(validator, integers, defaults?.repair.bind(defaults));
+  const toBytes = (json: string): Uint8Array => {
+    // Checks what consumers will see: serialising turns a Date into a string and NaN into null.
+    if (isChecked && schema !== undefined) checkValue(schema, parseJson(json, "unsafe"), "json");
+    return Buffer.from(json, "utf8");
   };
   const isInvalid = info !== undefined && schema === undefined && isAvroRecord(info);
   return {
     info,
     // Apache Pulsar never responds to a producer with such a definition.
     ...(isInvalid ? { load: async () => parseOwnDefinition(info) } : {}),
-    encode: (value) => {
-      const text = validator === undefined ? formatJson(value) : validatedJson(validator, value, read);
-      // Checks what consumers will see: serialising turns a Date into a string and NaN into null.
-      if (isChecked && schema !== undefined) checkValue(schema, parseJson(text, "unsafe"), "json");
-      return Buffer.from(text, "utf8");
-    },
+    encode:
+      validator === undefined ? (value) => toBytes(formatJson(value)) : validatingEncode(validator, read, toBytes),
     decode: (data) => {
       try {
         return read(textOf(data)) as T;

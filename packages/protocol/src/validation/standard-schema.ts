@@ -1,7 +1,6 @@
-import { isPromise } from "@pulsewire/protocol/internal";
-
 // The subset of https://standardschema.dev used here. Zod, Valibot, ArkType and others implement it.
-import { InvalidValueError, type ValueIssue } from "../invalid-value.ts";
+import { isPromise } from "../internal/is-promise.ts";
+import { InvalidValueError, type ValueIssue } from "./invalid-value.ts";
 
 /** A Standard Schema validator. */
 export interface StandardValidator<Input = unknown, Output = Input> {

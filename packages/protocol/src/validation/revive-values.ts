@@ -1,5 +1,5 @@
 // JSON has no dates and only one kind of number. A validator's issues show where it expected something else.
-import { type Fields, fieldOf } from "../avro/avro-values.ts";
+import { type Fields, valueAt } from "./fields.ts";
 import { pathOf, type ValidationIssue } from "./standard-schema.ts";
 
 /** The fields that Zod, Valibot and ArkType add to an issue. All but `expected` hold the issues of a union's branches. */
@@ -32,7 +32,9 @@ export function reviveValues(root: { value: unknown }, issues: readonly Detailed
 function revivalsOf(root: Fields, issues: readonly DetailedIssue[], base: Path): Revival[] {
   return Array.from(issues).flatMap((issue) => {
     const path = [...base, ...pathOf(issue)];
-    const { expected, errors = [], issues: relative = [], unionErrors = [] } = issue;
+    // Other libraries give only a message, so any ISO 8601 time that they reject is tried as a date.
+    const guess = "code" in issue ? undefined : `date ${issue.message}`.toLowerCase();
+    const { expected = guess, errors = [], issues: relative = [], unionErrors = [] } = issue;
     const own = typeof expected === "string" ? revivalAt(root, path, expected) : undefined;
     if (own !== undefined) return [own];
     // The paths of Zod 4 and Valibot start at the union, and those of Zod 3 and ArkType at the root.
@@ -53,16 +55,9 @@ function unresolved(revivals: readonly Revival[]): number {
 }
 
 function revivalAt(root: Fields, path: Path, expected: string): Revival {
-  let parent = root;
-  let key = "value";
-  for (const next of path) {
-    const child = fieldOf(parent, key);
-    if (typeof child !== "object" || child === null) return undefined;
-    parent = child as Fields;
-    key = String(next);
-  }
-  const value = revive(fieldOf(parent, key), expected);
-  return value === undefined ? undefined : { parent, key, value };
+  const keys = ["value", ...path];
+  const value = revive(valueAt(root, keys), expected);
+  return value === undefined ? undefined : { key: `${keys.pop()}`, parent: valueAt(root, keys) as Fields, value };
 }
 
 function revive(value: unknown, expected: string): unknown {

@@ -1,6 +1,6 @@
-import { formatJson } from "@pulsewire/protocol/internal";
-import type { Fields } from "../avro/avro-values.ts";
-import { InvalidValueError } from "../invalid-value.ts";
+import { formatJson } from "../internal/json.ts";
+import { isContainer } from "./fields.ts";
+import { InvalidValueError } from "./invalid-value.ts";
 import { type StandardValidator, validate } from "./standard-schema.ts";
 
 /**
@@ -10,15 +10,20 @@ import { type StandardValidator, validate } from "./standard-schema.ts";
  * @param read decodes JSON as a consumer does, which runs the validator again
  * @throws TypeError if the value is invalid, or if a consumer would reject it or transform it a second time
  */
-export function validatedJson(validator: StandardValidator, value: unknown, read: (json: string) => unknown): string {
+export function validatedJson(
+  validator: StandardValidator,
+  value: unknown,
+  read: (json: string) => unknown,
+): { readonly json: string; readonly output: unknown } {
   // Taken first, because a transform may change its argument.
   const input = tryJson(() => value);
   const isPlain = input !== undefined && isPlainJson(value);
-  const json = formatJson(validate(validator, value));
+  const output = validate(validator, value);
+  const json = formatJson(output);
   // A consumer parses what was just validated.
-  if (isPlain && json === input) return json;
+  if (isPlain && json === input) return { json, output };
   const received = formatJson(readBack(json, read));
-  if (received === json) return json;
+  if (received === json) return { json, output };
   const changeAgainst = (repeated: string): string | undefined => {
     const path = findChange(JSON.parse(json), JSON.parse(received), JSON.parse(repeated));
     return path && (path.join(".") || "the value");
@@ -33,7 +38,7 @@ export function validatedJson(validator: StandardValidator, value: unknown, read
   }
   // A fallback, such as Zod's catch(), replaces a date's string without an issue, so the date is never restored.
   const replaced = isPlain ? undefined : changeAgainst(revalidate());
-  if (replaced === undefined) return json;
+  if (replaced === undefined) return { json, output };
   throw new TypeError(
     `the validator would replace ${replaced} on receive; coerce it from JSON, as z.coerce.date() does`,
   );
@@ -73,10 +78,6 @@ function findChange(sent: unknown, received: unknown, repeated: unknown): string
     if (path !== undefined) return [key, ...path];
   }
   return undefined;
-}
-
-function isContainer(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null;
 }
 
 function tryJson(get: () => unknown): string | undefined {

@@ -1,0 +1,27 @@
+import { InvalidMessageError } from "../errors.ts";
+import type { ProducerMessage } from "../producer-message.ts";
+import { ENCODED, type EncodedMessage, toSchemaError } from "./outgoing-message.ts";
+import type { ResolvedProducerOptions } from "./producer-options.ts";
+
+/**
+ * Gives a message the key of its topic definition. The key comes from the validated value, and routers and batchers
+ * need it, so the value is encoded here already.
+ *
+ * @throws InvalidMessageError, SchemaSerializationError
+ */
+export function withDefinedKey<T>(
+  message: ProducerMessage<T>,
+  { definition, schema }: ResolvedProducerOptions<T>,
+): EncodedMessage<T> {
+  if (definition === undefined || message?.value === undefined || message.value === null) return message;
+  if (message.schema !== undefined && message.schema !== schema) {
+    throw new InvalidMessageError("schema must be omitted, because the topic definition sets it");
+  }
+  if (definition.encodeWithKey === undefined) return message;
+  try {
+    const { payload, key } = definition.encodeWithKey(schema, message.value, message.key);
+    return { ...message, key, [ENCODED]: { value: message.value, payload } };
+  } catch (error) {
+    throw toSchemaError(error);
+  }
+}

@@ -1,0 +1,39 @@
+import { type DefinitionParts, withoutDefinitions } from "@pulsewire/protocol/internal";
+import { InvalidConfigurationError } from "../errors.ts";
+import { describerOf } from "./json/describe-validator.ts";
+import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
+import type { Schema } from "./schema.ts";
+
+/** Deriving an Avro definition is too slow to repeat for each tenant's topic. */
+const schemas = new WeakMap<DefinitionParts, Schema<unknown>>();
+
+/**
+ * Returns the schema of a topic definition, with what it registers. It is the same object for all `named()` copies.
+ *
+ * @throws InvalidConfigurationError if JSON cannot store the validator's values
+ */
+export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
+  const { validator, avroDefinition } = parts;
+  if (validator === undefined) return parts.schema;
+  let schema = schemas.get(parts);
+  if (schema === undefined) {
+    const definition = avroDefinition ?? (describerOf(validator) === undefined ? false : undefined);
+    schema = jsonSchema({ validator, definition: definition as JsonSchemaOptions["definition"] });
+    schemas.set(parts, schema);
+  }
+  return schema;
+}
+
+/**
+ * Replaces the definitions in `topic` or `topics` with their names and a `schema`.
+ *
+ * @param subject names the options in an error
+ * @throws InvalidConfigurationError if the options contradict the definition
+ */
+export function applyDefinition<Options>(subject: string, options: Options): Options {
+  return withoutDefinitions(
+    options,
+    schemaOfDefinition,
+    (problem) => new InvalidConfigurationError(subject, [problem]),
+  );
+}

@@ -1,0 +1,103 @@
+import { formatProblem, invalidOption, unknownOption } from "../internal/option-problems.ts";
+import { isText } from "../internal/option-reader.ts";
+import type { Schema } from "../schema-info/schema.ts";
+import { removeNulls } from "../validation/fields.ts";
+import { type ValidatingEncode, validatingEncode, validatingParser } from "../validation/json-codec.ts";
+import { type InputOf, isValidator, type OutputOf, type StandardValidator } from "../validation/standard-schema.ts";
+import type {
+  JsonTopicOptions,
+  RequestDefinition,
+  RequestOptions,
+  SchemaTopicOptions,
+  TopicDefinition,
+} from "./definition.ts";
+import { type AnyDefinition, DEFINITION_PARTS, type DefinitionParts, type KeyedEncode } from "./definition-parts.ts";
+
+interface GivenOptions extends Partial<Pick<DefinitionParts, "schema" | "validator" | "avroDefinition">> {
+  readonly name: string;
+  readonly key?: (value: unknown) => unknown;
+  readonly reply?: StandardValidator;
+}
+
+const encoder = new TextEncoder();
+const decoder = new TextDecoder();
+
+/** Defines a topic with a schema such as Avro or Protobuf. @throws TypeError for an invalid option */
+export function defineTopic<Value, Input = never>(
+  options: SchemaTopicOptions<Value, Input>,
+): TopicDefinition<Value, Value | Input>;
+/**
+ * Defines a topic of JSON values. Every service and page imports the definition, and passes it in place of the topic's
+ * name. From it, they get the value's type, its validation and its key.
+ *
+ * @throws TypeError for an invalid option
+ */
+export function defineTopic<V extends StandardValidator>(
+  options: JsonTopicOptions<V>,
+): TopicDefinition<OutputOf<V>, InputOf<V>>;
+export function defineTopic(options: object): AnyDefinition {
+  return define("topic", Object(options));
+}
+
+/** Defines a NestJS request and its reply, for both the caller and the handler. @throws TypeError for an invalid option */
+export function defineRequest<V extends StandardValidator, R extends StandardValidator>(
+  options: RequestOptions<V, R>,
+): RequestDefinition<OutputOf<V>, InputOf<V>, OutputOf<R>, InputOf<R>>;
+export function defineRequest(options: object): AnyDefinition {
+  return define("request", Object(options));
+}
+
+function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefinition {
+  const { schema, validator, avroDefinition, key, reply } = options;
+  const isRequest = kind === "request";
+  const known = ["name", "key", "validator", "avroDefinition", isRequest ? "reply" : "schema"];
+  for (const name in options) {
+    if (!known.includes(name)) throw new TypeError(formatProblem(unknownOption("", name, known)));
+  }
+  if (key !== undefined) check("key", key, typeof key === "function" && !schema?.split, "a function of the payload");
+  if (schema !== undefined) {
+    const isAlone = "info" in Object(schema) && (validator ?? avroDefinition) === undefined;
+    check("schema", schema, isAlone, 'a Schema, or omitted to use "validator"');
+  }
+  const parts: DefinitionParts = {
+    schema: schema ?? jsonSchema("validator", validator),
+    validator,
+    avroDefinition,
+    encodeWithKey: key && keyedEncode(key),
+    reply: isRequest ? jsonSchema("reply", reply) : undefined,
+  };
+  const parse = (json: string): unknown => parts.schema.decode(encoder.encode(json));
+  const named = (name: string): AnyDefinition => {
+    check("name", name, isText(name), "a non-empty string");
+    return Object.freeze({ kind, name, named, parse, [DEFINITION_PARTS]: parts }) as AnyDefinition;
+  };
+  return named(options.name);
+}
+
+function jsonSchema(option: string, validator: StandardValidator | undefined): Schema<unknown> {
+  check(option, validator, validator !== undefined && isValidator(validator), "a Standard Schema validator");
+  const parse = validatingParser(validator, "unsafe", removeNulls);
+  return {
+    info: undefined,
+    encode: validatingEncode(validator, parse, (json) => encoder.encode(json)),
+    decode: (data) => parse(decoder.decode(data)),
+  };
+}
+
+function keyedEncode(keyOf: (value: unknown) => unknown): KeyedEncode {
+  return (schema, value, given) => {
+    const encoded = (schema.encode as ValidatingEncode).withOutput?.(value);
+    const payload = encoded?.payload ?? schema.encode(value);
+    // The validator may have trimmed the key's field or given it a default.
+    const result = keyOf(encoded ? encoded.output : value) ?? undefined;
+    // The text of an object, such as a promise, would give all messages one key.
+    check("the definition's key", result, typeof result !== "object", "a string or a number");
+    const key = result?.toString();
+    check("key", given, given === undefined || given === key, "omitted, because the topic definition sets it");
+    return { payload, key };
+  };
+}
+
+function check(option: string, value: unknown, isValid: boolean, expected: string): asserts isValid {
+  if (!isValid) throw new TypeError(formatProblem(invalidOption(option, value, expected)));
+}

@@ -1,0 +1,49 @@
+// What the Pulsewire packages read from a definition.
+import type { Schema } from "../schema-info/schema.ts";
+import type { StandardValidator } from "../validation/standard-schema.ts";
+import type { RequestDefinition, TopicDefinition } from "./definition.ts";
+
+/** A registered symbol, so that two copies of this package accept each other's definitions. */
+export const DEFINITION_PARTS: unique symbol = Symbol.for("pulsewire.definition");
+
+export type AnyDefinition = TopicDefinition | RequestDefinition;
+
+/**
+ * Encodes a value and derives its key.
+ *
+ * @param given the key that the publisher set
+ * @throws what the schema or the key function throws, or TypeError if `given` is another key
+ */
+export type KeyedEncode = (
+  schema: Pick<Schema<unknown>, "encode">,
+  value: unknown,
+  given?: unknown,
+) => { readonly payload: Uint8Array; readonly key: string | undefined };
+
+/** A definition and its `named()` copies share one such object. */
+export interface DefinitionParts {
+  /** The definition's own schema, or a JSON schema that validates but registers nothing. */
+  readonly schema: Schema<unknown>;
+  readonly validator: StandardValidator | undefined;
+  readonly avroDefinition: object | string | false | undefined;
+  /** Set if the definition has a key. */
+  readonly encodeWithKey: KeyedEncode | undefined;
+  /** Set for a request. It registers nothing, because one reply topic carries the replies to all requests. */
+  readonly reply: Schema<unknown> | undefined;
+}
+
+/** Returns undefined for anything but a definition. */
+export function partsOf(definition: AnyDefinition): DefinitionParts;
+export function partsOf(value: unknown): DefinitionParts | undefined;
+export function partsOf(value: unknown): DefinitionParts | undefined {
+  return Object(value)[DEFINITION_PARTS];
+}
+
+export function isDefinition(value: unknown): value is AnyDefinition {
+  return partsOf(value) !== undefined;
+}
+
+/** Returns a definition's name, and any other value unchanged. */
+export function topicNameOf<T>(topic: T | AnyDefinition): T | string {
+  return isDefinition(topic) ? topic.name : topic;
+}

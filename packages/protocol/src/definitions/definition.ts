@@ -1,0 +1,94 @@
+import type { Schema } from "../schema-info/schema.ts";
+import type { InputOf, OutputOf, StandardValidator } from "../validation/standard-schema.ts";
+
+/**
+ * A topic's name, value and key, from `defineTopic()`. Pass it in place of the topic's name.
+ *
+ * @typeParam Value what consumers receive
+ * @typeParam Input what publishers send, which may omit the fields that have a default
+ */
+export interface TopicDefinition<Value = unknown, Input = unknown> {
+  readonly kind: "topic";
+  /** The topic's name, as it was given. */
+  readonly name: string;
+  /** Returns the same definition under another name, for an environment, a tenant or a dead letter topic. */
+  named(name: string): TopicDefinition<Value, Input>;
+  /**
+   * Validates a message's JSON, such as the `data` of a server-sent event, and restores its dates and bigints.
+   *
+   * @throws SyntaxError, or TypeError with the validator's `issues`
+   */
+  parse(json: string): Value;
+  /** Exists only in the types. */
+  readonly "~types"?: { readonly value: Value; readonly input: Input };
+}
+
+/** A NestJS request and its reply, from `defineRequest()`. */
+export interface RequestDefinition<Value = unknown, Input = unknown, Reply = unknown, ReplyInput = unknown> {
+  readonly kind: "request";
+  /** The name of the request topic, as it was given. */
+  readonly name: string;
+  /** Returns the same definition under another name. */
+  named(name: string): RequestDefinition<Value, Input, Reply, ReplyInput>;
+  /** Exists only in the types. */
+  readonly "~types"?: {
+    readonly value: Value;
+    readonly input: Input;
+    readonly reply: Reply;
+    readonly replyInput: ReplyInput;
+  };
+}
+
+/** What a definition's consumers receive: `ValueOf<typeof orders>`. */
+export type ValueOf<D extends TopicDefinition | RequestDefinition> = NonNullable<D["~types"]>["value"];
+
+/** What the callers of a request receive: `ReplyOf<typeof price>`. */
+export type ReplyOf<D extends RequestDefinition> = NonNullable<D["~types"]>["reply"];
+
+/** Options common to all definitions. */
+export interface DefinitionOptions<Value> {
+  /** The topic's name, e.g. `orders` or `persistent://tenant/namespace/orders`. */
+  readonly name: string;
+  /**
+   * Returns a message's key, or nothing for a message without one. It receives the validated value, with its defaults.
+   * A number becomes a string. A send that sets another key rejects.
+   */
+  readonly key?: ((value: Value) => string | number | bigint | null | undefined) | undefined;
+}
+
+/** Options for a topic of JSON values. */
+export interface JsonTopicOptions<V extends StandardValidator> extends DefinitionOptions<OutputOf<V>> {
+  /**
+   * Validates values on send and receive, and provides their type. Accepts any synchronous https://standardschema.dev
+   * implementation. It must accept its own output unchanged.
+   */
+  readonly validator: V & Repeatable<V>;
+  /**
+   * The Avro definition to register with the broker, or false for none, like `definition` in `Schema.json()`. By
+   * default it is derived from the validator. A validator that cannot describe itself as JSON Schema registers none.
+   * Pages do not apply this definition's defaults and aliases.
+   */
+  readonly avroDefinition?: object | string | false | undefined;
+  readonly schema?: undefined;
+}
+
+/** Options for a topic with any other schema, such as Avro or Protobuf. */
+export interface SchemaTopicOptions<Value, Input = never> extends DefinitionOptions<NoInfer<Value>> {
+  /** Encodes and decodes values. A page cannot import the schemas of `@pulsewire/client`. */
+  readonly schema: Schema<Value> & { "~input"?(value: Input): void };
+  readonly validator?: undefined;
+}
+
+/** Options for `defineRequest()`. */
+export interface RequestOptions<V extends StandardValidator, R extends StandardValidator> extends JsonTopicOptions<V> {
+  /** Validates each reply, in the handler's process and in the caller's. */
+  readonly reply: R & Repeatable<R>;
+}
+
+/**
+ * Values are validated on both send and receive. The text appears in the compiler's error.
+ *
+ * @inline
+ */
+type Repeatable<V extends StandardValidator> =
+  OutputOf<V> extends InputOf<V> ? unknown : "a validator that accepts its own output; transform before sending";

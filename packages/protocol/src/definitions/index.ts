@@ -1,0 +1,14 @@
+// Topic definitions, which services and pages share. Browser-safe: imports no Node modules or codecs.
+
+export type { StandardValidator } from "../validation/standard-schema.ts";
+export { defineRequest, defineTopic } from "./define.ts";
+export type {
+  DefinitionOptions,
+  JsonTopicOptions,
+  ReplyOf,
+  RequestDefinition,
+  RequestOptions,
+  SchemaTopicOptions,
+  TopicDefinition,
+  ValueOf,
+} from "./definition.ts";

@@ -1,0 +1,54 @@
+// The JSON form of validated values, for every client.
+import { type JsonBigints, parseJson } from "../internal/json.ts";
+import type { ValueIssue } from "./invalid-value.ts";
+import { reviveValues } from "./revive-values.ts";
+import { type StandardValidator, toIssue, type ValidationIssue, validate } from "./standard-schema.ts";
+import { validatedJson } from "./validated-json.ts";
+
+/** A repair can expose the next issue, such as a date inside a default. */
+const MAX_REPAIRS = 3;
+
+/** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
+export type FieldRepair = (value: unknown, issues: readonly ValueIssue[]) => boolean;
+
+/** The `encode` of a schema with a validator. */
+export interface ValidatingEncode {
+  (value: unknown): Uint8Array;
+  /** Also returns the validator's output. It is on the function, so that a copy with another `encode` loses it. */
+  readonly withOutput?: (value: unknown) => { readonly payload: Uint8Array; readonly output: unknown };
+}
+
+/** Returns a function that parses and validates JSON, and restores its dates and bigints. */
+export function validatingParser(
+  validator: StandardValidator,
+  integers: JsonBigints,
+  repairFields?: FieldRepair,
+): (json: string) => unknown {
+  return (json) => {
+    const repairs: (readonly ValidationIssue[])[] = [];
+    return validate(validator, parseJson(json, integers), (issues) => {
+      if (repairs.push(issues) > MAX_REPAIRS) return undefined;
+      // Starts again, because each run may have transformed the value in place.
+      const root = { value: parseJson(json, integers) };
+      let hasChanged = false;
+      for (const found of repairs) {
+        const isRepaired = repairFields?.(root.value, Array.from(found, toIssue)) === true;
+        hasChanged = reviveValues(root, found) || isRepaired;
+      }
+      return hasChanged ? root.value : undefined;
+    });
+  };
+}
+
+/** @param parse reads JSON as a consumer does */
+export function validatingEncode(
+  validator: StandardValidator,
+  parse: (json: string) => unknown,
+  toBytes: (json: string) => Uint8Array,
+): ValidatingEncode {
+  const withOutput: ValidatingEncode["withOutput"] = (value) => {
+    const { json, output } = validatedJson(validator, value, parse);
+    return { payload: toBytes(json), output };
+  };
+  return Object.assign((value: unknown) => withOutput(value).payload, { withOutput });
+}
