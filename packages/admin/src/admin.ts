@@ -1,7 +1,9 @@
 import type { TopicDeclaration } from "@pulsewire/client";
+import type { AnyName } from "@pulsewire/protocol/internal";
 import { parseJson, printAs } from "@pulsewire/protocol/internal";
 import { Brokers, Clusters, Lookups } from "./cluster.ts";
 import type { DeclareTopicsOptions, TopicChange } from "./declare/changes.ts";
+import type { Declaration } from "./declare/declarations.ts";
 import { declareTopics } from "./declare/declare-topics.ts";
 import { Namespaces } from "./namespaces.ts";
 import { type PulsarAdminOptions, type RequestOptions, resolveOptions } from "./options.ts";
@@ -80,10 +82,14 @@ export class PulsarAdmin {
    * A `topic://` name means the classic topic of that name until it is migrated. The broker does not show whether a
    * scalable topic's subscriptions would outlast a split. So the call may create them again, which does not move them.
    *
+   * @typeParam Name never set it. It lets a mock or an override read `topic` as a string.
    * @throws InvalidConfigurationError before any change, if a declaration is invalid or `partitions` does not fit the
    * kind of an existing topic
    */
-  async declareTopics(topics: readonly TopicDeclaration[], options?: DeclareTopicsOptions): Promise<TopicChange[]> {
+  async declareTopics<Name extends string = AnyName>(
+    topics: readonly (Name extends string ? TopicDeclaration : Declaration)[],
+    options?: DeclareTopicsOptions,
+  ): Promise<TopicChange[]> {
     return await declareTopics(this, topics, this.#service.callOptions(options, ["onChange"]), options?.onChange);
   }
 

@@ -26,7 +26,9 @@ export function findBreaks(
 
   function compare(old: ts.Type, now: ts.Type, at: string, direction: Direction): string[] {
     if (old === now) return [];
-    const [before, after] = [old.isUnion() ? old.types : [old], now.isUnion() ? now.types : [now]];
+    const before = branchesOf(old);
+    const wasGeneric = before.some((type) => type.flags & TypeFlags.Instantiable);
+    const after = wasGeneric ? branchesOf(now) : branchesOf(now).map(withoutTypeArguments).flatMap(branchesOf);
     const path = nameOf(old) ?? at;
     const breaks = before.flatMap((type) => {
       const candidates = after.filter((other) => canMatch(type, other));
@@ -43,6 +45,12 @@ export function findBreaks(
       if (!before.some((other) => canMatch(type, widen(other)))) breaks.push(`${path} may now be ${show(type)}`);
     }
     return breaks;
+  }
+
+  /** A released program passes no argument for a type parameter that was added later. */
+  function withoutTypeArguments(type: ts.Type): ts.Type {
+    if (type.flags & TypeFlags.Conditional) return type.getConstraint() ?? type;
+    return type.getDefault() ?? type;
   }
 
   function canMatch(a: ts.Type, b: ts.Type): boolean {
@@ -151,6 +159,10 @@ export function findBreaks(
     return found;
   });
   return [...new Set(breaks)];
+}
+
+function branchesOf(type: ts.Type): ts.Type[] {
+  return type.isUnion() ? type.types : [type];
 }
 
 /** Keeps the union members that share the most property names with a type. */

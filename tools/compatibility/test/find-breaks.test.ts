@@ -16,7 +16,7 @@ const released = `
   export const codecs: Codecs;
 `;
 const renamedReader = "type Reader<T = string> = Source<T>; interface Source<T>";
-const changes: [title: string, from: string, to: string, expected?: string][] = [
+const changes: [title: string, from: string, to: string, ...expected: string[]][] = [
   ["reports a removed export", "type Code", "type Other", "Code was removed"],
   ["reports a removed union value", ' | "B"', "", 'Code no longer includes "B"'],
   ["reports a removed nested option", "ca?", "cert?", "Options.tls.ca was removed"],
@@ -28,6 +28,18 @@ const changes: [title: string, from: string, to: string, expected?: string][] = 
   ["reports a removed parameter", "ms?: number", "", "Reader.read(ms) was removed"],
   ["reports a new required parameter", ": Options)", ": Options, id: string)", "open requires more arguments"],
   ["reports a removed default type argument", "T = string", "T", "Reader takes different type arguments"],
+  [
+    "reports a new type parameter with another default",
+    "Stats { count: number",
+    "Stats<N = string> { count: N",
+    "Stats.count no longer includes number",
+    "Stats.count may now be string",
+  ],
+  [
+    "accepts a new type parameter with the old type as its default",
+    "Stats { count: number",
+    "Stats<N = number> { count: N",
+  ],
   ["accepts a new union value", '"B"', '"B" | "C"'],
   ["accepts a new optional option", "url:", "id?: string; url:"],
   ["accepts a wider option", "url: string", "url: string | string[]"],
@@ -53,9 +65,9 @@ beforeAll(() => {
   results = changed.map((now) => findBreaks(program.getTypeChecker(), old as ts.Symbol, now, ["open"]));
 });
 
-for (const [i, [title, from, , expected]] of changes.entries()) {
+for (const [i, [title, from, , ...expected]] of changes.entries()) {
   it(title, () => {
     expect(released).toContain(from);
-    expect(results[i]).toEqual(expected ? [expected] : []);
+    expect(results[i]).toEqual(expected);
   });
 }

@@ -1,10 +1,24 @@
 // Validates topic declarations and merges those of the same topic.
+
 import { InvalidConfigurationError, type OptionProblem, type TopicDeclaration } from "@pulsewire/client";
 import { OptionReader } from "@pulsewire/client/internal";
-import { invalidOption, isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  invalidOption,
+  isDefinition,
+  isNonPersistent,
+  isScalable,
+} from "@pulsewire/protocol/internal";
 import { parseTopic, subscriptionPath, topicPath } from "../paths.ts";
 import { checkNewName, subscriptionRoute } from "../scalable/names.ts";
 import type { ScalableSubscriptionType } from "../scalable-metadata.ts";
+
+/**
+ * A definition alone is short for `{ topic: definition }`.
+ *
+ * @inline
+ */
+export type Declaration = TopicDeclaration<string | AnyDefinition> | AnyDefinition;
 
 export interface DeclaredTopic {
   /** The full name. */
@@ -29,14 +43,14 @@ const MAX_COUNT = 2 ** 31 - 1;
  *
  * @throws InvalidConfigurationError listing every invalid declaration, or InvalidTopicNameError
  */
-export function readDeclarations(given: readonly TopicDeclaration[]): DeclaredTopic[] {
+export function readDeclarations(given: readonly Declaration[]): DeclaredTopic[] {
   if (!Array.isArray(given)) throw new InvalidConfigurationError(SUBJECT, [invalidOption("topics", given, "an array")]);
   const problems: OptionProblem[] = [];
   const readerOf = (path: string, value: unknown): OptionReader =>
     new OptionReader(SUBJECT, value, { prefix: `${path}.`, problems });
   const topics = new Map<string, DeclaredTopic>();
   for (const [index, declaration] of given.entries()) {
-    const read = readerOf(`topics[${index}]`, declaration);
+    const read = readerOf(`topics[${index}]`, withName(declaration));
     const name = read.requiredText("topic");
     if (name === "") continue;
     const named = topicNamed(name);
@@ -57,6 +71,11 @@ export function readDeclarations(given: readonly TopicDeclaration[]): DeclaredTo
   return [...topics.values()].sort(
     (one, other) => Number(one.kind === "partition") - Number(other.kind === "partition"),
   );
+}
+
+function withName(declaration: Declaration): object {
+  if (isDefinition(declaration)) return { topic: declaration.name };
+  return isDefinition(declaration?.topic) ? { ...declaration, topic: declaration.topic.name } : declaration;
 }
 
 function topicNamed(topic: string): DeclaredTopic {

@@ -1,12 +1,14 @@
 // Changes topics until an inspection finds them as declared.
+
 import { setTimeout as sleep } from "node:timers/promises";
-import type { CallOptions, TopicDeclaration } from "@pulsewire/client";
+import type { CallOptions } from "@pulsewire/client";
 import type { PulsarAdmin } from "../admin.ts";
 import { PulsarAdminError, type PulsarAdminErrorCode } from "../errors.ts";
 import { invalidArgument } from "../paths.ts";
 import { mapLimited } from "../requests.ts";
 import type { DeclareTopicsOptions, Inspector, Step, TopicChange } from "./changes.ts";
 import { ClassicInspector } from "./classic-inspector.ts";
+import type { Declaration } from "./declarations.ts";
 import { readDeclarations } from "./declarations.ts";
 import { scalableInspector } from "./scalable-inspector.ts";
 
@@ -30,7 +32,7 @@ const UNPROCESSABLE = 422;
 
 export async function declareTopics(
   admin: PulsarAdmin,
-  declarations: readonly TopicDeclaration[],
+  declarations: readonly Declaration[],
   call: CallOptions,
   onChange: DeclareTopicsOptions["onChange"] = () => {},
 ): Promise<TopicChange[]> {

@@ -1,5 +1,5 @@
-import type { TopicDeclaration } from "@pulsewire/client";
 import { withoutDomain } from "@pulsewire/protocol/internal";
+import type { Declaration } from "./declarations.ts";
 import { type DeclaredTopic, readDeclarations } from "./declarations.ts";
 
 /**
@@ -8,7 +8,7 @@ import { type DeclaredTopic, readDeclarations } from "./declarations.ts";
  *
  * @throws InvalidConfigurationError listing every invalid declaration, or InvalidTopicNameError
  */
-export function topicCommands(topics: readonly TopicDeclaration[]): string {
+export function topicCommands(topics: readonly Declaration[]): string {
   return readDeclarations(topics)
     .flatMap((declared) => (declared.kind === "scalable" ? scalableCommands(declared) : classicCommands(declared)))
     .map((words) => words.map(quote).join(" "))

@@ -1,5 +1,6 @@
 import type { TopicDeclaration, WorkerSettings } from "@pulsewire/client";
 import { planWorker, requiredTopicsOf } from "@pulsewire/client/internal";
+import type { AnyName, TopicOption } from "@pulsewire/protocol/internal";
 
 /**
  * Returns what `client.createWorker(options)` needs: its topics, retry topic and dead letter topic, with their
@@ -7,8 +8,8 @@ import { planWorker, requiredTopicsOf } from "@pulsewire/client/internal";
  *
  * @throws InvalidConfigurationError listing every invalid option
  */
-export function workerTopics<T>(
-  options: WorkerSettings<T> & { readonly handler?: unknown; readonly batch?: unknown },
+export function workerTopics<T, Name extends string = AnyName>(
+  options: WorkerSettings<T, TopicOption<Name, T>> & { readonly handler?: unknown; readonly batch?: unknown },
 ): TopicDeclaration[] {
   const complete = { ...options, handler: () => {} };
   return requiredTopicsOf(planWorker(complete));

@@ -1,4 +1,5 @@
 import { MessageId, NamespaceName, TopicName } from "@pulsewire/protocol";
+import { type AnyDefinition, topicNameOf } from "@pulsewire/protocol/internal";
 import type { Policies } from "../catalog/policies.ts";
 import { readPolicies } from "../catalog/policies-documents.ts";
 import { BrokerError } from "../errors.ts";
@@ -66,30 +67,30 @@ export abstract class BrokerHandle implements AsyncDisposable {
   }
 
   /** Creates a non-partitioned topic. @throws BrokerError ALREADY_EXISTS, or NOT_FOUND for a missing namespace */
-  createTopic(topic: string): void {
-    withBrokerErrors(() => this.runtime.parts.topics.create(TopicName.parse(topic)));
+  createTopic(topic: string | AnyDefinition): void {
+    withBrokerErrors(() => this.runtime.parts.topics.create(TopicName.parse(topicNameOf(topic))));
   }
 
   /** Creates or expands a partitioned topic. @throws BrokerError ALREADY_EXISTS, NOT_FOUND, NOT_ALLOWED */
-  createPartitionedTopic(topic: string, partitions: number): void {
-    withBrokerErrors(() => this.runtime.parts.catalog.setPartitions(TopicName.parse(topic), partitions));
+  createPartitionedTopic(topic: string | AnyDefinition, partitions: number): void {
+    withBrokerErrors(() => this.runtime.parts.catalog.setPartitions(TopicName.parse(topicNameOf(topic)), partitions));
   }
 
   /** Deletes a topic and its data, and disconnects its clients. @throws BrokerError NOT_FOUND */
-  deleteTopic(topic: string): void {
+  deleteTopic(topic: string | AnyDefinition): void {
     withBrokerErrors(() => {
       const { catalog, topics } = this.runtime.parts;
-      const name = TopicName.parse(topic);
+      const name = TopicName.parse(topicNameOf(topic));
       for (const each of existingTopics({ catalog, topics }, name)) topics.delete(each, true);
       if (catalog.partitions(name) !== undefined) catalog.deletePartitions(name);
     });
   }
 
   /** Closes a topic to new messages and returns its last message id. @throws BrokerError NOT_FOUND, NOT_ALLOWED */
-  terminate(topic: string): MessageId {
+  terminate(topic: string | AnyDefinition): MessageId {
     return withBrokerErrors(() => {
       const { catalog, topics } = this.runtime.parts;
-      const name = TopicName.parse(topic);
+      const name = TopicName.parse(topicNameOf(topic));
       if (catalog.partitions(name) !== undefined) {
         throw new BrokerError("NOT_ALLOWED", `${name.toString()} is partitioned: terminate its partitions one by one`);
       }
@@ -109,8 +110,12 @@ export abstract class BrokerHandle implements AsyncDisposable {
    * @param subscription defaults to all of the topic's subscriptions
    * @throws BrokerError TIMEOUT with the remaining backlog, or NOT_FOUND if the topic has no subscriptions
    */
-  async waitUntilHandled(topic: string, subscription?: string, options: WaitUntilHandledOptions = {}): Promise<void> {
-    const name = withBrokerErrors(() => TopicName.parse(topic));
+  async waitUntilHandled(
+    topic: string | AnyDefinition,
+    subscription?: string,
+    options: WaitUntilHandledOptions = {},
+  ): Promise<void> {
+    const name = withBrokerErrors(() => TopicName.parse(topicNameOf(topic)));
     await waitUntilHandled(this.runtime.parts, name, subscription, options);
   }
 
@@ -118,8 +123,8 @@ export abstract class BrokerHandle implements AsyncDisposable {
    * Returns the messages on `<topic>-<subscription>-DLQ`, and the topic's dead letters that the subscription has stored
    * elsewhere. The `pw-reason` property holds the cause.
    */
-  async deadLetters(topic: string, subscription: string): Promise<InspectedMessage[]> {
-    const name = withBrokerErrors(() => TopicName.parse(topic));
+  async deadLetters(topic: string | AnyDefinition, subscription: string): Promise<InspectedMessage[]> {
+    const name = withBrokerErrors(() => TopicName.parse(topicNameOf(topic)));
     return deadLettersOf(this.runtime.parts, name, subscription);
   }
 

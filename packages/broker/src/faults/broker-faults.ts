@@ -1,4 +1,5 @@
 import { type CommandLookupTopic, type CommandLookupTopicResponse, LookupType } from "@pulsewire/protocol";
+import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { existingTopics } from "../core/existing-topics.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
@@ -17,11 +18,11 @@ import {
 } from "./fault-options.ts";
 
 /** Options for lookup faults. */
-export interface LookupFaultOptions {
+export interface LookupFaultOptions<Topic = string> {
   /** Number of lookups to affect, or `Infinity` for all. Default: 1. */
   readonly times?: number | undefined;
   /** Matches lookups of this topic or its partitions. Default: any topic. */
-  readonly topic?: string | undefined;
+  readonly topic?: Topic | undefined;
 }
 
 /**
@@ -30,9 +31,9 @@ export interface LookupFaultOptions {
  */
 export interface BrokerFaults {
   /** Targets a command sent by clients: `broker.faults.incoming("SEND", { nth: 3 }).swallow()`. */
-  incoming<T extends IncomingCommand>(type: T, options?: FaultOptions<T>): IncomingFault;
+  incoming<T extends IncomingCommand>(type: T, options?: FaultOptions<T, string | AnyDefinition>): IncomingFault;
   /** Targets a command sent by the broker: `broker.faults.outgoing("SEND_RECEIPT").delay(100)`. */
-  outgoing<T extends OutgoingCommand>(type: T, options?: FaultOptions<T>): CommandFault;
+  outgoing<T extends OutgoingCommand>(type: T, options?: FaultOptions<T, string | AnyDefinition>): CommandFault;
   /**
    * Pauses reads and writes on one connection, or on all current and future connections, until the fault is removed or
    * `forMs` elapses on the broker's clock.
@@ -44,20 +45,22 @@ export interface BrokerFaults {
   /** Drops one or all connections. Returns the number dropped. */
   dropConnections(options?: { readonly connection?: { readonly id: number } | undefined }): number;
   /** Sends CLOSE_PRODUCER to the producers of a topic and its partitions. Returns the number closed. */
-  closeProducers(topic: string, options?: { readonly producerName?: string | undefined }): number;
+  closeProducers(topic: string | AnyDefinition, options?: { readonly producerName?: string | undefined }): number;
   /** Sends CLOSE_CONSUMER to the consumers of a topic and its partitions. Returns the number closed. */
   closeConsumers(
-    topic: string,
+    topic: string | AnyDefinition,
     options?: { readonly subscription?: string | undefined; readonly consumerName?: string | undefined },
   ): number;
   /** Unloads a topic or all its partitions, which makes clients reconnect. @throws BrokerError NOT_FOUND */
-  unload(topic: string): Promise<void>;
+  unload(topic: string | AnyDefinition): Promise<void>;
   /** Fails lookups with `error`. Default: ServiceNotReady. */
-  refuseLookups(options?: LookupFaultOptions & { readonly error?: ServerErrorName | number | undefined }): FaultHandle;
+  refuseLookups(
+    options?: LookupFaultOptions<string | AnyDefinition> & { readonly error?: ServerErrorName | number | undefined },
+  ): FaultHandle;
   /** Redirects lookups to another broker, regardless of which one owns the topic. */
   redirectLookups(
     to: { readonly serviceUrl: string; readonly serviceUrlTls?: string | undefined },
-    options?: LookupFaultOptions,
+    options?: LookupFaultOptions<string | AnyDefinition>,
   ): FaultHandle;
   /** Removes all faults and resumes stalled connections. */
   clear(): void;
@@ -70,7 +73,7 @@ export interface FaultsContext {
 }
 
 export function createBrokerFaults({ core, injector, connections }: FaultsContext): BrokerFaults {
-  const loaded = (name: string) => {
+  const loaded = (name: string | AnyDefinition) => {
     const target = parseTopic(name);
     return [...core.topics.loaded].filter((topic) => matchesTopic(target, topic.name));
   };
@@ -117,7 +120,7 @@ function redirectLookups(
   core: FaultsContext["core"],
   injector: FaultInjector,
   to: { readonly serviceUrl: string; readonly serviceUrlTls?: string | undefined },
-  { times = 1, topic }: LookupFaultOptions,
+  { times = 1, topic }: LookupFaultOptions<string | AnyDefinition>,
 ): FaultHandle {
   checkCount("times", times, true);
   const requests = new Set<string>();

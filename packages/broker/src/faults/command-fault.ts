@@ -1,4 +1,5 @@
 import type { CommandType } from "@pulsewire/protocol";
+import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { commandsOf, type IncomingCommand, type OutgoingCommand } from "./command-types.ts";
 import type { FaultHandle } from "./fault-handle.ts";
@@ -40,7 +41,7 @@ export function incomingFault<T extends IncomingCommand>(
   core: Pick<BrokerCore, "topics">,
   injector: FaultInjector,
   type: T,
-  options: FaultOptions<T>,
+  options: FaultOptions<T, string | AnyDefinition>,
 ): IncomingFault {
   const add = adder(core, injector, "incoming", type, options);
   return {
@@ -55,7 +56,7 @@ export function outgoingFault<T extends OutgoingCommand>(
   core: Pick<BrokerCore, "topics">,
   injector: FaultInjector,
   type: T,
-  options: FaultOptions<T>,
+  options: FaultOptions<T, string | AnyDefinition>,
 ): CommandFault {
   return commandFault(adder(core, injector, "outgoing", type, options));
 }
@@ -79,7 +80,7 @@ function adder<T extends CommandType>(
   injector: FaultInjector,
   direction: CommandDirection,
   type: T,
-  options: FaultOptions<T>,
+  options: FaultOptions<T, string | AnyDefinition>,
 ): (action: FaultAction) => FaultHandle {
   checkName(`${direction} command`, type, commandsOf(direction));
   const nth = checkCount("nth", options.nth ?? 1, false);

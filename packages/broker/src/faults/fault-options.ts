@@ -1,18 +1,18 @@
 import { type CommandBodies, type CommandType, ServerError, TopicName } from "@pulsewire/protocol";
-import { nearestName, reasonOf } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, nearestName, reasonOf, topicNameOf } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import { matchesTopic, subjectOf } from "./command-subject.ts";
 
 /** Selects the commands that a fault affects. A command must match every filter. */
-export interface FaultOptions<T extends CommandType = CommandType> {
+export interface FaultOptions<T extends CommandType = CommandType, Topic = string> {
   /** One-based index of the first matching command to affect. Default: 1. */
   readonly nth?: number | undefined;
   /** Number of commands to affect, or `Infinity` for all. Default: 1. */
   readonly times?: number | undefined;
   /** Matches commands for this topic or its partitions. Default: any. */
-  readonly topic?: string | undefined;
+  readonly topic?: Topic | undefined;
   /** Matches commands to or from this producer. Default: any. */
   readonly producerName?: string | undefined;
   /** Matches commands to or from this subscription's consumers. Default: any. */
@@ -58,7 +58,7 @@ export function checkName(what: string, given: string, known: readonly string[])
 /** Builds a predicate from the filters. @throws BrokerError INVALID_OPTIONS for an invalid topic name */
 export function matcherOf<T extends CommandType>(
   core: Pick<BrokerCore, "topics">,
-  options: FaultOptions<T>,
+  options: FaultOptions<T, string | AnyDefinition>,
 ): (connection: ClientConnection, body: unknown) => boolean {
   const { producerName, subscription, consumerName, connection: only, where } = options;
   const topic = options.topic === undefined ? undefined : parseTopic(options.topic);
@@ -77,9 +77,9 @@ export function matcherOf<T extends CommandType>(
 }
 
 /** @throws BrokerError INVALID_OPTIONS */
-export function parseTopic(name: string): TopicName {
+export function parseTopic(topic: string | AnyDefinition): TopicName {
   try {
-    return TopicName.parse(name);
+    return TopicName.parse(topicNameOf(topic));
   } catch (cause) {
     throw new BrokerError("INVALID_OPTIONS", reasonOf(cause), { cause });
   }

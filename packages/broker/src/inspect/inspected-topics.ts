@@ -1,5 +1,5 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
-import { reasonOf } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, reasonOf, topicNameOf } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
 import { type InspectedCore, TopicView } from "./inspect-topic.ts";
 import type { InspectedTopic } from "./inspected-topic.ts";
@@ -9,15 +9,15 @@ import { type WaitOptions, waitUntil } from "./wait-until.ts";
 export interface InspectedTopics {
   /** Returns the sorted topic names in a namespace (default: `public/default`). Partitions are listed individually. */
   list(namespace?: string): string[];
-  has(topic: string): boolean;
+  has(topic: string | AnyDefinition): boolean;
   /** Returns a topic, a partition or a whole partitioned topic. @throws BrokerError NOT_FOUND */
-  get(topic: string): InspectedTopic;
+  get(topic: string | AnyDefinition): InspectedTopic;
   /** Waits until the topic exists. @throws BrokerError TIMEOUT */
-  waitFor(topic: string, options?: WaitOptions): Promise<InspectedTopic>;
+  waitFor(topic: string | AnyDefinition, options?: WaitOptions): Promise<InspectedTopic>;
 }
 
 export function inspectTopics(core: InspectedCore): InspectedTopics {
-  const find = (topic: string): InspectedTopic | undefined => {
+  const find = (topic: string | AnyDefinition): InspectedTopic | undefined => {
     const name = parse(topic);
     const exists = core.topics.has(name) || core.catalog.partitions(name) !== undefined;
     return exists ? new TopicView(core, name) : undefined;
@@ -43,8 +43,8 @@ export function inspectTopics(core: InspectedCore): InspectedTopics {
   };
 }
 
-function parse(topic: string): TopicName {
-  return parsed(() => TopicName.parse(topic));
+function parse(topic: string | AnyDefinition): TopicName {
+  return parsed(() => TopicName.parse(topicNameOf(topic)));
 }
 
 function parsed<T>(parseIt: () => T): T {

@@ -28,7 +28,8 @@ export interface BrokerFixture {
   readonly topics: InspectedTopics;
   readonly faults: BrokerFaults;
   /**
-   * Returns a unique topic name, `persistent://public/default/<name>-<unique>`, without creating the topic.
+   * Returns a unique topic name, `persistent://public/default/<name>-<unique>`, without creating the topic. For a
+   * definition, use `orders.named(pulsar.topic())`.
    *
    * @param name may contain letters, digits, `-`, `_` and `.`. Default: `topic`.
    */

@@ -19,8 +19,10 @@ export function withDefinedKey<T>(
   }
   if (definition.encodeWithKey === undefined) return message;
   try {
-    const { payload, key } = definition.encodeWithKey(schema, message.value, message.key);
-    return { ...message, key, [ENCODED]: { value: message.value, payload } };
+    // In a received message that is passed on, these are getters, which spreading skips.
+    const { value, properties, eventTime, orderingKey } = message;
+    const { payload, key } = definition.encodeWithKey(schema, value, message.key);
+    return { ...message, value, properties, eventTime, orderingKey, key, [ENCODED]: { value, payload } };
   } catch (error) {
     throw toSchemaError(error);
   }

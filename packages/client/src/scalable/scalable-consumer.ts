@@ -1,5 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { expectedStreamSubscription, isScalable, rejected, warnOnce } from "@pulsewire/protocol/internal";
+import { expectedStreamSubscription, isScalable, rejected, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { Acknowledgeable, AcknowledgeOptions, NegativeAcknowledgeOptions } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import type { RemoveTopicOptions } from "../consumer/multi-topics/multi-topics-consumer.ts";
@@ -128,7 +129,8 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     });
   }
 
-  override removeTopic(topic: string, options?: RemoveTopicOptions): Promise<void> {
+  override removeTopic(given: string | TopicDefinition<T>, options?: RemoveTopicOptions): Promise<void> {
+    const topic = topicNameOf(given);
     return isScalable(topic)
       ? this.#unsupported("removeTopic()", "close the consumer")
       : super.removeTopic(topic, options);

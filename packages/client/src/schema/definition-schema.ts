@@ -1,4 +1,10 @@
-import { type DefinitionParts, withoutDefinitions } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  type DefinitionParts,
+  isDefinition,
+  partsOf,
+  withoutDefinitions,
+} from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { describerOf } from "./json/describe-validator.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
@@ -36,4 +42,14 @@ export function applyDefinition<Options>(subject: string, options: Options): Opt
     schemaOfDefinition,
     (problem) => new InvalidConfigurationError(subject, [problem]),
   );
+}
+
+/** Returns the name of a topic that joins a consumer. @throws InvalidConfigurationError for another schema's definition */
+export function nameOfAdded(topic: string | AnyDefinition, schema: Schema<unknown>): string {
+  if (!isDefinition(topic)) return topic;
+  if (schemaOfDefinition(partsOf(topic)) === schema) return topic.name;
+  const expected = "a name, or a named() copy of the consumer's definition";
+  throw new InvalidConfigurationError("addTopic() arguments", [
+    { option: "topic", given: "another definition", expected },
+  ]);
 }

@@ -6,6 +6,7 @@ import type { RequestDefinition, TopicDefinition } from "./definition.ts";
 /** A registered symbol, so that two copies of this package accept each other's definitions. */
 export const DEFINITION_PARTS: unique symbol = Symbol.for("pulsewire.definition");
 
+/** @inline */
 export type AnyDefinition = TopicDefinition | RequestDefinition;
 
 /**

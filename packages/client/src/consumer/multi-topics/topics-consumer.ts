@@ -1,8 +1,18 @@
 import { MessageId } from "@pulsewire/protocol";
-import { type Clock, isScalable, printAs, rejected, type Timer, untilAborted } from "@pulsewire/protocol/internal";
+import {
+  type Clock,
+  isScalable,
+  printAs,
+  rejected,
+  type Timer,
+  topicNameOf,
+  untilAborted,
+} from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { CallOptions } from "../../options/call-options.ts";
+import { nameOfAdded } from "../../schema/definition-schema.ts";
 import { type ConsumerStatistics, sumConsumerStatistics } from "../../statistics/consumer-statistics.ts";
 import { rejectOperation } from "../../transaction/transaction-work.ts";
 import { BaseConsumer } from "../base-consumer.ts";
@@ -327,19 +337,21 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     );
   }
 
-  addTopic(topic: string, given?: CallOptions): Promise<void> {
+  addTopic(topic: string | TopicDefinition<T>, given?: CallOptions): Promise<void> {
     const { signal } = this.callOptions("addTopic()", given);
     const { closedWith } = this.#queue;
     return closedWith === undefined
-      ? ignoreRejection(untilAborted(signal, () => this.attachments.addTopic(topic, signal)))
+      ? ignoreRejection(
+          untilAborted(signal, async () => this.attachments.addTopic(nameOfAdded(topic, this.#options.schema), signal)),
+        )
       : rejected(closedWith);
   }
 
-  removeTopic(topic: string, given?: RemoveTopicOptions): Promise<void> {
+  removeTopic(topic: string | TopicDefinition<T>, given?: RemoveTopicOptions): Promise<void> {
     const { unsubscribe = false, signal } = this.callOptions("removeTopic()", given);
     const { closedWith } = this.#queue;
     return closedWith === undefined
-      ? publicCall(signal, () => this.attachments.removeTopic(topic, unsubscribe, signal))
+      ? publicCall(signal, () => this.attachments.removeTopic(topicNameOf(topic), unsubscribe, signal))
       : rejected(closedWith);
   }
 

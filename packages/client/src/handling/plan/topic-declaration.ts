@@ -1,9 +1,9 @@
 // These types are here so that NestJS can use them without its optional peer, @pulsewire/admin.
 
 /** A topic that must exist, with its subscriptions. `declareTopics()` of `@pulsewire/admin` creates it. */
-export interface TopicDeclaration {
-  /** A short or full name. `topic://` names need Pulsar 5. */
-  readonly topic: string;
+export interface TopicDeclaration<Topic = string> {
+  /** A short or full name, or a definition. `topic://` names need Pulsar 5. */
+  readonly topic: Topic;
   /**
    * The minimum number of partitions, or 0 for a non-partitioned topic. By default any existing topic is accepted, and
    * a new one is non-partitioned.
