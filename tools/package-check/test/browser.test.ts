@@ -12,14 +12,23 @@ import { openBrowser, skipNote } from "../src/chromium.ts";
 import { createOutsideFolder } from "../src/outside-folder.ts";
 import { startRelay } from "../src/relay.ts";
 
+const program =
+  'import { PulsarWebSocketClient } from "@pulsewire/websocket"; globalThis.Client = PulsarWebSocketClient;';
+
 it("bundles the WebSocket client within its size budget and without Node modules", async () => {
-  const program =
-    'import { PulsarWebSocketClient } from "@pulsewire/websocket"; globalThis.Client = PulsarWebSocketClient;';
   const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program }));
   const kib = gzipSync(code).length / 1024;
   process.stderr.write(`package check: the WebSocket client's browser bundle is ${kib.toFixed(1)} KiB gzipped\n`);
   expect(kib).toBeLessThan(BROWSER_BUDGET_KIB);
-  expect(code).not.toMatch(/node:|require\(|RSA-OAEP/u);
+  expect(code).not.toMatch(/node:|require\(|RSA-OAEP|~standard/u);
+});
+
+it("adds at most 3 KiB for topic definitions", async () => {
+  const definitions = 'import * as topics from "@pulsewire/protocol/topics"; globalThis.topics = topics;';
+  const without = await bundleForBrowsers(createOutsideFolder({ "main.js": program }));
+  const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program + definitions }));
+  expect(gzipSync(code).length - gzipSync(without).length).toBeLessThan(3 * 1024);
+  expect(code).not.toMatch(/node:|require\(/u);
 });
 
 const skipped = skipNote();

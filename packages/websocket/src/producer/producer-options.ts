@@ -69,7 +69,7 @@ export interface ProducerOptions<T = Uint8Array, Name = string> {
 export interface ResolvedProducerOptions<T>
   extends Resolved<Omit<ProducerOptions<T>, "topic" | "initialSequenceId">, "name" | "encryptionKeys" | "encryption"> {
   readonly topic: Topic;
-  readonly encodeWithKey: KeyedEncode | undefined;
+  readonly encodeWithKey?: KeyedEncode | undefined;
   readonly initialSequenceId: bigint | undefined;
 }
 

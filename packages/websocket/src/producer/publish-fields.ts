@@ -38,7 +38,7 @@ export function describeUnknownField(name: string): string {
  */
 export function encodeValue<T>(
   { value, key }: ProducerMessage<T>,
-  { schema, encodeWithKey }: ResolvedProducerOptions<T>,
+  { schema, encodeWithKey }: Pick<ResolvedProducerOptions<T>, "schema" | "encodeWithKey">,
 ): ReturnType<KeyedEncode> {
   if (value === undefined || value === null) throw invalid("value", value, "set");
   let payload: Uint8Array;
@@ -59,7 +59,7 @@ export function encodeValue<T>(
  *
  * @throws InvalidMessageError naming the field
  */
-export function toPublishFields<T>(message: ProducerMessage<T>, key: string | undefined): PublishFields {
+export function toPublishFields<T>(message: ProducerMessage<T>, key: string | undefined = message.key): PublishFields {
   const { properties, eventTime, deliverAt, deliverAfterMs, replicationClusters } = message;
   if (key !== undefined && typeof key !== "string") throw invalid("key", key, "a string");
   if (replicationClusters !== undefined && !isStringArray(replicationClusters)) {

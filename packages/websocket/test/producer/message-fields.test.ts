@@ -48,14 +48,16 @@ describe("validation before sending", () => {
   });
 
   it("rejects a null value", () => {
-    expect(() => encodeValue(null as never, Schema.string)).toThrow("value must be set, got null");
+    expect(() => encodeValue({ value: null as never }, { schema: Schema.string })).toThrow(
+      "value must be set, got null",
+    );
   });
 
   it("rejects a value that the schema cannot encode", () => {
     const refused = expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }) as Error;
-    expect(() => encodeValue(5 as never, Schema.string)).toThrow(refused);
+    expect(() => encodeValue({ value: 5 as never }, { schema: Schema.string })).toThrow(refused);
     const wrongSchema = { info: undefined, encode: () => "text" as never, decode: () => "" };
-    expect(() => encodeValue("a", wrongSchema)).toThrow(refused);
+    expect(() => encodeValue({ value: "a" }, { schema: wrongSchema })).toThrow(refused);
   });
 });
 
