@@ -34,6 +34,7 @@ export {
 export type { ProducerSettings } from "./producers.ts";
 export type { PulsarHandlerConfig } from "./server/configure-handlers.ts";
 export { PulsarEvent, type PulsarPattern, PulsarRequest } from "./server/decorators.ts";
+export type { PulsarHandlerDecorator } from "./server/handler-decorator.ts";
 export type {
   PulsarConsumerOptions,
   PulsarConsumerSettings,

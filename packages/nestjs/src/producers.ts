@@ -1,10 +1,28 @@
+import { randomUUID } from "node:crypto";
 import { AlreadyClosedError, type Producer, type ProducerOptions } from "@pulsewire/client";
 import { inRootContext } from "@pulsewire/client/internal";
-import { systemClock, type Timer } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  type DefinitionParts,
+  partsOf,
+  systemClock,
+  type Timer,
+} from "@pulsewire/protocol/internal";
 import type { Attacher } from "./connection.ts";
 
 /** Producer options without the topic. */
 export type ProducerSettings = Omit<ProducerOptions<unknown>, "topic">;
+
+/** Selects a producer. A definition has its own, because a producer has one schema and one rule for keys. */
+export interface Destination {
+  /** The full name. */
+  readonly topic: string;
+  readonly definition?: AnyDefinition | undefined;
+}
+
+export type SettingsOf = (topic: string, definition?: AnyDefinition) => ProducerSettings;
+
+const definitionIds: WeakMap<DefinitionParts, string> = new WeakMap();
 
 interface Entry {
   readonly created: Promise<Producer<unknown>>;
@@ -19,11 +37,11 @@ interface Entry {
   usedAtMs: number;
 }
 
-/** An LRU cache with one lazily created producer per topic. A producer that is in use is never evicted. */
+/** An LRU cache with one lazily created producer per destination. A producer that is in use is never evicted. */
 export class Producers {
   readonly #client: Attacher;
   readonly #max: number;
-  readonly #settingsOf: (topic: string) => ProducerSettings;
+  readonly #settingsOf: SettingsOf;
   readonly #idleMs: number | undefined;
   /** Most recently used last. */
   readonly #entries: Map<string, Entry> = new Map();
@@ -31,7 +49,7 @@ export class Producers {
   #idleTimer: Timer | undefined;
 
   /** @param idleMs closes a producer that has not been used for this long */
-  constructor(client: Attacher, max: number, settingsOf: (topic: string) => ProducerSettings, idleMs?: number) {
+  constructor(client: Attacher, max: number, settingsOf: SettingsOf, idleMs?: number) {
     this.#idleMs = idleMs;
     this.#client = client;
     this.#max = max;
@@ -39,13 +57,17 @@ export class Producers {
   }
 
   /**
-   * Runs `action` with the topic's producer, keeping it open until the action settles. Actions on one topic start in
+   * Runs `action` with the destination's producer, keeping it open until the action settles. Its actions start in
    * call order. If `createProducer` fails, rejects and retries on the next call.
    *
    * @param after delays this action and later ones until it resolves; must not reject
    */
-  async use<T>(topic: string, action: (producer: Producer<unknown>) => T, after?: Promise<void>): Promise<Awaited<T>> {
-    const entry = this.#entry(topic);
+  async use<T>(
+    to: Destination,
+    action: (producer: Producer<unknown>) => T,
+    after?: Promise<void>,
+  ): Promise<Awaited<T>> {
+    const entry = this.#entry(to);
     if (after !== undefined) inRootContext(() => block(entry, after));
     entry.users += 1;
     try {
@@ -61,8 +83,8 @@ export class Producers {
   }
 
   /** Whether {@link use} can start without waiting. */
-  has(topic: string): boolean {
-    const entry = this.#entries.get(topic);
+  has(to: Destination): boolean {
+    const entry = this.#entries.get(keyOf(to));
     return entry?.producer !== undefined && entry.blockers === 0 && !hasEnded(entry.producer);
   }
 
@@ -80,17 +102,19 @@ export class Producers {
     await Promise.all(entries.map(closeQuietly));
   }
 
-  #entry(topic: string): Entry {
-    const known = this.#entries.get(topic);
-    this.#entries.delete(topic);
+  #entry(to: Destination): Entry {
+    const key = keyOf(to);
+    const known = this.#entries.get(key);
+    this.#entries.delete(key);
     // A new producer may succeed, e.g. after the topic was deleted.
     const isUnusable = known?.producer !== undefined && hasEnded(known.producer);
-    const entry = known === undefined || isUnusable ? this.#create(topic, this.#settingsOf(topic)) : known;
-    this.#entries.set(topic, entry);
+    const entry = known === undefined || isUnusable ? this.#create(key, to) : known;
+    this.#entries.set(key, entry);
     return entry;
   }
 
-  #create(topic: string, settings: ProducerSettings): Entry {
+  #create(key: string, { topic, definition }: Destination): Entry {
+    const settings = this.#settingsOf(topic, definition);
     const { signal } = this.#closing;
     // The producer outlives the call that first needs it.
     const created = inRootContext(() => this.#client.createProducer({ ...settings, topic }, { signal }));
@@ -100,7 +124,7 @@ export class Producers {
         entry.producer = producer;
       },
       () => {
-        if (this.#entries.get(topic) === entry) this.#entries.delete(topic);
+        if (this.#entries.get(key) === entry) this.#entries.delete(key);
       },
     );
     return entry;
@@ -108,9 +132,9 @@ export class Producers {
 
   #closeUnused(): void {
     if (this.#entries.size <= this.#max) return;
-    for (const [topic, entry] of this.#entries) {
+    for (const [key, entry] of this.#entries) {
       if (entry.users > 0) continue;
-      this.#entries.delete(topic);
+      this.#entries.delete(key);
       void closeQuietly(entry);
       return;
     }
@@ -120,16 +144,23 @@ export class Producers {
   #closeIdle(idleMs: number): void {
     const nowMs = systemClock.monotonicNow();
     let nextMs = Number.POSITIVE_INFINITY;
-    for (const [topic, entry] of this.#entries) {
+    for (const [key, entry] of this.#entries) {
       if (entry.users > 0) continue;
       const remainingMs = entry.usedAtMs + idleMs - nowMs;
       if (remainingMs > 0) nextMs = Math.min(nextMs, remainingMs);
-      else if (this.#entries.delete(topic)) void closeQuietly(entry);
+      else if (this.#entries.delete(key)) void closeQuietly(entry);
     }
     this.#idleTimer = Number.isFinite(nextMs)
       ? inRootContext(() => systemClock.setTimeout(() => this.#closeIdle(idleMs), nextMs))
       : undefined;
   }
+}
+
+function keyOf({ topic, definition }: Destination): string {
+  if (definition === undefined) return topic;
+  const parts = partsOf(definition);
+  if (!definitionIds.has(parts)) definitionIds.set(parts, randomUUID());
+  return `${definitionIds.get(parts)} ${topic}`;
 }
 
 function block(entry: Entry, after: Promise<void>): void {

@@ -1,25 +1,27 @@
 // A separate entry point, so that @pulsewire/admin is an optional peer.
+
 import { type DynamicModule, type FactoryProvider, Logger, type OnApplicationShutdown } from "@nestjs/common";
 import { PulsarAdmin, type PulsarAdminOptions, type TopicDeclaration } from "@pulsewire/admin";
+import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { DECLARED_TOPICS } from "../module/tokens.ts";
 import { declareTopics } from "../topics/topic-setup.ts";
 
 export { clientTopics, serverTopics } from "./list-topics.ts";
 
 /** Options for `PulsarAdminModule.forRoot`. */
-export interface PulsarAdminModuleOptions extends PulsarAdminOptions {
+export interface PulsarAdminModuleOptions<Topic = string> extends PulsarAdminOptions {
   /** Topics to declare at start, before `PulsarModule.forFeature` creates its producers, readers and table views. */
-  readonly topics?: readonly TopicDeclaration[] | undefined;
+  readonly topics?: readonly TopicDeclaration<Topic>[] | undefined;
 }
 
 /** Options for `PulsarAdminModule.forRootAsync`. */
-export interface PulsarAdminModuleAsyncOptions {
+export interface PulsarAdminModuleAsyncOptions<Topic = string> {
   /** Modules that export the injected providers. */
   readonly imports?: DynamicModule["imports"];
   /** Providers to pass to the factory. */
   readonly inject?: FactoryProvider["inject"];
   /** Returns the admin client's options. */
-  readonly useFactory: FactoryProvider<PulsarAdminModuleOptions>["useFactory"];
+  readonly useFactory: FactoryProvider<PulsarAdminModuleOptions<Topic>>["useFactory"];
 }
 
 const CLOSER = Symbol("PulsarAdminCloser");
@@ -28,12 +30,16 @@ const CLOSER = Symbol("PulsarAdminCloser");
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
 export class PulsarAdminModule {
   /** Registers the admin client. Import it once, in the root module. */
-  static forRoot(options: PulsarAdminModuleOptions): DynamicModule {
+  static forRoot(options: PulsarAdminModuleOptions<string | AnyDefinition>): DynamicModule {
     return PulsarAdminModule.forRootAsync({ useFactory: () => options });
   }
 
   /** Like {@link forRoot}, with options resolved from other providers. */
-  static forRootAsync({ imports = [], inject = [], useFactory }: PulsarAdminModuleAsyncOptions): DynamicModule {
+  static forRootAsync({
+    imports = [],
+    inject = [],
+    useFactory,
+  }: PulsarAdminModuleAsyncOptions<string | AnyDefinition>): DynamicModule {
     const create = async (...dependencies: unknown[]): Promise<PulsarAdmin> =>
       await createAdmin(await useFactory(...dependencies));
     const closer = (admin: PulsarAdmin): OnApplicationShutdown => ({ onApplicationShutdown: () => admin.close() });
@@ -51,12 +57,13 @@ export class PulsarAdminModule {
   }
 }
 
-async function createAdmin(given: PulsarAdminModuleOptions): Promise<PulsarAdmin> {
+async function createAdmin(given: PulsarAdminModuleOptions<string | AnyDefinition>): Promise<PulsarAdmin> {
   if (given?.topics === undefined) return new PulsarAdmin(given);
   const { topics, ...options } = given;
   const admin = new PulsarAdmin(options);
   try {
-    await declareTopics(admin, topics, new Logger(PulsarAdminModule.name));
+    // The admin client reads the definitions.
+    await declareTopics(admin, topics as readonly TopicDeclaration[], new Logger(PulsarAdminModule.name));
     return admin;
   } catch (error) {
     // Nest runs no shutdown hook after a failed start.

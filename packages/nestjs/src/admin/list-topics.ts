@@ -1,8 +1,10 @@
 // Lists what the `declareTopics` option would declare, without a connection.
+
 import { type DynamicModule, Logger, type LoggerService, type Type } from "@nestjs/common";
 import { MetadataScanner, ModulesContainer, NestFactory } from "@nestjs/core";
 import { ListenerMetadataExplorer } from "@nestjs/microservices/listener-metadata-explorer.js";
 import type { TopicDeclaration } from "@pulsewire/client";
+import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { type PulsarClientProxyOptions, resolveProxyOptions } from "../client/client-proxy-options.ts";
 import { PulsarServer } from "../server/pulsar-server.ts";
 import { internalsOf } from "../server/server-internals.ts";
@@ -29,7 +31,7 @@ class GlobalLogger extends Logger {
  */
 export async function serverTopics(
   module: Type | DynamicModule,
-  options: Omit<PulsarServerOptions, "client">,
+  options: Omit<PulsarServerOptions<string | AnyDefinition>, "client">,
 ): Promise<TopicDeclaration[]> {
   const complete = { ...options, client };
   const server = new PulsarServer(complete);
@@ -59,7 +61,9 @@ export async function serverTopics(
  *
  * @throws InvalidConfigurationError listing every invalid option
  */
-export function clientTopics(options: Omit<PulsarClientProxyOptions, "client">): TopicDeclaration[] {
+export function clientTopics(
+  options: Omit<PulsarClientProxyOptions<string | AnyDefinition>, "client">,
+): TopicDeclaration[] {
   return clientTopicsOf(resolveProxyOptions({ ...options, client }));
 }
 

@@ -1,13 +1,14 @@
-import { isNonPersistent, isRecord, type Resolved } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, isNonPersistent, isRecord, type Resolved } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
-import type { ProducerSettings } from "../producers.ts";
+import type { ProducerSettings, SettingsOf } from "../producers.ts";
 import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { defaultBatching, hasBatchOption } from "./default-batching.ts";
+import { definitionSettings } from "./definition-settings.ts";
 
 /** Options for {@link PulsarClientProxy}. */
-export interface PulsarClientProxyOptions {
+export interface PulsarClientProxyOptions<Topic = string> {
   /** Client options (at least `serviceUrl`), or an existing client that you are responsible for closing. */
   readonly client: PulsarConnection;
   /** The `tenant/namespace` for short topic names and the reply topic. Default `public/default`. */
@@ -37,7 +38,7 @@ export interface PulsarClientProxyOptions {
    * is never published, but one that times out later may be.
    */
   readonly producer?: ProducerSettings | undefined;
-  /** Per-topic producer overrides, keyed by pattern. */
+  /** Per-topic producer overrides, keyed by pattern or by a definition's name: `[orders.name]`. */
   readonly producers?: Readonly<Record<string, ProducerSettings>> | undefined;
   /** Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. */
   readonly maxProducers?: number | undefined;
@@ -56,20 +57,20 @@ export interface PulsarClientProxyOptions {
    * Creates `replyTopic` and the topics in `producers` before the first event or request. Implies `eagerConnect`, so
    * `connect()` waits for it. Default: relies on topic auto-creation.
    */
-  readonly declareTopics?: PulsarTopicSetup | undefined;
+  readonly declareTopics?: PulsarTopicSetup<Topic> | undefined;
 }
 
 export interface ResolvedProxyOptions
   extends Resolved<Omit<PulsarClientProxyOptions, "producer" | "producers">, "replyTopic" | "declareTopics"> {
   /** The full names of the topics in `producers`. */
   readonly producerTopics: readonly string[];
-  readonly settingsOf: (topic: string) => ProducerSettings;
+  readonly settingsOf: SettingsOf;
   /** Whether the topic's producer encodes values with a schema. */
   readonly hasSchema: (topic: string) => boolean;
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
-export function resolveProxyOptions(options: PulsarClientProxyOptions): ResolvedProxyOptions {
+export function resolveProxyOptions(options: PulsarClientProxyOptions<string | AnyDefinition>): ResolvedProxyOptions {
   const read = new OptionReader("PulsarClientProxy options", options ?? {});
   read.client();
   read.rejectSerializers();
@@ -87,7 +88,12 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions): Resolved
   read.finish();
   const { client } = options;
   const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
-  const settingsOf = (topic: string): ProducerSettings => withDefaults(topic, { ...producer, ...byTopic.get(topic) });
+  const settingsOf: SettingsOf = (topic, definition) => {
+    const own = byTopic.get(topic);
+    if (definition === undefined) return withDefaults(topic, { ...producer, ...own });
+    // The schema for all producers is only a default.
+    return withDefaults(topic, definitionSettings(definition, { ...producer, schema: undefined, ...own }));
+  };
   const hasSchema = (topic: string): boolean =>
     producer.schema !== undefined || byTopic.get(topic)?.schema !== undefined;
   return {

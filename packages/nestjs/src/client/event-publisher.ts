@@ -10,41 +10,41 @@ import {
   type Transaction,
 } from "@pulsewire/client";
 import { systemClock, untilAborted } from "@pulsewire/protocol/internal";
-import type { ProducerSettings, Producers } from "../producers.ts";
+import type { Destination, Producers, SettingsOf } from "../producers.ts";
 
 type Send<T> = (producer: Producer<unknown>, options: SendOptions | undefined) => Promise<T>;
 
 /** Publishes events in call order and tracks them until they settle. */
 export class EventPublisher {
   readonly #producers: Producers;
-  readonly #settingsOf: (topic: string) => ProducerSettings;
+  readonly #settingsOf: SettingsOf;
   #pending = 0;
   #onIdle: (() => void) | undefined;
 
-  constructor(producers: Producers, settingsOf: (topic: string) => ProducerSettings) {
+  constructor(producers: Producers, settingsOf: SettingsOf) {
     this.#producers = producers;
     this.#settingsOf = settingsOf;
   }
 
-  publish(topic: string, message: ProducerMessage<unknown>, transaction?: Transaction): Promise<MessageId> {
-    return this.#use(topic, transaction, (producer, options) => producer.send(message, options));
+  publish(to: Destination, message: ProducerMessage<unknown>, transaction?: Transaction): Promise<MessageId> {
+    return this.#use(to, transaction, (producer, options) => producer.send(message, options));
   }
 
   /** Resolves with each message's result. Rejects only if none was sent. */
   publishMany(
-    topic: string,
+    to: Destination,
     messages: readonly ProducerMessage<unknown>[],
     transaction?: Transaction,
   ): Promise<readonly PromiseSettledResult<MessageId>[]> {
-    return this.#use(topic, transaction, (producer, options) => sendAll(producer, messages, options));
+    return this.#use(to, transaction, (producer, options) => sendAll(producer, messages, options));
   }
 
-  async #use<T>(topic: string, transaction: Transaction | undefined, send: Send<T>): Promise<T> {
-    const timeoutMs = this.#producers.has(topic) ? 0 : (this.#settingsOf(topic).sendTimeoutMs ?? 0);
+  async #use<T>(to: Destination, transaction: Transaction | undefined, send: Send<T>): Promise<T> {
+    const timeoutMs = this.#producers.has(to) ? 0 : (this.#settingsOf(to.topic).sendTimeoutMs ?? 0);
     this.#pending += 1;
     try {
-      if (timeoutMs > 0) return await this.#connectAndSend(topic, send, timeoutMs, transaction);
-      return await this.#producers.use(topic, (producer) => send(producer, transaction && { transaction }));
+      if (timeoutMs > 0) return await this.#connectAndSend(to, send, timeoutMs, transaction);
+      return await this.#producers.use(to, (producer) => send(producer, transaction && { transaction }));
     } finally {
       this.#pending -= 1;
       if (this.#pending === 0) this.#onIdle?.();
@@ -62,11 +62,12 @@ export class EventPublisher {
 
   /** The producer's own send timeout would not start until the producer exists. */
   async #connectAndSend<T>(
-    topic: string,
+    to: Destination,
     send: Send<T>,
     timeoutMs: number,
     transaction: Transaction | undefined,
   ): Promise<T> {
+    const { topic } = to;
     const deadline = new AbortController();
     const { signal } = deadline;
     const timer = systemClock.setTimeout(() => {
@@ -77,7 +78,7 @@ export class EventPublisher {
     let sent: Promise<T> | undefined;
     try {
       return await untilAborted(signal, () =>
-        this.#producers.use(topic, (producer) => {
+        this.#producers.use(to, (producer) => {
           sent = send(producer, { signal, transaction });
           return sent;
         }),

@@ -3,15 +3,18 @@ import { Logger } from "@nestjs/common";
 import { ClientProxy, type ReadPacket, type WritePacket } from "@nestjs/microservices";
 import { type MessageId, type PulsarClient, PulsarError, TimeoutError, TopicNotFoundError } from "@pulsewire/client";
 import { inRootContext } from "@pulsewire/client/internal";
-import { formatJson } from "@pulsewire/protocol/internal";
-import { connectable, defer, firstValueFrom, Observable, Subject } from "rxjs";
+import { type AnyDefinition, formatJson, isDefinition, partsOf, topicNameOf } from "@pulsewire/protocol/internal";
+import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
+import { connectable, defer, firstValueFrom, lastValueFrom, Observable, Subject } from "rxjs";
 import { openConnection } from "../connection.ts";
 import { publishEvent, trackEvents } from "../context/handler-transaction.ts";
+import { checkDefinition } from "../definitions.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { announce, announceRequest } from "../outgoing.ts";
-import { Producers } from "../producers.ts";
+import { type Destination, Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
 import { DeclaringClient } from "../topics/client-topics.ts";
+import { decodeReply } from "../wire/defined-payload.ts";
 import { encodePayload } from "../wire/payload.ts";
 import { isReserved } from "../wire/properties.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
@@ -22,7 +25,7 @@ import {
 } from "./client-proxy-options.ts";
 import { type MarkedMessage, UNBATCHED } from "./default-batching.ts";
 import { EventPublisher } from "./event-publisher.ts";
-import { toRecord, withOwnBytes } from "./pulsar-record.ts";
+import { PulsarRecord, type PulsarRecordOptions, toRecord, withOwnBytes } from "./pulsar-record.ts";
 import { type PendingRequest, ReplyConsumer } from "./reply-consumer.ts";
 import { replyTopicOf } from "./reply-topic.ts";
 
@@ -59,6 +62,8 @@ interface Open {
  * A Nest client for Apache Pulsar. Register it with
  * `ClientsModule.register([{ name, customClass: PulsarClientProxy, options }])`.
  *
+ * `publishEvent()`, `request()` and `requestStream()` take their types from a definition, and call Nest's methods.
+ *
  * `emit()` publishes immediately and emits a {@link PulsarReceipt} once the event is stored. `send()` publishes a
  * request on subscription and emits the replies, in the subscriber's async context. Messages to one topic are published
  * in that order. Closing fails pending requests with AlreadyClosedError. The next call reopens the proxy, unless it was
@@ -76,7 +81,7 @@ export class PulsarClientProxy extends ClientProxy {
   #batchTurn: Promise<unknown> | undefined;
 
   /** @throws InvalidConfigurationError listing every invalid option */
-  constructor(options: PulsarClientProxyOptions) {
+  constructor(options: PulsarClientProxyOptions<string | AnyDefinition>) {
     super();
     requireNestMember(this, "status");
     this.#options = resolveProxyOptions(options);
@@ -142,6 +147,42 @@ export class PulsarClientProxy extends ClientProxy {
   /** Listens for failed publishes, whether or not the result of `emit()` is subscribed to. */
   override on(event: "sendError", callback: (failure: PulsarSendError) => void): void {
     if (event === "sendError") this.#listeners.add(callback);
+  }
+
+  /**
+   * Publishes a definition's event like {@link emit}, and resolves once it is stored. Rejects with
+   * SchemaSerializationError if the value is invalid.
+   */
+  // Not `publish`: that is Nest's protected method for requests, which subclasses override.
+  async publishEvent<Input>(
+    topic: TopicDefinition<unknown, Input>,
+    value: NoInfer<Input>,
+    options?: Omit<PulsarRecordOptions, "schema" | "requestTimeoutMs">,
+  ): Promise<PulsarReceipt> {
+    return await lastValueFrom(this.emit(topic, new PulsarRecord(value, options)));
+  }
+
+  /**
+   * Sends a definition's request, and resolves with its reply, or the last of several. Rejects with the service's error
+   * like {@link send}, or with SchemaSerializationError if it finds the value or a reply invalid.
+   */
+  async request<Input, Reply>(
+    request: RequestDefinition<unknown, Input, Reply>,
+    value: NoInfer<Input>,
+    options?: Omit<PulsarRecordOptions, "schema">,
+  ): Promise<Reply> {
+    const reply = await lastValueFrom(this.requestStream(request, value, options), { defaultValue: undefined });
+    const schema = reply === undefined ? partsOf(request)?.reply : undefined;
+    return (schema === undefined ? reply : decodeReply(undefined, schema, this.#topicOf(request))) as Reply;
+  }
+
+  /** Like {@link request}, but sends on subscription and emits every reply. */
+  requestStream<Input, Reply>(
+    request: RequestDefinition<unknown, Input, Reply>,
+    value: NoInfer<Input>,
+    options?: Omit<PulsarRecordOptions, "schema">,
+  ): Observable<Reply> {
+    return this.send(request, new PulsarRecord(value, options));
   }
 
   /** Publishes an event immediately, even without a subscriber. */
@@ -226,32 +267,33 @@ export class PulsarClientProxy extends ClientProxy {
   }
 
   protected override async dispatchEvent<T = PulsarReceipt>(packet: ReadPacket): Promise<T> {
-    const topic = this.#topicOf(packet.pattern);
+    const to = this.#destinationOf(packet.pattern, "topic");
+    const { topic } = to;
     announce(topic, false);
-    const message = this.#messageOf(packet, topic, undefined);
+    const message = this.#messageOf(packet, to, undefined);
     // Every event and request waits here for one microtask, or it would overtake a batch whose turn has just come.
     await this.#batchTurn;
     const { client, events } = this.#opened();
-    const messageId = await publishEvent(client, (transaction) => events.publish(topic, message, transaction));
+    const messageId = await publishEvent(client, (transaction) => events.publish(to, message, transaction));
     return { topic, messageId } as T;
   }
 
   /** Like {@link dispatchEvent} for each event, with one call to the producer. Reports each failed event. */
   async #dispatchEvents(pattern: unknown, events: readonly unknown[]): Promise<PulsarReceipt[]> {
     const invalid: unknown[] = [];
-    let topic = "";
+    let to: Destination | undefined;
     const messages = events.flatMap((data) => {
       try {
         const packet = this.#packetOf(pattern, withOwnBytes(data));
-        topic ||= this.#topicOf(packet.pattern);
-        announce(topic, false);
-        return this.#messageOf(packet, topic, undefined);
+        to ??= this.#destinationOf(packet.pattern, "topic");
+        announce(to.topic, false);
+        return this.#messageOf(packet, to, undefined);
       } catch (error) {
         invalid.push(error);
         return [];
       }
     });
-    const publishing = messages.length === 0 ? Promise.resolve([]) : this.#publishEvents(pattern, topic, messages);
+    const publishing = to && messages.length > 0 ? this.#publishEvents(pattern, to, messages) : Promise.resolve([]);
     if (invalid.length === 0) return publishing;
     // An invalid event fails the call at once. The others are still published, and report their own errors.
     publishing.catch(() => {});
@@ -261,19 +303,23 @@ export class PulsarClientProxy extends ClientProxy {
     throw invalid[0];
   }
 
-  async #publishEvents(pattern: unknown, topic: string, messages: readonly MarkedMessage[]): Promise<PulsarReceipt[]> {
+  async #publishEvents(
+    pattern: unknown,
+    to: Destination,
+    messages: readonly MarkedMessage[],
+  ): Promise<PulsarReceipt[]> {
     let results: readonly PromiseSettledResult<MessageId>[];
     try {
       await this.#batchTurn;
       const { client, events } = this.#opened();
-      results = await publishEvent(client, (transaction) => events.publishMany(topic, messages, transaction));
+      results = await publishEvent(client, (transaction) => events.publishMany(to, messages, transaction));
     } catch (reason) {
       results = messages.map(() => ({ status: "rejected", reason }));
     }
     for (const result of results) if (result.status === "rejected") this.#onSendError(pattern, result.reason);
     return results.map((result) => {
       if (result.status === "rejected") throw result.reason;
-      return { topic, messageId: result.value };
+      return { topic: to.topic, messageId: result.value };
     });
   }
 
@@ -293,9 +339,10 @@ export class PulsarClientProxy extends ClientProxy {
   protected override publish(packet: ReadPacket, callback: (packet: WritePacket) => void): () => void {
     const open = this.#opened();
     const { requestTimeoutMs = this.#options.requestTimeoutMs } = toRecord(packet.data).options;
-    const request = open.replies.expect(this.#topicOf(packet.pattern), requestTimeoutMs, callback);
+    const to = this.#destinationOf(packet.pattern, "request");
+    const request = open.replies.expect(to.topic, requestTimeoutMs, callback, partsOf(to.definition)?.reply);
     const end = announceRequest(request.topic, open.replies.topic, this);
-    void this.#request(open, packet, request);
+    void this.#request(open, to, packet, request);
     return () => {
       open.replies.forget(request.id);
       end();
@@ -303,20 +350,28 @@ export class PulsarClientProxy extends ClientProxy {
   }
 
   /** Skips a request that ends while connecting. Never rejects: the request's callback gets the error. */
-  async #request({ replies, producers }: Open, packet: ReadPacket, request: PendingRequest): Promise<void> {
+  async #request(
+    { replies, producers }: Open,
+    to: Destination,
+    packet: ReadPacket,
+    request: PendingRequest,
+  ): Promise<void> {
     const { id, topic } = request;
     const fail = (error: unknown): void => replies.forget(id)?.callback({ err: explainRequestError(error, topic) });
     try {
-      const message = this.#messageOf(packet, topic, replies.propertiesOf(request));
+      const message = this.#messageOf(packet, to, replies.propertiesOf(request));
       // Key_Shared routes a whole batch by its first key.
-      const hasKey = message.key !== undefined || message.orderingKey !== undefined;
+      const hasKey =
+        message.key !== undefined ||
+        message.orderingKey !== undefined ||
+        partsOf(to.definition)?.encodeWithKey !== undefined;
       message[UNBATCHED] = hasKey || replies.countPending(topic) <= UNBATCHED_REQUESTS;
       const subscribed = replies.isOpen ? undefined : replies.open().then(() => {}, fail);
       // Keeps the call order, as in dispatchEvent().
       await this.#batchTurn;
       if (!replies.isPending(id)) return;
       await producers.use(
-        topic,
+        to,
         (producer) => (replies.isPending(id) ? producer.send(replies.complete(message)) : undefined),
         subscribed,
       );
@@ -326,10 +381,10 @@ export class PulsarClientProxy extends ClientProxy {
     }
   }
 
-  #messageOf(packet: ReadPacket, topic: string, own: Readonly<Record<string, string>> | undefined): MarkedMessage {
+  #messageOf(packet: ReadPacket, to: Destination, own: Readonly<Record<string, string>> | undefined): MarkedMessage {
     const record = toRecord(packet.data);
     const { requestTimeoutMs: _, properties, ...options } = record.options;
-    const isEncoded = options.schema !== undefined || this.#options.hasSchema(topic);
+    const isEncoded = to.definition !== undefined || options.schema !== undefined || this.#options.hasSchema(to.topic);
     const payload = isEncoded ? { value: record.value, properties: {} } : encodePayload(record.value);
     return {
       ...options,
@@ -343,9 +398,18 @@ export class PulsarClientProxy extends ClientProxy {
     return "createPacket" in this ? this.createPacket(pattern, data) : { pattern, data };
   }
 
+  /** @throws InvalidConfigurationError if the pattern is a definition that cannot be used here */
+  #destinationOf(pattern: unknown, kind: AnyDefinition["kind"]): Destination {
+    const topic = this.#topicOf(pattern);
+    if (!isDefinition(pattern)) return { topic };
+    checkDefinition(pattern, topic, kind);
+    return { topic, definition: pattern };
+  }
+
   /** @throws TypeError if the pattern does not name a single topic */
   #topicOf(pattern: unknown): string {
-    const route: unknown = pattern instanceof RegExp ? undefined : this.normalizePattern(pattern as string);
+    const route: unknown =
+      pattern instanceof RegExp ? undefined : this.normalizePattern(topicNameOf(pattern) as string);
     if (typeof route !== "string") throw new TypeError(`pattern must name a single topic, got ${String(pattern)}`);
     return topicOfPattern(route, this.#options.namespace);
   }

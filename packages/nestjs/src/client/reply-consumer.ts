@@ -9,6 +9,7 @@ import {
   type ProducerMessage,
   type PulsarClient,
   PulsarError,
+  type Schema,
   TimeoutError,
   TopicNotFoundError,
 } from "@pulsewire/client";
@@ -22,6 +23,7 @@ import {
 } from "@pulsewire/client/internal";
 import { isNonPersistent, now } from "@pulsewire/protocol/internal";
 import type { Attacher } from "../connection.ts";
+import { decodeReply, hasNoValue } from "../wire/defined-payload.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import type { ReplyTopic } from "./reply-topic.ts";
@@ -37,6 +39,8 @@ export interface PendingRequest {
   readonly topic: string;
   readonly timeoutMs: number;
   readonly deadlineMs: number;
+  /** Validates the replies of a definition. */
+  readonly schema: Schema<unknown> | undefined;
   /** Runs in the async context of the request. */
   readonly callback: (packet: WritePacket) => void;
   /** Whether the broker has confirmed the request. */
@@ -83,13 +87,19 @@ export class ReplyConsumer {
   }
 
   /** Registers a callback for a request's replies or error, and starts its timeout. */
-  expect(topic: string, timeoutMs: number, callback: (packet: WritePacket) => void): PendingRequest {
+  expect(
+    topic: string,
+    timeoutMs: number,
+    callback: (packet: WritePacket) => void,
+    schema?: Schema<unknown>,
+  ): PendingRequest {
     const id = randomUUID();
     const context = new AsyncResource("PulsewireRequest");
     const request: PendingRequest = {
       id,
       topic,
       timeoutMs,
+      schema,
       // Must use the same clock as publish times, which services compare it with.
       deadlineMs: now() + timeoutMs,
       callback: (packet) => context.runInAsyncScope(callback, undefined, packet),
@@ -227,11 +237,11 @@ export class ReplyConsumer {
   }
 
   #deliver(pending: PendingRequest, message: Message<unknown>): void {
-    const { id } = pending;
+    const { id, topic, schema } = pending;
     const { properties } = message;
     const isError = properties[PROPERTIES.error] !== undefined;
     if (this.#answeredTopics.size > MAX_ANSWERED_TOPICS) this.#answeredTopics.clear();
-    this.#answeredTopics.add(pending.topic);
+    this.#answeredTopics.add(topic);
     pending.next += 1;
     const isLast = properties[PROPERTIES.end] !== undefined;
     clearTimeout(pending.timer);
@@ -239,7 +249,9 @@ export class ReplyConsumer {
     else pending.timer = this.#startTimer(id, pending.timeoutMs);
     let response: unknown;
     try {
-      response = decodePayload(message);
+      // A last message without a value only ends the stream.
+      const isValue = !isError && !(isLast && hasNoValue(message));
+      response = schema !== undefined && isValue ? decodeReply(message, schema, topic) : decodePayload(message);
     } catch (error) {
       this.forget(id);
       pending.callback({ err: error });

@@ -26,14 +26,14 @@ export class StreamControl {
 
   /** Rejects unless the topic accepts a producer. */
   tryProducer(topic: string): Promise<void> {
-    return this.#producers.use(topic, () => {});
+    return this.#producers.use({ topic }, () => {});
   }
 
   /** Never rejects: the next reply triggers another attempt. */
   async cancel(topic: string, id: string): Promise<void> {
     if (this.#cancelling.has(id)) return;
     this.#cancelling.add(id);
-    await this.#producers.use(topic, (producer) => send(producer, PROPERTIES.id, id)).catch(() => {});
+    await this.#producers.use({ topic }, (producer) => send(producer, PROPERTIES.id, id)).catch(() => {});
     this.#cancelling.delete(id);
   }
 
@@ -46,7 +46,7 @@ export class StreamControl {
     };
     while (isPending()) {
       try {
-        await this.#producers.use(topic, sendHeartbeats);
+        await this.#producers.use({ topic }, sendHeartbeats);
       } catch (error) {
         if (isPending() && this.canSendHeartbeats && PulsarError.isPulsarError(error) && !error.retryable) {
           this.canSendHeartbeats = false;

@@ -1,6 +1,7 @@
 import type { DynamicModule, FactoryProvider, Provider } from "@nestjs/common";
 import { ModulesContainer } from "@nestjs/core";
 import type { ProducerOptions, PulsarClient, ReaderOptions, TableViewOptions } from "@pulsewire/client";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
 import { PulsarConnectionModule } from "./connection-module.ts";
@@ -29,13 +30,13 @@ export interface PulsarModuleOptions {
 }
 
 /** An injectable producer, reader or table view, identified by its `topic`. */
-export type PulsarFeature =
+export type PulsarFeature<Topic = string> =
   // biome-ignore lint/suspicious/noExplicitAny: one array can mix value types.
-  | { readonly producer: ProducerOptions<any> }
+  | { readonly producer: ProducerOptions<any, Topic> }
   // biome-ignore lint/suspicious/noExplicitAny: likewise.
-  | { readonly reader: ReaderOptions<any> & { readonly topic: string } }
+  | { readonly reader: ReaderOptions<any, Topic> & { readonly topic: Topic } }
   // biome-ignore lint/suspicious/noExplicitAny: likewise.
-  | { readonly tableView: TableViewOptions<any> };
+  | { readonly tableView: TableViewOptions<any, Topic> };
 
 /**
  * Provides clients, producers, readers and table views. On shutdown, drains `PulsarServer` handlers before closing
@@ -54,7 +55,7 @@ export class PulsarModule {
   }
 
   /** Registers producers, readers and table views for one module. Startup fails if any cannot be created. */
-  static forFeature(features: readonly PulsarFeature[], connection?: string): DynamicModule {
+  static forFeature(features: readonly PulsarFeature<string | TopicDefinition>[], connection?: string): DynamicModule {
     const providers = features.map((feature) => provide(feature, connection));
     const closer: Provider = {
       provide: FeatureCloser,
@@ -82,14 +83,14 @@ function root(options: PulsarModuleAsyncOptions): DynamicModule {
   };
 }
 
-function provide(feature: PulsarFeature, connection: string | undefined): FactoryProvider {
+function provide(feature: PulsarFeature<string | TopicDefinition>, connection: string | undefined): FactoryProvider {
   const [provide, create] = factoryFor(feature, connection);
   const inject = [getPulsarClientToken(connection), { token: DECLARED_TOPICS, optional: true }];
   return { provide, useFactory: create, inject };
 }
 
 function factoryFor(
-  feature: PulsarFeature,
+  feature: PulsarFeature<string | TopicDefinition>,
   connection: string | undefined,
 ): readonly [token: symbol, create: (client: PulsarClient) => Promise<unknown>] {
   if ("producer" in feature) {

@@ -1,4 +1,6 @@
 import { Inject } from "@nestjs/common";
+import { topicNameOf } from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 
 export const DEFAULT_CONNECTION = "default";
 
@@ -11,18 +13,18 @@ export function getPulsarClientToken(connection: string = DEFAULT_CONNECTION): s
 }
 
 /** Returns the injection token for a producer. @param topic as written in `PulsarModule.forFeature` */
-export function getProducerToken(topic: string, connection: string = DEFAULT_CONNECTION): symbol {
-  return Symbol.for(`pulsewire.nestjs.producer.${connection}.${topic}`);
+export function getProducerToken(topic: string | TopicDefinition, connection: string = DEFAULT_CONNECTION): symbol {
+  return Symbol.for(`pulsewire.nestjs.producer.${connection}.${topicNameOf(topic)}`);
 }
 
 /** Returns the injection token for a reader. @param topic as written in `PulsarModule.forFeature` */
-export function getReaderToken(topic: string, connection: string = DEFAULT_CONNECTION): symbol {
-  return Symbol.for(`pulsewire.nestjs.reader.${connection}.${topic}`);
+export function getReaderToken(topic: string | TopicDefinition, connection: string = DEFAULT_CONNECTION): symbol {
+  return Symbol.for(`pulsewire.nestjs.reader.${connection}.${topicNameOf(topic)}`);
 }
 
 /** Returns the injection token for a table view. @param topic as written in `PulsarModule.forFeature` */
-export function getTableViewToken(topic: string, connection: string = DEFAULT_CONNECTION): symbol {
-  return Symbol.for(`pulsewire.nestjs.table-view.${connection}.${topic}`);
+export function getTableViewToken(topic: string | TopicDefinition, connection: string = DEFAULT_CONNECTION): symbol {
+  return Symbol.for(`pulsewire.nestjs.table-view.${connection}.${topicNameOf(topic)}`);
 }
 
 type Injection = ParameterDecorator & PropertyDecorator;
@@ -33,16 +35,16 @@ export function InjectPulsarClient(connection?: string): Injection {
 }
 
 /** Injects a `Producer`. @param topic as written in `PulsarModule.forFeature` */
-export function InjectProducer(topic: string, connection?: string): Injection {
+export function InjectProducer(topic: string | TopicDefinition, connection?: string): Injection {
   return Inject(getProducerToken(topic, connection));
 }
 
 /** Injects a `Reader`. @param topic as written in `PulsarModule.forFeature` */
-export function InjectReader(topic: string, connection?: string): Injection {
+export function InjectReader(topic: string | TopicDefinition, connection?: string): Injection {
   return Inject(getReaderToken(topic, connection));
 }
 
 /** Injects a `TableView`. @param topic as written in `PulsarModule.forFeature` */
-export function InjectTableView(topic: string, connection?: string): Injection {
+export function InjectTableView(topic: string | TopicDefinition, connection?: string): Injection {
   return Inject(getTableViewToken(topic, connection));
 }

@@ -1,5 +1,5 @@
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
-import { invalidOption, isRecord } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, invalidOption, isDefinition, isRecord, partsOf } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../option-reader.ts";
 import type { PulsarPattern } from "./decorators.ts";
 import { CONSUMER_OPTIONS, PER_HANDLER_OPTIONS, type PulsarHandlerOptions } from "./handler-options.ts";
@@ -8,8 +8,13 @@ import type { Registration } from "./plan-consumers.ts";
 
 /** Overrides a handler's decorator. See the `handlers` option of `PulsarServer`. */
 export interface PulsarHandlerConfig extends Omit<PulsarHandlerOptions, "name"> {
-  /** Replaces the decorator's topics. Only event handlers accept a RegExp. */
-  readonly topics?: PulsarPattern | RegExp | readonly (PulsarPattern | RegExp)[] | undefined;
+  /** Replaces the decorator's topics, but keeps the validation of its definition. Only event handlers accept a RegExp. */
+  readonly topics?:
+    | PulsarPattern
+    | RegExp
+    | Readonly<AnyDefinition>
+    | readonly (PulsarPattern | RegExp | Readonly<AnyDefinition>)[]
+    | undefined;
 }
 
 type HandlerConfigs = Readonly<Record<string, PulsarHandlerConfig | undefined>>;
@@ -43,8 +48,11 @@ export function configureHandlers(
     if (topics === undefined) return [{ ...registration, options }];
     // Nest registers a method once for each topic, with the same options object.
     if (registrations.find((other) => other.options === registration.options) !== registration) return [];
-    const distinct = new Map([topics].flat().map((pattern) => [String(topicOf(pattern)), topicOf(pattern)]));
-    return [...distinct.values()].map((topic) => ({ ...registration, topic, options }));
+    const distinct = new Map([topics].flat().map((pattern) => [String(topicOf(pattern)), pattern]));
+    return [...distinct].map(([fullName, pattern]) => {
+      const definition = isDefinition(pattern) ? pattern : registration.definition?.named(fullName);
+      return { ...registration, topic: topicOf(pattern), definition, options };
+    });
   });
 }
 
@@ -55,6 +63,11 @@ export function checkHandlerConfigs(registrations: readonly Registration[], conf
   for (const [name, config] of Object.entries(configs)) {
     if (config === undefined) continue;
     if (!names.includes(name)) problems.push(invalidOption("handlers", name, `keyed by ${describeNames(names)}`));
+    const own = partsOf(registrations.find(({ options }) => options.name === name)?.definition);
+    if (own !== undefined && [config.topics].flat().some((topic) => (partsOf(topic) ?? own) !== own)) {
+      const expected = "names, or named() copies of the decorator's definition";
+      problems.push({ option: `handlers.${name}.topics`, given: "another definition", expected });
+    }
     const isRequest = registrations.some(({ options, isEvent }) => options.name === name && !isEvent);
     if (isRequest && [config.topics].flat().some((topic) => topic instanceof RegExp)) {
       problems.push(invalidOption(`handlers.${name}.topics`, config.topics, "topic names for a request handler"));

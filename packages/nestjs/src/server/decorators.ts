@@ -1,31 +1,74 @@
 import { EventPattern, MessagePattern } from "@nestjs/microservices";
+import type { BatchOptions } from "@pulsewire/client";
+import { isDefinition } from "@pulsewire/protocol/internal";
+import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import { PULSAR_TRANSPORT } from "../transport.ts";
+import type { PulsarHandlerDecorator } from "./handler-decorator.ts";
 import type { PulsarHandlerOptions } from "./handler-options.ts";
 
 /** A topic name, or an object pattern as in Nest's other transports. `@PulsarEvent` also accepts a RegExp. */
 export type PulsarPattern = string | Readonly<Record<string, unknown>>;
 
+/** Handles a definition's events in batches. The method must accept an array of its values. */
+export function PulsarEvent<Value>(
+  topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
+  options: PulsarHandlerOptions & { readonly batch: BatchOptions },
+): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value[]]>;
+/** Handles a definition's events. The method must accept its value. An invalid event is dead-lettered without retries. */
+export function PulsarEvent<Value>(
+  topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
+  options?: PulsarHandlerOptions & { readonly batch?: undefined },
+): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value]>;
+/** Handles a definition's events, with options that may or may not have `batch`. */
+export function PulsarEvent<Value>(
+  topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
+  options?: PulsarHandlerOptions,
+): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value] | [Value[]]>;
 /** Handles events from one or more topics. Equivalent to `@EventPattern` for this transport, with typed options. */
 export function PulsarEvent(
-  pattern: PulsarPattern | RegExp | readonly (PulsarPattern | RegExp)[],
-  options: PulsarHandlerOptions = {},
-): MethodDecorator {
-  return named(options, (all) => EventPattern(pattern, PULSAR_TRANSPORT, all));
+  // The compiler reports the last signature. Without the definition here, it would blame that for an invalid option.
+  pattern: PulsarPattern | RegExp | readonly (PulsarPattern | RegExp)[] | Readonly<TopicDefinition>,
+  options?: PulsarHandlerOptions,
+): MethodDecorator;
+export function PulsarEvent(pattern: unknown, options: PulsarHandlerOptions = {}): MethodDecorator {
+  return named(pattern, options, (all) => EventPattern(pattern, PULSAR_TRANSPORT, all));
 }
 
+/** Handles a definition's requests. The method must accept its value and return its reply. Both are validated. */
+export function PulsarRequest<Value, Reply>(
+  request:
+    | RequestDefinition<Value, unknown, unknown, Reply>
+    | readonly RequestDefinition<Value, unknown, unknown, Reply>[],
+  options?: PulsarHandlerOptions,
+): unknown extends Value & Reply ? MethodDecorator : PulsarHandlerDecorator<[Value], Reply>;
 /** Handles requests from one or more topics. Equivalent to `@MessagePattern` for this transport, with typed options. */
 export function PulsarRequest(
-  pattern: PulsarPattern | readonly PulsarPattern[],
-  options: PulsarHandlerOptions = {},
-): MethodDecorator {
-  return named(options, (all) => MessagePattern(pattern, PULSAR_TRANSPORT, all));
+  pattern: PulsarPattern | readonly PulsarPattern[] | Readonly<RequestDefinition>,
+  options?: PulsarHandlerOptions,
+): MethodDecorator;
+export function PulsarRequest(pattern: unknown, options: PulsarHandlerOptions = {}): MethodDecorator {
+  return named(pattern, options, (all) => MessagePattern(pattern, PULSAR_TRANSPORT, all));
 }
 
 /** Adds the method name, which Nest does not pass to transports. */
 function named(
+  pattern: unknown,
   options: PulsarHandlerOptions,
   decorate: (options: Record<string, unknown>) => MethodDecorator,
 ): MethodDecorator {
-  return (target, method, descriptor) =>
-    decorate({ name: `${target.constructor.name}.${String(method)}`, ...options })(target, method, descriptor);
+  return (target, method, descriptor) => {
+    if ([pattern].flat().some(isDefinition)) hideValidators(target, method);
+    return decorate({ name: `${target.constructor.name}.${String(method)}`, ...options })(target, method, descriptor);
+  };
+}
+
+/**
+ * If a validator and its type share a name, SWC records the validator as the parameter's class. A `ValidationPipe` would
+ * then fail to construct it.
+ */
+function hideValidators(target: object, method: string | symbol): void {
+  const types: unknown[] = Reflect.getOwnMetadata("design:paramtypes", target, method) ?? [];
+  for (const [index, type] of types.entries()) {
+    if ("~standard" in Object(type) && Object(type).prototype === undefined) types[index] = Object;
+  }
 }

@@ -1,4 +1,4 @@
-import { PulsarError } from "@pulsewire/client";
+import { PulsarError, type Schema } from "@pulsewire/client";
 import { ABANDONED, controlOf, DONE, type Outcome, type RunningCall, StoppingError } from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 import type { Producers } from "../producers.ts";
@@ -14,6 +14,7 @@ export interface RequestCall {
   readonly handle: (onValue: (value: unknown) => boolean) => Promise<void>;
   readonly context: PulsarContext;
   readonly replies: Producers;
+  readonly replySchema: Schema<unknown> | undefined;
   /** Maximum replies awaiting a receipt. */
   readonly maxPendingReplies: number;
   readonly controlTopic: ControlTopic;
@@ -36,8 +37,8 @@ export async function handleRequest(call: RequestCall): Promise<Outcome> {
       watchdog ??= new StreamWatchdog(controlTopic, running, context.getProperties());
       return watchdog.onReply();
     };
-    return await replies.use(replyTo, (producer) =>
-      answer(call, new ReplyWriter(producer, id, maxPendingReplies, streamProperties)),
+    return await replies.use({ topic: replyTo }, (producer) =>
+      answer(call, new ReplyWriter(producer, id, maxPendingReplies, streamProperties, call.replySchema)),
     );
   } catch (error) {
     onReplyFailed(error);

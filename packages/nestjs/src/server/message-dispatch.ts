@@ -17,6 +17,7 @@ import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
 import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
+import { decodeValue } from "../wire/defined-payload.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
@@ -207,6 +208,7 @@ export class MessageDispatch implements Dispatch {
       handleRequest({
         context,
         replies,
+        replySchema: this.#plan.definition?.reply,
         maxPendingReplies,
         controlTopic,
         running,
@@ -343,6 +345,8 @@ export class MessageDispatch implements Dispatch {
   }
 
   #decode(message: Message<unknown>): unknown {
-    return this.#plan.options.schema === undefined ? decodePayload(message) : message.value;
+    const { definition, options } = this.#plan;
+    if (definition !== undefined) return decodeValue(message, definition);
+    return options.schema === undefined ? decodePayload(message) : message.value;
   }
 }

@@ -2,11 +2,18 @@ import { isDeepStrictEqual } from "node:util";
 import type { MessageHandler } from "@nestjs/microservices";
 import type { Message } from "@pulsewire/client";
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
-import { checkProtections, readBatch } from "@pulsewire/client/internal";
-import { invalidOption, isDeadLetterOrRetryTopic, scopedProblem } from "@pulsewire/protocol/internal";
+import { checkProtections, readBatch, schemaOfDefinition } from "@pulsewire/client/internal";
+import {
+  type AnyDefinition,
+  type DefinitionParts,
+  invalidOption,
+  isDeadLetterOrRetryTopic,
+  scopedProblem,
+} from "@pulsewire/protocol/internal";
 import { isString, OptionReader } from "../option-reader.ts";
 import { matchesPattern } from "../wire/topics-pattern.ts";
 import { checkTransactional } from "./check-transactional.ts";
+import { checkTopicLists, definitionOf } from "./handler-definitions.ts";
 import { PER_HANDLER_OPTIONS, type PulsarConsumerOptions, type PulsarHandlerOptions } from "./handler-options.ts";
 import { readsNonPersistent } from "./handling-plan.ts";
 import { mergeOptions } from "./merge-options.ts";
@@ -18,6 +25,7 @@ const SUBJECT = "Pulsar handler options";
 export interface Registration {
   /** Full topic name or topic pattern. */
   readonly topic: string | RegExp;
+  readonly definition?: AnyDefinition | undefined;
   readonly callback: MessageHandler;
   readonly isEvent: boolean;
   readonly options: PulsarHandlerOptions;
@@ -30,6 +38,7 @@ export type EventRegistration = Pick<Registration, "callback"> &
 export interface ConsumerPlan {
   readonly topic: string | RegExp;
   readonly options: ResolvedConsumerOptions;
+  readonly definition: DefinitionParts | undefined;
   /** Whether neither the server nor a handler sets `subscriptionInitialPosition`. */
   readonly hasDefaultPosition: boolean;
   /** Names of the handlers. Those that set a rate limit come first. */
@@ -61,6 +70,7 @@ export function planConsumers(
   const all = [...groups.values()];
   const plans = all.map((group) => planConsumer(group, defaults, namespace, problems));
   checkPatterns(plans, problems);
+  checkTopicLists(registrations, problems);
   if (problems.length > 0) throw new InvalidConfigurationError(SUBJECT, problems);
   return plans.filter((_, index) => all[index]?.some(isEnabled));
 }
@@ -110,6 +120,8 @@ function planConsumer(
     }
     given.set(option, value);
   }
+  const definition = definitionOf(group, problems);
+  if (definition !== undefined) given.set("schema", schemaOfDefinition(definition));
   const merged = mergeOptions(defaults, Object.fromEntries(given));
   const read = readerOf(merged);
   const options = resolveConsumerOptions(merged, read, namespace);
@@ -130,6 +142,7 @@ function planConsumer(
   const plan: ConsumerPlan = {
     topic,
     options: { ...options, concurrency: Math.max(options.concurrency, ...sizes) },
+    definition,
     hasDefaultPosition: merged.subscriptionInitialPosition === undefined,
     names: [...new Set([...limited, ...group].flatMap((handler) => handler.options.name ?? []))],
     events: group

@@ -2,7 +2,13 @@ import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import type { Metric, MetricSource } from "@pulsewire/client";
 import { handlingMetrics, hintedUnknownOption, RateLimit, StoppingError } from "@pulsewire/client/internal";
-import { formatProblem, systemClock } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  formatProblem,
+  isDefinition,
+  systemClock,
+  topicNameOf,
+} from "@pulsewire/protocol/internal";
 import { type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 import { wrapExceptionFilters } from "../nest-patches/exception-filters.ts";
@@ -74,7 +80,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   #closed: Promise<void> | undefined;
 
   /** @throws InvalidConfigurationError listing every invalid option. Handler options are validated in `listen()`. */
-  constructor(options: PulsarServerOptions) {
+  constructor(options: PulsarServerOptions<string | AnyDefinition>) {
     super();
     requireNestMember(this, "status");
     wrapExceptionFilters();
@@ -120,7 +126,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       // Only a warning, because the option may be meant for another transport.
       this.logger.warn?.(`handler for ${topic}: ${formatProblem(hintedUnknownOption("", name, new Set(known)))}`);
     }
-    this.#registrations.push({ topic, callback, isEvent: isEventHandler, options: extras });
+    const definition = isDefinition(pattern) ? pattern : undefined;
+    this.#registrations.push({ topic, definition, callback, isEvent: isEventHandler, options: extras });
     if (!this.messageHandlers.has(String(topic))) this.messageHandlers.set(String(topic), callback);
   }
 
@@ -183,7 +190,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   #topicOf(pattern: unknown): string | RegExp {
     const { namespace } = this.#options;
-    const route: unknown = this.normalizePattern(pattern as string);
+    const route: unknown = this.normalizePattern(topicNameOf(pattern) as string);
     if (typeof route !== "string") throw new TypeError(`handler pattern must name a topic, got ${String(route)}`);
     return pattern instanceof RegExp ? fullPattern(pattern, namespace) : topicOfPattern(route, namespace);
   }

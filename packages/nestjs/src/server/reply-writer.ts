@@ -1,6 +1,7 @@
 import { Logger } from "@nestjs/common";
-import { type Producer, PulsarError } from "@pulsewire/client";
+import { type Producer, PulsarError, type Schema } from "@pulsewire/client";
 import { messageOf, reasonOf } from "../reason-of.ts";
+import { encodeReply, isInvalidValue } from "../wire/defined-payload.ts";
 import { copyBytes, encodePayload, type Payload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 
@@ -15,6 +16,7 @@ export class ReplyWriter {
   readonly #id: string;
   readonly #maxPending: number;
   readonly #streamProperties: () => Readonly<Record<string, string>>;
+  readonly #schema: Schema<unknown> | undefined;
   #pending = 0;
   #held: Payload | undefined;
   /** Set when a value could not be sent. The caller gets this error as the final reply. */
@@ -28,13 +30,16 @@ export class ReplyWriter {
   /**
    * @param maxPending maximum replies awaiting a receipt
    * @param streamProperties returns the properties for a non-final reply
+   * @param schema validates the replies of a definition
    */
   constructor(
     producer: Producer<unknown>,
     id: string,
     maxPending: number,
     streamProperties: () => Readonly<Record<string, string>>,
+    schema?: Schema<unknown>,
   ) {
+    this.#schema = schema;
     this.#producer = producer;
     this.#id = id;
     this.#maxPending = maxPending;
@@ -47,10 +52,11 @@ export class ReplyWriter {
     this.flush();
     if (this.#pending >= this.#maxPending) return this.#break(`too many pending replies (${this.#pending})`);
     try {
-      this.#held = encodePayload(copyBytes(value));
+      this.#held = this.#schema === undefined ? encodePayload(copyBytes(value)) : encodeReply(value, this.#schema);
     } catch (error) {
-      // The error may come from the application's getter or `toJSON`, so the caller must not see its text.
       new Logger("PulsarServer").error(`failed to encode a reply: ${reasonOf(error)}`);
+      if (this.#schema !== undefined && isInvalidValue(error)) return this.#break(`invalid reply: ${error.message}`);
+      // The error may come from the application's getter or `toJSON`, so the caller must not see its text.
       return this.#break("failed to encode the reply");
     }
     clearImmediate(this.#timer);

@@ -99,7 +99,7 @@ export class RequestDeadlines {
     if (!this.#control.isReady) return false;
     const { value, properties } = encodePayload(undefined);
     const own = { [PROPERTIES.kind]: "rep", [PROPERTIES.id]: id, [PROPERTIES.cancelTo]: this.#control.topic };
-    await this.#producers.use(replyTopic, (producer) =>
+    await this.#producers.use({ topic: replyTopic }, (producer) =>
       producer.send({ value, properties: { ...properties, ...own } }),
     );
     return true;

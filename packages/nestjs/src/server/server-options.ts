@@ -1,4 +1,4 @@
-import type { Resolved } from "@pulsewire/protocol/internal";
+import type { AnyDefinition, Resolved } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
 import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
@@ -8,7 +8,7 @@ import { readControlTopic } from "./control-topic.ts";
 import { CONSUMER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
 
 /** Options for {@link PulsarServer}. The consumer options act as defaults for all handlers. */
-export interface PulsarServerOptions extends PulsarConsumerOptions {
+export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptions {
   /** Client options (at least `serviceUrl`), or an existing client that you are responsible for closing. */
   readonly client: PulsarConnection;
   /** Subscription name, usually the service's name. Messages are split among the instances that share it. */
@@ -40,7 +40,7 @@ export interface PulsarServerOptions extends PulsarConsumerOptions {
    * Makes `listen()` first create the handlers' topics and subscriptions, and their retry, dead letter and control topics.
    * Default: relies on topic auto-creation.
    */
-  readonly declareTopics?: PulsarTopicSetup | undefined;
+  readonly declareTopics?: PulsarTopicSetup<Topic> | undefined;
   /** Default {@link PULSAR_TRANSPORT}. Use a different id for each server in an application. */
   readonly transportId?: symbol | undefined;
 }
@@ -51,7 +51,7 @@ export type ResolvedServerOptions = Resolved<
 >;
 
 /** Applies defaults to the server's own options. @throws InvalidConfigurationError listing every invalid one */
-export function resolveServerOptions(options: PulsarServerOptions): ResolvedServerOptions {
+export function resolveServerOptions(options: PulsarServerOptions<string | AnyDefinition>): ResolvedServerOptions {
   const read = new OptionReader("PulsarServer options", options);
   read.client();
   read.rejectSerializers();

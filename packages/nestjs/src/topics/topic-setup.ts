@@ -1,12 +1,14 @@
 // Declares topics through an admin client that the user passes in, so that @pulsewire/admin stays an optional peer.
+
 import type { LoggerService } from "@nestjs/common";
 import type { TopicDeclaration } from "@pulsewire/client";
-import { isRecord } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, isRecord, topicNameOf } from "@pulsewire/protocol/internal";
+import { checkDefinition } from "../definitions.ts";
 import { isString, type OptionReader } from "../option-reader.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 
 /** Creates missing topics and subscriptions at start. */
-export interface PulsarTopicSetup {
+export interface PulsarTopicSetup<Topic = string> {
   /** A `PulsarAdmin` from `@pulsewire/admin`, which you are responsible for closing. */
   readonly admin: {
     declareTopics(
@@ -15,7 +17,7 @@ export interface PulsarTopicSetup {
     ): Promise<unknown>;
   };
   /** More topics, or the partitions of those that are declared anyway. Short names resolve in `namespace`. */
-  readonly topics?: readonly TopicDeclaration[] | undefined;
+  readonly topics?: readonly TopicDeclaration<Topic>[] | undefined;
 }
 
 /** Reads the `declareTopics` option. The admin client validates the declarations. */
@@ -29,7 +31,12 @@ export function readTopicSetup(options: OptionReader, namespace: string): Pulsar
   const admin = read.object<PulsarTopicSetup["admin"]>("admin", ["declareTopics"]);
   const topics = read.value("topics", [], areDeclarations, "an array of objects with a topic");
   read.finish();
-  return admin && { admin, topics: topics.map((one) => ({ ...one, topic: topicOfPattern(one.topic, namespace) })) };
+  const resolved = topics.map((one) => {
+    const topic = topicOfPattern(topicNameOf(one.topic), namespace);
+    checkDefinition(one.topic, topic);
+    return { ...one, topic };
+  });
+  return admin && { admin, topics: resolved };
 }
 
 /** Declares the topics and logs each change. */
@@ -42,6 +49,6 @@ export async function declareTopics(
   await admin.declareTopics(topics, { signal, onChange: ({ description }) => logger.log(description) });
 }
 
-function areDeclarations(value: unknown): value is readonly TopicDeclaration[] {
-  return Array.isArray(value) && value.every((one) => isRecord(one) && isString(one["topic"]));
+function areDeclarations(value: unknown): value is readonly TopicDeclaration<string | AnyDefinition>[] {
+  return Array.isArray(value) && value.every((one) => isRecord(one) && isString(topicNameOf(one["topic"])));
 }

@@ -10,7 +10,11 @@ export const WITHOUT_DOMAIN: RegExp = /^[^/:]+\/[^/]+\/[^/]+$/u;
  */
 export function topicOfPattern(route: string, namespace: string): string {
   if (route.startsWith("{")) return `persistent://${namespace}/${encodeURIComponent(route)}`;
-  if (!route.includes("/")) return `persistent://${namespace}/${route}`;
+  return fullTopicName(route, namespace);
+}
+
+export function fullTopicName(name: string, namespace: string): string {
+  if (!name.includes("/")) return `persistent://${namespace}/${name}`;
   // Always uses the full name, so that all handlers of a topic share a consumer.
-  return WITHOUT_DOMAIN.test(route) ? `persistent://${route}` : route;
+  return WITHOUT_DOMAIN.test(name) ? `persistent://${name}` : name;
 }
