@@ -1,5 +1,6 @@
 import type { EventEmitter } from "node:events";
-import type { ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ModulesContainer } from "@nestjs/core";
 import { monotonicNow } from "@pulsewire/protocol/internal";
@@ -11,6 +12,7 @@ const byApplication: WeakMap<ModulesContainer, HttpRequests> = new WeakMap();
 /** The running HTTP requests of a hybrid application. Nest destroys their providers before it waits for them. */
 export class HttpRequests {
   readonly #running: Set<ServerResponse> = new Set();
+  readonly #pipelining: WeakSet<Socket> = new WeakSet();
   #isLeaving = false;
 
   static of(modules: ModulesContainer): HttpRequests {
@@ -20,10 +22,20 @@ export class HttpRequests {
   }
 
   watch(server: Partial<EventEmitter> | undefined): void {
-    server?.prependListener?.("request", (_request: unknown, response: ServerResponse) => {
+    server?.prependListener?.("request", (request: IncomingMessage, response: ServerResponse) => {
       if (this.#isLeaving) response.shouldKeepAlive = false;
       this.#running.add(response);
       response.on("close", () => this.#running.delete(response));
+      if (response.socket === null) this.#watchPipelining(request.socket);
+    });
+  }
+
+  /** On Node 20, a response that is queued behind another emits no `close` when its connection is cut. */
+  #watchPipelining(socket: Socket): void {
+    if (this.#pipelining.has(socket)) return;
+    this.#pipelining.add(socket);
+    socket.once("close", () => {
+      for (const response of this.#running) if (response.req.socket === socket) this.#running.delete(response);
     });
   }
 
