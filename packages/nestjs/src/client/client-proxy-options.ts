@@ -11,7 +11,10 @@ import { definitionSettings } from "./definition-settings.ts";
 export interface PulsarClientProxyOptions<Topic = string> {
   /** Client options (at least `serviceUrl`), or an existing client that you are responsible for closing. */
   readonly client: PulsarConnection;
-  /** The `tenant/namespace` for short topic names and the reply topic. Default `public/default`. */
+  /**
+   * The `tenant/namespace` for short topic names and the reply topic. Default `public/default`.
+   * With any other, a definition needs a full name.
+   */
   readonly namespace?: string | undefined;
   /**
    * Makes `connect()` reject unless the broker responds within `requestTimeoutMs`. If the proxy is a provider, as with

@@ -13,7 +13,10 @@ export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptio
   readonly client: PulsarConnection;
   /** Subscription name, usually the service's name. Messages are split among the instances that share it. */
   readonly subscription: string;
-  /** The `tenant/namespace` for short topic names, including dead letter topics. Default `public/default`. */
+  /**
+   * The `tenant/namespace` for short topic names, including dead letter topics. Default `public/default`.
+   * With any other, a definition needs a full name.
+   */
   readonly namespace?: string | undefined;
   /**
    * Topics and options by handler name, such as `Orders.store`. They override the handler's decorator. `listen()` fails
