@@ -127,7 +127,7 @@ describe("events", () => {
     [{}, 16],
     [{ batchingMaxMessages: 3 }, 3],
   ] as const)("are batched by key with %j", async ([settings, size], test) => {
-    const events = [..."b".padEnd(size + 1, "a")].map((customer) => ({ ...order, customer }));
+    const events = ["b", ...Array<string>(size).fill("a")].map((customer) => ({ ...order, customer }));
     const proxy = proxyOf(test, { producers: { [orders.name]: settings } });
     const receipts = await lastValueFrom(proxy.emitBatch(orders, events));
     expect(receipts.map(({ messageId }) => Number(messageId.entry))).toEqual([0, ...Array(size - 1).fill(1), 2]);
