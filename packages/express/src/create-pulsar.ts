@@ -1,8 +1,8 @@
 import { once } from "node:events";
-import { type ClientSettings, type Logger, PulsarClient } from "@pulsewire/client";
+import { type ClientSettings, type Logger, type Message, PulsarClient } from "@pulsewire/client";
 import { adaptPino, closeWorkers } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
-import { safeLogger, silentLogger } from "@pulsewire/protocol/internal";
+import { type AnyName, safeLogger, silentLogger, type TopicOption } from "@pulsewire/protocol/internal";
 import type { ErrorRequestHandler, RequestHandler } from "express";
 import { Availability } from "./broker/availability.ts";
 import { ProducerPools } from "./broker/producer-pools.ts";
@@ -70,17 +70,41 @@ export interface ExpressPulsarOptions {
   readonly logger?: Logger | undefined;
 }
 
+/**
+ * Adds `Options` in a mock, where `Name` has its constraint. In a call, `Name` has its default, and this adds nothing.
+ *
+ * @inline
+ */
+type InMocks<Name, Options> = Name extends string ? Options : unknown;
+
+/**
+ * A message of a definition always has a valid value. Without a definition, `Value` is `never`.
+ *
+ * @inline
+ */
+type StreamMessage<Name, Value> = NoInfer<
+  unknown extends Name
+    ? [Value] extends [never]
+      ? Message<Uint8Array>
+      : Message<Value> & { readonly value: Value }
+    : Message<Uint8Array>
+>;
+
 /** Creates server-sent event routes. */
 export interface CreateSse {
-  /** Opens one reader per client. */
-  (options: SseOptions): RequestHandler;
+  /** Opens one reader per client. @typeParam Name never set it. It lets a mock take plain {@link SseOptions}. */
+  <Value = never, Name extends string = AnyName>(
+    options: SseOptions<TopicOption<Name, Value>, StreamMessage<Name, Value>> & InMocks<Name, SseOptions>,
+  ): RequestHandler;
   /**
    * Shares one reader among caught-up clients and keeps a history for reconnects. Suits many clients on few topics.
    *
    * A client that falls behind has its own reader until it catches up, or permanently if the stream mixes persistent
    * and non-persistent topics.
    */
-  readonly shared: (options: SharedSseOptions) => RequestHandler;
+  readonly shared: <Value = never, Name extends string = AnyName>(
+    options: SharedSseOptions<TopicOption<Name, Value>, StreamMessage<Name, Value>> & InMocks<Name, SharedSseOptions>,
+  ) => RequestHandler;
 }
 
 /** The Pulsar integration for an Express application. */
@@ -88,8 +112,13 @@ export interface ExpressPulsar extends AsyncDisposable {
   readonly client: PulsarClient;
   /** Returns middleware that sets `request.pulsar`. */
   middleware(): RequestHandler;
-  /** Creates a route that publishes the request body. @throws InvalidConfigurationError */
-  publish(options: PublishOptions): RequestHandler;
+  /**
+   * Creates a route that publishes the request body.
+   *
+   * @typeParam Name never set it, on any method. It lets a mock read `topic` as a string.
+   * @throws InvalidConfigurationError
+   */
+  publish<Name extends string = AnyName>(options: PublishOptions<TopicOption<Name, unknown>>): RequestHandler;
   /**
    * Creates a route that streams a topic as server-sent events, resuming from the client's last position. `sse.shared`
    * uses one reader per topic. @throws InvalidConfigurationError
@@ -99,7 +128,7 @@ export interface ExpressPulsar extends AsyncDisposable {
    * Creates pull and acknowledge routes for callers that cannot keep a connection open. Mount them with
    * `app.use("/pull", ...)` after `express.json()`. @throws InvalidConfigurationError
    */
-  pull(options: PullOptions): RequestHandler;
+  pull<Name extends string = AnyName>(options: PullOptions<TopicOption<Name, unknown>>): RequestHandler;
   /** Creates a gateway for Pulsar's WebSocket API. Call `.attach(server)` on it. @throws InvalidConfigurationError */
   websocket(options?: WebSocketOptions): ExpressGateway;
   /** Creates a liveness probe, which responds with 200 unless the process needs a restart. */
@@ -197,14 +226,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   return {
     client,
     middleware: () => createMiddleware({ client, availability, producers, pending }),
-    publish: (given) =>
-      createPublishRoute(given, {
-        publisherWith: (own) => producers.publisherWith(own),
-        lifecycle,
-        logger,
-        callbacks,
-        pending,
-      }),
+    publish: (given) => createPublishRoute(given, { producers, lifecycle, logger, callbacks, pending }),
     sse: Object.assign((given: SseOptions) => createSseRoute(resolveSseOptions(given), sse), {
       shared: (given: SharedSseOptions) => createSseRoute(resolveSharedSseOptions(given), sse),
     }),

@@ -1,11 +1,17 @@
 import type { PulsarClient, Reader, ReaderOptions } from "@pulsewire/client";
+import { partsOf } from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { RequestHandler, Response } from "express";
 import type { Availability } from "./broker/availability.ts";
 import type { ProducerPools } from "./broker/producer-pools.ts";
+import type { PublishResult } from "./broker/publisher.ts";
+import { type RouteTopic, withFullName } from "./broker/route-topic.ts";
 import { fullTopicName } from "./broker/topic-name.ts";
 import type { PendingRequests } from "./http/pending-requests.ts";
 import { problemOf } from "./http/problem-of.ts";
 import { whenClosed } from "./http/when-closed.ts";
+import { definedValue } from "./publish/defined-value.ts";
+import { requireExact } from "./publish/lossless-json.ts";
 import { toPayload } from "./publish/payload.ts";
 import type { RequestPulsar } from "./request-pulsar.ts";
 
@@ -17,12 +23,23 @@ export interface MiddlewareParts {
 }
 
 export function createMiddleware({ client, availability, producers, pending }: MiddlewareParts): RequestHandler {
-  const producer: RequestPulsar["producer"] = async (topic) => producers.shared.get(fullTopicName(topic, true));
+  const resolve = (topic: RouteTopic): RouteTopic => withFullName(topic, (name) => fullTopicName(name, true));
+  const producer = (async (topic: RouteTopic) => producers.shared.get(resolve(topic))) as RequestPulsar["producer"];
   return (request, response, next) => {
-    const publish: RequestPulsar["publish"] = async (topic, value, message, options) => {
-      const name = fullTopicName(topic, true);
-      const payload = toPayload(value);
-      return pending.hold(request, () => producers.publisher.publish(name, payload, message, options), payload?.length);
+    const publish: RequestPulsar["publish"] = async (given, input, message, options) => {
+      const topic = resolve(given);
+      const send = (value: unknown, payload: Uint8Array | null): Promise<PublishResult> =>
+        pending.hold(request, () => producers.publisher.publish(topic, value, message, options), payload?.length);
+      const schema = partsOf(topic)?.schema;
+      // Also for a null value, which would otherwise overtake earlier messages.
+      if (schema?.load !== undefined) await schema.load();
+      if (typeof topic === "string" || input === null) {
+        const payload = toPayload(input);
+        return send(payload, payload);
+      }
+      requireExact(input, request);
+      const { value, payload } = definedValue(topic, input);
+      return send(value, payload);
     };
     const reader: RequestPulsar["reader"] = (options) => openReader(options, response, { client, availability });
     request.pulsar = { client, publish, producer, reader };
@@ -32,7 +49,7 @@ export function createMiddleware({ client, availability, producers, pending }: M
 
 /** Opens a reader that closes with the response, even if the response ends while it is opening. */
 async function openReader<T>(
-  options: ReaderOptions<T>,
+  options: ReaderOptions<T, string | TopicDefinition<T>>,
   response: Response,
   { client, availability }: Pick<MiddlewareParts, "client" | "availability">,
 ): Promise<Reader<T>> {

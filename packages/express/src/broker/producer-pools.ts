@@ -1,5 +1,6 @@
 import type { ProducerState, PulsarClient, Schema } from "@pulsewire/client";
-import { keyOrderOptions } from "@pulsewire/client/internal";
+import { applyProducerDefinition, keyOrderOptions } from "@pulsewire/client/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { Availability } from "./availability.ts";
 import { Publisher } from "./publisher.ts";
 import { RouteProducers, type RouteProducersOptions } from "./route-producers.ts";
@@ -12,29 +13,26 @@ export interface ProducerOverrides {
 
 /** Owns the shared producer pool and the dedicated pools of routes that set a schema or producer name. */
 export class ProducerPools {
-  readonly shared: RouteProducers;
-  /** Publishes bytes through the shared pool. */
-  readonly publisher: Publisher;
+  readonly shared: RouteProducers<unknown>;
+  /** Publishes through the shared pool. */
+  readonly publisher: Publisher<unknown>;
   readonly #client: PulsarClient;
   readonly #availability: Availability;
   readonly #options: RouteProducersOptions;
-  readonly #pools: RouteProducers<unknown>[];
+  readonly #pools: RouteProducers<unknown>[] = [];
 
   constructor(client: PulsarClient, availability: Availability, options: RouteProducersOptions) {
     this.#client = client;
     this.#availability = availability;
     this.#options = options;
-    this.shared = new RouteProducers(availability, options, (producer, signal) =>
-      client.createProducer({ ...producer, ...keyOrderOptions(producer) }, { signal }),
-    );
+    this.shared = this.#addPool({});
     this.publisher = new Publisher(this.shared, options.sendTimeoutMs);
-    this.#pools = [this.shared];
   }
 
   /** Producer state by topic. If a topic has several producers, one that is not ready takes precedence. */
   get states(): ReadonlyMap<string, ProducerState> {
     const states = new Map<string, ProducerState>();
-    for (const [topic, state] of this.#pools.flatMap((pool) => [...pool.states])) {
+    for (const [topic, state] of this.#pools.flatMap((pool) => pool.states)) {
       if (!states.has(topic) || state !== "ready") states.set(topic, state);
     }
     return states;
@@ -43,14 +41,12 @@ export class ProducerPools {
   /** Returns the shared publisher, or a dedicated one if a schema or name is set. */
   publisherWith({ schema, name }: ProducerOverrides): Publisher<unknown> {
     if (schema === undefined && name === undefined) return this.publisher;
-    const own = new RouteProducers<unknown>(this.#availability, this.#options, (producer, signal) =>
-      this.#client.createProducer(
-        { ...producer, ...keyOrderOptions({ ...producer, schema }), schema, name },
-        { signal },
-      ),
-    );
-    this.#pools.push(own);
-    return new Publisher(own, this.#options.sendTimeoutMs);
+    return new Publisher(this.#addPool({ schema, name }), this.#options.sendTimeoutMs);
+  }
+
+  /** @throws InvalidConfigurationError if the producers' options or the route's schema contradict the definition */
+  check(topic: TopicDefinition, schema?: Schema<unknown>): void {
+    applyProducerDefinition({ ...this.#options.producer, topic, schema });
   }
 
   /** Waits for the producers that are being created. Never rejects. */
@@ -61,5 +57,16 @@ export class ProducerPools {
   /** Closes all producers, flushing until the signal aborts. */
   async close(signal: AbortSignal): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.close(signal)));
+  }
+
+  #addPool(overrides: ProducerOverrides): RouteProducers<unknown> {
+    const pool = new RouteProducers<unknown>(this.#availability, this.#options, ({ topic, ...producer }, signal) => {
+      const options = { ...producer, ...overrides };
+      // The client does the same for a definition.
+      const keyOrder = typeof topic === "string" && keyOrderOptions({ ...options, topic });
+      return this.#client.createProducer<unknown, unknown>({ ...options, ...keyOrder, topic }, { signal });
+    });
+    this.#pools.push(pool);
+    return pool;
   }
 }

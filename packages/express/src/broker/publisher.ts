@@ -1,9 +1,10 @@
 import { type MessageId, type Producer, type ProducerMessage, PulsarError } from "@pulsewire/client";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
 import { HttpProblem } from "../http/http-problem.ts";
 import { problemOf, unavailable } from "../http/problem-of.ts";
 import { schemaMismatch } from "../publish/validation.ts";
 import type { RouteProducers } from "./route-producers.ts";
+import type { RouteTopic } from "./route-topic.ts";
 
 /** Message fields other than the value. See the client's `ProducerMessage`. */
 export type MessageOptions = Omit<ProducerMessage<Uint8Array>, "value" | "schema" | "encryptionContext">;
@@ -39,11 +40,11 @@ export class Publisher<T = Uint8Array> {
   /**
    * Rejects with an HttpProblem, which includes `mayHaveBeenStored` if the outcome is unknown.
    *
-   * @param topic fully qualified name
+   * @param topic has a fully qualified name
    * @param value must match the producers' schema
    */
   async publish(
-    topic: string,
+    topic: RouteTopic,
     value: T | null,
     message: MessageOptions = {},
     { timeoutMs }: PublishCallOptions = {},
@@ -58,7 +59,7 @@ export class Publisher<T = Uint8Array> {
       const outgoing = isConnecting ? copyOf({ ...message, value }) : { ...message, value };
       const producer = isConnecting ? await attached(known, deadline?.signal) : known;
       const id = await producer.send(outgoing, deadline && { signal: deadline.signal });
-      return toResult(id, topic, message.sequenceId);
+      return toResult(id, topicNameOf(topic), message.sequenceId);
     } catch (error) {
       if (PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION") throw schemaMismatch(error);
       throw problemOf(error, { ...mayHaveBeenStored(error) }) ?? error;

@@ -4,6 +4,8 @@ import { tooMany } from "../http/problem-of.ts";
 
 /** A topic's shared producer, which may still be connecting. */
 export class RouteProducer<T> {
+  /** The topic's full name. */
+  readonly topic: string;
   readonly #creating: Promise<Producer<T>>;
   readonly #maxWaiting: number;
   #producer: Producer<T> | undefined;
@@ -11,7 +13,8 @@ export class RouteProducer<T> {
   #disconnectedAt: number | undefined;
 
   /** @param maxWaiting maximum number of requests, each holding a message, that may wait for the producer */
-  constructor(creating: Promise<Producer<T>>, maxWaiting: number) {
+  constructor(topic: string, creating: Promise<Producer<T>>, maxWaiting: number) {
+    this.topic = topic;
     this.#maxWaiting = maxWaiting;
     this.#creating = creating.then((producer) => {
       this.#producer = producer;

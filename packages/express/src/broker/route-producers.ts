@@ -1,7 +1,9 @@
 import type { Producer, ProducerOptions, ProducerState } from "@pulsewire/client";
+import { topicNameOf } from "@pulsewire/protocol/internal";
 import { tooMany, unavailable } from "../http/problem-of.ts";
 import type { Availability } from "./availability.ts";
 import { RouteProducer } from "./route-producer.ts";
+import { type RouteTopic, sharingKeyOf } from "./route-topic.ts";
 
 /** Producer options shared by all routes. */
 export type RouteProducerOptions = Omit<ProducerOptions<unknown>, "topic" | "schema" | "name" | "blockIfQueueFull">;
@@ -17,18 +19,18 @@ export interface RouteProducersOptions {
 
 /** Rejects with the client's error or the signal's abort reason. */
 export type CreateProducer<T> = (
-  options: RouteProducerOptions & { readonly topic: string },
+  options: RouteProducerOptions & { readonly topic: RouteTopic },
   signal: AbortSignal,
 ) => Promise<Producer<T>>;
 
-/** An LRU pool with one lazily created producer per topic. Only idle producers are evicted. */
+/** An LRU pool with one lazily created producer per topic and definition. Only idle producers are evicted. */
 export class RouteProducers<T = Uint8Array> {
   readonly #availability: Availability;
   readonly #options: RouteProducersOptions;
   readonly #create: CreateProducer<T>;
-  /** Keyed by full topic name, most recently used last. */
+  /** Keyed by `sharingKeyOf`, most recently used last. */
   readonly #producers: Map<string, RouteProducer<T>> = new Map();
-  #lastTopic: string | undefined;
+  #lastKey: string | undefined;
 
   constructor(availability: Availability, options: RouteProducersOptions, create: CreateProducer<T>) {
     this.#availability = availability;
@@ -36,25 +38,26 @@ export class RouteProducers<T = Uint8Array> {
     this.#create = create;
   }
 
-  get states(): ReadonlyMap<string, ProducerState> {
-    return new Map([...this.#producers].map(([topic, { state }]) => [topic, state]));
+  get states(): readonly (readonly [topic: string, ProducerState])[] {
+    return [...this.#producers.values()].map(({ topic, state }) => [topic, state]);
   }
 
   /**
    * Returns the producer for a full topic name. Fails with the client's error, or with an HttpProblem if no broker is
    * reachable or too many topics are in use.
    */
-  get(topic: string): Producer<T> | Promise<Producer<T>> {
-    const known = this.#producers.get(topic);
-    if (known === undefined) return this.#add(topic).get();
+  get(topic: RouteTopic): Producer<T> | Promise<Producer<T>> {
+    const key = sharingKeyOf(topic);
+    const known = this.#producers.get(key);
+    if (known === undefined) return this.#add(key, topic).get();
     if (known.state === "failed" || known.state === "closed") {
-      this.#producers.delete(topic);
-      return this.#add(topic).get();
+      this.#producers.delete(key);
+      return this.#add(key, topic).get();
     }
-    if (topic !== this.#lastTopic) {
-      this.#producers.delete(topic);
-      this.#producers.set(topic, known);
-      this.#lastTopic = topic;
+    if (key !== this.#lastKey) {
+      this.#producers.delete(key);
+      this.#producers.set(key, known);
+      this.#lastKey = key;
     }
     const { disconnectedMs } = known;
     if (
@@ -78,16 +81,16 @@ export class RouteProducers<T = Uint8Array> {
     await Promise.all(producers.map((producer) => producer.close(signal)));
   }
 
-  #add(topic: string): RouteProducer<T> {
+  #add(key: string, topic: RouteTopic): RouteProducer<T> {
     if (this.#producers.size >= this.#options.maxTopics) this.#evictIdle();
     const options = { ...this.#options.producer, topic };
     const creating = this.#availability.attach((signal) => this.#create(options, signal));
-    const producer = new RouteProducer(creating, options.maxPendingMessages);
-    this.#producers.set(topic, producer);
-    this.#lastTopic = topic;
+    const producer = new RouteProducer(topicNameOf(topic), creating, options.maxPendingMessages);
+    this.#producers.set(key, producer);
+    this.#lastKey = key;
     // Lets the next request retry. This one gets the error through its own promise.
     creating.catch(() => {
-      if (this.#producers.get(topic) === producer) this.#producers.delete(topic);
+      if (this.#producers.get(key) === producer) this.#producers.delete(key);
     });
     return producer;
   }
@@ -95,8 +98,8 @@ export class RouteProducers<T = Uint8Array> {
   #evictIdle(): void {
     const idle = [...this.#producers].find(([, producer]) => producer.isIdle);
     if (idle === undefined) throw tooMany(503, "Too many topics are in use.");
-    const [topic, producer] = idle;
-    this.#producers.delete(topic);
+    const [key, producer] = idle;
+    this.#producers.delete(key);
     void producer.close();
   }
 }

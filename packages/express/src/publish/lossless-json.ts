@@ -1,7 +1,9 @@
-import { parseJson } from "@pulsewire/protocol/internal";
+import { InvalidValueError, parseJson } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler } from "express";
 import { sendProblem } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
+import { findLeaf } from "./find-leaf.ts";
+import { nestedTooDeeply, schemaMismatch } from "./validation.ts";
 
 const parsed = new WeakSet<Request>();
 /** Bounds the search, because middleware may have made the body circular. */
@@ -21,11 +23,36 @@ export function losslessJson(): RequestHandler {
       request.body = body.length === 0 ? undefined : parseJson(body.toString());
       parsed.add(request);
     } catch (cause) {
-      const detail = `The body could not be parsed: ${(cause as Error).message}.`;
-      return sendProblem(request, response, new HttpProblem(400, "INVALID_JSON", detail, { cause }));
+      return sendProblem(request, response, invalidJson(cause as Error));
     }
     return next();
   };
+}
+
+export function invalidJson(cause: Error): HttpProblem {
+  return new HttpProblem(400, "INVALID_JSON", `The body could not be parsed: ${cause.message}.`, { cause });
+}
+
+/** @throws HttpProblem 422 if the value holds an integer from the body that another parser may have rounded */
+export function requireExact(value: unknown, request: Request): void {
+  if (parsed.has(request)) return;
+  const rounded = new Set<unknown>();
+  let path: ReturnType<typeof findLeaf>;
+  try {
+    findLeaf(request.body, (leaf) => {
+      // From 1e21 on, JSON has an exponent, which is never read as a bigint.
+      if (typeof leaf === "number" && Math.abs(leaf) > Number.MAX_SAFE_INTEGER && Math.abs(leaf) < 1e21) {
+        rounded.add(leaf).add(BigInt(leaf));
+      }
+      return false;
+    });
+    if (rounded.size > 0) path = findLeaf(value, (leaf) => rounded.has(leaf));
+  } catch (cause) {
+    throw cause instanceof RangeError ? nestedTooDeeply(cause) : cause;
+  }
+  if (path === undefined) return;
+  const message = "an integer beyond 2^53 may have been rounded; the server needs losslessJson() to accept it";
+  throw schemaMismatch(new InvalidValueError(message, [{ message, path }]));
 }
 
 /** Whether another parser has read a 64-bit integer in the body as a number. */

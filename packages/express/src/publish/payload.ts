@@ -19,9 +19,8 @@ function stringify(value: unknown): string | undefined {
   }
 }
 
-/** Rejects with a 422 HttpProblem if the schema cannot encode the value. */
-export async function encodeValue(value: unknown, schema: Schema<unknown>): Promise<Uint8Array> {
-  await schema.load?.();
+/** @throws HttpProblem 422 if the schema, which must be loaded, cannot encode the value */
+export function encodeValue(value: unknown, schema: Schema<unknown>): Uint8Array {
   try {
     return schema.split === undefined ? schema.encode(value) : (schema.split(value).value ?? new Uint8Array());
   } catch (cause) {

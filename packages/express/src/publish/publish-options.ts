@@ -1,8 +1,9 @@
 import type { Schema } from "@pulsewire/client";
-import { isText, type Resolved } from "@pulsewire/protocol/internal";
+import type { Resolved } from "@pulsewire/protocol/internal";
 import type { Request, Response } from "express";
 import { readTopicRules } from "../broker/chosen-topic.ts";
 import type { PublishResult } from "../broker/publisher.ts";
+import { isTopic, type RouteTopic } from "../broker/route-topic.ts";
 import type { Decision } from "../http/authorization.ts";
 import { isFunction, isObject, OptionReader } from "../option-reader.ts";
 import type { IdempotencyOptions } from "./idempotency.ts";
@@ -12,17 +13,20 @@ import type { Validator } from "./validation.ts";
 export type FromRequest<T> = (request: Request) => T | Promise<T>;
 
 /** Options for a publish route. Only `topic` is required. */
-export interface PublishOptions {
+export interface PublishOptions<Topic = string> {
   /**
-   * The topic, or a function that returns it. If callers can influence the result, also set `allowTopics` or
-   * `authorize`.
+   * The topic's name or definition, or a function that returns one. If callers can influence the result, also set
+   * `allowTopics` or `authorize`. A definition validates the body, and sets the schema and the key.
    *
    * The name is validated before `authorize` runs. Whitespace, control characters, `%`, `..`, partition names and other
    * aliases get a 400.
    */
-  readonly topic: string | FromRequest<string>;
-  /** Allowed topics, as short (`orders`) or full names. Other topics get a 403. Default all. */
-  readonly allowTopics?: readonly string[] | undefined;
+  readonly topic: Topic | FromRequest<Topic>;
+  /**
+   * Allowed topics, as short (`orders`) or full names, or as definitions. Other topics get a 403. Default all. If
+   * `topic` gives only a name, its definition here applies.
+   */
+  readonly allowTopics?: readonly Topic[] | undefined;
   /**
    * Whether a `topic` function may return a `topic://` name. That name also reaches the `persistent://` topic of the same
    * name, so `authorize` must check both forms. Default true with `allowTopics`, otherwise false.
@@ -52,12 +56,12 @@ export interface PublishOptions {
   readonly validate?: Validator | undefined;
   /**
    * Encodes the payload and is registered with the topic, e.g. the client's `Schema.json(...)` or `Schema.avro(...)`. A
-   * body that does not match gets a 422. Default: bytes, with no schema registered.
+   * body that does not match gets a 422. Default: bytes, with no schema registered. Omit it with a topic definition.
    */
   readonly schema?: Schema<unknown> | undefined;
   /** Response status when `validate` fails. Default 422. */
   readonly invalidStatus?: 400 | 422 | undefined;
-  /** Message key. */
+  /** Message key. Omit it if the topic's definition has a key. */
   readonly key?: FromRequest<string | undefined> | undefined;
   /** Message properties, in addition to those the route sets. */
   readonly properties?: FromRequest<Readonly<Record<string, string>>> | undefined;
@@ -106,15 +110,15 @@ export interface PublishOptions {
 
 type Defaulted = "allowScalableTopics" | "body" | "invalidStatus" | "propagate" | "wait" | "status";
 
-export type ResolvedPublishOptions = Resolved<PublishOptions, Exclude<keyof PublishOptions, Defaulted>>;
+export type ResolvedPublishOptions = Resolved<PublishOptions<RouteTopic>, Exclude<keyof PublishOptions, Defaulted>>;
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
-export function resolvePublishOptions(given: PublishOptions): ResolvedPublishOptions {
+export function resolvePublishOptions(given: PublishOptions<RouteTopic>): ResolvedPublishOptions {
   const read = new OptionReader("publish options", given);
   const wait = read.oneOf("wait", ["receipt", "none"], "receipt");
   const hasReceipt = wait === "receipt";
   const resolved: ResolvedPublishOptions = {
-    topic: read.required("topic", "", isTopic, "a non-empty string or a function"),
+    topic: read.required("topic", "", isTopicOption, "a non-empty string, a topic definition or a function"),
     ...readTopicRules(read),
     verify: read.callback("verify"),
     body: read.checked("body", isBody, '"json" or "raw" or a function') ?? "json",
@@ -142,8 +146,8 @@ export function resolvePublishOptions(given: PublishOptions): ResolvedPublishOpt
   return resolved;
 }
 
-function isTopic(value: unknown): value is PublishOptions["topic"] {
-  return isText(value) || isFunction(value);
+function isTopicOption(value: unknown): value is ResolvedPublishOptions["topic"] {
+  return isTopic(value) || isFunction(value);
 }
 
 function isBody(value: unknown): boolean {

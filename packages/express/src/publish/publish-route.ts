@@ -1,17 +1,19 @@
-import type { Logger } from "@pulsewire/client";
-import { warnOnce } from "@pulsewire/protocol/internal";
+import { InvalidConfigurationError, type Logger } from "@pulsewire/client";
+import { invalidOption, partsOf, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
-import { topicChooser } from "../broker/chosen-topic.ts";
-import type { ProducerOverrides } from "../broker/producer-pools.ts";
+import { knownTopics, topicChooser } from "../broker/chosen-topic.ts";
+import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { MessageOptions, Publisher, PublishResult } from "../broker/publisher.ts";
+import type { RouteTopic } from "../broker/route-topic.ts";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { handle, logProblem } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PendingRequests } from "../http/pending-requests.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
+import { type DefinedValue, definedValue } from "./defined-value.ts";
 import { Idempotency } from "./idempotency.ts";
-import { mayBeRounded } from "./lossless-json.ts";
+import { mayBeRounded, requireExact } from "./lossless-json.ts";
 import { messageBuilder } from "./message-builder.ts";
 import { encodeValue, toPayload } from "./payload.ts";
 import { type PublishOptions, type ResolvedPublishOptions, resolvePublishOptions } from "./publish-options.ts";
@@ -19,7 +21,7 @@ import { parsedBody, rawBody } from "./request-body.ts";
 import { validated } from "./validation.ts";
 
 export interface PublishParts {
-  readonly publisherWith: (own: ProducerOverrides) => Publisher<unknown>;
+  readonly producers: ProducerPools;
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
   readonly callbacks: Callbacks;
@@ -31,7 +33,7 @@ const ROUNDED =
   'use express.raw({ type: "json" }) and losslessJson() instead';
 
 /** Creates a route that publishes one message per request. @throws InvalidConfigurationError */
-export function createPublishRoute(options: PublishOptions, parts: PublishParts): RequestHandler {
+export function createPublishRoute(options: PublishOptions<RouteTopic>, parts: PublishParts): RequestHandler {
   const route = new PublishRoute(resolvePublishOptions(options), parts);
   return handle((request, response) => route.serve(request, response), parts.logger);
 }
@@ -50,7 +52,8 @@ class PublishRoute {
     this.#chooseTopic = topicChooser(options, parts.callbacks);
     this.#idempotency = options.idempotency && new Idempotency(options.idempotency, parts.callbacks);
     this.#buildMessage = messageBuilder(options, this.#idempotency?.header, parts.callbacks);
-    this.#publisher = parts.publisherWith({ schema: options.schema, name: options.producerName });
+    for (const topic of knownTopics(options)) this.#checkDefinition(topic);
+    this.#publisher = parts.producers.publisherWith({ schema: options.schema, name: options.producerName });
   }
 
   async serve(request: Request, response: Response): Promise<void> {
@@ -80,11 +83,13 @@ class PublishRoute {
       void this.#parts.pending.hold(request, () => new Promise<void>((resolve) => whenClosed(response, resolve)));
     }
     const chosen = this.#chooseTopic(request);
-    const topic = typeof chosen === "string" ? chosen : await chosen;
-    const value = await this.#valueOf(request);
+    const target = chosen instanceof Promise ? await chosen : chosen;
+    if (typeof this.#options.topic === "function") this.#checkDefinition(target);
+    const topic = topicNameOf(target);
+    const { value, source } = await this.#valueOf(request, target);
     const message = await this.#buildMessage(request);
     const publish = (messageIdentity?: string): Promise<PublishResult> =>
-      this.#publisher.publish(topic, value, { ...message, messageIdentity }, { timeoutMs });
+      this.#publisher.publish(target, value, { ...message, messageIdentity }, { timeoutMs });
     if (wait === "none") {
       this.#parts.pending.hold(request, publish).catch((error: unknown) => this.#reportError(error, request));
       response.status(status).json({ topic });
@@ -93,13 +98,24 @@ class PublishRoute {
     const key = this.#idempotency && request.get(this.#idempotency.header);
     if (this.#idempotency === undefined || key === undefined) return publish();
     const scope = await this.#idempotency.scopeOf(request);
-    const { result, isReplay } = await this.#idempotency.once(key, topic, await this.#bytesOf(value), publish, scope);
+    const bytes = source ?? (await this.#bytesOf(value));
+    const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope);
     if (isReplay) response.set("Idempotent-Replayed", "true");
     return result;
   }
 
-  /** Returns bytes, or the unencoded value if the route has a schema. */
-  async #valueOf(request: Request): Promise<unknown> {
+  /** @throws InvalidConfigurationError if an option contradicts the topic's definition */
+  #checkDefinition(topic: RouteTopic): void {
+    if (typeof topic === "string") return;
+    const { key, schema } = this.#options;
+    this.#parts.producers.check(topic, schema);
+    if (key === undefined || partsOf(topic).encodeWithKey === undefined) return;
+    const problem = invalidOption("key", key, "omitted, because the topic definition sets it");
+    throw new InvalidConfigurationError("publish options", [problem]);
+  }
+
+  /** The value is bytes, unless the route has a schema or the topic has a definition. */
+  async #valueOf(request: Request, topic: RouteTopic): Promise<Partial<DefinedValue>> {
     const { verify, body, validate, invalidStatus, maxBytes, schema } = this.#options;
     const { callbacks, logger } = this.#parts;
     const isSigned: unknown =
@@ -113,21 +129,24 @@ class PublishRoute {
     if (typeof body === "function") value = await callbacks.wait("body", body(request), request);
     else value = body === "raw" ? rawBody(request) : parsedBody(request);
     if (body === "json" && mayBeRounded(request)) warnOnce(logger, "PULSEWIRE_ROUNDED_INTEGER", ROUNDED);
+    if (typeof topic !== "string") requireExact(value, request);
     if (validate !== undefined) value = await validated(validate, value, invalidStatus, callbacks);
-    if (schema === undefined) value = toPayload(value);
-    if (maxBytes !== undefined && (await this.#bytesOf(value)).length > maxBytes) {
+    let defined: DefinedValue | undefined;
+    if (typeof topic !== "string") {
+      await callbacks.wait("schema.load", partsOf(topic).schema.load?.());
+      defined = definedValue(topic, value);
+    } else if (schema === undefined) value = toPayload(value);
+    if (maxBytes !== undefined && (defined?.payload ?? (await this.#bytesOf(value))).length > maxBytes) {
       throw new HttpProblem(413, "MESSAGE_TOO_BIG", `The message exceeds ${maxBytes} bytes.`);
     }
-    return value;
+    return defined ?? { value };
   }
 
   async #bytesOf(value: unknown): Promise<Uint8Array> {
     const { schema } = this.#options;
-    const bytes =
-      schema === undefined || value === null
-        ? toPayload(value)
-        : await this.#parts.callbacks.wait("schema.load", encodeValue(value, schema));
-    return bytes ?? new Uint8Array();
+    if (schema === undefined || value === null) return toPayload(value) ?? new Uint8Array();
+    await this.#parts.callbacks.wait("schema.load", schema.load?.());
+    return encodeValue(value, schema);
   }
 
   #reportError(error: unknown, request: Request): void {

@@ -55,9 +55,15 @@ export async function validated(
  * @param cause the schema's error, or the client's error that wraps it
  */
 export function schemaMismatch(cause: unknown): HttpProblem {
-  const issues: unknown = Reflect.get(Object(PulsarError.isPulsarError(cause) ? cause.cause : cause), "issues");
-  const members = Array.isArray(issues) ? { errors: toErrors(issues) } : undefined;
+  const errors = errorsOf(cause);
+  const members = errors && { errors };
   return new HttpProblem(422, "SCHEMA_SERIALIZATION", "The body does not match the schema.", { members, cause });
+}
+
+/** Returns the issues in a schema's error, or in the client's error that wraps it. */
+export function errorsOf(cause: unknown): readonly object[] | undefined {
+  const issues: unknown = Reflect.get(Object(PulsarError.isPulsarError(cause) ? cause.cause : cause), "issues");
+  return Array.isArray(issues) ? toErrors(issues) : undefined;
 }
 
 /** Body parsers accept deeper nesting than recursive code can handle. */

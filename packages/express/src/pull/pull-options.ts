@@ -1,22 +1,24 @@
 import type { SubscriptionInitialPosition } from "@pulsewire/client";
 import type { Resolved } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
+import { isTopic, type RouteTopic, withFullName } from "../broker/route-topic.ts";
 import { configuredTopic } from "../broker/topic-name.ts";
 import type { Decision } from "../http/authorization.ts";
 import { isObject, OptionReader } from "../option-reader.ts";
 
 /** A Shared subscription that callers may pull from. */
-export interface PullSubscription {
-  readonly topic: string;
+export interface PullSubscription<Topic = string> {
+  /** The topic's name or definition. `authorize` always gets the full name. */
+  readonly topic: Topic;
   readonly subscription: string;
   /** Start position for a new subscription. Default `Latest`. */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
 }
 
 /** Options for the pull routes. Only `allow` is required. */
-export interface PullOptions {
+export interface PullOptions<Topic = string> {
   /** Subscriptions to expose. Names must be unique. */
-  readonly allow: readonly PullSubscription[];
+  readonly allow: readonly PullSubscription<Topic>[];
   /**
    * Authorizes a pull, and each subscription whose messages a request acknowledges, nacks or extends. Return `true` to
    * allow it, `false` for a 403, or `{ status, reason }`.
@@ -42,7 +44,7 @@ export interface PullOptions {
 
 /** Options with defaults applied and subscriptions keyed by name. */
 export interface ResolvedPullOptions extends Resolved<Omit<PullOptions, "allow">, "authorize"> {
-  readonly allow: ReadonlyMap<string, PullSubscription>;
+  readonly allow: ReadonlyMap<string, PullSubscription<RouteTopic>>;
 }
 
 /** These would collide with the other routes. */
@@ -51,7 +53,7 @@ const RESERVED_NAMES = ["ack", "nack", "modifyAckDeadline"];
 const ALLOW = `an array of subscriptions with unique names other than ${RESERVED_NAMES.join(", ")}`;
 
 /** Applies defaults. @throws InvalidConfigurationError */
-export function resolvePullOptions(given: PullOptions): ResolvedPullOptions {
+export function resolvePullOptions(given: PullOptions<RouteTopic>): ResolvedPullOptions {
   const read = new OptionReader("pull options", given);
   const allow = read.required("allow", [], isAllowList, ALLOW);
   const resolved = {
@@ -66,17 +68,17 @@ export function resolvePullOptions(given: PullOptions): ResolvedPullOptions {
   return { ...resolved, allow: new Map(subscriptions.map((each) => [each.subscription, each])) };
 }
 
-function resolveSubscription(given: PullSubscription): PullSubscription {
+function resolveSubscription(given: PullSubscription<RouteTopic>): PullSubscription<RouteTopic> {
   const read = new OptionReader("pull subscription", given);
-  const topic = read.requiredText("topic");
+  const topic = read.required("topic", "", isTopic, "a non-empty string or a topic definition");
   const subscription = read.requiredText("subscription");
   read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], "Latest");
   read.finish();
   // Adds no default, because `authorize` receives this object.
-  return { ...given, topic: configuredTopic("allow", topic), subscription };
+  return { ...given, topic: withFullName(topic, (name) => configuredTopic("allow", name)), subscription };
 }
 
-function isAllowList(value: unknown): value is readonly PullSubscription[] {
+function isAllowList(value: unknown): value is readonly PullSubscription<RouteTopic>[] {
   if (!Array.isArray(value) || !value.every(isObject)) return false;
   const names = [...value.map(({ subscription }: PullSubscription) => subscription), ...RESERVED_NAMES];
   return new Set(names).size === names.length;

@@ -5,6 +5,7 @@ import { type MemoryAccount, MemoryBudget, withoutIdentity } from "@pulsewire/cl
 import { HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol";
 import type { Response } from "express";
 import { whenClosed } from "../http/when-closed.ts";
+import type { PulledValue } from "./pulled-value.ts";
 
 /** A response takes no more messages once it has this size. */
 const FULL_BYTES = 16 * 1024 * 1024;
@@ -50,7 +51,10 @@ export class PullResponse {
     return this.#messages.length >= this.#max || this.#bytes >= FULL_BYTES;
   }
 
-  add({ messageId, key, properties, publishTime, redeliveryCount, data, isNull }: Message<Uint8Array>): void {
+  add(message: Message<unknown>, value?: PulledValue): void {
+    const { messageId, key, properties, publishTime, redeliveryCount, data, isNull } = message;
+    // JSON escapes the quotes of the text.
+    if (value !== undefined) this.#bytes += 2 * ("text" in value ? value.text : JSON.stringify(value)).length;
     this.#bytes += HEAP_BYTES.message + MAX_ESCAPE_LENGTH * (key?.length ?? 0);
     for (const name in properties) {
       this.#bytes += HEAP_BYTES.mapEntry + MAX_ESCAPE_LENGTH * (name.length + (properties[name]?.length ?? 0));
@@ -65,6 +69,7 @@ export class PullResponse {
       publishTime,
       redeliveryCount,
       data: isNull ? null : payload,
+      ...value,
     });
   }
 

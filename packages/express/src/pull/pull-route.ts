@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
+import type { RouteTopic } from "../broker/route-topic.ts";
 import { requireAllowed } from "../http/authorization.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
@@ -32,7 +33,7 @@ const LEAVING_WAIT_MS = 100;
  *
  * @throws InvalidConfigurationError
  */
-export function createPullRoute(options: PullOptions, parts: PullParts): RequestHandler {
+export function createPullRoute(options: PullOptions<RouteTopic>, parts: PullParts): RequestHandler {
   const route = new PullRoute(resolvePullOptions(options), parts);
   const serve = handle((request, response) => route.serve(request, response), parts.callbacks.logger);
   return (request, response, next) => {

@@ -1,11 +1,20 @@
-import { type Consumer, type Message, type MessageId, type PulsarClient, PulsarError } from "@pulsewire/client";
+import {
+  type Consumer,
+  type Message,
+  type MessageId,
+  type PulsarClient,
+  PulsarError,
+  type Schema,
+} from "@pulsewire/client";
 import { MEMORY_ACCOUNT } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
-import { onAbort, systemClock, untilAborted, waitFor } from "@pulsewire/protocol/internal";
+import { onAbort, systemClock, topicNameOf, untilAborted, waitFor } from "@pulsewire/protocol/internal";
 import type { Availability } from "../broker/availability.ts";
+import { type RouteTopic, schemaOf } from "../broker/route-topic.ts";
 import { tooMany, unavailable } from "../http/problem-of.ts";
 import type { PullSubscription, ResolvedPullOptions } from "./pull-options.ts";
 import type { PullResponse } from "./pull-response.ts";
+import { pulledValue } from "./pulled-value.ts";
 import { QueueAccount } from "./queue-account.ts";
 
 export interface PulledSubscriptionParts {
@@ -21,8 +30,10 @@ const REDELIVERY_DELAY_MS = 100;
 /** A subscription shared by requests. Its consumer opens on first use and closes when idle. */
 export class PulledSubscription {
   readonly allowed: PullSubscription;
+  /** Set for a topic definition. */
+  readonly #schema: Schema<unknown> | undefined;
   readonly #parts: PulledSubscriptionParts;
-  #consumer: Promise<Consumer<Uint8Array>> | undefined;
+  #consumer: Promise<Consumer<unknown>> | undefined;
   #closing: Promise<void> | undefined;
   #idle: NodeJS.Timeout | undefined;
   /** Pulls receive one at a time, in order. Otherwise every long poll would get a message, whatever the limits. */
@@ -32,8 +43,9 @@ export class PulledSubscription {
   #pulling = 0;
   #unacknowledged = 0;
 
-  constructor(subscription: PullSubscription, parts: PulledSubscriptionParts) {
-    this.allowed = subscription;
+  constructor(subscription: PullSubscription<RouteTopic>, parts: PulledSubscriptionParts) {
+    this.allowed = { ...subscription, topic: topicNameOf(subscription.topic) };
+    this.#schema = schemaOf([subscription.topic]);
     this.#parts = parts;
   }
 
@@ -126,12 +138,12 @@ export class PulledSubscription {
   }
 
   /** Uses a turn and passes it on. */
-  async #fill(into: PullResponse, consumer: Consumer<Uint8Array>, waitMs: number, signal: AbortSignal): Promise<void> {
+  async #fill(into: PullResponse, consumer: Consumer<unknown>, waitMs: number, signal: AbortSignal): Promise<void> {
     try {
       while (!into.isFull && this.#hasRoom) {
         const message = await receive(consumer, into.isEmpty ? waitMs : 0, signal);
         if (message === undefined) break;
-        into.add(message);
+        into.add(message, this.#schema && pulledValue(message, this.#schema));
         this.#unacknowledged += 1;
       }
       await untilAborted(signal, () => into.reserveMemory());
@@ -141,11 +153,12 @@ export class PulledSubscription {
     }
   }
 
-  #open(): Promise<Consumer<Uint8Array>> {
+  #open(): Promise<Consumer<unknown>> {
     if (this.#consumer !== undefined) return this.#consumer;
     const { client, availability } = this.#parts;
     const options = {
       ...this.allowed,
+      schema: this.#schema,
       subscriptionType: "Shared",
       receiverQueueSize: RECEIVER_QUEUE_SIZE,
       negativeAckRedeliveryDelayMs: REDELIVERY_DELAY_MS,
@@ -174,10 +187,10 @@ export class PulledSubscription {
 
 /** Resolves with undefined on timeout or abort. */
 async function receive(
-  consumer: Consumer<Uint8Array>,
+  consumer: Consumer<unknown>,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<Message<Uint8Array> | undefined> {
+): Promise<Message<unknown> | undefined> {
   try {
     return await consumer.receive({ timeoutMs, signal });
   } catch (error) {

@@ -1,5 +1,6 @@
-import type { Message } from "@pulsewire/client";
+import type { Message, Schema } from "@pulsewire/client";
 import { maxDecodedBytes } from "@pulsewire/protocol";
+import { isJsonSchema } from "../broker/route-topic.ts";
 import { wrongResult } from "../http/callbacks.ts";
 import { toJsonText } from "../http/json-text.ts";
 import { Gap } from "./gaps.ts";
@@ -8,17 +9,40 @@ import { Gap } from "./gaps.ts";
 export const MAX_EVENT_BYTES: number = Math.floor(maxDecodedBytes() / 3);
 
 const MIB = 1024 * 1024;
+/** The clients of a shared reader encode each message once. */
+const defined = new WeakMap<Message<unknown>, Buffer | Gap>();
 
 /** Returns the event data of a route without `map`. */
-export function payloadData({ isNull, data }: Message<Uint8Array>): Buffer | Gap {
+export function payloadData({ isNull, data }: Message<unknown>): Buffer | Gap {
   if (data.length > MAX_EVENT_BYTES) return new Gap("TOO_LARGE");
   if (isNull) return Buffer.from("null");
   // A byte order mark would make JSON.parse fail in the browser.
   return data[0] === 0xef && data[1] === 0xbb && data[2] === 0xbf ? data.subarray(3) : data;
 }
 
+/**
+ * Returns the event data for a topic definition. It is the validated value, so it has no fields that the validator
+ * strips, and a page needs no Avro defaults to read it.
+ *
+ * @throws if the value is missing or invalid
+ */
+export function definedData(message: Message<unknown>, schema: Schema<unknown>): Buffer | Gap {
+  let data = defined.get(message);
+  if (data !== undefined) return data;
+  if (message.data.length > MAX_EVENT_BYTES) return new Gap("TOO_LARGE");
+  const { value } = message;
+  if (value instanceof Uint8Array) return payloadData(message);
+  const isQuoted = typeof value === "string" && isJsonSchema(schema);
+  if (value !== null) data = mappedData(isQuoted ? JSON.stringify(value) : value, message);
+  if (data === undefined) throw new TypeError("the message has no value");
+  // Keeps no copy in a shared history.
+  if (data instanceof Buffer && data.equals(message.data)) data = message.data;
+  defined.set(message, data);
+  return data;
+}
+
 /** Encodes a result of `map`. Returns undefined if that left the message out. */
-export function mappedData(value: unknown, { data }: Message<Uint8Array>): Buffer | Gap | undefined {
+export function mappedData(value: unknown, { data }: Message<unknown>): Buffer | Gap | undefined {
   if (value === undefined) return undefined;
   // JSON can be six times the size of the payload, and running out of heap cannot be caught.
   if (typeof value === "object" && data.length > MIB && jsonBytes(value) > MAX_EVENT_BYTES) return new Gap("TOO_LARGE");

@@ -1,10 +1,10 @@
 import { setImmediate } from "node:timers/promises";
-import type { Logger, Message } from "@pulsewire/client";
+import type { Logger, Message, Schema } from "@pulsewire/client";
 import { MemoryBudget } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Request, Response } from "express";
 import type { Callbacks } from "../http/callbacks.ts";
-import { mappedData, payloadData } from "./event-data.ts";
+import { definedData, mappedData, payloadData } from "./event-data.ts";
 import { EventResponse } from "./event-response.ts";
 import { formatComment, formatEvent, formatGap } from "./event-text.ts";
 import { Gap } from "./gaps.ts";
@@ -26,6 +26,8 @@ export interface EventStreamParts {
   readonly request: Request;
   readonly response: Response;
   readonly topics: readonly string[];
+  /** Set for a topic definition. */
+  readonly schema: Schema<unknown> | undefined;
   /** Whether the client resumes with an id that names no topic, such as one from another library. */
   readonly isForeignId: boolean;
   readonly ending: AbortController;
@@ -103,12 +105,15 @@ export class EventStream {
     return true;
   }
 
-  async #sendMessage(id: string, message: Message<Uint8Array>): Promise<void> {
+  async #sendMessage(id: string, message: Message<unknown>): Promise<void> {
     const { request, options } = this.#parts;
     const { filter, map, eventProperty } = options;
     this.#held.push(holdBytes(message.data, this.#evict));
+    const defined = this.#definedData(message);
+    if (defined instanceof Gap) return this.#sendGap(id, defined);
+    if (defined !== undefined) this.#held.push(holdBytes(defined, this.#evict));
     if (filter !== undefined && !(await this.#wait("filter", filter(message, request)))) return;
-    const data = map === undefined ? payloadData(message) : await this.#map(map, message);
+    const data = map === undefined ? (defined ?? payloadData(message)) : await this.#map(map, message);
     if (data === undefined) return;
     if (data instanceof Gap) return this.#sendGap(id, data);
     const event = eventProperty === undefined ? undefined : message.properties[eventProperty];
@@ -121,9 +126,21 @@ export class EventStream {
     this.#lastEventId = id;
   }
 
+  /** Returns undefined without a definition. Ending the stream at an invalid message would resume at the same one. */
+  #definedData(message: Message<unknown>): Buffer | Gap | undefined {
+    const { schema, logger } = this.#parts;
+    try {
+      return schema && definedData(message, schema);
+    } catch (error) {
+      const { topic, messageId } = message;
+      logger.warn("an event stream skipped an invalid message", { topic, messageId: messageId.toString(), error });
+      return new Gap("INVALID_VALUE");
+    }
+  }
+
   async #map(
     map: NonNullable<ResolvedSseOptions["map"]>,
-    message: Message<Uint8Array>,
+    message: Message<unknown>,
   ): Promise<Buffer | Gap | undefined> {
     const { request, options, ending } = this.#parts;
     const { length } = message.data;

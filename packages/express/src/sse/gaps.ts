@@ -3,6 +3,7 @@ import type { Message, SkippedEntry } from "@pulsewire/client";
 const DETAILS = {
   TOO_LARGE: "A message is too large to send.",
   UNREADABLE: "One or more messages are corrupt, encrypted, incomplete or too large to read.",
+  INVALID_VALUE: "A message has no value, or one that does not match the topic's definition.",
   EXPIRED: "The last message received is no longer stored, so later ones may be missing too.",
   FELL_BEHIND: "The client fell behind on a non-persistent topic.",
   UNKNOWN_POSITION: "The last event id is invalid or no longer stored, so messages may be missing.",

@@ -1,4 +1,4 @@
-import type { Logger, MessageId, PulsarClient, Reader } from "@pulsewire/client";
+import type { Logger, MessageId, PulsarClient, Reader, Schema } from "@pulsewire/client";
 import { MEMORY_ACCOUNT, type MemoryAccount, MemoryBudget } from "@pulsewire/client/internal";
 import { anySignal, isScalable } from "@pulsewire/protocol/internal";
 import { isPersistent } from "../broker/topic-name.ts";
@@ -19,7 +19,7 @@ export type StreamStart =
   | { readonly kind: "from"; readonly from: string };
 
 export interface OpenedReader {
-  readonly reader: Reader<Uint8Array>;
+  readonly reader: Reader<unknown>;
   readonly positions: Positions;
   readonly skipped: SkippedEntries;
   /** On a resumed stream, the partitions that need no more checking for expired messages. */
@@ -33,6 +33,8 @@ export interface OpenReaderOptions {
   readonly client: PulsarClient;
   /** Full names, at least one. */
   readonly topics: readonly string[];
+  /** Set for a topic definition. */
+  readonly schema: Schema<unknown> | undefined;
   readonly receiverQueueSize: number;
   readonly receiverQueueSizeBytes: number;
   readonly isShared: boolean;
@@ -51,7 +53,7 @@ export async function openReader(start: StreamStart, options: OpenReaderOptions)
   const { topics, isShared, logger } = options;
   const partitionsByTopic = await findPartitions(options);
   const evicted = new AbortController();
-  let reader: Reader<Uint8Array> | undefined;
+  let reader: Reader<unknown> | undefined;
   const account = MemoryBudget.shared.open(() => {
     logger.warn("closed the reader of an event stream at the memory limit", { topics });
     evicted.abort(tooMany(503, "The server is at its memory limit."));
@@ -121,6 +123,7 @@ async function openAt(start: StreamStart, options: Opening): Promise<Omit<Opened
     {
       ...selection(topics),
       ...limits,
+      schema: options.schema,
       skipListener: (entry) => {
         // The first entry is the client's last one, which cannot be read again if its first chunk has expired.
         const { topic = "" } = entry.messageId;
@@ -167,27 +170,24 @@ async function parseStart(start: StreamStart, { client, topics, limits, signal }
 }
 
 /** Adds the topics that the client's event id does not cover. */
-async function completeStart(
-  positions: Positions,
-  start: StreamStart,
-  { client, topics, partitionsByTopic, signal }: Opening,
-): Promise<void> {
+async function completeStart(positions: Positions, start: StreamStart, options: Opening): Promise<void> {
+  const { topics, partitionsByTopic } = options;
   const unknown = topics.filter((topic) => !positions.has(topic));
   const partitions = unknown.flatMap((topic) => partitionsByTopic[topics.indexOf(topic)] ?? []);
   positions.goToEarliest(partitions);
   const persistent = unknown.filter(isPersistent);
   if (start.from === "earliest" || persistent.length === 0) return;
-  if (start.from === "latest") positions.goAfter(await lastIdsOf(persistent, client, signal));
+  if (start.from === "latest") positions.goAfter(await lastIdsOf(persistent, options));
   else positions.goToTime(Date.parse(start.from), partitions.filter(isPersistent));
 }
 
 /** Pins `latest` to message ids, so that a resumed stream also covers partitions it has had no events from. */
 async function lastIdsOf(
   topics: readonly string[],
-  client: PulsarClient,
-  signal: AbortSignal,
+  { client, schema, signal }: Opening,
 ): Promise<readonly MessageId[]> {
-  const options = { ...selection(topics), startMessageId: "latest", receiverQueueSize: 1 } as const;
+  // On a new topic, a reader without the schema would make the broker refuse the consumers that have it.
+  const options = { ...selection(topics), schema, startMessageId: "latest", receiverQueueSize: 1 } as const;
   const reader = await client.createReader(options, { signal });
   try {
     return await reader.getLastMessageIds({ signal });

@@ -1,3 +1,4 @@
+import { type RouteTopic, sharingKeyOf } from "../broker/route-topic.ts";
 import { SharedFeed, type SharedHistory } from "./shared-feed.ts";
 import type { StreamFeed } from "./stream-feed.ts";
 
@@ -17,23 +18,23 @@ const LINGER_MS = 10_000;
 /** `maxConnections` does not count unused readers, and a caller may name a new topic in each request. */
 const MAX_LINGERING = 100;
 
-/** One lazily opened shared feed per set of topics. */
+/** One lazily opened shared feed per set of topics and definition. */
 export class SharedFeeds {
   readonly #history: SharedHistory;
-  readonly #open: (topics: readonly string[]) => Promise<StreamFeed>;
+  readonly #open: (topics: readonly RouteTopic[]) => Promise<StreamFeed>;
   readonly #shared: Map<string, Shared> = new Map();
   readonly #lingering: Set<Shared> = new Set();
   #isClosed = false;
 
   /** @param open opens a feed at the latest position */
-  constructor(history: SharedHistory, open: (topics: readonly string[]) => Promise<StreamFeed>) {
+  constructor(history: SharedHistory, open: (topics: readonly RouteTopic[]) => Promise<StreamFeed>) {
     this.#history = history;
     this.#open = open;
   }
 
   /** Keeps the topics' feed open until the lease is released. Rejects if the topics cannot be read. */
-  async lease(topics: readonly string[]): Promise<SharedLease> {
-    const key = topics.join(" ");
+  async lease(topics: readonly RouteTopic[]): Promise<SharedLease> {
+    const key = topics.map(sharingKeyOf).join(" ");
     const shared = this.#shared.get(key) ?? this.#share(key, topics);
     shared.users += 1;
     clearTimeout(shared.idle);
@@ -49,7 +50,7 @@ export class SharedFeeds {
     await Promise.all([...this.#shared].map(([key, shared]) => this.#closeFeed(key, shared)));
   }
 
-  #share(key: string, topics: readonly string[]): Shared {
+  #share(key: string, topics: readonly RouteTopic[]): Shared {
     const opening = this.#open(topics).then((feed) => new SharedFeed(feed, this.#history));
     const shared: Shared = { opening, users: 0, idle: undefined };
     this.#shared.set(key, shared);

@@ -1,25 +1,36 @@
 import type { Message } from "@pulsewire/client";
-import { isText, type Resolved } from "@pulsewire/protocol/internal";
+import type { Resolved } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { readTopicRules } from "../broker/chosen-topic.ts";
+import { isTopic, isTopicList, type RouteTopic } from "../broker/route-topic.ts";
 import type { Decision } from "../http/authorization.ts";
-import { isFunction, isTexts, OptionReader } from "../option-reader.ts";
+import { isFunction, OptionReader } from "../option-reader.ts";
 import type { SharedHistory } from "./shared-feed.ts";
 
-/** Options for a server-sent events route. Only `topic` is required. */
-export interface SseOptions {
+/**
+ * Options for a server-sent events route. Only `topic` is required.
+ *
+ * @typeParam Received the message that `filter` and `map` get
+ */
+export interface SseOptions<Topic = string, Received = Message<Uint8Array>> {
   /**
    * One or more topics, partitioned or not, or a function that returns them. With a function, also set `allowTopics` or
    * `authorize`, which is called for each topic.
    *
+   * Give only names, or one definition and its `named()` copies. With a definition, `filter` and `map` get validated
+   * values, and a page reads an event with the definition's `parse()`.
+   *
    * A `topic://` name must be the stream's only topic, and each of its segments counts as a partition.
    */
   readonly topic:
-    | string
-    | readonly string[]
-    | ((request: Request) => string | readonly string[] | Promise<string | readonly string[]>);
-  /** Allowed topics, as short (`orders`) or full names. Other topics get a 403. Default all. */
-  readonly allowTopics?: readonly string[] | undefined;
+    | Topic
+    | readonly Topic[]
+    | ((request: Request) => Topic | readonly Topic[] | Promise<Topic | readonly Topic[]>);
+  /**
+   * Allowed topics, as short (`orders`) or full names, or as definitions. Other topics get a 403. Default all. If
+   * `topic` gives only a name, its definition here applies.
+   */
+  readonly allowTopics?: readonly Topic[] | undefined;
   /**
    * Whether a `topic` function may return a `topic://` name. That name also reaches the `persistent://` topic of the same
    * name, so `authorize` must check both forms. Default true with `allowTopics`, otherwise false.
@@ -39,12 +50,12 @@ export interface SseOptions {
    * Selects the messages to send. Default all. If this or `map` throws or exceeds `callbackTimeoutMs`, the stream ends
    * and the client resumes at that message.
    */
-  readonly filter?: ((message: Message<Uint8Array>, request: Request) => boolean | Promise<boolean>) | undefined;
+  readonly filter?: ((message: Received, request: Request) => boolean | Promise<boolean>) | undefined;
   /**
    * Returns the event data. Strings are sent unchanged, undefined leaves the message out, and anything else is sent as
-   * JSON. Default: the payload as a string.
+   * JSON. Default: the payload as a string, or a definition's value as JSON.
    */
-  readonly map?: ((message: Message<Uint8Array>, request: Request) => unknown) | undefined;
+  readonly map?: ((message: Received, request: Request) => unknown) | undefined;
   /** Message property to use as the event type. By default every event has the type `message`. */
   readonly eventProperty?: string | undefined;
   /** Heartbeat interval in milliseconds. Default 15 000, minimum 1. */
@@ -70,22 +81,24 @@ export interface SseOptions {
 }
 
 /** Options for `sse.shared`, whose clients share one reader per topic. */
-export interface SharedSseOptions extends SseOptions {
+export interface SharedSseOptions<Topic = string, Received = Message<Uint8Array>> extends SseOptions<Topic, Received> {
   /** Messages to retain for slow or reconnecting clients. Default 1000, minimum 1. */
   readonly maxHistoryMessages?: number | undefined;
   /** Maximum payload bytes to retain. The latest message may exceed it. Default 16 MiB, minimum 1. */
   readonly maxHistoryBytes?: number | undefined;
 }
 
+type GivenOptions = SseOptions<RouteTopic, Message<unknown>>;
+
 type Optional = "allowTopics" | "authorize" | "filter" | "map" | "eventProperty" | "maxAgeMs";
 
-export interface ResolvedSseOptions extends Resolved<SseOptions, Optional> {
+export interface ResolvedSseOptions extends Resolved<GivenOptions, Optional> {
   /** If set, clients whose position is within this history share one reader. */
   readonly history?: SharedHistory;
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
-export function resolveSseOptions(given: SseOptions): ResolvedSseOptions {
+export function resolveSseOptions(given: SseOptions<RouteTopic, never>): ResolvedSseOptions {
   const read = new OptionReader("sse options", given);
   const resolved = readSseOptions(read);
   read.finish();
@@ -93,7 +106,7 @@ export function resolveSseOptions(given: SseOptions): ResolvedSseOptions {
 }
 
 /** Like `resolveSseOptions`, for `sse.shared`. */
-export function resolveSharedSseOptions(given: SharedSseOptions): ResolvedSseOptions {
+export function resolveSharedSseOptions(given: SharedSseOptions<RouteTopic, never>): ResolvedSseOptions {
   const read = new OptionReader("sse.shared options", given);
   const resolved = readSseOptions(read);
   const maxMessages = read.int32("maxHistoryMessages", 1000);
@@ -102,13 +115,19 @@ export function resolveSharedSseOptions(given: SharedSseOptions): ResolvedSseOpt
   return { ...resolved, history: { maxMessages, maxBytes } };
 }
 
-function readSseOptions(read: OptionReader<SseOptions>): ResolvedSseOptions {
+function readSseOptions(read: OptionReader<SseOptions<RouteTopic, never>>): ResolvedSseOptions {
   return {
-    topic: read.required("topic", "", isTopics, "a non-empty string, an array of them or a function"),
+    topic: read.required(
+      "topic",
+      "",
+      isTopics,
+      "a non-empty string, a topic definition, an array of them or a function",
+    ),
     ...readTopicRules(read),
     from: read.checked("from", isStart, "earliest, latest or a time such as 2030-01-31T12:00:00Z") ?? "latest",
-    filter: read.callback("filter"),
-    map: read.callback("map"),
+    // The route's topic decides the type of their messages.
+    filter: read.callback("filter") as GivenOptions["filter"],
+    map: read.callback("map") as GivenOptions["map"],
     eventProperty: read.text("eventProperty"),
     heartbeatMs: read.int32("heartbeatMs", 15_000),
     retryMs: read.int32("retryMs", 3000, 0),
@@ -120,8 +139,8 @@ function readSseOptions(read: OptionReader<SseOptions>): ResolvedSseOptions {
   };
 }
 
-function isTopics(value: unknown): value is SseOptions["topic"] {
-  return isText(value) || isTexts(value) || isFunction(value);
+function isTopics(value: unknown): value is GivenOptions["topic"] {
+  return isTopic(value) || isTopicList(value) || isFunction(value);
 }
 
 /** Whether the value is a valid start position. */

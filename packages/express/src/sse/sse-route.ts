@@ -1,8 +1,9 @@
 import type { Logger, PulsarClient } from "@pulsewire/client";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
-import { topicsChooser } from "../broker/chosen-topic.ts";
+import { knownTopics, topicsChooser } from "../broker/chosen-topic.ts";
+import { type RouteTopic, schemaOf } from "../broker/route-topic.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -46,7 +47,7 @@ export function createSseRoute(options: ResolvedSseOptions, parts: SseParts): Re
 class SseRoute {
   readonly #options: ResolvedSseOptions;
   readonly #parts: SseParts;
-  readonly #chooseTopics: (request: Request) => Promise<readonly string[]>;
+  readonly #chooseTopics: (request: Request) => Promise<readonly RouteTopic[]>;
   readonly #ended: EndedStreams;
   readonly #shared: SharedFeeds | undefined;
   #connections = 0;
@@ -55,6 +56,8 @@ class SseRoute {
     this.#options = options;
     this.#parts = parts;
     this.#chooseTopics = topicsChooser(options, parts.callbacks);
+    // Refuses a mix of definitions before the first request.
+    schemaOf(knownTopics(options));
     this.#ended = new EndedStreams(60_000 + 2 * options.retryMs);
     const { history } = options;
     if (history === undefined) return;
@@ -86,7 +89,9 @@ class SseRoute {
   }
 
   async #stream(request: Request, response: Response, ending: AbortController): Promise<void> {
-    const topics = await untilAborted(ending.signal, () => this.#chooseTopics(request));
+    const chosen = await untilAborted(ending.signal, () => this.#chooseTopics(request));
+    const topics = chosen.map(topicNameOf);
+    const schema = schemaOf(chosen);
     const start = startOf(request, this.#options.from);
     if (start.kind === "resume" && this.#ended.has(topics, start.id)) {
       response.status(204).end();
@@ -98,8 +103,8 @@ class SseRoute {
     }
     const { callbacks, logger } = this.#parts;
     const isForeignId = start.kind === "resume" && !PartitionKeys.occurIn(start.id);
-    const parts = { request, response, topics, isForeignId, ending, options: this.#options, callbacks, logger };
-    const feed = await this.#open(topics, start, ending.signal);
+    const parts = { request, response, topics, schema, isForeignId, ending, options: this.#options, callbacks, logger };
+    const feed = await this.#open(chosen, start, ending.signal);
     try {
       if (this.#ended.has(topics, feed.id)) response.status(204).end();
       else if (await new EventStream(feed, parts).run()) this.#ended.add(topics, feed.id);
@@ -108,22 +113,24 @@ class SseRoute {
     }
   }
 
-  #open(topics: readonly string[], start: StreamStart, signal: AbortSignal): Promise<StreamFeed> {
+  #open(topics: readonly RouteTopic[], start: StreamStart, signal: AbortSignal): Promise<StreamFeed> {
     const feeds = this.#shared;
     const read = (from: StreamStart): Promise<ReaderFeed> => this.#read(topics, from, signal);
     if (feeds === undefined) return read(start);
     // One deadline covers both the shared reader and the client's own.
     return this.#parts.availability.attach(
-      async () => SwitchingFeed.open(start, { topics, shared: await feeds.lease(topics), read, signal }),
+      async () =>
+        SwitchingFeed.open(start, { topics: topics.map(topicNameOf), shared: await feeds.lease(topics), read, signal }),
       signal,
     );
   }
 
-  #read(topics: readonly string[], start: StreamStart, ending: AbortSignal, isShared = false): Promise<ReaderFeed> {
+  #read(chosen: readonly RouteTopic[], start: StreamStart, ending: AbortSignal, isShared = false): Promise<ReaderFeed> {
     const { client, availability, logger } = this.#parts;
     const { receiverQueueSize, receiverQueueSizeBytes } = this.#options;
+    const source = { client, topics: chosen.map(topicNameOf), schema: schemaOf(chosen) };
     return availability.attach(async (signal) => {
-      const options = { client, topics, receiverQueueSize, receiverQueueSizeBytes, isShared, logger, signal };
+      const options = { ...source, receiverQueueSize, receiverQueueSizeBytes, isShared, logger, signal };
       return new ReaderFeed(await openReader(start, options), ending, isShared);
     }, ending);
   }

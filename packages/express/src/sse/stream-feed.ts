@@ -5,7 +5,7 @@ import { Gap } from "./gaps.ts";
 import type { OpenedReader } from "./open-reader.ts";
 import type { Positions } from "./positions.ts";
 
-export type FeedItem = Message<Uint8Array> | Gap;
+export type FeedItem = Message<unknown> | Gap;
 
 /** The message source for one client's stream. */
 export interface StreamFeed {
@@ -94,7 +94,7 @@ export class ReaderFeed implements StreamFeed {
     return gap ?? (item instanceof Gap || this.positions.advance(item) ? item : undefined);
   }
 
-  #gapBefore(message: Message<Uint8Array>): Gap | undefined {
+  #gapBefore(message: Message<unknown>): Gap | undefined {
     const { skipped, confirmed } = this.#opened;
     const isFirst = confirmed?.has(message.topic) === false;
     confirmed?.add(message.topic);
