@@ -1,12 +1,6 @@
 import type { Schema } from "@pulsewire/client";
 import { applyDefinition } from "@pulsewire/client/internal";
-import {
-  type DefinitionParts,
-  isDefinition,
-  isText,
-  partsOf,
-  type ValidatingEncode,
-} from "@pulsewire/protocol/internal";
+import { type DefinitionParts, isDefinition, isText, partsOf } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 
 /** A topic's name or its definition. */
@@ -46,6 +40,6 @@ export function schemaOf(topics: readonly RouteTopic[]): Schema<unknown> | undef
 }
 
 /** A schema with a validator writes JSON even if it registers nothing. */
-export function isJsonSchema({ info, encode }: Schema<unknown>): boolean {
-  return info?.type === "JSON" || (encode as ValidatingEncode).withOutput !== undefined;
+export function isJsonSchema(schema: Schema<unknown>): boolean {
+  return schema.info?.type === "JSON" || "withOutput" in schema.encode;
 }

@@ -7,6 +7,9 @@ import type { Decision } from "../http/authorization.ts";
 import { isFunction, OptionReader } from "../option-reader.ts";
 import type { SharedHistory } from "./shared-feed.ts";
 
+/** @inline */
+type Topics<Topic> = string | Topic | readonly (string | Topic)[];
+
 /**
  * Options for a server-sent events route. Only `topic` is required.
  *
@@ -22,15 +25,12 @@ export interface SseOptions<Topic = string, Received = Message<Uint8Array>> {
    *
    * A `topic://` name must be the stream's only topic, and each of its segments counts as a partition.
    */
-  readonly topic:
-    | Topic
-    | readonly Topic[]
-    | ((request: Request) => Topic | readonly Topic[] | Promise<Topic | readonly Topic[]>);
+  readonly topic: Topics<Topic> | ((request: Request) => Topics<Topic> | Promise<Topics<Topic>>);
   /**
    * Allowed topics, as short (`orders`) or full names, or as definitions. Other topics get a 403. Default all. If
    * `topic` gives only a name, its definition here applies.
    */
-  readonly allowTopics?: readonly Topic[] | undefined;
+  readonly allowTopics?: readonly (string | Topic)[] | undefined;
   /**
    * Whether a `topic` function may return a `topic://` name. That name also reaches the `persistent://` topic of the same
    * name, so `authorize` must check both forms. Default true with `allowTopics`, otherwise false.
