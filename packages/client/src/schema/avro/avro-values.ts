@@ -1,13 +1,15 @@
 // The JavaScript values that represent Avro types.
 
 import { type AvroSchema, type AvroUnion, avroTypeName } from "@pulsewire/protocol/internal";
-import { isLong } from "../primitive/primitive-schema.ts";
+import { isFloat, isLong } from "../primitive/primitive-schema.ts";
 import { conversionOf, logicalTypeOf } from "./avro-logical-types.ts";
 
 /** JSON has no logical types or wrapped unions, and has strings for bytes. */
 export type Encoding = "binary" | "json";
 
 export type Fields = Record<string, unknown>;
+
+const OPAQUE = [Date, Map, Set, Promise, ArrayBuffer, URLSearchParams];
 
 /** Maps a type to another one whose values look the same. */
 const LOOKS_LIKE: { readonly [type in AvroSchema["type"]]?: string } = {
@@ -54,6 +56,13 @@ export function isObject(value: unknown): value is Fields {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
+/** Whether a value keeps its contents in properties, unlike a Date, a Map or a promise that was not awaited. */
+export function isRecord(value: unknown): value is Fields {
+  if (!isObject(value)) return false;
+  if (value.constructor === Object) return true;
+  return !ArrayBuffer.isView(value) && !OPAQUE.some((type) => value instanceof type);
+}
+
 /** Returns a field's value. A missing field named `constructor`, for example, is undefined. */
 export function fieldOf(record: Fields, name: string): unknown {
   return name in Object.prototype && !Object.hasOwn(record, name) ? undefined : record[name];
@@ -88,7 +97,8 @@ function hasUnderlyingType(schema: AvroSchema, value: unknown, encoding: Encodin
       return isLong(value);
     case "float":
     case "double":
-      return typeof value === "number" || (encoding === "json" && typeof value === "bigint");
+      if (encoding === "json") return typeof value === "number" || typeof value === "bigint";
+      return schema.type === "float" ? isFloat(value) : typeof value === "number";
     case "bytes":
     case "fixed":
       if (encoding === "json") return typeof value === "string";
@@ -98,8 +108,9 @@ function hasUnderlyingType(schema: AvroSchema, value: unknown, encoding: Encodin
     case "array":
       return Array.isArray(value);
     case "map":
+      return value instanceof Map ? [...value.keys()].every((key) => Object(key) !== key) : isRecord(value);
     case "record":
-      return isObject(value) && !Buffer.isBuffer(value) && !(value instanceof Date);
+      return isRecord(value);
     case "union":
       return schema.types.some((branch) => hasType(branch, value, encoding));
   }

@@ -1,10 +1,10 @@
 import type { AvroEnum, AvroField, AvroRecord, AvroSchema, AvroUnion } from "@pulsewire/protocol/internal";
 import type { Type } from "avsc";
-import { shown } from "../primitive/primitive-schema.ts";
+import { isFloat, isText, shown, toText } from "../primitive/primitive-schema.ts";
 import type { AvroLibrary } from "./avro-library.ts";
 import { conversionOf } from "./avro-logical-types.ts";
 import { type Convert, compose, hasPlainFields, type Part, standIn, TypeBuilder } from "./avro-type.ts";
-import { branchName, type Fields, fieldOf, hasType, isWrapped, selectedBranch } from "./avro-values.ts";
+import { branchName, type Fields, fieldOf, hasType, isRecord, isWrapped, selectedBranch } from "./avro-values.ts";
 import { defaultValue } from "./default-value.ts";
 
 /** avsc's cursor in a payload. A write past the end is ignored, but moves it. */
@@ -12,6 +12,7 @@ interface Tap {
   readonly buf: Buffer;
   pos: number;
   writeLong(value: number): void;
+  writeString(value: string): void;
 }
 
 type Writer = Type & { _write(tap: Tap, value: unknown): void };
@@ -48,12 +49,15 @@ class Compiler {
 
   compile(schema: AvroSchema): Part {
     if (schema.type === "array") return { type: this.#types.array(this.compile(schema.items)) };
-    if (schema.type === "map") return { type: this.#types.map(this.compile(schema.values)) };
+    if (schema.type === "map") {
+      return { type: guarded(this.#types.map(this.compile(schema.values)), (map) => hasType(schema, map, "binary")) };
+    }
     if (schema.type === "union") return this.#union(schema);
     if (schema.type === "record") return this.#record(schema);
     if (schema.type === "enum") return { type: this.#types.scalar(schema), convert: toStandIn(schema) };
     let type = this.#types.scalar(schema);
-    if (schema.type === "string") type = withShortcut(type, writeShortAscii);
+    if (schema.type === "string") type = withShortcut(type, writeString);
+    if (schema.type === "float") type = guarded(type, isFloat);
     if (schema.type === "long") type = withShortcut(type, writeSmallLong);
     return { type, convert: conversionOf(schema)?.fromValue };
   }
@@ -69,8 +73,12 @@ class Compiler {
       );
     this.#records.set(record, type);
     const rename = (value: Fields): Fields =>
-      Object.fromEntries(fields.map((field, index) => [standIn(index), fieldOf(value, field.name)]));
-    return { type: type(), convert: isPlain ? undefined : rename };
+      isRecord(value)
+        ? Object.fromEntries(fields.map((field, index) => [standIn(index), fieldOf(value, field.name)]))
+        : reject(value);
+    if (!isPlain) return { type: type(), convert: rename };
+    // avsc reads fields from anything, so without a required field, a number would be stored as the defaults.
+    return { type: fields.every((field) => field.default !== undefined) ? guarded(type(), isRecord) : type() };
   }
 
   #field(field: AvroField): Part {
@@ -109,6 +117,22 @@ function withShortcut(type: Type, write: (tap: Tap, value: unknown) => boolean):
   return Object.create(type, {
     _write: { value: (tap: Tap, value: unknown) => write(tap, value) || (type as Writer)._write(tap, value) },
   });
+}
+
+/** Returns a type that rejects the values that avsc would store altered. */
+function guarded(type: Type, isValid: (value: unknown) => boolean): Type {
+  return withShortcut(type, (_, value) => !isValid(value) && reject(value));
+}
+
+function reject(value: unknown): never {
+  throw new TypeError(`${shown(value)} does not fit its type`);
+}
+
+function writeString(tap: Tap, value: unknown): boolean {
+  if (writeShortAscii(tap, value)) return true;
+  if (typeof value !== "string" || isText(value)) return false;
+  tap.writeString(toText(value));
+  return true;
 }
 
 /** avsc would measure the string first. Below 64 bytes, the length takes one byte. */

@@ -1,5 +1,5 @@
 import type { Schema } from "../schema.ts";
-import { fixedSchema, isLong, shown } from "./primitive-schema.ts";
+import { fixedSchema, isFloat, isLong, shown } from "./primitive-schema.ts";
 
 function requireInteger(value: number, bits: number): void {
   const limit = 2 ** (bits - 1);
@@ -74,7 +74,7 @@ export const float: Schema<number> = fixedSchema({
   bytes: 4,
   write: (buffer, value) => {
     requireNumber(value);
-    if (Number.isFinite(value) && !Number.isFinite(Math.fround(value))) {
+    if (!isFloat(value)) {
       throw new RangeError(`${value} is out of range for a 32-bit float`);
     }
     buffer.writeFloatBE(value);

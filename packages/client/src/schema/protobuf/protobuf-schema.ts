@@ -1,12 +1,16 @@
 import type { AvroDefinition } from "../avro/avro-definition.ts";
 import { avroInfo } from "../avro/avro-info.ts";
 import type { Schema } from "../schema.ts";
+import { exactEncoding } from "./exact-encoding.ts";
 import { nativeInfo } from "./file-descriptor-set.ts";
 
 /**
- * A generated codec for one message type. Pass a protobufjs static class or a ts-proto object directly. For
+ * A generated codec for one message type. Pass a protobufjs type or static class, or a ts-proto object directly. For
  * protobuf-es, use
  * `{ encode: (order) => toBinary(OrderSchema, order), decode: (data) => fromBinary(OrderSchema, data) }`.
+ *
+ * With protobufjs, a send converts bigints, enum names and Maps, and rejects a value that would be stored altered. Any
+ * other codec, including a wrapper around a protobufjs type, must check its own input.
  */
 export interface ProtobufCodec<T> {
   /** Returns the bytes, or a writer whose `finish()` returns them. */
@@ -59,7 +63,7 @@ function plain<T>(codec: ProtobufCodec<T>): Pick<Schema<T>, "encode" | "decode">
   const protobufjs = "encodeDelimited" in Object(codec) ? (codec as ProtobufjsCodec<T>) : undefined;
   let spare: Writer | undefined;
   return {
-    encode: (message) => {
+    encode: exactEncoding(codec, (message: T) => {
       // Taken while in use, because a getter may send another message, and an error leaves it half written.
       const writer = spare;
       spare = undefined;
@@ -68,7 +72,7 @@ function plain<T>(codec: ProtobufCodec<T>): Pick<Schema<T>, "encode" | "decode">
       const bytes = encoded.finish();
       if (protobufjs && bytes.length <= MAX_SPARE_BYTES) spare = encoded.reset?.();
       return bytes;
-    },
+    }),
     decode: (data) => codec.decode(data),
   };
 }
