@@ -18,8 +18,6 @@ export function propertiesOf(pairs: readonly KeyValue[] | undefined): Readonly<R
 export function schemaOf(schema: WireSchema | undefined): SchemaInfo | undefined {
   if (schema === undefined) return undefined;
   const type = schemaTypeFromWire(schema.type);
-  // AUTO_CONSUME accepts any schema, so there is nothing to check.
-  if (type === "AUTO_CONSUME") return undefined;
   return {
     name: schema.name,
     type,
