@@ -1,3 +1,5 @@
+const NOT_JSON_SCHEMA = "It must be Avro, not JSON Schema; Schema.json({ validator }) derives one";
+
 /** Remedies by the broker's error and text. The first match is used. */
 const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy: string])[]>> = {
   ConsumerBusy: [
@@ -12,15 +14,34 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
         "For JSON, definition: false skips the broker's check",
     ],
     [/auto updating is disabled/, "register the schema with admin.schemas.createSchema(), or allow schema auto-update"],
-    [/without a schema|requires a schema/, 'pass the topic\'s schema in the "schema" option'],
+    [
+      /without a schema|requires a schema/,
+      'pass the topic\'s schema in the "schema" option, or its definition as "topic"',
+    ],
+    [/Invalid schema definition data for JSON/, `correct the schema's definition. ${NOT_JSON_SCHEMA}`],
+    [/client-side schema type/, "publish with the topic's schema, or with Schema.autoProduceBytes"],
+    [/typed \[UNION\]/, "put the union in a field of a record"],
     [/schema type/, "use a schema of the topic's type, or another topic"],
     [/ALWAYS_INCOMPATIBLE/, "use the topic's schema, or change its compatibility strategy"],
     [
-      /Unable to read schema/,
-      "keep each field's type and add or remove only fields with a default, or use another topic",
+      /has a kind that was added or removed/,
+      "keep every kind that the topic has. To add one, deploy the consumers first, and set the schema " +
+        "compatibility strategy of the topic or its namespace to BACKWARD",
+    ],
+    [
+      /was added or removed|changed its type|the definitions differ/,
+      "keep each field's type and add or remove only fields with a default (in a validator, .optional() or " +
+        ".default()), or use another topic",
     ],
     [/Invalid schema|SchemaParseException|AvroTypeException/, "correct the schema's definition"],
     [/^/, "use a schema that is compatible with the topic's, or another topic"],
+  ],
+  // Brokers accept some JSON Schemas from a topic's first producer, and then fail to compare them.
+  UnknownError: [
+    [
+      /SchemaParseException: Type not supported: object/,
+      `correct the definition, or delete the topic's schema if that is the invalid one. ${NOT_JSON_SCHEMA}`,
+    ],
   ],
 };
 

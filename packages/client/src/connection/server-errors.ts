@@ -29,6 +29,7 @@ import {
   UnknownServerError,
   UnsupportedVersionError,
 } from "../errors.ts";
+import { explainConflict } from "../schema/explain-conflict.ts";
 import { remedyOf, withoutJavaNames } from "./refusals.ts";
 
 type ErrorClass = new (message: string, context?: PulsarErrorContext) => PulsarError;
@@ -86,7 +87,8 @@ export function fromServerError(
   const relayed = relayedText(serverMessage);
   const name = (serverError === "ServiceNotReady" ? hiddenError(relayed) : undefined) ?? serverError;
   const Class = CLASS_OF[name as keyof typeof ServerError] ?? UnknownServerError;
-  const text = (relayed ?? serverMessage) || name;
+  const fullText = (relayed ?? serverMessage) || name;
+  const text = (name === "IncompatibleSchema" ? explainConflict(fullText) : undefined) ?? fullText;
   const target = describeTarget(context);
   const remedy = remedyOf(name, text);
   const explained = remedy === undefined ? text + target : `${withoutJavaNames(text)}${target}; ${remedy}`;

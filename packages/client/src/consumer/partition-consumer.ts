@@ -6,6 +6,7 @@ import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../erro
 import type { Message } from "../message.ts";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
 import type { CallOptions } from "../options/call-options.ts";
+import { registerConsumerSchema } from "../schema/register-schema.ts";
 import type { AttachAttempt, Redirect } from "../session/session-types.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
@@ -44,7 +45,7 @@ import { FirstChunkSearch } from "./subscription/first-chunk-search.ts";
 import { ReadPosition } from "./subscription/read-position.ts";
 import { Seeker } from "./subscription/seek.ts";
 import { EARLIEST, type StartPosition } from "./subscription/start-position.ts";
-import { toSubscribe } from "./subscription/subscribe-command.ts";
+import { declaredSchema, toSubscribe } from "./subscription/subscribe-command.ts";
 import { Unsubscriber } from "./subscription/unsubscriber.ts";
 import { toList } from "./to-list.ts";
 
@@ -455,10 +456,14 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       onReachedEndOfTopic: () => this.onReachedEndOfTopic(),
     });
     const request = { ...partition.errorContext, timeoutMs, signal };
-    const subscribe = toSubscribe(partition, this.#position.subscribeState, connection.protocolVersion);
-    await partition.subscriptionName.subscribe((subscription) =>
-      connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),
-    );
+    const { subscribeState } = this.#position;
+    const target = { topic: partition.options.topic, lookup: partition.context.lookup, signal };
+    await registerConsumerSchema(declaredSchema(partition), target, (info) => {
+      const subscribe = toSubscribe(partition, subscribeState, connection.protocolVersion, info);
+      return partition.subscriptionName.subscribe((subscription) =>
+        connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),
+      );
+    });
     await this.#position.onSubscribed(connection, request);
   }
 

@@ -1,7 +1,6 @@
 import {
   type KeyValueEncodingType,
   packKeyValue,
-  packKeyValueSchema,
   type SchemaDecoder,
   type SchemaInfo,
   unpackKeyValue,
@@ -10,8 +9,7 @@ import {
 import { InvalidValueError, invalidOption } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { expectedSchema, isSchema } from "./is-schema.ts";
-import { primitiveInfo } from "./primitive/primitive-schema.ts";
-import type { InfoWithFallback } from "./register-schema.ts";
+import { halfInfo, keyValueInfo } from "./key-value-info.ts";
 import type { Schema } from "./schema.ts";
 
 /** A key/value pair. Either part may be null. */
@@ -24,9 +22,6 @@ interface Halves<K, V> {
   readonly key: SchemaDecoder<K>;
   readonly value: SchemaDecoder<V>;
 }
-
-/** The schema that the Java client registers for a raw key or value. */
-const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");
 
 /**
  * Creates a key/value schema. INLINE puts both in the payload. SEPARATED uses the key as the message key, so it
@@ -41,7 +36,7 @@ export function keyValueSchema<K, V>(
     if (isSchema(part)) continue;
     throw new InvalidConfigurationError("key/value schema", [invalidOption(option, part, expectedSchema(part))]);
   }
-  const info = infoOf(key.info ?? BYTES, value.info ?? BYTES, encodingType);
+  const info = keyValueInfo(halfInfo(key), halfInfo(value), encodingType);
   const split = (pair: KeyValue<K, V>): { key: Uint8Array | null; value: Uint8Array | null } => {
     if (typeof pair !== "object" || pair === null) throw new TypeError("expected an object with key and value");
     return {
@@ -61,12 +56,6 @@ export function keyValueSchema<K, V>(
       ? {}
       : { forWriter: (writer) => decoderForWriter(key, value, writer) }),
   };
-}
-
-function infoOf(key: InfoWithFallback, value: InfoWithFallback, encodingType: KeyValueEncodingType): InfoWithFallback {
-  const info = packKeyValueSchema({ key, value, encodingType });
-  if (key.fallback === undefined && value.fallback === undefined) return info;
-  return { ...info, fallback: infoOf(key.fallback ?? key, value.fallback ?? value, encodingType) };
 }
 
 function encodePart<T>(name: "key" | "value", schema: Schema<T>, part: T | null): Uint8Array | null {

@@ -11,5 +11,6 @@ it("repeats the fallback if the broker has not freed the producer id yet", async
     .mockRejectedValueOnce(
       new IncompatibleSchemaError("Producer is already failed to register present on the connection"),
     );
-  expect(await registerSchema({ ...fallback, fallback }, request)).toBe(fallback);
+  const target = { topic: "t", lookup: { schema: async () => undefined } };
+  expect(await registerSchema({ ...fallback, fallback }, target, request)).toBe(fallback);
 });

@@ -16,6 +16,8 @@ interface Resolution {
   /** For a record, the field name of each part. */
   readonly names?: string[];
   missingField?: string;
+  /** A record of the writer's union that the reader lacks. It explains any problem below. */
+  readonly extraKind?: AvroRecord;
 }
 
 const PROMOTIONS: { readonly [type in AvroPrimitiveType]?: readonly string[] } = {
@@ -85,7 +87,16 @@ export class AvroResolver {
 
   #writerUnion(writer: AvroUnion, reader: AvroSchema): Resolution {
     if (reader.type === "union" && isSameShape(writer, reader, new Map(), this.#budget)) return parts();
-    return parts(...writer.types.map((branch) => this.resolve(branch, reader)));
+    const kinds = recordNames(writer).size;
+    const known = kinds > 1 ? recordNames(reader) : new Set();
+    const hasMoreKinds = known.size > 0 && kinds > known.size;
+    return parts(
+      ...writer.types.map((branch) => {
+        const resolution = this.resolve(branch, reader);
+        const isExtra = hasMoreKinds && branch.type === "record" && !known.has(branch.fullName);
+        return isExtra ? { ...parts(resolution), extraKind: branch } : resolution;
+      }),
+    );
   }
 
   #readerUnion(writer: Exclude<AvroSchema, AvroUnion>, reader: AvroUnion): Resolution {
@@ -116,6 +127,10 @@ export class AvroResolver {
     }
     return fitting ?? branches.find((branch) => promotes(writer, branch));
   }
+}
+
+function recordNames(schema: AvroSchema): Set<string> {
+  return new Set((isUnion(schema) ? schema.types : [schema]).filter(({ type }) => type === "record").map(avroTypeName));
 }
 
 function isUnion(schema: AvroSchema): schema is AvroUnion {
@@ -177,17 +192,29 @@ function describe(schema: AvroSchema): string {
   return schema.type === "fixed" ? `${schema.fullName} of ${schema.size} bytes` : avroTypeName(schema);
 }
 
+function describePath(path: string): string {
+  return path === "" ? "the value" : `field "${path.slice(1)}"`;
+}
+
+/** Lists fields, because the name of a record that was derived from a validator means nothing to its user. */
+function describeExtraKind({ fields }: AvroRecord, path: string): string {
+  const names = fields.slice(0, 8).map(({ name }) => name);
+  if (fields.length > names.length) names.push("...");
+  return `${describePath(path)} has a kind that was added or removed: { ${names.join(", ")} }`;
+}
+
 function findProblem(resolution: Resolution, path: string, visited: Set<Resolution>): string | undefined {
   if (visited.has(resolution)) return undefined;
   visited.add(resolution);
   if (resolution.problem !== undefined) {
     const field = resolution.missingField === undefined ? path : `${path}.${resolution.missingField}`;
-    return `${field === "" ? "the value" : `field "${field.slice(1)}"`} ${resolution.problem}`;
+    return `${describePath(field)} ${resolution.problem}`;
   }
   for (const [index, part] of resolution.parts.entries()) {
     const name = resolution.names?.[index];
     const problem = findProblem(part, name === undefined ? path : `${path}.${name}`, visited);
-    if (problem !== undefined) return problem;
+    if (problem === undefined) continue;
+    return resolution.extraKind === undefined ? problem : describeExtraKind(resolution.extraKind, path);
   }
   return undefined;
 }

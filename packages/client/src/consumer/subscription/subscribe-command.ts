@@ -31,15 +31,21 @@ export function isOrdered(type: SubscriptionType): boolean {
   return type === "Exclusive" || type === "Failover";
 }
 
+/**
+ * A retry topic holds the writers' schemas, so the reader's is neither registered there nor checked. Unlike no schema,
+ * AUTO_CONSUME still lets a consumer that declares one join the empty topic.
+ */
+export function declaredSchema<T>({ options }: PartitionContext<T>): SchemaInfo | undefined {
+  return (options.schema.info !== undefined && isRetryPartition(options) ? autoConsume : options.schema).info;
+}
+
 export function toSubscribe<T>(
   { options, consumerId, isDurable }: PartitionContext<T>,
   state: SubscribeState,
   protocolVersion: number,
+  info: SchemaInfo | undefined,
 ): Omit<CommandSubscribe, "requestId" | "subscription"> {
   const { start, startMessageRollbackDurationSec } = state;
-  // A retry topic holds the writers' schemas, so the reader's is neither registered there nor checked. Unlike no schema,
-  // AUTO_CONSUME still lets a consumer that declares one join the empty topic.
-  const { info } = options.schema.info !== undefined && isRetryPartition(options) ? autoConsume : options.schema;
   return {
     topic: options.topic,
     subType: SubType[options.subscriptionType],

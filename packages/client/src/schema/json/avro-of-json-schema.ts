@@ -166,7 +166,10 @@ function union(kinds: readonly AvroDefinition[]): AvroDefinition {
   const flat = kinds.flatMap((kind) => (Array.isArray(kind) ? (kind as readonly AvroDefinition[]) : [kind]));
   // Several string types or literals can map to the same Avro type.
   const unique = [...new Map(flat.map((kind) => [JSON.stringify(kind), kind])).values()];
-  const distinct = merged(merged(unique, "array", "items"), "map", "values");
+  // Nested unions can share a record, which is then both defined and referred to.
+  const defined = new Set(unique.map((kind) => Object(kind).name));
+  const once = unique.filter((kind) => !defined.has(kind));
+  const distinct = merged(merged(once, "array", "items"), "map", "values");
   const [only] = distinct;
   return distinct.length === 1 && only !== undefined ? only : distinct;
 }

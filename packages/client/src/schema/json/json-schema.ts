@@ -19,10 +19,9 @@ import { textOf } from "../primitive/text-schemas.ts";
 import type { InfoWithFallback } from "../register-schema.ts";
 import type { Schema } from "../schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
-import { avroOfJsonSchema } from "./avro-of-json-schema.ts";
+import { derivedInfo } from "./derived-info.ts";
 import { describerOf } from "./describe-validator.ts";
 import { JsonDefaults } from "./json-defaults.ts";
-import { withValidatorDefaults } from "./validator-defaults.ts";
 
 const ADVICE: Readonly<Record<string, string>> = {
   zod: ' (only "zod" 4.2 and newer have it, not "zod/mini" or "zod/v3")',
@@ -175,9 +174,7 @@ function infoOf(
   const describe = describerOf(validator);
   if (describe === undefined) throw invalid(`a ${vendor} validator without JSON Schema support${ADVICE[vendor] ?? ""}`);
   try {
-    const fallback = avroInfo("JSON", avroOfJsonSchema(describe()).definition);
-    const definition = withValidatorDefaults(describe);
-    return definition === undefined ? fallback : { ...avroInfo("JSON", definition), fallback };
+    return derivedInfo(describe);
   } catch (error) {
     throw invalid(`a ${vendor} validator that cannot be converted to Avro: ${(error as Error).message}`);
   }

@@ -1,0 +1,31 @@
+import { findIncompatibility, parseAvroSchema } from "@pulsewire/protocol/internal";
+
+const DEFINITIONS = /Unable to read schema: \n|\nusing schema:\n/;
+
+/** Returns the difference between the two definitions that a broker prints, or undefined if the text has none. */
+export function explainConflict(text: string): string | undefined {
+  const [, writer, reader] = text.split(DEFINITIONS, 3);
+  if (writer === undefined || reader === undefined) return undefined;
+  const strategy = /with strategy (\w+)/.exec(text)?.[1];
+  const conflict = findConflict(writer, reader) ?? "the definitions differ";
+  return strategy === undefined ? conflict : `${conflict} (strategy ${strategy})`;
+}
+
+function findConflict(writer: string, reader: string): string | undefined {
+  try {
+    return findIncompatibility(parseAvroSchema(writer), parseAvroSchema(leadingJson(reader)));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Removes the text that follows a JSON object, array or string. */
+function leadingJson(text: string): string {
+  let depth = 0;
+  for (const { 0: token, index } of text.matchAll(/"(?:[^"\\]|\\.)*"?|[[\]{}]/g)) {
+    if (token === "{" || token === "[") depth += 1;
+    else if (token === "}" || token === "]") depth -= 1;
+    if (depth === 0) return text.slice(0, index + token.length);
+  }
+  return text;
+}

@@ -1,0 +1,60 @@
+import {
+  type KeyValueEncodingType,
+  type KeyValueSchema,
+  packKeyValueSchema,
+  type SchemaInfo,
+  unpackKeyValueSchema,
+} from "@pulsewire/protocol";
+import { primitiveInfo } from "./primitive/primitive-schema.ts";
+import { bytes } from "./primitive/text-schemas.ts";
+import type { InfoWithFallback } from "./register-schema.ts";
+import { adapterOf, alignWith, isSameDefinition, matches, withAdapter } from "./schema-adapter.ts";
+
+/** The schema that the Java client registers for a raw key or value. */
+const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");
+
+/** Returns the declaration of a key or a value. */
+export function halfInfo(half: { readonly info: SchemaInfo | undefined }): SchemaInfo {
+  const readsAnyType = half === bytes || half.info?.type === "AUTO_CONSUME";
+  if (half.info !== undefined && !readsAnyType) return half.info;
+  const info = half.info ?? BYTES;
+  return withAdapter(info, {
+    matches: (registered) => isSameDefinition(info, registered),
+    alignWith: () => info,
+    // `Schema.json()` is still refused on an Avro topic, where every message would fail.
+    completeWith: (registered) => (readsAnyType || ["JSON", "STRING"].includes(registered.type) ? registered : info),
+  });
+}
+
+/** Returns the declaration of a pair, which adapts to a topic as its halves do. */
+export function keyValueInfo(
+  key: InfoWithFallback,
+  value: InfoWithFallback,
+  encodingType: KeyValueEncodingType,
+): InfoWithFallback {
+  const packed = packKeyValueSchema({ key, value, encodingType });
+  const info =
+    key.fallback === undefined && value.fallback === undefined
+      ? packed
+      : { ...packed, fallback: keyValueInfo(key.fallback ?? key, value.fallback ?? value, encodingType) };
+  const adapters = [key, value].flatMap((half) => adapterOf(half) ?? []);
+  if (adapters.length === 0) return info;
+  const onHalves = (adapt: typeof alignWith) => (registered: SchemaInfo) => {
+    const other = halvesOf(registered);
+    return other === undefined ? info : keyValueInfo(adapt(key, other.key), adapt(value, other.value), encodingType);
+  };
+  return withAdapter(info, {
+    matches: (registered) => {
+      const other = halvesOf(registered);
+      return other?.encodingType === encodingType && matches(key, other.key) && matches(value, other.value);
+    },
+    alignWith: onHalves(alignWith),
+    completeWith: adapters.some(({ completeWith }) => completeWith !== undefined)
+      ? onHalves((half, registered) => adapterOf(half)?.completeWith?.(registered) ?? half)
+      : undefined,
+  });
+}
+
+function halvesOf(info: SchemaInfo): KeyValueSchema | undefined {
+  return info.type === "KEY_VALUE" ? unpackKeyValueSchema(info) : undefined;
+}

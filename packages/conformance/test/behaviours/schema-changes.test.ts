@@ -1,0 +1,138 @@
+// @module-tag long-on-pulsar
+import { Schema } from "@pulsewire/client";
+import { expect } from "vitest";
+import { z } from "zod";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+
+const event = (type: string, data: z.ZodRawShape) => z.object({ type: z.literal(type), data: z.object(data) });
+const Placed = event("placed", { total: z.number() });
+const Cancelled = event("cancelled", { reason: z.string().default("none"), by: z.string() });
+const Refunded = event("refunded", { cents: z.int() });
+const Shared = Placed.meta({ id: "Placed" });
+
+const json = (validator: z.ZodType) => Schema.json({ validator });
+const kinds = (...options: z.ZodType[]) => json(z.union(options));
+const tree = (order: (kinds: z.ZodType[]) => z.ZodType[]): z.ZodType => {
+  const Node: z.ZodType = z.object({ children: z.array(z.lazy(() => z.union(order([Node, Placed, Cancelled])))) });
+  return Node;
+};
+const [one, other] = [z.union([Placed, Cancelled]), z.union([Cancelled, Placed])];
+const Stamp = z.object({ at: z.string() });
+
+/** Declares exactly its own definition, as earlier releases do. */
+const verbatim = (schema: Schema<unknown>): Schema<unknown> => ({ ...schema, info: structuredClone(schema.info) });
+
+const SAME_MESSAGES: Record<string, [Schema<unknown>, Schema<unknown>]> = {
+  "a reordered union": [json(one), json(other)],
+  "reordered fields, enums and inner unions": [
+    json(z.object({ state: z.enum(["a", "b"]), list: z.array(one), map: z.record(z.string(), one).optional() })),
+    json(z.object({ map: z.record(z.string(), other).optional(), list: z.array(other), state: z.enum(["b", "a"]) })),
+  ],
+  "a regrouped union": [kinds(Placed, Cancelled, Refunded), kinds(Refunded, other)],
+  "a shared kind": [
+    json(z.object({ a: one, b: Placed })),
+    json(z.object({ a: z.union([Cancelled, Shared]), b: Shared })),
+  ],
+  "overlapping unions": [json(one), kinds(z.union([Cancelled, Shared]), Shared)],
+  "a shared part of an intersection": [json(Placed.and(Stamp)), json(Stamp.and(Shared))],
+  "a reordered recursive union": [json(tree((all) => all)), json(tree((all) => all.toReversed()))],
+  "a reordered union in a pair": [
+    Schema.keyValue(Schema.string, json(one)),
+    Schema.keyValue(Schema.string, json(other)),
+  ],
+};
+
+onEachBroker("schema changes", (behaviour) => {
+  for (const [title, pair] of Object.entries(SAME_MESSAGES)) {
+    behaviour(`accepts ${title} beside the earlier form`, async ({ connect, topic: name }) => {
+      const client = connect();
+      for (const [topic, before, after] of [
+        [name, pair[0], pair[1]],
+        [`${name}-back`, pair[1], pair[0]],
+      ] as const) {
+        for (const schema of [verbatim(before), after, verbatim(before)]) {
+          await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared", schema });
+          await client.createProducer({ topic, schema });
+        }
+      }
+    });
+  }
+
+  behaviour("uses an older version for a reordered union where auto-update is off", async ({ admin, connect }) => {
+    const namespace = `public/locked-${crypto.randomUUID()}`;
+    const topic = `persistent://${namespace}/t`;
+    await admin.namespaces.createNamespace(namespace, { policies: { is_allow_auto_update_schema: false } });
+    await admin.schemas.createSchema(topic, json(one));
+    await admin.schemas.createSchema(topic, kinds(Placed.extend({ note: z.string().optional() }), Cancelled));
+    const client = connect();
+    const schema = json(other);
+    const consumer = await client.subscribe({ topic, subscription: "s", schema });
+    const value = { type: "placed", data: { total: 1 } };
+    await (await client.createProducer({ topic, schema })).send({ value });
+    await (await client.createProducer({ topic })).send({ value, schema });
+    const expected = { value, schemaVersion: Buffer.alloc(8) };
+    expect(await consumer.receive({ timeoutMs: 20_000 })).toMatchObject(expected);
+    expect(await consumer.receive({ timeoutMs: 20_000 })).toMatchObject(expected);
+  });
+
+  behaviour("checks each kind of a reordered union against its counterpart", async ({ connect, topic }) => {
+    const client = connect();
+    const withNote = (note: z.ZodType) => kinds(Cancelled, event("placed", { total: z.number(), note }));
+    await client.createProducer({ topic, schema: json(one) });
+    const reason = /^[^\n]*field "data.note" was added or removed without a default[^\n]*$/;
+    await expect(client.createProducer({ topic, schema: withNote(z.string()) })).rejects.toThrow(reason);
+    await expect(client.subscribe({ topic, subscription: "s", schema: withNote(z.string()) })).rejects.toThrow(reason);
+    await client.createProducer({ topic, schema: withNote(z.string().optional()) });
+    await client.subscribe({ topic, subscription: "s", schema: verbatim(json(one)) });
+  });
+
+  for (const [title, before, after] of [
+    ["a union", json(one), kinds(Refunded, Placed, Cancelled)],
+    ["a single object", json(Placed), kinds(Refunded, Placed)],
+  ] as const) {
+    behaviour(`adds a kind to ${title} once the strategy is BACKWARD`, async ({ admin, connect }) => {
+      const namespace = `public/kinds-${crypto.randomUUID()}`;
+      const topic = `persistent://${namespace}/t`;
+      await admin.namespaces.createNamespace(namespace);
+      const client = connect();
+      await client.createProducer({ topic, schema: before });
+      const outdated = await client.subscribe({ topic, subscription: "outdated", schema: before });
+      const failure = new Promise((resolve) =>
+        outdated.on("stateChange", (change) => change.state === "failed" && resolve(change.error)),
+      );
+      await client.subscribe({ topic, subscription: "s", schema: after });
+      const reason = /^[^\n]*a kind that was added or removed: \{ type, data \}[^\n]*to BACKWARD$/;
+      await expect(client.createProducer({ topic, schema: after })).rejects.toThrow(reason);
+
+      await admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD");
+      await expect.poll(() => client.createProducer({ topic, schema: after }), { timeout: 20_000 }).toBeDefined();
+      for (const schema of [before, after]) await client.createProducer({ topic, schema });
+      expect(await admin.schemas.getAllSchemas(topic)).toHaveLength(2);
+      await admin.topics.unload(topic);
+      expect(await failure).toHaveProperty("message", expect.stringMatching(reason));
+    });
+  }
+
+  behaviour("refuses a producer with a JSON Schema or with autoConsume", async ({ connect, topic }) => {
+    const client = connect();
+    const create = (schema: Schema<unknown>) => client.createProducer({ topic, schema });
+    const withField = (id: object) => Schema.json<unknown>({ definition: { type: "object", properties: { id } } });
+    await expect(create(Schema.autoConsume)).rejects.toThrow("Schema.autoProduceBytes");
+    for (const field of [
+      { type: "object", required: ["id"] },
+      { type: ["string", "null"] },
+      { anyOf: [{ type: "string" }] },
+      { $ref: "#" },
+      { type: "array", items: {} },
+      { type: "array", default: [] },
+      { type: "number", exclusiveMinimum: 0.5 },
+    ]) {
+      const refusal = { code: "INCOMPATIBLE_SCHEMA", message: expect.stringContaining("not JSON Schema") };
+      await expect(create(withField(field))).rejects.toMatchObject(refusal);
+    }
+    // Draft 3, which old Java clients send, passes once.
+    const draft3 = withField({ type: "string", required: true });
+    await create(draft3);
+    await expect(create(draft3)).rejects.toThrow("not JSON Schema");
+  });
+});
