@@ -1,6 +1,7 @@
 // Compares a value with what protobufjs reads back. Static code has no field types, so the decoded values stand in.
+
+import type { ValueIssue } from "@pulsewire/protocol/internal";
 import { type Fields, isRecord } from "../avro/avro-values.ts";
-import type { ValueIssue } from "../invalid-value.ts";
 import { shown, toText } from "../primitive/primitive-schema.ts";
 
 interface Long {

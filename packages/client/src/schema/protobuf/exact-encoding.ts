@@ -1,6 +1,6 @@
+import { InvalidValueError } from "@pulsewire/protocol/internal";
 import type { Type } from "protobufjs";
 import { type Fields, isRecord } from "../avro/avro-values.ts";
-import { InvalidValueError } from "../invalid-value.ts";
 import { toText } from "../primitive/primitive-schema.ts";
 import { findAlteredField } from "./altered-field.ts";
 import { plainMessageTest } from "./plain-message.ts";
