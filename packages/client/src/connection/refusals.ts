@@ -1,5 +1,8 @@
 const NOT_JSON_SCHEMA = "It must be Avro, not JSON Schema; Schema.json({ validator }) derives one";
 
+/** The refusal of a consumer's schema on a topic that is in use without one. */
+export const TOPIC_WITHOUT_SCHEMA: RegExp = /empty\(BYTES\) schema|does not have schema/;
+
 /** Remedies by the broker's error and text. The first match is used. */
 const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy: string])[]>> = {
   ConsumerBusy: [
@@ -9,7 +12,7 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
   ProducerBusy: [[/Producer with name/, "close that producer, or use another name"]],
   IncompatibleSchema: [
     [
-      /empty\(BYTES\) schema|does not have schema/,
+      TOPIC_WITHOUT_SCHEMA,
       "the topic is in use without a schema, so register yours by creating a producer first, or use another topic. " +
         "For JSON, definition: false skips the broker's check",
     ],

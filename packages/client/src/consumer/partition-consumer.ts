@@ -7,6 +7,7 @@ import type { Message } from "../message.ts";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import { registerConsumerSchema } from "../schema/register-schema.ts";
+import { allowUntypedTopic } from "../schema/untyped-topic.ts";
 import type { AttachAttempt, Redirect } from "../session/session-types.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
@@ -458,12 +459,13 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     const request = { ...partition.errorContext, timeoutMs, signal };
     const { subscribeState } = this.#position;
     const target = { topic: partition.options.topic, lookup: partition.context.lookup, signal };
-    await registerConsumerSchema(declaredSchema(partition), target, (info) => {
+    const declare = allowUntypedTopic(partition.options.schema, (info) => {
       const subscribe = toSubscribe(partition, subscribeState, connection.protocolVersion, info);
       return partition.subscriptionName.subscribe((subscription) =>
         connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),
       );
     });
+    await registerConsumerSchema(declaredSchema(partition), target, declare);
     await this.#position.onSubscribed(connection, request);
   }
 

@@ -1,4 +1,4 @@
-import { type OptionProblem, PulsarError, type Schema } from "@pulsewire/client";
+import type { OptionProblem } from "@pulsewire/client";
 import { type DefinitionParts, invalidOption, partsOf, scopedProblem } from "@pulsewire/protocol/internal";
 import { problemOfDefinition } from "../definitions.ts";
 import type { Registration } from "./plan-consumers.ts";
@@ -20,17 +20,6 @@ export function definitionOf(group: readonly Registration[], problems: OptionPro
     if (options.schema) problems.push(invalidOption("schema", options.schema, "omitted with a topic definition"));
   }
   return parts;
-}
-
-/**
- * Returns a schema that validates but registers nothing, if the broker refused a consumer because its topic is in use
- * without a schema. A proxy that publishes by name leaves a topic that way.
- */
-export function fallbackSchemaOf(parts: DefinitionParts | undefined, error: unknown): Schema<unknown> | undefined {
-  // An explicit Avro definition may have defaults and aliases that the validator lacks.
-  if (parts?.validator === undefined || parts.avroDefinition !== undefined) return undefined;
-  const isRefused = PulsarError.isPulsarError(error) && error.code === "INCOMPATIBLE_SCHEMA";
-  return isRefused && /empty\(BYTES\) schema|does not have schema/u.test(error.message) ? parts.schema : undefined;
 }
 
 /** A method has one payload type, so all its topics need the same definition. */

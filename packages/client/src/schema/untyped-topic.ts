@@ -1,0 +1,21 @@
+import type { SchemaInfo } from "@pulsewire/protocol";
+import type { ValidatingEncode } from "@pulsewire/protocol/internal";
+import { TOPIC_WITHOUT_SCHEMA } from "../connection/refusals.ts";
+import { hasCode } from "../util/has-code.ts";
+import { requestAfterRejection } from "./register-schema.ts";
+import type { Schema } from "./schema.ts";
+
+type Subscribe<R> = (info: SchemaInfo | undefined) => Promise<R>;
+
+/**
+ * A broker refuses a consumer's schema on a topic that is in use without one, as it is once a page has connected. A
+ * validator checks every value itself, so its consumer then declares nothing.
+ */
+export function allowUntypedTopic<T, R>(schema: Schema<T>, subscribe: Subscribe<R>): Subscribe<R> {
+  if ((schema.encode as ValidatingEncode).withOutput === undefined) return subscribe;
+  return (info) =>
+    subscribe(info).catch((error: unknown) => {
+      if (!hasCode(error, "INCOMPATIBLE_SCHEMA") || !TOPIC_WITHOUT_SCHEMA.test(String(error))) throw error;
+      return requestAfterRejection(() => subscribe(undefined));
+    });
+}
