@@ -16,7 +16,7 @@ export interface RequestPulsar {
    */
   publish<Input = unknown, Name extends string = AnyName>(
     topic: TopicOption<Name, unknown, Input>,
-    value: unknown extends Input ? unknown : NoInfer<Input> | null,
+    value: NoInfer<Input> | null,
     message?: MessageOptions,
     options?: PublishCallOptions,
   ): Promise<PublishResult>;

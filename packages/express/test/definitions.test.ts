@@ -144,15 +144,16 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
 
   it("accepts definitions in request.pulsar", async () => {
     const { pulsar, app, orders, url, stored } = await setUp();
-    app.post("/", json, pulsar.middleware(), ({ pulsar, body }, response, next) => {
-      const run = async () => {
+    app.post("/", json, pulsar.middleware(), async ({ pulsar, body }, response, next) => {
+      try {
         await pulsar.publish(orders, body, { key: body.key });
         await (await pulsar.producer(orders)).sendMany([{ value: order }]);
         await pulsar.publish(orders, null, { key: "zoë" });
         const reader = await pulsar.reader({ topic: orders, startMessageId: "earliest" });
         response.json((await reader.readNext()).value?.at.getTime());
-      };
-      run().catch(next);
+      } catch (error) {
+        next(error);
+      }
     });
     app.use(pulsar.errorHandler());
     expect(await read(await post(url, { ...body, at: 1 }))).toMatchObject(invalid("/at"));

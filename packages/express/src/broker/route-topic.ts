@@ -40,6 +40,6 @@ export function schemaOf(topics: readonly RouteTopic[]): Schema<unknown> | undef
 }
 
 /** A schema with a validator writes JSON even if it registers nothing. */
-export function isJsonSchema(schema: Schema<unknown>): boolean {
+export function isJsonSchema(schema: Pick<Schema<unknown>, "info"> & { readonly encode: object }): boolean {
   return schema.info?.type === "JSON" || "withOutput" in schema.encode;
 }
