@@ -1021,9 +1021,6 @@ importers:
       wabt:
         specifier: 1.0.39
         version: 1.0.39
-      zod:
-        specifier: 4.6.7
-        version: 4.6.7
 
   packages/websocket:
     dependencies:
@@ -1043,9 +1040,6 @@ importers:
       publint:
         specifier: 0.3.25
         version: 0.3.25
-      zod:
-        specifier: 4.6.7
-        version: 4.6.7
 
   tools/apache-pulsar:
     dependencies:

@@ -171,14 +171,11 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     expect((await post(url, {})).status).toBe(422);
   });
 
-  it("reads a topic that has messages but no schema only if the definition registers none", async () => {
+  it("reads a topic that has messages but no schema", async () => {
     const { pulsar, app, orders, url, sendRaw } = await setUp();
-    const plain = defineTopic({ name: orders.name, validator: Order, avroDefinition: false });
     app.get("/", pulsar.sse({ topic: orders, from: "earliest" }));
-    app.get("/plain", pulsar.sse({ topic: plain, from: "earliest" }));
     await sendRaw(withId(7n));
-    expect((await EventClient.connect(url)).response.status).toBe(409);
-    expect(plain.parse((await (await EventClient.connect(`${url}/plain`)).next())?.data ?? "")).toEqual(order);
+    expect(orders.parse((await (await EventClient.connect(url)).next())?.data ?? "")).toEqual(order);
   });
 
   it.each([false, true])("streams values, and a gap for each invalid message (shared: %s)", async (isShared) => {

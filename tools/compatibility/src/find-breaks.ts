@@ -49,6 +49,7 @@ export function findBreaks(
 
   /** A released program passes no argument for a type parameter that was added later. */
   function withoutTypeArguments(type: ts.Type): ts.Type {
+    if (type.flags & TypeFlags.Substitution) return withoutTypeArguments((type as ts.SubstitutionType).baseType);
     if (type.flags & TypeFlags.Conditional) return type.getConstraint() ?? type;
     return type.getDefault() ?? type;
   }

@@ -62,7 +62,7 @@ it("takes the key from the stored value if a default generates it", () => {
   const validator = z.object({ id: z.number().default(Math.random) });
   const parts = partsOf(defineTopic({ name: "events", validator, key: ({ id }) => id }));
   const encoded = parts.encodeWithKey?.(schemaOfDefinition(parts), {});
-  expect(`${encoded?.payload}`).toBe(`{"id":${encoded?.key}}`);
+  expect(new TextDecoder().decode(encoded?.payload)).toBe(`{"id":${encoded?.key}}`);
 });
 
 it("rejects a key that is an object", () => {

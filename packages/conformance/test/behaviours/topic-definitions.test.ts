@@ -51,7 +51,9 @@ onEachBroker("a topic definition", (behaviour) => {
     await (await client.createProducer({ topic: definition.named(topic) })).send({ value: order });
     const { value, data, schemaVersion } = await consumer.receive(WAIT);
     expect(value).toEqual(order);
-    expect(`${data}`).toBe('{"customer":"shop","at":"1970-01-01T00:00:00.005Z","cents":9223372036854775807}');
+    expect(new TextDecoder().decode(data)).toBe(
+      '{"customer":"shop","at":"1970-01-01T00:00:00.005Z","cents":9223372036854775807}',
+    );
     expect(schemaVersion).toBeDefined();
     expect(await admin.schemas.getAllSchemas(topic)).toHaveLength(1);
   });
@@ -60,7 +62,7 @@ onEachBroker("a topic definition", (behaviour) => {
     const topic = definition.named(context.topic);
     await context.admin.declareTopics([topic, { topic, partitions: 2 }]);
     const producer = await context.connect().createProducer({ topic, batchingMaxPublishDelayMs: 0 });
-    const keys = [..."aaccbbddaa"];
+    const keys = "aaccbbddaa".split("");
     const ids = await producer.sendMany(keys.map((key) => ({ value: { ...order, customer: key.toUpperCase() } })));
     expect(ids.map(({ partitionIndex }) => partitionIndex)).toEqual(keys.map((key) => javaStringHash(key) % 2));
     const entries = ids.map(({ partitionIndex, entryId }) => `${partitionIndex}:${entryId}`);

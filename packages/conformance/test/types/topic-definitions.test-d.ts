@@ -1,6 +1,6 @@
 import { type PulsarAdmin, workerTopics } from "@pulsewire/admin";
 import { type Producer, type ProducerOptions, PulsarClient, Schema } from "@pulsewire/client";
-import { defineRequest, defineTopic, type ReplyOf, type ValueOf } from "@pulsewire/protocol/topics";
+import { defineRequest, defineTopic, type InputOf, type ReplyOf, type ValueOf } from "@pulsewire/protocol/topics";
 import type { Producer as PageProducer, PulsarWebSocketClient } from "@pulsewire/websocket";
 import { expectTypeOf, it, vi } from "vitest";
 import { z } from "zod";
@@ -33,6 +33,7 @@ it("gives consumers the validator's output", async () => {
 
 it("lets publishers omit defaults, and refuses wrong values", async () => {
   const [one, other] = [await client.createProducer({ topic }), await page.createProducer({ topic })];
+  expectTypeOf(one).toExtend<Producer<InputOf<typeof topic>>>();
   expectTypeOf(one).toExtend<Producer<Order>>();
   expectTypeOf(other).toExtend<PageProducer<Order>>();
   await one.send({ value: { at: new Date() } });

@@ -5,6 +5,7 @@ import { removeNulls } from "../validation/fields.ts";
 import { type ValidatingEncode, validatingEncode, validatingParser } from "../validation/json-codec.ts";
 import { type InputOf, isValidator, type OutputOf, type StandardValidator } from "../validation/standard-schema.ts";
 import type {
+  DefinitionOptions,
   JsonTopicOptions,
   RequestDefinition,
   RequestOptions,
@@ -13,9 +14,11 @@ import type {
 } from "./definition.ts";
 import { type AnyDefinition, DEFINITION_PARTS, type DefinitionParts, type KeyedEncode } from "./definition-parts.ts";
 
+type KeyOf = NonNullable<DefinitionOptions<unknown>["key"]>;
+
 interface GivenOptions extends Partial<Pick<DefinitionParts, "schema" | "validator" | "avroDefinition">> {
   readonly name: string;
-  readonly key?: (value: unknown) => unknown;
+  readonly key?: KeyOf;
   readonly reply?: StandardValidator;
 }
 
@@ -84,7 +87,7 @@ function jsonSchema(option: string, validator: StandardValidator | undefined): S
   };
 }
 
-function keyedEncode(keyOf: (value: unknown) => unknown): KeyedEncode {
+function keyedEncode(keyOf: KeyOf): KeyedEncode {
   return (schema, value, given) => {
     const encoded = (schema.encode as ValidatingEncode).withOutput?.(value);
     const payload = encoded?.payload ?? schema.encode(value);

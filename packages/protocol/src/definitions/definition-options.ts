@@ -5,8 +5,6 @@ import { type DefinitionParts, isDefinition, partsOf, topicNameOf } from "./defi
 
 /**
  * The default of a method's `Name extends string` type parameter. It selects both branches of a conditional type.
- *
- * @inline
  */
 // biome-ignore lint/suspicious/noExplicitAny: no other default can be wider than its constraint
 export type AnyName = any;
@@ -14,8 +12,6 @@ export type AnyName = any;
 /**
  * A name or a definition in a call, where `Name` has its default. A mock or an override gets the constraint instead, so
  * one that reads `topic` as a string keeps compiling.
- *
- * @inline
  */
 export type TopicOption<Name, T, Input = unknown> = Name extends string ? string : TopicDefinition<T, Input>;
 

@@ -1,5 +1,5 @@
 import type { Schema } from "../schema-info/schema.ts";
-import type { InputOf, OutputOf, StandardValidator } from "../validation/standard-schema.ts";
+import type { OutputOf, StandardValidator, InputOf as ValidatorInput } from "../validation/standard-schema.ts";
 
 /**
  * A topic's name, value and key, from `defineTopic()`. Pass it in place of the topic's name.
@@ -41,6 +41,9 @@ export interface RequestDefinition<Value = unknown, Input = unknown, Reply = unk
 
 /** What a definition's consumers receive: `ValueOf<typeof orders>`. */
 export type ValueOf<D extends TopicDefinition | RequestDefinition> = NonNullable<D["~types"]>["value"];
+
+/** What a definition's publishers send, which may omit the fields that have a default: `Producer<InputOf<typeof orders>>`. */
+export type InputOf<D extends TopicDefinition | RequestDefinition> = NonNullable<D["~types"]>["input"];
 
 /** What the callers of a request receive: `ReplyOf<typeof price>`. */
 export type ReplyOf<D extends RequestDefinition> = NonNullable<D["~types"]>["reply"];
@@ -91,4 +94,4 @@ export interface RequestOptions<V extends StandardValidator, R extends StandardV
  * @inline
  */
 type Repeatable<V extends StandardValidator> =
-  OutputOf<V> extends InputOf<V> ? unknown : "a validator that accepts its own output; transform before sending";
+  OutputOf<V> extends ValidatorInput<V> ? unknown : "a validator that accepts its own output; transform before sending";

@@ -4,6 +4,7 @@ export type { StandardValidator } from "../validation/standard-schema.ts";
 export { defineRequest, defineTopic } from "./define.ts";
 export type {
   DefinitionOptions,
+  InputOf,
   JsonTopicOptions,
   ReplyOf,
   RequestDefinition,
