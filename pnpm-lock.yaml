@@ -204,7 +204,14 @@ importers:
         specifier: 5.0.6
         version: 5.0.6
 
-  apps/messages: {}
+  apps/messages:
+    dependencies:
+      '@pulsewire/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   apps/outbox:
     dependencies:
@@ -223,6 +230,9 @@ importers:
       '@pulsewire/nestjs':
         specifier: workspace:*
         version: link:../../packages/nestjs
+      '@pulsewire/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
       express:
         specifier: 5.3.0
         version: 5.3.0(supports-color@8.1.1)

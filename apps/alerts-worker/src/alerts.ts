@@ -19,7 +19,7 @@ export class Alerts {
 
   /** Resolves once the broker has stored the alert. */
   async raise(alert: Alert): Promise<void> {
-    await this.#producer.send({ value: alert, key: alert.host, eventTime: alert.at });
+    await this.#producer.send({ value: alert, eventTime: alert.at });
     this.#raised += 1;
   }
 }

@@ -1,7 +1,7 @@
 import { Controller, Inject } from "@nestjs/common";
 import { Ctx, Payload } from "@nestjs/microservices";
-import { isMeasurement, type Measurement, type Summary, summaryRequest, telemetryTopic } from "@pulsewire/messages";
-import { type PulsarContext, PulsarDeadLetterException, PulsarEvent, PulsarRequest } from "@pulsewire/nestjs";
+import { type Measurement, type Summary, summaryRequest, telemetryTopic } from "@pulsewire/messages";
+import { type PulsarContext, PulsarEvent, PulsarRequest } from "@pulsewire/nestjs";
 import { Alerts } from "./alerts.ts";
 import { AnomalyDetector } from "./anomaly-detector.ts";
 import { subscription } from "./subscription.ts";
@@ -21,8 +21,6 @@ export class TelemetryController {
   /** `ordering: "key"` spreads metrics across workers and keeps each metric's values in order. */
   @PulsarEvent(telemetryTopic, { ordering: "key", maxCrashes: 3, retry: { maxAttempts: 5, minDelayMs: 200 } })
   async onMeasurement(@Payload() measurement: Measurement): Promise<void> {
-    // Retrying won't fix an invalid message.
-    if (!isMeasurement(measurement)) throw new PulsarDeadLetterException("invalid measurement");
     const { host, at } = measurement;
     const anomaly = this.#detector.check(measurement);
     // If publishing the alert fails, the measurement is retried, so update the baseline only afterwards.
@@ -32,7 +30,8 @@ export class TelemetryController {
     this.#measurements += 1;
   }
 
-  @PulsarEvent(`${telemetryTopic}-${subscription}-DLQ`)
+  /** Uses a plain name, because the definition would reject the invalid measurements that end up here. */
+  @PulsarEvent(`${telemetryTopic.name}-${subscription}-DLQ`)
   async onDeadLetter(@Ctx() context: PulsarContext): Promise<void> {
     const reason = context.getProperty("pw-reason") ?? "too many failed attempts";
     await this.#alerts.raise({ host: "telemetry", text: `A message was dead-lettered: ${reason}`, at: Date.now() });

@@ -1,4 +1,4 @@
-import type { Alert } from "@pulsewire/messages";
+import { alertsTopic } from "@pulsewire/messages";
 
 /**
  * Streams alert times over server-sent events. The browser reconnects and resumes automatically.
@@ -7,6 +7,6 @@ import type { Alert } from "@pulsewire/messages";
  */
 export function readAlertTimes(from: number, onAlert: (at: number) => void, signal: AbortSignal): void {
   const events = new EventSource(`/api/alerts?from=${new Date(from).toISOString()}`);
-  events.addEventListener("message", ({ data }) => onAlert((JSON.parse(data) as Alert).at));
+  events.addEventListener("message", ({ data }) => onAlert(alertsTopic.parse(data).at));
   signal.addEventListener("abort", () => events.close());
 }

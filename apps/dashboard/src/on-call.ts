@@ -1,5 +1,5 @@
 import { type Alert, alertsTopic, deadAlertsTopic, onCall } from "@pulsewire/messages";
-import { type Message, type PulsarWebSocketClient, Schema } from "@pulsewire/websocket";
+import type { Message, PulsarWebSocketClient } from "@pulsewire/websocket";
 import { createAlertCard } from "./alert-card.ts";
 import { element } from "./element.ts";
 
@@ -13,11 +13,10 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
     subscription: onCall,
     subscriptionType: "Shared",
     subscriptionInitialPosition: "Earliest",
-    schema: Schema.json<Alert>(),
     // Limits how many alerts are shown. The rest stay on the broker for other consumers.
     receiverQueueSize: 20,
     negativeAckRedeliveryDelayMs: 1000,
-    deadLetterPolicy: { maxRedeliverCount, deadLetterTopic: deadAlertsTopic, initialSubscriptionName: onCall },
+    deadLetterPolicy: { maxRedeliverCount, deadLetterTopic: deadAlertsTopic.name, initialSubscriptionName: onCall },
   });
   const list = element("on-call", HTMLUListElement);
   const result = element("on-call-result", HTMLParagraphElement);

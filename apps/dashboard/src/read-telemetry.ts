@@ -1,5 +1,5 @@
-import { isMeasurement, type Measurement, type ReaderStart } from "@pulsewire/messages";
-import { type PulsarWebSocketClient, type Reader, Schema } from "@pulsewire/websocket";
+import { type Measurement, type ReaderStart, telemetryTopic } from "@pulsewire/messages";
+import type { PulsarWebSocketClient, Reader } from "@pulsewire/websocket";
 import { readValue } from "./read-value.ts";
 
 /**
@@ -15,19 +15,18 @@ export async function readTelemetry(
   onMeasurement: (measurement: Measurement) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const schema = Schema.json<Measurement>();
   const read = async (reader: Reader<Measurement>): Promise<void> => {
     for await (const message of reader.messages({ signal })) {
       const value = readValue(message);
-      if (isMeasurement(value)) onMeasurement(value);
+      if (value !== undefined) onMeasurement(value);
     }
     await reader.close();
   };
   try {
     const starts = await findStarts(from, signal);
-    const begin = async (start: ReaderStart): Promise<void> => {
+    const begin = async ({ topic, startMessageId }: ReaderStart): Promise<void> => {
       // Start reading now, so that an abort closes this reader even if others are still connecting.
-      void read(await client.createReader({ ...start, schema }, { signal }));
+      void read(await client.createReader({ topic: telemetryTopic.named(topic), startMessageId }, { signal }));
     };
     await Promise.all(starts.map(begin));
   } catch (error) {

@@ -1,5 +1,5 @@
 import { type Alert, alertsTopic } from "@pulsewire/messages";
-import { type Producer, type PulsarWebSocketClient, Schema } from "@pulsewire/websocket";
+import type { Producer, PulsarWebSocketClient } from "@pulsewire/websocket";
 import { element } from "./element.ts";
 
 /** Publishes alerts from the report form. Creates the producer lazily, so the form is usable immediately. */
@@ -16,9 +16,9 @@ export function showReportForm(client: PulsarWebSocketClient): void {
     try {
       // A failed producer never recovers, so replace it.
       if (producer === undefined || producer.state === "failed") {
-        producer = await client.createProducer({ topic: alertsTopic, schema: Schema.json<Alert>() });
+        producer = await client.createProducer({ topic: alertsTopic });
       }
-      const messageId = await producer.send({ value: alert, key: alert.host, eventTime: alert.at });
+      const messageId = await producer.send({ value: alert, eventTime: alert.at });
       result.textContent = `Published as ${messageId}.`;
       if (text.value === alert.text) text.value = "";
     } catch (error) {

@@ -1,10 +1,9 @@
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type ExpressPulsar, HttpProblem } from "@pulsewire/express";
-import { alertsTopic, type Summary, summaryRequest, telemetryTopic } from "@pulsewire/messages";
+import { alertsTopic, summaryRequest, telemetryTopic } from "@pulsewire/messages";
 import type { PulsarClientProxy } from "@pulsewire/nestjs";
 import express, { type Express } from "express";
-import { firstValueFrom } from "rxjs";
 import { z } from "zod";
 import { findStarts } from "./find-starts.ts";
 
@@ -24,11 +23,7 @@ export function createApp(pulsar: ExpressPulsar, worker: PulsarClientProxy): Exp
   });
   app.use(express.static(dashboard));
 
-  app.post(
-    "/api/alerts",
-    express.json({ limit: "10kb" }),
-    pulsar.publish({ topic: alertsTopic, validate: report, key: ({ body }) => body.host }),
-  );
+  app.post("/api/alerts", express.json({ limit: "10kb" }), pulsar.publish({ topic: alertsTopic, validate: report }));
   // Streams new alerts as server-sent events. Add ?from=2030-01-31T12:00:00Z to start in the past.
   app.get("/api/alerts", pulsar.sse({ topic: alertsTopic }));
   // WebSocket readers can only start from a message id, so translate the timestamp.
@@ -36,11 +31,11 @@ export function createApp(pulsar: ExpressPulsar, worker: PulsarClientProxy): Exp
     const from = Number(query["from"]);
     if (!Number.isSafeInteger(from) || from < 0)
       throw new HttpProblem(400, "INVALID_TIME", "from must be a time in epoch milliseconds");
-    response.json(await findStarts(pulsar.client, telemetryTopic, from));
+    response.json(await findStarts(pulsar.client, telemetryTopic.name, from));
   });
 
   app.get("/api/summary", async (_request, response) => {
-    response.json(await firstValueFrom(worker.send<Summary>(summaryRequest, {})));
+    response.json(await worker.request(summaryRequest, {}));
   });
 
   app.get("/livez", pulsar.liveness());

@@ -13,5 +13,5 @@ export function mayOpen({ headers }: IncomingMessage, { kind, topics, subscripti
   // The same-origin policy doesn't apply to WebSockets, so check the Origin header.
   if (headers.origin !== undefined && !headers.origin.endsWith(`//${headers.host}`)) return false;
   if (kind === "consumer" && subscription !== onCall) return false;
-  return topics.every((topic) => allowedTopics[kind].includes(topic));
+  return topics.every((topic) => allowedTopics[kind].some(({ name }) => name === topic));
 }

@@ -1,6 +1,14 @@
-export { type Alert, alertsTopic, deadAlertsTopic, onCall } from "./alert.ts";
-export { isMeasurement, type Measurement, type Metric, metrics, telemetryTopic } from "./measurement.ts";
+export { type Metric, metrics } from "./metrics.ts";
 export type { ReaderStart } from "./reader-start.ts";
-export { type Summary, summaryRequest } from "./summary.ts";
-export { sharedTopics } from "./topics.ts";
+export {
+  type Alert,
+  alertsTopic,
+  deadAlertsTopic,
+  type Measurement,
+  onCall,
+  type Summary,
+  sharedTopics,
+  summaryRequest,
+  telemetryTopic,
+} from "./topics.ts";
 export { formatValue, type Unit } from "./unit.ts";

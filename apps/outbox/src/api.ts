@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import express from "express";
 import type { Pool, PoolClient } from "pg";
 import { transaction } from "./database.ts";
-import { type Order, orderSchema } from "./order.ts";
+import { type Order, orderValidator } from "./topics.ts";
 
 /** Stores an order and its event, and returns the HTTP status. The caller chooses the id, so a retry adds nothing. */
 async function placeOrder(sql: PoolClient, order: Order): Promise<number> {
@@ -23,7 +23,7 @@ export async function startApi(pool: Pool): Promise<() => Promise<void>> {
   // Otherwise Express sends stack traces to callers.
   const app = express().set("env", "production");
   app.post("/orders", express.json(), async (request, response) => {
-    const order = orderSchema.safeParse(request.body);
+    const order = orderValidator.safeParse(request.body);
     const status = order.success ? await transaction(pool, (sql) => placeOrder(sql, order.data)) : 400;
     // A busy keep-alive connection would hold up the shutdown.
     if (!server.listening) response.set("Connection", "close");

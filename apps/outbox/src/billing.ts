@@ -6,7 +6,7 @@ import type { PulsarClient } from "@pulsewire/client";
 import { type PulsarContext, PulsarEvent, PulsarModule, PulsarServer } from "@pulsewire/nestjs";
 import { Pool } from "pg";
 import { transaction } from "./database.ts";
-import { type Order, ordersTopic } from "./order.ts";
+import { type Order, ordersTopic } from "./topics.ts";
 
 @Controller()
 class BillingController {

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Producer, type PulsarClient, Schema } from "@pulsewire/client";
+import type { Producer, PulsarClient } from "@pulsewire/client";
 import type { Pool, PoolClient } from "pg";
 import { transaction } from "./database.ts";
-import { type Order, ordersTopic } from "./order.ts";
+import { type Order, ordersTopic } from "./topics.ts";
 
 /** Publishes the oldest rows that no other relay holds, and returns their count. A rollback restores them. */
 async function publishRows(sql: PoolClient, producer: Producer<Order>): Promise<number> {
@@ -10,7 +10,7 @@ async function publishRows(sql: PoolClient, producer: Producer<Order>): Promise<
     WITH batch AS (SELECT position FROM outbox ORDER BY position LIMIT 100 FOR UPDATE SKIP LOCKED),
       deleted AS (DELETE FROM outbox USING batch WHERE outbox.position = batch.position RETURNING outbox.*)
     SELECT id, event FROM deleted ORDER BY position`);
-  await Promise.all(rows.map((row) => producer.send({ value: row.event, key: row.event.id, idempotencyKey: row.id })));
+  await Promise.all(rows.map((row) => producer.send({ value: row.event, idempotencyKey: row.id })));
   return rows.length;
 }
 
@@ -21,9 +21,6 @@ export function startRelay(pool: Pool, client: PulsarClient): () => Promise<void
   async function run(): Promise<void> {
     const producer = await client.createProducer({
       topic: ordersTopic,
-      schema: Schema.json<Order>(),
-      // The broker routes a batch by one key, so `ordering: "key"` needs a batch for each.
-      batchingType: "KeyBased",
       sendTimeoutMs: 10_000,
       // A topic without a subscription may discard its messages, and billing may not have started yet.
       initialSubscriptionName: "billing",

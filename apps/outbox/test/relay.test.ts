@@ -2,8 +2,8 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
 import type { Pool } from "pg";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { ordersTopic } from "../src/order.ts";
 import { startRelay } from "../src/relay.ts";
+import { ordersTopic } from "../src/topics.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 

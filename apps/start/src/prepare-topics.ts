@@ -21,7 +21,7 @@ export async function prepareTopics({ serviceUrl, adminUrl }: BrokerAccess, sign
   }
   try {
     await using client = new PulsarClient({ serviceUrl, authentication, operationTimeoutMs: 5000 });
-    await client.getPartitionsForTopic(telemetryTopic, { signal });
+    await client.getPartitionsForTopic(telemetryTopic.name, { signal });
   } catch (error) {
     if (!PulsarError.isPulsarError(error)) throw error;
     throw new UserError(

@@ -1,5 +1,5 @@
 import { setInterval } from "node:timers/promises";
-import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
+import { PulsarClient, TokenAuthentication } from "@pulsewire/client";
 import { type Measurement, telemetryTopic } from "@pulsewire/messages";
 import { Computer } from "./computer.ts";
 
@@ -12,21 +12,6 @@ const client = new PulsarClient({
 
 const producer = await client.createProducer({
   topic: telemetryTopic,
-  // The broker registers this schema, rejects incompatible producers and lets other clients look it up.
-  schema: Schema.json<Measurement>({
-    definition: {
-      type: "record",
-      name: "Measurement",
-      fields: [
-        { name: "host", type: "string" },
-        { name: "metric", type: "string" },
-        { name: "value", type: "double" },
-        { name: "at", type: "long" },
-      ],
-    },
-  }),
-  // Batch by key so that a Key_Shared subscription can preserve per-key order.
-  batchingType: "KeyBased",
   // Buffer measurements while the broker is down, and publish them in order after reconnecting.
   sendTimeoutMs: 0,
   maxPendingMessages: 10_000,
@@ -36,8 +21,7 @@ const stop = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => stop.abort());
 
 function publish(measurement: Measurement): void {
-  const { host, metric, at } = measurement;
-  producer.send({ value: measurement, key: `${host}/${metric}`, eventTime: at }).catch((error: unknown) => {
+  producer.send({ value: measurement, eventTime: measurement.at }).catch((error: unknown) => {
     if (!stop.signal.aborted) console.error("failed to publish:", error);
   });
 }

@@ -1,6 +1,7 @@
+import { hostname } from "node:os";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { reservePort } from "@pulsewire/apache-pulsar";
-import { PulsarClient, Schema } from "@pulsewire/client";
+import { PulsarClient } from "@pulsewire/client";
 import { alertsTopic, onCall, telemetryTopic } from "@pulsewire/messages";
 import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
 import type { Browser, Locator, Page } from "playwright-core";
@@ -9,6 +10,7 @@ import { countMeasurements } from "./count-measurements.ts";
 import { Program } from "./program.ts";
 import type { RestartableBroker } from "./restartable-broker.ts";
 import { runQuickstart } from "./run-quickstart.ts";
+import { storeReleasedData } from "./store-released-data.ts";
 
 const polling = { timeout: 60_000, interval: 100 };
 
@@ -34,6 +36,7 @@ export function describePage(
     beforeAll(async () => {
       browser = await openBrowser();
       broker = await start();
+      await storeReleasedData(broker, "old-host");
       const { serviceUrl: PULSAR_SERVICE_URL, adminUrl: PULSAR_ADMIN_URL } = broker;
       apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await reservePort()) });
       const url = await apps.waitForOutput(/http:\/\/localhost:\d+/u);
@@ -52,7 +55,7 @@ export function describePage(
     });
 
     const click = (button: string): Promise<void> => page.getByRole("button", { name: button, exact: true }).click();
-    const card = (list: string, text: string): Locator => page.locator(`#${list} li`, { hasText: text });
+    const card = (list: string, text: string | RegExp): Locator => page.locator(`#${list} li`, { hasText: text });
     const report = async (text: string): Promise<void> => {
       await page.getByLabel("What").fill(text);
       await click("Publish");
@@ -63,6 +66,14 @@ export function describePage(
       (await page.getByRole("img", { name: /^CPU/u }).getAttribute("aria-label")) ?? "";
     const cpuSince = async (): Promise<string> => /since ([\d:]{8})/u.exec(await cpu())?.[1] ?? "";
 
+    it("shows the data that a released version stored", async () => {
+      await page.locator("#host").selectOption("old-host");
+      await page.locator("#host").selectOption(hostname());
+      const alert = card("on-call", "The fridge is open");
+      expect(await alert.locator('[data-field="host"]').textContent()).toBe("old-host");
+      await alert.getByText("Acknowledge").click();
+    });
+
     it("updates the charts with live data", async () => {
       await page.getByText("Live", { exact: true }).waitFor();
       const before = await cpu();
@@ -71,13 +82,10 @@ export function describePage(
 
     it("keeps the current values while the newest measurements are incomplete", async () => {
       await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-      const producer = await client.createProducer({
-        topic: telemetryTopic,
-        schema: Schema.json({ definition: false }),
-      });
+      const producer = await client.createProducer({ topic: telemetryTopic });
       const [host, at] = ["partial", Date.now() - 2000];
-      await producer.send({ value: { host, at, metric: "cpu", value: 0.5 }, key: host });
-      await producer.send({ value: { host, at: at + 1000, metric: "process.cpu", value: 0.25 }, key: host });
+      await producer.send({ value: { host, at, metric: "cpu", value: 0.5 } });
+      await producer.send({ value: { host, at: at + 1000, metric: "process.cpu", value: 0.25 } });
       const picker = page.locator("#host");
       const before = await picker.inputValue();
       await picker.selectOption(host);
@@ -95,7 +103,7 @@ export function describePage(
       await page.getByText("Acknowledged.").waitFor();
       await using admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
       await vi.waitUntil(async () => {
-        const stats = await admin.topics.getStats(alertsTopic);
+        const stats = await admin.topics.getStats(alertsTopic.name);
         return stats.subscriptions[onCall]?.msgBacklog === 0;
       }, polling);
     });
@@ -128,9 +136,18 @@ export function describePage(
 
     it("raises an alert for an invalid measurement", async () => {
       await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-      const producer = await client.createProducer({ topic: telemetryTopic });
+      const producer = await client.createProducer({ topic: telemetryTopic.name });
       await producer.send({ value: Buffer.from("{}") });
-      await card("on-call", "invalid measurement").getByText("Acknowledge").click();
+      await card("on-call", /dead-lettered: .*host.*expected string/u)
+        .getByText("Acknowledge")
+        .click();
+    });
+
+    it("shows the payload of an invalid alert", async () => {
+      await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
+      const producer = await client.createProducer({ topic: alertsTopic.name });
+      await producer.send({ value: Buffer.from('{"text":404}') });
+      await card("on-call", '{"text":404}').getByText("Acknowledge").click();
     });
 
     it("replays from a chosen time", async () => {

@@ -58,7 +58,7 @@ it("runs on a broker that does not create topics automatically", async () => {
   });
   const url = await program.waitForOutput(/http:\/\/localhost:\d+/u);
   await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-  await (await client.createProducer({ topic: telemetryTopic })).send({ value: Buffer.from("{}") });
+  await (await client.createProducer({ topic: telemetryTopic.name })).send({ value: Buffer.from("{}") });
   await vi.waitFor(async () => {
     expect(await (await fetch(`${url}/api/summary`)).json()).toMatchObject({ deadLetters: 1 });
   }, 20_000);
