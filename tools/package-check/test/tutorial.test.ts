@@ -1,6 +1,8 @@
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { runInNewContext } from "node:vm";
 import { expect, it, onTestFinished } from "vitest";
+import { bundleForBrowsers } from "../src/bundle.ts";
 import { useEmptyFolder } from "../src/combined-package.ts";
 import { createOutsideFolder } from "../src/outside-folder.ts";
 import { npm } from "../src/package-managers.ts";
@@ -67,13 +69,19 @@ it("works as printed, from an empty folder", { timeout: 600_000 }, async () => {
       cwd = readFileSync(join(root, "cwd"), "utf8").trimEnd();
     }
   }
-  expect(files).toEqual(expect.arrayContaining(["api.ts", "worker.ts", "billing.test.ts"]));
+  expect(files).toEqual(expect.arrayContaining(["topics.ts", "api.ts", "worker.ts", "billing.test.ts"]));
   expect(output).toContain("pass 1");
 
   expect(existsSync(join(cwd, "node_modules/@pulsewire/client/dist/esm/index.js.map"))).toBe(true);
 
   const startApi = /^.* api\.ts(?=\n```)/mu.exec(page)?.[0] ?? expect.unreachable("no command for api.ts");
   await expect(shell(startApi, cwd, settings), "a second API").rejects.toThrow("EADDRINUSE");
+
+  // A page can import the definition: its bundle runs without Node's modules and globals.
+  writeFileSync(join(cwd, "main.js"), 'import { orders } from "./topics.ts"; globalThis.order = orders.parse(data);');
+  const globals = { TextEncoder, TextDecoder, data: '{"id":"A-1","cents":995}' };
+  runInNewContext(await bundleForBrowsers(cwd), globals);
+  expect(globals).toMatchObject({ order: { id: "A-1", cents: 995 } });
 
   // Node does not check types.
   const flags = "--noEmit --allowImportingTsExtensions --strict --module nodenext --types node --skipLibCheck";
