@@ -77,7 +77,7 @@ onEachBroker("a topic definition", (behaviour) => {
     const handler = vi.fn().mockRejectedValue(new Error("offline"));
     const worker = await client.createWorker({ ...options, handler });
     for (const event of ["failed", "deadLetter"] as const) worker.on(event, () => {});
-    const dead = await client.subscribe({ topic: topic.named(`${topic.name}-s-DLQ`), subscription: "s" });
+    const dead = await client.subscribe({ topic: topic.named(`${String(topic)}-s-DLQ`), subscription: "s" });
     await (await client.createProducer({ topic: topic.name })).send({ value: Buffer.from('{"customer":1}') });
     expect((await dead.receive(WAIT)).properties["pw-reason"]).toContain("customer: Invalid input");
     await (await connectWebSocket(context).createProducer({ topic })).send({ value: order });

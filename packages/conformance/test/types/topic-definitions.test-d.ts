@@ -1,6 +1,13 @@
 import { type PulsarAdmin, workerTopics } from "@pulsewire/admin";
 import { type Producer, type ProducerOptions, PulsarClient, Schema } from "@pulsewire/client";
-import { defineRequest, defineTopic, type InputOf, type ReplyOf, type ValueOf } from "@pulsewire/protocol/topics";
+import {
+  defineRequest,
+  defineTopic,
+  type InputOf,
+  type ReplyOf,
+  type TopicDefinition,
+  type ValueOf,
+} from "@pulsewire/protocol/topics";
 import type { Producer as PageProducer, PulsarWebSocketClient } from "@pulsewire/websocket";
 import { expectTypeOf, it, vi } from "vitest";
 import { z } from "zod";
@@ -17,6 +24,7 @@ declare const admin: PulsarAdmin;
 
 it("gives consumers the validator's output", async () => {
   expectTypeOf<ValueOf<typeof topic>>().toEqualTypeOf<Order>();
+  expectTypeOf(topic).toExtend<TopicDefinition<Order, z.input<typeof validator>>>();
   expectTypeOf<ReplyOf<typeof price>>().toEqualTypeOf<bigint>();
   expectTypeOf(topic.named("other").parse("")).toEqualTypeOf<Order>();
   const consumer = await client.subscribe({ topics: [topic], subscription });

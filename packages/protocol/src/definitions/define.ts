@@ -72,7 +72,14 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
   const parse = (json: string): unknown => parts.schema.decode(encoder.encode(json));
   const named = (name: string): AnyDefinition => {
     check("name", name, isText(name), "a non-empty string");
-    return Object.freeze({ kind, name, named, parse, [DEFINITION_PARTS]: parts }) as AnyDefinition;
+    return Object.freeze({
+      kind,
+      name,
+      named,
+      parse,
+      toString: () => name,
+      [DEFINITION_PARTS]: parts,
+    }) as AnyDefinition;
   };
   return named(options.name);
 }

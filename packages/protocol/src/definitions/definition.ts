@@ -19,6 +19,8 @@ export interface TopicDefinition<Value = unknown, Input = unknown> {
    * @throws SyntaxError, or TypeError with the validator's `issues`
    */
   parse(json: string): Value;
+  /** Returns the name. */
+  toString(): string;
   /** Exists only in the types. */
   readonly "~types"?: { readonly value: Value; readonly input: Input };
 }
@@ -30,6 +32,8 @@ export interface RequestDefinition<Value = unknown, Input = unknown, Reply = unk
   readonly name: string;
   /** Returns the same definition under another name. */
   named(name: string): RequestDefinition<Value, Input, Reply, ReplyInput>;
+  /** Returns the name. */
+  toString(): string;
   /** Exists only in the types. */
   readonly "~types"?: {
     readonly value: Value;
