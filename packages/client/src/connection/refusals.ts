@@ -1,4 +1,4 @@
-const NOT_JSON_SCHEMA = "It must be Avro, not JSON Schema; Schema.json({ validator }) derives one";
+const NOT_JSON_SCHEMA = "It must be Avro, not JSON Schema; a validator needs no definition";
 
 /** The refusal of a consumer's schema on a topic that is in use without one. */
 export const TOPIC_WITHOUT_SCHEMA: RegExp = /empty\(BYTES\) schema|does not have schema/;

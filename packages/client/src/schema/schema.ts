@@ -146,6 +146,9 @@ export interface BuiltInSchemas {
   /**
    * Creates a key/value schema. `INLINE` (the default) puts both in the payload. `SEPARATED` uses the key as the
    * message key, so it controls routing and compaction.
+   *
+   * If a half is `Schema.json()`, `Schema.bytes` or `Schema.autoConsume`, a consumer accepts the topic's schema for that
+   * half, and registers nothing. A producer registers `Schema.json()` as bytes.
    */
   keyValue<K, V>(key: Schema<K>, value: Schema<V>, encodingType?: KeyValueEncodingType): Schema<KeyValue<K, V>>;
 

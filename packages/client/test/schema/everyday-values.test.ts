@@ -180,6 +180,8 @@ describe("an unsupported or misplaced validator", () => {
       validate: Order.safeParse.bind(Order),
     } as never);
     expect(warn.mock.calls[1]?.[0]).toContain('never calls "validate"');
+    Schema.json<unknown>({ definition: { type: "object", properties: {} } });
+    expect(warn.mock.calls[2]?.[0]).toContain("is a JSON Schema");
   });
 
   it.each([Order, z3.object({}), v.object({}), type({})])("is rejected as the schema option: %#", async (validator) => {

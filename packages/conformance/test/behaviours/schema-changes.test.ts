@@ -34,7 +34,6 @@ const SAME_MESSAGES: Record<string, [Schema<unknown>, Schema<unknown>]> = {
     json(z.object({ a: z.union([Cancelled, Shared]), b: Shared })),
   ],
   "overlapping unions": [json(one), kinds(z.union([Cancelled, Shared]), Shared)],
-  "a shared part of an intersection": [json(Placed.and(Stamp)), json(Stamp.and(Shared))],
   "a reordered recursive union": [json(tree((all) => all)), json(tree((all) => all.toReversed()))],
   "a reordered union in a pair": [
     Schema.keyValue(Schema.string, json(one)),
@@ -57,6 +56,17 @@ onEachBroker("schema changes", (behaviour) => {
       }
     });
   }
+
+  behaviour("accepts an intersection whose part becomes shared", async ({ connect, topic }) => {
+    const client = connect();
+    for (const validator of [
+      Placed.and(Stamp),
+      Stamp.and(Shared),
+      Shared.and(Stamp.extend({ n: z.int().default(1) })),
+    ]) {
+      await client.createProducer({ topic, schema: json(validator) });
+    }
+  });
 
   behaviour("uses an older version for a reordered union where auto-update is off", async ({ admin, connect }) => {
     const namespace = `public/locked-${crypto.randomUUID()}`;
@@ -96,10 +106,6 @@ onEachBroker("schema changes", (behaviour) => {
       await admin.namespaces.createNamespace(namespace);
       const client = connect();
       await client.createProducer({ topic, schema: before });
-      const outdated = await client.subscribe({ topic, subscription: "outdated", schema: before });
-      const failure = new Promise((resolve) =>
-        outdated.on("stateChange", (change) => change.state === "failed" && resolve(change.error)),
-      );
       await client.subscribe({ topic, subscription: "s", schema: after });
       const reason = /^[^\n]*a kind that was added or removed: \{ type, data \}[^\n]*to BACKWARD$/;
       await expect(client.createProducer({ topic, schema: after })).rejects.toThrow(reason);
@@ -108,10 +114,15 @@ onEachBroker("schema changes", (behaviour) => {
       await expect.poll(() => client.createProducer({ topic, schema: after }), { timeout: 20_000 }).toBeDefined();
       for (const schema of [before, after]) await client.createProducer({ topic, schema });
       expect(await admin.schemas.getAllSchemas(topic)).toHaveLength(2);
-      await admin.topics.unload(topic);
-      expect(await failure).toHaveProperty("message", expect.stringMatching(reason));
+      await expect(client.subscribe({ topic, subscription: "old", schema: before })).rejects.toThrow(reason);
     });
   }
+
+  behaviour("accepts a kind with the fields of an existing one under FULL", async ({ connect, topic }) => {
+    const client = connect();
+    await client.createProducer({ topic, schema: json(one) });
+    await client.createProducer({ topic, schema: kinds(event("paid", { total: z.number(), by: z.int() }), other) });
+  });
 
   behaviour("refuses a producer with a JSON Schema or with autoConsume", async ({ connect, topic }) => {
     const client = connect();
@@ -130,9 +141,21 @@ onEachBroker("schema changes", (behaviour) => {
       const refusal = { code: "INCOMPATIBLE_SCHEMA", message: expect.stringContaining("not JSON Schema") };
       await expect(create(withField(field))).rejects.toMatchObject(refusal);
     }
-    // Draft 3, which old Java clients send, passes once.
-    const draft3 = withField({ type: "string", required: true });
-    await create(draft3);
-    await expect(create(draft3)).rejects.toThrow("not JSON Schema");
+    // Old Java clients send draft 3.
+    await create(withField({ type: "string", required: true }));
   });
+
+  behaviour(
+    "accepts a JSON Schema of draft 3 only from the first producer",
+    async ({ connect, topic }) => {
+      const schema = Schema.json<unknown>({ definition: { type: "object" } });
+      await connect().createProducer({ topic, schema });
+      // The broker reports an unknown error, which the client retries.
+      await expect(connect({ operationTimeoutMs: 3000 }).createProducer({ topic, schema })).rejects.toThrow(
+        "not JSON Schema",
+      );
+    },
+    undefined,
+    ["long"],
+  );
 });

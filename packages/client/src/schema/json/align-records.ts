@@ -26,19 +26,25 @@ class Alignment {
 
   define(own: AvroSchema, registered: AvroSchema | undefined): AvroDefinition {
     const others = registered === undefined ? [] : branchesOf(registered);
-    const counterparts = this.#pair(branchesOf(own).filter(isRecordType), others.filter(isRecordType));
-    const defineBranch = (branch: AvroSchema): AvroDefinition => {
-      if (branch.type === "record") return this.#record(branch, counterparts.get(branch));
-      if (branch.type === "array") {
-        return {
-          type: "array",
-          items: this.define(branch.items, others.find((other) => other.type === "array")?.items),
-        };
-      }
-      if (branch.type !== "map") return branch.type;
-      return { type: "map", values: this.define(branch.values, others.find((other) => other.type === "map")?.values) };
+    const records = branchesOf(own).filter(isRecordType);
+    const counterparts = this.#pair(records, others.filter(isRecordType));
+    const spare = new Set(others.filter(isRecordType));
+    for (const other of counterparts.values()) spare.delete(other);
+    // Kinds of equal shape describe the same messages, however many there are, so the topic's number is kept.
+    const defineKind = (record: AvroRecord): AvroDefinition[] => {
+      const counterpart = counterparts.get(record);
+      if (counterpart === undefined && [...counterparts.keys()].some((twin) => this.#isSame(record, twin))) return [];
+      const twins = [...spare].filter((other) => this.#isSame(record, other) && spare.delete(other));
+      return [counterpart, ...twins].map((other) => this.#record(record, other));
     };
-    return own.type === "union" ? own.types.map(defineBranch) : defineBranch(own);
+    const items = others.find((other) => other.type === "array")?.items;
+    const values = others.find((other) => other.type === "map")?.values;
+    const branches = branchesOf(own).flatMap((branch): AvroDefinition[] => {
+      if (branch.type === "record") return defineKind(branch);
+      if (branch.type === "array") return [{ type: "array", items: this.define(branch.items, items) }];
+      return [branch.type === "map" ? { type: "map", values: this.define(branch.values, values) } : branch.type];
+    });
+    return branches.length === 1 ? (branches[0] as AvroDefinition) : branches;
   }
 
   #record(record: AvroRecord, counterpart: AvroRecord | undefined): AvroDefinition {

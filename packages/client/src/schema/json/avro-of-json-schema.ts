@@ -22,14 +22,16 @@ const DEFINITION = /^#\/(?:\$defs|definitions)\/(.+)$/;
  * Converts a JSON Schema to an Avro definition. Drops constraints on lengths, ranges, patterns and enum values, and
  * the fields whose names Avro does not allow. Consumers of JSON ignore or keep extra fields.
  *
+ * @param mergesReferences whether to merge an intersection that has a shared part, instead of leaving it untyped
  * @throws TypeError naming a field that JSON cannot store
  */
-export function avroOfJsonSchema(schema: JsonSchema): Translated {
-  return new Translation(schema).root();
+export function avroOfJsonSchema(schema: JsonSchema, mergesReferences = false): Translated {
+  return new Translation(schema, mergesReferences).root();
 }
 
 class Translation {
   readonly #root: JsonSchema;
+  readonly #mergesReferences: boolean;
   /** Record names by JSON reference. */
   readonly #named: Map<string, string> = new Map();
   /** References that are being translated. */
@@ -37,7 +39,8 @@ class Translation {
   readonly #names: Set<string> = new Set();
   readonly #defaults: Translated["defaults"] = [];
 
-  constructor(root: JsonSchema) {
+  constructor(root: JsonSchema, mergesReferences: boolean) {
+    this.#mergesReferences = mergesReferences;
     this.#root = root;
   }
 
@@ -62,8 +65,20 @@ class Translation {
     if (type === undefined && constant !== undefined) return literal(constant) ?? this.#any(name);
     if (type === undefined && Array.isArray(values))
       return union(values.map((value) => literal(value) ?? this.#any(name)));
-    if (type === undefined && Array.isArray(allOf)) return this.#translate(intersection(allOf), name, at);
+    if (type === undefined && Array.isArray(allOf)) return this.#intersect(allOf, name, at);
     return this.#typed(schema as JsonSchema, name, at);
+  }
+
+  #intersect(parts: readonly JsonSchema[], name: string, at: string): AvroDefinition {
+    const references = parts.flatMap(({ $ref }) => (typeof $ref === "string" && !this.#open.has($ref) ? $ref : []));
+    const opened = this.#mergesReferences ? references : [];
+    const resolved = parts.map(
+      (part) => (opened.includes(String(part["$ref"])) && this.#definitionAt(part["$ref"])) || part,
+    );
+    for (const reference of opened) this.#open.add(reference);
+    const type = this.#translate(intersection(resolved), name, at);
+    for (const reference of opened) this.#open.delete(reference);
+    return type;
   }
 
   #typed(schema: JsonSchema, name: string, at: string): AvroDefinition {
@@ -150,8 +165,12 @@ class Translation {
     if (own !== undefined) return own;
     if (Array.isArray(anyOf))
       return anyOf.map((choice) => this.#defaultOf(choice)).find((value) => value !== undefined);
+    return this.#definitionAt($ref)?.["default"];
+  }
+
+  #definitionAt(reference: unknown): JsonSchema | undefined {
     const definitions = this.#root["$defs"] as Readonly<Record<string, JsonSchema>> | undefined;
-    return definitions?.[DEFINITION.exec(String($ref))?.[1] ?? ""]?.["default"];
+    return definitions?.[DEFINITION.exec(String(reference))?.[1] ?? ""];
   }
 
   #unique(wanted: string): string {

@@ -1,5 +1,5 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { type AvroSchema, AvroSchemaError } from "@pulsewire/protocol/internal";
+import { type AvroSchema, findIncompatibility } from "@pulsewire/protocol/internal";
 import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
 import type { InfoWithFallback } from "../register-schema.ts";
 import { withAdapter } from "../schema-adapter.ts";
@@ -10,28 +10,38 @@ import { withValidatorDefaults } from "./validator-defaults.ts";
 
 /** Returns the declaration for a validator's JSON Schema. @throws TypeError naming a field that JSON cannot store */
 export function derivedInfo(describe: () => JsonSchema): InfoWithFallback {
-  const fallback = adaptable(avroInfo("JSON", avroOfJsonSchema(describe()).definition));
-  const definition = withValidatorDefaults(describe);
-  return definition === undefined ? fallback : adaptable({ ...avroInfo("JSON", definition), fallback });
+  const plain = () => avroOfJsonSchema(describe());
+  const merged = () => avroOfJsonSchema(describe(), true);
+  const inlined = () => avroInfo("JSON", withValidatorDefaults(merged) ?? merged().definition);
+  const fallback = adaptable(avroInfo("JSON", plain().definition), inlined);
+  const definition = withValidatorDefaults(plain);
+  return definition === undefined ? fallback : adaptable({ ...avroInfo("JSON", definition), fallback }, inlined);
 }
 
 /**
  * Brokers pair the records of two unions by name, and a derived record is named after its position. Other names would
  * conflict with what topics and running consumers already have, so the names follow the topic's when they must.
+ *
+ * @param inlined returns the form that the validator had before a part of an intersection became shared
  */
-function adaptable(info: InfoWithFallback): InfoWithFallback {
-  const compare = <R>(registered: SchemaInfo, use: (own: AvroSchema, other: AvroSchema) => R): R | undefined => {
-    if (registered.type !== "JSON") return undefined;
-    try {
-      return use(parseWriterDefinition(info), parseWriterDefinition(registered));
-    } catch (error) {
-      // The topic's definition is not Avro, or is too complex to compare.
-      if (error instanceof AvroSchemaError || error instanceof RangeError) return undefined;
-      throw error;
-    }
-  };
+function adaptable(info: InfoWithFallback, inlined: () => SchemaInfo): InfoWithFallback {
+  const compare = <R>(registered: SchemaInfo, use: (own: AvroSchema, other: AvroSchema) => R): R[] =>
+    (registered.type === "JSON" ? [() => info, inlined] : []).flatMap((form) => {
+      try {
+        return [use(parseWriterDefinition(form()), parseWriterDefinition(registered))];
+      } catch {
+        // The topic's definition may not be Avro, or be too complex to compare. The broker's refusal then stands.
+        return [];
+      }
+    });
   return withAdapter(info, {
-    matches: (registered) => compare(registered, (own, other) => sameShapeIn(own, other)(own, other)) ?? false,
-    alignWith: (registered) => compare(registered, (own, other) => avroInfo("JSON", alignRecords(own, other))) ?? info,
+    matches: (registered) => compare(registered, (own, other) => sameShapeIn(own, other)(own, other)).includes(true),
+    alignWith: (registered) => {
+      const forms = compare(registered, (own, other) => {
+        const aligned = avroInfo("JSON", alignRecords(own, other));
+        return { aligned, isReadable: findIncompatibility(parseWriterDefinition(aligned), other) === undefined };
+      });
+      return (forms.find(({ isReadable }) => isReadable) ?? forms[0])?.aligned ?? info;
+    },
   });
 }

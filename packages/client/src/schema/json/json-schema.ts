@@ -23,6 +23,10 @@ import { derivedInfo } from "./derived-info.ts";
 import { describerOf } from "./describe-validator.ts";
 import { JsonDefaults } from "./json-defaults.ts";
 
+const JSON_SCHEMA_WARNING =
+  'the "definition" of Schema.json() is a JSON Schema, which a topic accepts from one producer at most; ' +
+  'pass an Avro definition or a "validator"';
+
 const ADVICE: Readonly<Record<string, string>> = {
   zod: ' (only "zod" 4.2 and newer have it, not "zod/mini" or "zod/v3")',
   valibot: " (add it with toStandardJsonSchema() from @valibot/to-json-schema)",
@@ -47,6 +51,9 @@ export interface JsonSchemaOptions {
    *   check changes to it.
    * - A random default or the current time becomes `0` or `""`, so that a restart adds no version. If the topic rejects
    *   the definition, a producer tries it without the `.default()` values, since the topic may have that form.
+   * - The records of a union are named after their position. If the topic rejects that, the client declares an
+   *   equivalent version of the topic's schema, or takes its record names. `admin.schemas` does neither.
+   * - An intersection is untyped if a part has an id, so removing that id is an incompatible change.
    */
   readonly definition?: AvroDefinition | false | undefined;
   /**
@@ -100,11 +107,13 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
     if (isChecked && schema !== undefined) checkValue(schema, parseJson(json, "unsafe"), "json");
     return Buffer.from(json, "utf8");
   };
-  const isInvalid = info !== undefined && schema === undefined && isAvroRecord(info);
+  const invalidType = info !== undefined && schema === undefined ? rootTypeOf(info) : undefined;
+  // Brokers accept some JSON Schemas from the first producer, so a test may pass where a restart would fail.
+  if (invalidType === "object") warnOnce(silentLogger, "PULSEWIRE_JSON_SCHEMA", JSON_SCHEMA_WARNING);
   return {
     info,
     // Apache Pulsar never responds to a producer with such a definition.
-    ...(isInvalid ? { load: async () => parseOwnDefinition(info) } : {}),
+    ...(info !== undefined && invalidType === "record" ? { load: async () => parseOwnDefinition(info) } : {}),
     encode:
       validator === undefined ? (value) => toBytes(formatJson(value)) : validatingEncode(validator, read, toBytes),
     decode: (data) => {
@@ -156,8 +165,8 @@ function parse(info: InfoWithFallback, isRequired: boolean): AvroSchema | undefi
   }
 }
 
-function isAvroRecord({ schemaData }: InfoWithFallback): boolean {
-  return Object(parseLenientJson(textOf(schemaData))).type === "record";
+function rootTypeOf({ schemaData }: InfoWithFallback): unknown {
+  return Object(parseLenientJson(textOf(schemaData))).type;
 }
 
 function infoOf(

@@ -8,16 +8,16 @@ import {
 import type { AvroDefinition } from "../avro/avro-definition.ts";
 import { hasType, isObject } from "../avro/avro-values.ts";
 import { defaultValue } from "../avro/default-value.ts";
-import { avroOfJsonSchema, type JsonSchema, type Translated } from "./avro-of-json-schema.ts";
+import type { Translated } from "./avro-of-json-schema.ts";
 import { recordsOf } from "./json-defaults.ts";
 
 const DAY_MS = 86_400_000;
 
 /** Returns a validator's Avro definition with its defaults, or undefined if it has none to register. */
-export function withValidatorDefaults(describe: () => JsonSchema): AvroDefinition | undefined {
-  const { definition, defaults } = avroOfJsonSchema(describe());
+export function withValidatorDefaults(translate: () => Translated): AvroDefinition | undefined {
+  const { definition, defaults } = translate();
   if (defaults.length === 0) return undefined;
-  const again = avroOfJsonSchema(describe()).defaults;
+  const again = translate().defaults;
   for (const [index, { field, value }] of defaults.entries()) field.default = stable(value, again[index]?.value);
   try {
     fitDefaults({ definition, defaults });
