@@ -38,7 +38,11 @@ export function avroFromJson(schema: AvroSchema, json: unknown, warn: Warn, path
   if (schema.type === "string") return stringFromJson(json as string, warn, name);
   if (schema.type === "long" && logicalType === "timestamp-millis") return dateFromJson(json, warn, name);
   if (schema.type === "long") return longFromJson(json);
-  if (schema.type === "float") return floatFromJson(json, warn, name);
+  if (schema.type === "float") {
+    // The encoder rejects an overflow, which this command reports as a warning.
+    const value = floatFromJson(json, warn, name);
+    return typeof value === "number" && !Number.isFinite(Math.fround(value)) ? Math.fround(value) : value;
+  }
   if (schema.type === "double") return doubleFromJson(json, warn, name);
   if (isBinary(schema)) return fromBase64(json) ?? json;
   return json;
