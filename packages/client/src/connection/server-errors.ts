@@ -29,7 +29,7 @@ import {
   UnknownServerError,
   UnsupportedVersionError,
 } from "../errors.ts";
-import { explainConflict } from "../schema/explain-conflict.ts";
+import { explainConflict } from "./explain-conflict.ts";
 import { remedyOf, withoutJavaNames } from "./refusals.ts";
 
 type ErrorClass = new (message: string, context?: PulsarErrorContext) => PulsarError;

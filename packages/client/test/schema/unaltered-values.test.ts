@@ -1,4 +1,5 @@
 import { createRequire } from "node:module";
+import { compileFunction } from "node:vm";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
 import type { AvroDefinition } from "../../src/schema/avro/avro-definition.ts";
@@ -24,7 +25,7 @@ function generate(): protobuf.Type {
   const roots: { default?: { Invoice: protobuf.Type } } = {};
   target(protobuf.parse(source).root.resolveAll(), options, (error: Error | null, code: string) => {
     if (error) throw error;
-    new Function("$protobuf", code)({ ...protobuf, roots });
+    compileFunction(code, ["$protobuf"])({ ...protobuf, roots });
   });
   return roots.default?.Invoice ?? expect.fail("no class");
 }

@@ -17,7 +17,7 @@ export function sameShapeIn(...roots: readonly AvroSchema[]): SameShape {
     if (type.type === "array") return `[${shapeOf(type.items)}]`;
     if (type.type === "map") return `{${shapeOf(type.values)}}`;
     // Branches of equal shape stay apart, because each may be another kind of event.
-    if (type.type === "union") return `(${type.types.map(shapeOf).sort()})`;
+    if (type.type === "union") return `(${type.types.map(shapeOf).sort().join()})`;
     return `${type.type} ${logicalTypeOf(type)}`;
   };
   // Records can be recursive, so they start as one group, which is split until no group has differing members.
@@ -33,8 +33,8 @@ export function sameShapeIn(...roots: readonly AvroSchema[]): SameShape {
 }
 
 function sortedText(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(sortedText)}]`;
+  if (Array.isArray(value)) return `[${value.map(sortedText).join()}]`;
   if (!isObject(value)) return value === undefined ? "" : formatJson(value);
   const entries = Object.entries(value).map(([key, item]) => `${formatJson(key)}:${sortedText(item)}`);
-  return `{${entries.sort()}}`;
+  return `{${entries.sort().join()}}`;
 }

@@ -60,7 +60,7 @@ function layoutOf(message: Fields): Layout {
   const properties = Object.entries(Object.getOwnPropertyDescriptors(prototype));
   const layout = {
     fields: Object.keys(prototype).filter((name) => !name.startsWith("$") && typeof prototype[name] !== "function"),
-    oneofs: properties.filter(([, { set }]) => set !== undefined).map(([name]) => name),
+    oneofs: properties.filter(([, property]) => property.set !== undefined).map(([name]) => name),
   };
   layouts.set(prototype, layout);
   return layout;
