@@ -1,4 +1,4 @@
-import { type PrintedFields, printedValue, readFields, toJsonValue } from "@pulsewire/protocol/internal";
+import { type PrintedFields, printedValue, readFields, reasonOf, toJsonValue } from "@pulsewire/protocol/internal";
 import {
   type DeliveryJson,
   type EncryptionContextJson,
@@ -154,7 +154,10 @@ export class ReceivedMessage<T> implements Message<T> {
     try {
       return this.#schema.decode(this.data);
     } catch (cause) {
-      throw new SchemaSerializationError("failed to decode the payload", { topic: this.topic, cause });
+      throw new SchemaSerializationError(`failed to decode the payload: ${reasonOf(cause)}`, {
+        topic: this.topic,
+        cause,
+      });
     }
   }
 }
