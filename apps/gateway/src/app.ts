@@ -35,7 +35,7 @@ export function createApp(pulsar: ExpressPulsar, worker: PulsarClientProxy): Exp
   });
 
   app.get("/api/summary", async (_request, response) => {
-    response.json(await worker.request(summaryRequest, {}));
+    response.json(await worker.requestFrom(summaryRequest, {}));
   });
 
   app.get("/livez", pulsar.liveness());

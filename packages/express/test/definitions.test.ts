@@ -132,7 +132,10 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     const topics = [orders, orders.name, ids];
     const topic = ({ path }: { path: string }) => topics[Number(path.slice(1))] ?? "";
     app.post("/:n", json, pulsar.publish({ topic }));
-    app.get("/:n", pulsar.sse.shared({ topic }));
+    app.get(
+      "/:n",
+      pulsar.sse.shared<unknown>({ topic, map: ({ value }) => (value instanceof Buffer ? value.toString() : value) }),
+    );
     const streams = [];
     for (const n of topics.keys()) streams.push(await EventClient.connect(`${url}/${n}`));
     for (const n of [1, 0]) await post(`${url}/${n}`, body);
@@ -169,6 +172,24 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     const topic = defineTopic({ name: broker.topic(), validator: z.object({ at: z.date().catch(new Date(0)) }) });
     app.post("/", pulsar.publish({ topic, body: () => ({ at }) }));
     expect((await post(url, {})).status).toBe(422);
+  });
+
+  it("rejects null for a default, and a date that a union would drop", async () => {
+    const { pulsar, app, orders, url } = await setUp();
+    const validator = z.union([z.object({ paid: z.object({ at: z.date() }) }), z.object({})]);
+    app.post("/", json, pulsar.publish({ topic: orders }));
+    app.post("/union", json, pulsar.publish({ topic: defineTopic({ name: broker.topic(), validator }) }));
+    expect(await read(await post(url, { ...body, cents: null }))).toMatchObject(invalid("/cents"));
+    expect((await post(`${url}/union`, { paid: { at } })).status).toBe(422);
+    expect((await post(url, { ...body, unknown: [at] })).status).toBe(202);
+  });
+
+  it("streams the fields of a newer definition, from JSON with line breaks", async () => {
+    const { pulsar, app, orders, url, sendRaw } = await setUp();
+    app.get("/", pulsar.sse({ topic: orders, from: "earliest" }));
+    await sendRaw(`\uFEFF${JSON.stringify({ ...body, currency: "JPY" }, null, "\r")}`);
+    const newer = defineTopic({ name: "orders", validator: Order.extend({ currency: z.string().default("EUR") }) });
+    expect(newer.parse((await (await EventClient.connect(url)).next())?.data ?? "").currency).toBe("JPY");
   });
 
   it("reads a topic that has messages but no schema", async () => {

@@ -17,8 +17,8 @@ export function problemOfDefinition(
   if (definition.kind !== kind) {
     const [expected, given] =
       kind === "topic"
-        ? ["from defineTopic() for an event", "a request (use @PulsarRequest or request())"]
-        : ["from defineRequest() for a request", "a topic (use @PulsarEvent or publishEvent())"];
+        ? ["from defineTopic() for an event", "a request (use @PulsarRequest or requestFrom())"]
+        : ["from defineRequest() for a request", "a topic (use @PulsarEvent or publishTo())"];
     return { option: "the definition", expected, given };
   }
   // Either choice would silently miss a peer: services that use the name, or packages that have no `namespace`.

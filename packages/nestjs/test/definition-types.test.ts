@@ -99,17 +99,17 @@ it("checks a request handler's payload and reply", () => {
 
 it("checks the proxy's values and replies", () => {
   expectTypeOf(async (proxy: PulsarClientProxy) => {
-    await proxy.publishEvent(orders, { id: 1 }, { properties: { a: "b" } });
-    expectTypeOf(await proxy.request(price, { apples: 1 })).toEqualTypeOf<z.output<typeof reply>>();
-    expectTypeOf(proxy.requestStream(price, { apples: 1 })).toEqualTypeOf<Observable<z.output<typeof reply>>>();
+    await proxy.publishTo(orders, { id: 1 }, { properties: { a: "b" } });
+    expectTypeOf(await proxy.requestFrom(price, { apples: 1 })).toEqualTypeOf<z.output<typeof reply>>();
+    expectTypeOf(proxy.streamFrom(price, { apples: 1 })).toEqualTypeOf<Observable<z.output<typeof reply>>>();
     // @ts-expect-error
-    await proxy.publishEvent(orders, { id: "1" });
+    await proxy.publishTo(orders, { id: "1" });
     // @ts-expect-error
-    await proxy.request(price, {});
+    await proxy.requestFrom(price, {});
     // @ts-expect-error
-    await proxy.publishEvent(price, { apples: 1 });
+    await proxy.publishTo(price, { apples: 1 });
     // @ts-expect-error
-    await proxy.request(orders, { id: 1 });
+    await proxy.requestFrom(orders, { id: 1 });
     // @ts-expect-error
     PulsarModule.forFeature([{ producer: { topic: price } }]);
   }).toBeFunction();

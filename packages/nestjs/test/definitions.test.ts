@@ -85,7 +85,7 @@ describe("events", () => {
       }
     }
     await start(test, { controllers: [Orders] });
-    await proxyOf(test).publishEvent(orders, { ...order, customer: " a " }, { properties: { from: "test" } });
+    await proxyOf(test).publishTo(orders, { ...order, customer: " a " }, { properties: { from: "test" } });
     await pulsar.emit({ name: "orders" }, 1);
     await Promise.all([pulsar.waitUntilHandled(orders), pulsar.waitUntilHandled({ name: "orders" })]);
     expect(seen).toEqual({ own: [order, "a"], batch: [order], nest: order, named: order, object: 1 });
@@ -109,7 +109,7 @@ describe("events", () => {
     const nullable = defineTopic({ name: "orders", validator: Order.nullable() });
     const seen: unknown[] = [];
     await serve(test, [[nullable, (value) => seen.push(value), true]]);
-    await proxyOf(test).publishEvent(nullable, null, { key: "a" });
+    await proxyOf(test).publishTo(nullable, null, { key: "a" });
     await pulsar.waitUntilHandled(nullable);
     expect(seen).toEqual([null]);
   });
@@ -117,9 +117,9 @@ describe("events", () => {
   it("are validated even if the proxy has used the name", async (test) => {
     const proxy = proxyOf(test);
     await lastValueFrom(proxy.emit("orders", order));
-    await expect(proxy.publishEvent(orders, invalid)).rejects.toMatchObject({ code: "SCHEMA_SERIALIZATION" });
-    await expect(proxy.publishEvent(orders, order, { key: "b" })).rejects.toThrow(/definition sets it/);
-    await proxy.publishEvent(others, order, { key: "b" });
+    await expect(proxy.publishTo(orders, invalid)).rejects.toMatchObject({ code: "SCHEMA_SERIALIZATION" });
+    await expect(proxy.publishTo(orders, order, { key: "b" })).rejects.toThrow(/definition sets it/);
+    await proxy.publishTo(others, order, { key: "b" });
     expect(await stored("orders")).toHaveLength(2);
   });
 
@@ -137,12 +137,12 @@ describe("events", () => {
     const proxy = proxyOf(test);
     const invoices = orders.named("invoices");
     const bill = async (value: Order): Promise<void> => {
-      await proxy.publishEvent(invoices, value);
+      await proxy.publishTo(invoices, value);
       if (value.customer === "b") throw new Error("declined");
     };
     await using consumer = await pulsar.client.subscribe({ topic: invoices, subscription: "s" });
     await serve(test, [[orders, bill, true, { transactional: true, concurrency: 1, retry: { maxAttempts: 1 } }]]);
-    for (const customer of "ba") await proxy.publishEvent(orders, { ...order, customer });
+    for (const customer of "ba") await proxy.publishTo(orders, { ...order, customer });
     expect((await consumer.receive()).value).toEqual(order);
   });
 });
@@ -163,14 +163,17 @@ describe("requests", () => {
     const proxy = proxyOf(test);
     const doubled = { ...order, cents: 14n };
     expect(await pulsar.send(echo, order)).toEqual(order);
-    expect(await proxy.request(twice, order)).toEqual(doubled);
-    expect(await lastValueFrom(proxy.requestStream(twice, order).pipe(toArray()))).toEqual([order, doubled]);
+    expect(await proxy.requestFrom(twice, order)).toEqual(doubled);
+    expect(await lastValueFrom(proxy.streamFrom(twice, order).pipe(toArray()))).toEqual([order, doubled]);
   });
 
   it("fail on either side if they are invalid", async (test) => {
     await serve(test, [[echo, () => order]]);
     const message = expect.stringMatching(/customer: .*expected string/);
-    await expect(proxyOf(test).request(echo, invalid)).rejects.toMatchObject({ code: "SCHEMA_SERIALIZATION", message });
+    await expect(proxyOf(test).requestFrom(echo, invalid)).rejects.toMatchObject({
+      code: "SCHEMA_SERIALIZATION",
+      message,
+    });
     await expect(pulsar.send("echo", invalid)).rejects.toEqual({ status: "error", message });
   });
 
@@ -181,7 +184,7 @@ describe("requests", () => {
     ]);
     const message = expect.stringMatching(/^invalid reply.*expected/);
     await expect(pulsar.send("echo", order)).rejects.toEqual({ status: "error", message });
-    await expect(proxyOf(test).request(echo.named("named"), order)).rejects.toMatchObject({
+    await expect(proxyOf(test).requestFrom(echo.named("named"), order)).rejects.toMatchObject({
       code: "SCHEMA_SERIALIZATION",
       message,
     });
@@ -194,9 +197,9 @@ describe("requests", () => {
       [echo, () => EMPTY],
     ]);
     const proxy = proxyOf(test);
-    expect(await proxy.request(save, order)).toBeUndefined();
-    expect(await lastValueFrom(proxy.requestStream(echo, order).pipe(toArray()))).toEqual([]);
-    await expect(proxy.request(echo, order)).rejects.toThrow(/invalid reply/);
+    expect(await proxy.requestFrom(save, order)).toBeUndefined();
+    expect(await lastValueFrom(proxy.streamFrom(echo, order).pipe(toArray()))).toEqual([]);
+    await expect(proxy.requestFrom(echo, order)).rejects.toThrow(/invalid reply/);
   });
 });
 
@@ -215,8 +218,8 @@ describe.for([
       { schema },
     );
     const proxy = proxyOf(test);
-    await proxy.publishEvent(orders, order);
-    expect(await proxy.request(echo, order)).toEqual(order);
+    await proxy.publishTo(orders, order);
+    expect(await proxy.requestFrom(echo, order)).toEqual(order);
     await pulsar.waitUntilHandled(orders);
     expect(seen).toEqual([schema ? order : asJson]);
   });
@@ -266,19 +269,19 @@ describe("configuration", () => {
   });
 
   it("rejects a proxy's call that contradicts the definition", async (test) => {
-    const publish = (options: Partial<PulsarClientProxyOptions>) => proxyOf(test, options).publishEvent(orders, order);
+    const publish = (options: Partial<PulsarClientProxyOptions>) => proxyOf(test, options).publishTo(orders, order);
     await expect(publish({ namespace: "acme/shop" })).rejects.toThrow(fullName);
     await expect(publish({ producers: { orders: { schema } } })).rejects.toThrow(/schema must be omitted/);
     await expect(publish({ producer: { batchingType: "Default" } })).rejects.toThrow(/must not mix keys/);
-    await expect(pulsar.emit(echo, order)).rejects.toThrow(/request\(\)/);
-    await expect(pulsar.send(orders, order)).rejects.toThrow(/publishEvent\(\)/);
+    await expect(pulsar.emit(echo, order)).rejects.toThrow(/requestFrom\(\)/);
+    await expect(pulsar.send(orders, order)).rejects.toThrow(/publishTo\(\)/);
   });
 
   it.for(["eu", /eu/, orders.named("eu")])(
     "keeps the definition over a default schema, with configured topic %#",
     async (topics, test) => {
       const seen: unknown[] = [];
-      await proxyOf(test, { producer: { schema } }).publishEvent(orders.named("eu"), order);
+      await proxyOf(test, { producer: { schema } }).publishTo(orders.named("eu"), order);
       await serve(test, [[orders, (value) => seen.push(value), true, { name: "h" }]], {
         schema,
         handlers: { h: { topics } },

@@ -24,7 +24,10 @@ export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
   let schema = schemas.get(parts);
   if (schema === undefined) {
     const definition = avroDefinition ?? (describerOf(validator) === undefined ? false : undefined);
-    schema = jsonSchema({ validator, definition: definition as JsonSchemaOptions["definition"] });
+    schema =
+      definition === false
+        ? parts.schema
+        : jsonSchema({ validator, definition: definition as JsonSchemaOptions["definition"] });
     schemas.set(parts, schema);
   }
   return schema;

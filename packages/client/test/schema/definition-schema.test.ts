@@ -51,6 +51,24 @@ it("reads null as a missing optional field, in Node and in a page", () => {
   expect(schemaOfDefinition(partsOf(events)).decode(Buffer.from(json))).toStrictEqual(events.parse(json));
 });
 
+it.each<[string, StandardValidator]>([
+  ["Zod", z.object({ count: z.int().default(1), note: z.string().optional() })],
+  ["Valibot", v.object({ count: v.optional(v.number(), 1), note: v.optional(v.string()) })],
+])("never replaces null with a default, with %s", (_, validator) => {
+  const parts = partsOf(defineTopic({ name: "events", validator }));
+  for (const schema of [parts.schema, schemaOfDefinition(parts)]) {
+    expect(schema.decode(Buffer.from('{"note":null}'))).toEqual({ count: 1 });
+    expect(() => schema.decode(Buffer.from('{"count":null}'))).toThrow("received null");
+  }
+});
+
+it("writes the JSON that it parses", () => {
+  const events = defineTopic({ name: "events", validator: Event });
+  const value = { at: new Date(0), count: 2n ** 60n };
+  expect(events.parse(events.stringify(value))).toEqual(value);
+  expect(() => events.stringify({} as never)).toThrow("at: Invalid input");
+});
+
 it("registers what Schema.json() registers", () => {
   for (const definition of [undefined, false, { type: "record", name: "Event", fields: [] }] as const) {
     const parts = partsOf(defineTopic({ name: "events", validator: Event, avroDefinition: definition }));
@@ -73,8 +91,8 @@ it("rejects a key that is an object", () => {
 it.each([
   [{ validator: Event }, "name must be a non-empty string"],
   [{ name: "a" }, "validator must be a Standard Schema validator"],
-  [{ name: "a", schema: Event }, 'omitted to use "validator"'],
-  [{ name: "a", schema: Schema.string, validator: Event }, 'omitted to use "validator"'],
+  [{ name: "a", schema: Event }, 'pass a validator as "validator"'],
+  [{ name: "a", schema: Schema.string, validator: Event }, "omitted with validator"],
   [{ name: "a", validator: Event, key: "id" }, "key must be a function"],
   [{ name: "a", validator: Event, keys: String }, 'did you mean "key"?'],
 ])("refuses invalid definition %#", (options, message) => {

@@ -1,13 +1,16 @@
 import { isDate } from "node:util/types";
 import type { Schema } from "@pulsewire/client";
-import { partsOf } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, parseJson, partsOf, validatingParser } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { isJsonSchema } from "../broker/route-topic.ts";
 import { toJsonText } from "../http/json-text.ts";
+import { withDroppedDates } from "./dropped-dates.ts";
 import { findLeaf } from "./find-leaf.ts";
 import { invalidJson } from "./lossless-json.ts";
 import { encodeValue } from "./payload.ts";
 import { errorsOf, schemaMismatch } from "./validation.ts";
+
+const decoder = new TextDecoder();
 
 export interface DefinedValue {
   /** What the definition's producer sends. */
@@ -23,28 +26,44 @@ export interface DefinedValue {
  * @throws HttpProblem 422 for an invalid value, or 400 for bytes that should be JSON.
  */
 export function definedValue(topic: TopicDefinition, given: unknown): DefinedValue {
-  const { schema, encodeWithKey } = partsOf(topic);
+  const parts = partsOf(topic);
+  const { schema, encodeWithKey } = parts;
   if (!isJsonSchema(schema)) {
     const payload = encodeValue(given, schema);
     return { value: given, payload, source: payload };
   }
   try {
     const source = given instanceof Uint8Array ? given : Buffer.from(toJsonText(given) ?? "");
-    const value = schema.decode(given === source ? source : (encodeUnlessJson(given, schema) ?? source));
+    const value = decodeBody(given === source ? source : (encodeUnlessJson(given, schema) ?? source), parts);
     return { value, source, payload: encodeWithKey?.(schema, value).payload ?? schema.encode(value) };
   } catch (cause) {
     throw cause instanceof SyntaxError && given instanceof Uint8Array ? invalidJson(cause) : schemaMismatch(cause);
   }
 }
 
+/** Unlike a consumer, this does not take null for a missing field. In a body, it may have been NaN. */
+function decodeBody(body: Uint8Array, { schema, validator }: DefinitionParts): unknown {
+  if (validator === undefined) return schema.decode(body);
+  const json = decoder.decode(body);
+  const value = validatingParser(validator, "unsafe")(json);
+  // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
+  const dated = withDroppedDates(parseJson(json, "unsafe"), value);
+  if (dated !== value) encodeIfValid(dated, schema);
+  return value;
+}
+
 /** Lets the validator see a value that JSON would change, such as NaN, a Map or a Date. */
 function encodeUnlessJson(value: unknown, schema: Schema<unknown>): Uint8Array | undefined {
   if (value === undefined || findLeaf(value, lacksJsonForm) !== undefined) return schema.encode(value);
-  if (findLeaf(value, isDate) === undefined) return undefined;
+  // The application may have added a Date to a body whose own dates are still strings.
+  return findLeaf(value, isDate) && encodeIfValid(value, schema);
+}
+
+/** @throws TypeError for a valid value that consumers would read differently */
+function encodeIfValid(value: unknown, schema: Schema<unknown>): Uint8Array | undefined {
   try {
     return schema.encode(value);
   } catch (error) {
-    // The application may have added a Date to a body whose own dates are still strings.
     if (errorsOf(error) !== undefined) return undefined;
     throw error;
   }

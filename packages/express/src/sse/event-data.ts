@@ -21,8 +21,8 @@ export function payloadData({ isNull, data }: Message<unknown>): Buffer | Gap {
 }
 
 /**
- * Returns the event data for a topic definition. It is the validated value, so it has no fields that the validator
- * strips, and a page needs no Avro defaults to read it.
+ * Returns the event data for a topic definition. JSON is sent as it was stored. This server's validator would strip a
+ * newer field, and a newer page would then see its default.
  *
  * @throws if the value is missing or invalid
  */
@@ -31,9 +31,8 @@ export function definedData(message: Message<unknown>, schema: Schema<unknown>):
   if (data !== undefined) return data;
   if (message.data.length > MAX_EVENT_BYTES) return new Gap("TOO_LARGE");
   const { value } = message;
-  if (value instanceof Uint8Array) return payloadData(message);
-  const isQuoted = typeof value === "string" && isJsonSchema(schema);
-  if (value !== null) data = mappedData(isQuoted ? JSON.stringify(value) : value, message);
+  if (value instanceof Uint8Array || (value !== null && isJsonSchema(schema))) return payloadData(message);
+  if (value !== null) data = mappedData(value, message);
   if (data === undefined) throw new TypeError("the message has no value");
   // Keeps no copy in a shared history.
   if (data instanceof Buffer && data.equals(message.data)) data = message.data;

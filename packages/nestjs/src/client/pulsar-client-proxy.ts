@@ -62,7 +62,7 @@ interface Open {
  * A Nest client for Apache Pulsar. Register it with
  * `ClientsModule.register([{ name, customClass: PulsarClientProxy, options }])`.
  *
- * `publishEvent()`, `request()` and `requestStream()` take their types from a definition, and call Nest's methods.
+ * `publishTo()`, `requestFrom()` and `streamFrom()` take their types from a definition, and call Nest's methods.
  *
  * `emit()` publishes immediately and emits a {@link PulsarReceipt} once the event is stored. `send()` publishes a
  * request on subscription and emits the replies, in the subscriber's async context. Messages to one topic are published
@@ -154,7 +154,7 @@ export class PulsarClientProxy extends ClientProxy {
    * SchemaSerializationError if the value is invalid.
    */
   // Not `publish`: that is Nest's protected method for requests, which subclasses override.
-  async publishEvent<Input>(
+  async publishTo<Input>(
     topic: TopicDefinition<unknown, Input>,
     value: NoInfer<Input>,
     options?: Omit<PulsarRecordOptions, "schema" | "requestTimeoutMs">,
@@ -166,18 +166,18 @@ export class PulsarClientProxy extends ClientProxy {
    * Sends a definition's request, and resolves with its reply, or the last of several. Rejects with the service's error
    * like {@link send}, or with SchemaSerializationError if it finds the value or a reply invalid.
    */
-  async request<Input, Reply>(
+  async requestFrom<Input, Reply>(
     request: RequestDefinition<unknown, Input, Reply>,
     value: NoInfer<Input>,
     options?: Omit<PulsarRecordOptions, "schema">,
   ): Promise<Reply> {
-    const reply = await lastValueFrom(this.requestStream(request, value, options), { defaultValue: undefined });
+    const reply = await lastValueFrom(this.streamFrom(request, value, options), { defaultValue: undefined });
     const schema = reply === undefined ? partsOf(request)?.reply : undefined;
     return (schema === undefined ? reply : decodeReply(undefined, schema, this.#topicOf(request))) as Reply;
   }
 
-  /** Like {@link request}, but sends on subscription and emits every reply. */
-  requestStream<Input, Reply>(
+  /** Like {@link requestFrom}, but sends on subscription and emits every reply. */
+  streamFrom<Input, Reply>(
     request: RequestDefinition<unknown, Input, Reply>,
     value: NoInfer<Input>,
     options?: Omit<PulsarRecordOptions, "schema">,

@@ -1,8 +1,8 @@
 import { formatProblem, invalidOption, unknownOption } from "../internal/option-problems.ts";
 import { isText } from "../internal/option-reader.ts";
 import type { Schema } from "../schema-info/schema.ts";
-import { removeNulls } from "../validation/fields.ts";
-import { type ValidatingEncode, validatingEncode, validatingParser } from "../validation/json-codec.ts";
+import { type ValidatingEncode, validatingEncode } from "../validation/json-codec.ts";
+import { parseWithOptionalNulls } from "../validation/optional-nulls.ts";
 import { type InputOf, isValidator, type OutputOf, type StandardValidator } from "../validation/standard-schema.ts";
 import type {
   DefinitionOptions,
@@ -59,8 +59,8 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
   }
   if (key !== undefined) check("key", key, typeof key === "function" && !schema?.split, "a function of the payload");
   if (schema !== undefined) {
-    const isAlone = "info" in Object(schema) && (validator ?? avroDefinition) === undefined;
-    check("schema", schema, isAlone, 'a Schema, or omitted to use "validator"');
+    check("schema", schema, "info" in Object(schema), 'a Schema (pass a validator as "validator")');
+    check("schema", schema, (validator ?? avroDefinition) === undefined, "omitted with validator or avroDefinition");
   }
   const parts: DefinitionParts = {
     schema: schema ?? jsonSchema("validator", validator),
@@ -70,6 +70,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
     reply: isRequest ? jsonSchema("reply", reply) : undefined,
   };
   const parse = (json: string): unknown => parts.schema.decode(encoder.encode(json));
+  const stringify = (value: unknown): string => decoder.decode(parts.schema.encode(value));
   const named = (name: string): AnyDefinition => {
     check("name", name, isText(name), "a non-empty string");
     return Object.freeze({
@@ -77,6 +78,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
       name,
       named,
       parse,
+      stringify,
       toString: () => name,
       [DEFINITION_PARTS]: parts,
     }) as AnyDefinition;
@@ -86,7 +88,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
 
 function jsonSchema(option: string, validator: StandardValidator | undefined): Schema<unknown> {
   check(option, validator, validator !== undefined && isValidator(validator), "a Standard Schema validator");
-  const parse = validatingParser(validator, "unsafe", removeNulls);
+  const parse = (json: string): unknown => parseWithOptionalNulls(validator, json);
   return {
     info: undefined,
     encode: validatingEncode(validator, parse, (json) => encoder.encode(json)),

@@ -19,6 +19,12 @@ export interface TopicDefinition<Value = unknown, Input = unknown> {
    * @throws SyntaxError, or TypeError with the validator's `issues`
    */
   parse(json: string): Value;
+  /**
+   * Validates a value and returns its JSON, such as the body for a publish route. Unlike `JSON.stringify`, it writes bigints.
+   *
+   * @throws TypeError with the validator's `issues`
+   */
+  stringify(value: Input): string;
   /** Returns the name. */
   toString(): string;
   /** Exists only in the types. */
@@ -76,7 +82,8 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
    * Pages do not apply this definition's defaults and aliases.
    */
   readonly avroDefinition?: object | string | false | undefined;
-  readonly schema?: undefined;
+  /** Never set it. The text appears in the compiler's error. */
+  readonly schema?: 'omitted; pass a validator as "validator"' | undefined;
 }
 
 /** Options for a topic with any other schema, such as Avro or Protobuf. */

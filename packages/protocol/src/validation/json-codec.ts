@@ -5,8 +5,8 @@ import { reviveValues } from "./revive-values.ts";
 import { type StandardValidator, toIssue, type ValidationIssue, validate } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
 
-/** A repair can expose the next issue, such as a date inside a default. */
-const MAX_REPAIRS = 3;
+/** A repair can expose the next issue, such as a date inside a default, or the next date in an ArkType union. */
+const MAX_REPAIRS = 10;
 
 /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
 export type FieldRepair = (value: unknown, issues: readonly ValueIssue[]) => boolean;

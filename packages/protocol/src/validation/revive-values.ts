@@ -69,7 +69,8 @@ function revive(value: unknown, expected: string): unknown {
   return isNumber ? Number(value) : undefined;
 }
 
-function toDate(text: string): Date | undefined {
+/** Returns undefined unless the text is an ISO 8601 time with seconds and a zone. */
+export function toDate(text: string): Date | undefined {
   if (!DATE_TIME.test(text)) return undefined;
   // Date would turn February 30 into March 2.
   const day = text.slice(0, text.indexOf("T"));
