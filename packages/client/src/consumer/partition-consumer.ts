@@ -7,7 +7,7 @@ import type { Message } from "../message.ts";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import { registerConsumerSchema } from "../schema/register-schema.ts";
-import { allowUntypedTopic } from "../schema/untyped-topic.ts";
+import { UntypedTopicFallback } from "../schema/untyped-topic.ts";
 import type { AttachAttempt, Redirect } from "../session/session-types.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
@@ -76,6 +76,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   readonly #seeker: Seeker<T>;
   readonly #firstChunk: FirstChunkSearch<T>;
   readonly #unsubscriber: Unsubscriber;
+  readonly #untypedTopic: UntypedTopicFallback = new UntypedTopicFallback();
   #isActive = true;
   /** Cleared by a disconnect, after which the topic may have been recreated. If not, the broker reports the end again. */
   #isEndCurrent = false;
@@ -459,7 +460,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     const request = { ...partition.errorContext, timeoutMs, signal };
     const { subscribeState } = this.#position;
     const target = { topic: partition.options.topic, lookup: partition.context.lookup, signal };
-    const declare = allowUntypedTopic(partition.options.schema, (info) => {
+    const declare = this.#untypedTopic.wrap(partition.options.schema, (info) => {
       const subscribe = toSubscribe(partition, subscribeState, connection.protocolVersion, info);
       return partition.subscriptionName.subscribe((subscription) =>
         connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),

@@ -11,11 +11,18 @@ type Subscribe<R> = (info: SchemaInfo | undefined) => Promise<R>;
  * A broker refuses a consumer's schema on a topic that is in use without one, as it is once a page has connected. A
  * validator checks every value itself, so its consumer then declares nothing.
  */
-export function allowUntypedTopic<T, R>(schema: Schema<T>, subscribe: Subscribe<R>): Subscribe<R> {
-  if ((schema.encode as ValidatingEncode).withOutput === undefined) return subscribe;
-  return (info) =>
-    subscribe(info).catch((error: unknown) => {
-      if (!hasCode(error, "INCOMPATIBLE_SCHEMA") || !TOPIC_WITHOUT_SCHEMA.test(String(error))) throw error;
-      return requestAfterRejection(() => subscribe(undefined));
-    });
+export class UntypedTopicFallback {
+  /** Kept for reconnects. A reloaded topic may be idle, so it would adopt the schema and refuse its other consumers. */
+  #isUntyped = false;
+
+  wrap<T, R>(schema: Schema<T>, subscribe: Subscribe<R>): Subscribe<R> {
+    if ((schema.encode as ValidatingEncode).withOutput === undefined) return subscribe;
+    if (this.#isUntyped) return () => subscribe(undefined);
+    return (info) =>
+      subscribe(info).catch((error: unknown) => {
+        if (!hasCode(error, "INCOMPATIBLE_SCHEMA") || !TOPIC_WITHOUT_SCHEMA.test(String(error))) throw error;
+        this.#isUntyped = true;
+        return requestAfterRejection(() => subscribe(undefined));
+      });
+  }
 }

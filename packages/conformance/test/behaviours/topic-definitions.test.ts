@@ -45,6 +45,18 @@ onEachBroker("a topic definition", (behaviour) => {
     expect([(await consumer.receive(WAIT)).value, (await consumer.receive(WAIT)).value]).toEqual([order, order]);
   });
 
+  behaviour("registers no schema when it reconnects to a topic that has none", async ({ connect, admin, topic }) => {
+    const client = connect();
+    const producer = await client.createProducer({ topic });
+    const consumer = await client.subscribe({ topic: definition.named(topic), subscription: "s" });
+    await producer.close();
+    const states: string[] = [];
+    consumer.on("stateChange", ({ state }) => states.push(state));
+    await admin.topics.unload(topic);
+    await vi.waitFor(() => expect(states).toContain("ready"), WAIT.timeoutMs);
+    expect(await admin.schemas.getAllSchemas(topic)).toEqual([]);
+  });
+
   behaviour("shares its schema version and its payloads with Schema.json()", async ({ connect, admin, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s", schema: Schema.json({ validator: Order }) });
