@@ -15,15 +15,18 @@ const source = `
     repeated State history = 12; repeated string tags = 13; map<string, sint64> totals = 14;
     map<int64, State> states = 15; map<int32, string> notes = 16; optional int32 limit = 17;
     oneof method { string card = 18; string iban = 19; }
+    google.protobuf.Struct details = 20; google.protobuf.Any payload = 21; double weight = 22;
   }`;
-const reflected = protobuf.parse(source).root.lookupType("Invoice");
+const imports = ["google/protobuf/struct.proto", "google/protobuf/any.proto"];
+const parse = () => protobuf.parse(source, protobuf.loadSync(imports)).root;
+const reflected = parse().lookupType("Invoice");
 
 /** Returns the class that `pbjs --target static` generates. */
 function generate(): protobuf.Type {
   const target = createRequire(import.meta.url)("protobufjs-cli/targets/static.js");
-  const options = { encode: true, decode: true, verify: true, convert: true, delimited: true };
+  const options = { encode: true, decode: true, verify: true, convert: true, delimited: true, typeurl: true };
   const roots: { default?: { Invoice: protobuf.Type } } = {};
-  target(protobuf.parse(source).root.resolveAll(), options, (error: Error | null, code: string) => {
+  target(parse().resolveAll(), options, (error: Error | null, code: string) => {
     if (error) throw error;
     compileFunction(code, ["$protobuf"])({ ...protobuf, roots });
   });
@@ -61,6 +64,7 @@ describe.each([
     { rate: Number.NaN, code: [0, 255], history: Int32Array.of(1) },
     { code: new Uint8Array(), extra: new Date(), _count: 1, method: "card", card: "a", iban: null },
     { code: "", item_name: "" },
+    { details: { fields: { a: { kind: "numberValue", numberValue: 1 } } }, payload: { type_url: "a/b" } },
   ])("leaves alone what protobufjs stores correctly: %#", (value) => {
     expect(schema.encode(value)).toEqual(type.encode(value).finish());
   });
@@ -97,6 +101,11 @@ describe.each([
     ["tags", new Set(["a"])],
     ["totals", { a: 0.5 }],
     ["notes", { a: "b" }],
+    ["totals", new Headers({ a: "1" })],
+    ["weight", 2n ** 53n + 1n],
+    ["method", { card: "a" }],
+    ["details", { colour: "red" }],
+    ["payload", { "@type": "a/Range", low: 1 }],
   ])("rejects %s: %o", (field, value) => {
     expect(() => schema.encode({ [field]: value })).toThrow(field);
   });
@@ -105,6 +114,24 @@ describe.each([
     expect(() => schema.encode({ card: "a", iban: "b" })).toThrow("card");
     expect(() => schema.encode(Object.create({ count: 1 }))).toThrow("count");
     expect(() => schema.encode(Promise.resolve({}))).toThrow("the value must be an object");
+  });
+});
+
+describe("a changed static class", () => {
+  const options = { definition: { type: "record", name: "Invoice", fields: [] } };
+
+  it("rejects two members of a oneof if it decodes both, as before protobufjs 8", () => {
+    const type = generate();
+    const value = { card: "a", iban: "b" };
+    type.decode = () => type.fromObject(value);
+    expect(() => Schema.protobuf<unknown>(type, options).encode(value)).toThrow("card");
+  });
+
+  it("may map values in a subclass", () => {
+    const type = generate();
+    class Euros extends (type as unknown as typeof protobuf.Message) {}
+    const codec = Object.assign(Euros, { encode: (euros: number) => type.encode({ cents: euros * 100 }) });
+    expect(Schema.protobuf<unknown>(codec, options).encode(2)).toEqual(type.encode({ cents: 200 }).finish());
   });
 });
 
@@ -125,6 +152,7 @@ describe("an Avro schema", () => {
     [optional, { next: new Map() }],
     [["null", optional], Promise.resolve({})],
     [map, new Set([1])],
+    [map, new Headers({ a: "1" })],
     [map, new Map([[{}, 1]])],
     [["null", map], new Date()],
   ])("rejects a value that avsc would alter: %#", async (type, field) => {

@@ -11,6 +11,9 @@ export type Fields = Record<string, unknown>;
 
 const OPAQUE = [Date, Map, Set, Promise, ArrayBuffer, URLSearchParams];
 
+/** Matched by name, because reading these globals loads Node's HTTP client. */
+const OPAQUE_TAGS = ["Headers", "FormData"];
+
 /** Maps a type to another one whose values look the same. */
 const LOOKS_LIKE: { readonly [type in AvroSchema["type"]]?: string } = {
   float: "int",
@@ -60,6 +63,7 @@ export function isObject(value: unknown): value is Fields {
 export function isRecord(value: unknown): value is Fields {
   if (!isObject(value)) return false;
   if (value.constructor === Object) return true;
+  if (OPAQUE_TAGS.includes(Reflect.get(value, Symbol.toStringTag))) return false;
   return !ArrayBuffer.isView(value) && !OPAQUE.some((type) => value instanceof type);
 }
 

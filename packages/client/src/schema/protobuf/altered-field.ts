@@ -17,9 +17,11 @@ interface Long {
  */
 export function findAlteredField(given: unknown, decoded: Fields, named?: unknown): ValueIssue | undefined {
   if (!isRecord(given)) return mismatch("an object with the message's fields", given);
-  const { fields, oneofs } = layoutOf(decoded);
-  // The setter keeps one member, as other languages do. Before version 8, protobufjs decodes them all.
-  for (const oneof of oneofs) Reflect.set(decoded, oneof, decoded[oneof]);
+  const { fields, oneofs, isContainer } = layoutOf(decoded);
+  for (const oneof of oneofs) {
+    if (decoded[oneof] !== undefined) keepMember(decoded, oneof, Object(named));
+    else if (isRecord(given[oneof])) return { message: "is a oneof, so set its member on the message", path: [oneof] };
+  }
   const compareField = (field: string, value: unknown): ValueIssue | undefined =>
     value === undefined || value === null || value === decoded[field]
       ? undefined
@@ -28,12 +30,31 @@ export function findAlteredField(given: unknown, decoded: Fields, named?: unknow
     const issue = compareField(field, given[field]);
     if (issue !== undefined) return within(field, issue);
   }
+  const stray = isContainer ? findStrayKey(given, decoded) : undefined;
+  if (stray !== undefined) return { message: `is not a field; use { ${fields.join(", ")} }`, path: [stray] };
   for (const key of Object.keys(given)) {
     const field = key in decoded ? undefined : fields.find((name) => foldCase(name) === foldCase(key));
     if (field === undefined || given[field] !== undefined || compareField(field, given[key]) === undefined) continue;
     return { message: `must be named ${field}`, path: [key] };
   }
   return undefined;
+}
+
+/** The setter keeps one member, as other languages do. Before version 8, protobufjs decodes them all. */
+function keepMember(decoded: Fields, oneof: string, named: Fields): void {
+  const keys = Object.keys(named).filter((key) => Object.hasOwn(decoded, key));
+  Reflect.set(decoded, oneof, decoded[oneof]);
+  for (const key of keys) if (!Object.hasOwn(decoded, key)) named[key] = undefined;
+}
+
+/** Whether a type holds arbitrary data, so that a property that is not a field is the data itself. */
+export function isContainerType(nameOrUrl: string): boolean {
+  return /(^\.|\/)google\.protobuf\.(Struct|Value|Any)$/.test(nameOrUrl);
+}
+
+/** Skips markers such as protobuf-es's `$typeName`. */
+function findStrayKey(given: Fields, decoded: Fields): string | undefined {
+  return Object.keys(given).find((key) => !(key in decoded) && !key.startsWith("$") && given[key] !== undefined);
 }
 
 /** Gives `item_name` in a .proto file and `itemName` in generated code the same form. */
@@ -48,6 +69,7 @@ export function isLongObject(value: unknown): value is Long {
 interface Layout {
   readonly fields: readonly string[];
   readonly oneofs: readonly string[];
+  readonly isContainer: boolean;
 }
 
 const layouts = new WeakMap<object, Layout>();
@@ -61,6 +83,7 @@ function layoutOf(message: Fields): Layout {
   const layout = {
     fields: Object.keys(prototype).filter((name) => !name.startsWith("$") && typeof prototype[name] !== "function"),
     oneofs: properties.filter(([, property]) => property.set !== undefined).map(([name]) => name),
+    isContainer: isContainerType(prototype.$type?.fullName ?? prototype.constructor.getTypeUrl?.() ?? ""),
   };
   layouts.set(prototype, layout);
   return layout;
@@ -124,6 +147,7 @@ function longKey(key: string): string {
 function isSameScalar(given: unknown, stored: unknown, mayRound: () => boolean): boolean {
   if (typeof stored === "string") return Object(given) instanceof String && toText(String(given)) === stored;
   if (given === String(stored)) return true;
+  if (typeof given === "bigint") return given === integerOf(Number(stored));
   if (given === null || Array.isArray(given) || (typeof given === "string" && given.trim() === "")) return false;
   const number = Number(isLongObject(given) ? integerOf(given) : given);
   if (number === Number(stored) || Object.is(given, stored)) return true;

@@ -30,7 +30,14 @@ export function exactEncoding<T>(codec: unknown, encode: Encode<T>): Encode<T> {
     };
   }
   const isStatic = typeof codec === "function" && decode !== undefined && (encodeDelimited ?? getTypeUrl) !== undefined;
-  return isStatic ? (message) => encodeOrConvert(type, encode, message) : encode;
+  return isStatic && !overridesCodec(codec) ? (message) => encodeOrConvert(type, encode, message) : encode;
+}
+
+/** A subclass with its own `encode` or `decode` is a wrapper. */
+function overridesCodec(codec: object): boolean {
+  const base = Object.getPrototypeOf(codec);
+  if (base.encode === undefined) return false;
+  return Object.hasOwn(codec, "encode") || Object.hasOwn(codec, "decode") || overridesCodec(base);
 }
 
 function encodeOrConvert<T>(type: ProtobufjsType<T>, encode: Encode<T>, message: T): Uint8Array {

@@ -1,7 +1,7 @@
 import type { Field, Type } from "protobufjs";
 import type { Fields } from "../avro/avro-values.ts";
 import { isFloat, isText } from "../primitive/primitive-schema.ts";
-import { foldCase, isLongObject } from "./altered-field.ts";
+import { foldCase, isContainerType, isLongObject } from "./altered-field.ts";
 
 type Test = (value: unknown) => boolean;
 
@@ -33,6 +33,8 @@ const SCALARS: Readonly<Record<string, Test>> = {
 export function plainMessageTest(type: Type, known: Map<Type, Test> = new Map()): Test {
   const tests = new Map<string, Test>();
   const folded = new Set(type.fieldsArray.map(({ name }) => foldCase(name)));
+  const isContainer = isContainerType(type.fullName);
+  const isExtra = (key: string): boolean => !isContainer && !folded.has(foldCase(key));
   const required = type.fieldsArray.filter((field) => field.required).map(({ name }) => name);
   const oneofs = type.oneofsArray.map(({ oneof }) => oneof).filter((members) => members.length > 1);
   const hasPresenceRules = required.length > 0 || oneofs.length > 0;
@@ -47,11 +49,12 @@ export function plainMessageTest(type: Type, known: Map<Type, Test> = new Map())
       // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away, which beats Object.keys()
       if (!Object.prototype.hasOwnProperty.call(value, key)) break;
       const field = value[key];
-      if (!isAbsent(field) && !(tests.get(key)?.(field) ?? !folded.has(foldCase(key)))) return false;
+      if (!isAbsent(field) && !(tests.get(key)?.(field) ?? isExtra(key))) return false;
     }
     return !hasPresenceRules || followsRules(value);
   };
   known.set(type, test);
+  for (const { name } of type.oneofsArray) tests.set(name, isText);
   for (const field of type.fieldsArray) tests.set(field.name, fieldTest(field, known));
   return test;
 }
