@@ -19,7 +19,8 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
     [/auto updating is disabled/, "register the schema with admin.schemas.createSchema(), or allow schema auto-update"],
     [
       /without a schema|requires a schema/,
-      'pass the topic\'s schema in the "schema" option, or its definition as "topic"',
+      'pass the topic\'s schema in the "schema" option, or its definition as "topic". A definition needs a validator ' +
+        "with JSON Schema support, or an avroDefinition",
     ],
     [/Invalid schema definition data for JSON/, `correct the schema's definition. ${NOT_JSON_SCHEMA}`],
     [/client-side schema type/, "publish with the topic's schema, or with Schema.autoProduceBytes"],
@@ -29,7 +30,7 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
     [
       /has a kind that was added or removed/,
       "keep every kind that the topic has. To add one, deploy the consumers first, and set the schema " +
-        "compatibility strategy of the topic or its namespace to BACKWARD",
+        "compatibility strategy of the topic or its namespace to BACKWARD. To roll back, set it to ALWAYS_COMPATIBLE",
     ],
     [
       /was added or removed|changed its type|the definitions differ/,

@@ -80,11 +80,11 @@ export class Processor {
    * @param createConsumer subscribes with {@link consumerOptions}
    */
   async subscribe<C extends Consumer<unknown>>(createConsumer: () => Promise<C>, signal: AbortSignal): Promise<C> {
-    const { clock, reports } = this.#services;
+    const { clock, reports, client } = this.#services;
     await this.#scheduler.open(signal);
     const consumer = await this.#attach(createConsumer);
     reports.onSubscribed(consumer);
-    this.#subscribed = { consumer, state: new HandlingState(consumer, clock, reports) };
+    this.#subscribed = { consumer, state: new HandlingState(consumer, clock, reports, client) };
     return consumer;
   }
 

@@ -107,7 +107,7 @@ onEachBroker("schema changes", (behaviour) => {
       const client = connect();
       await client.createProducer({ topic, schema: before });
       await client.subscribe({ topic, subscription: "s", schema: after });
-      const reason = /^[^\n]*a kind that was added or removed: \{ type, data \}[^\n]*to BACKWARD$/;
+      const reason = /^[^\n]*a kind that was added or removed: \{ type, data \}[^\n]*to BACKWARD[^\n]*$/;
       await expect(client.createProducer({ topic, schema: after })).rejects.toThrow(reason);
 
       await admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD");
@@ -115,8 +115,47 @@ onEachBroker("schema changes", (behaviour) => {
       for (const schema of [before, after]) await client.createProducer({ topic, schema });
       expect(await admin.schemas.getAllSchemas(topic)).toHaveLength(2);
       await expect(client.subscribe({ topic, subscription: "old", schema: before })).rejects.toThrow(reason);
+
+      await admin.namespaces.setSchemaCompatibilityStrategy(namespace, "ALWAYS_COMPATIBLE");
+      await expect
+        .poll(() => client.subscribe({ topic, subscription: "old", schema: before }), { timeout: 20_000 })
+        .toBeDefined();
     });
   }
+
+  behaviour(
+    "tells a worker that a new kind refuses its reconnect",
+    async (context) => {
+      const namespace = `public/kinds-${crypto.randomUUID()}`;
+      const topic = `persistent://${namespace}/t`;
+      await context.admin.namespaces.createNamespace(namespace);
+      await context.admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD");
+      const warnings: string[] = [];
+      const client = context.connect({
+        logger: { debug() {}, info() {}, error() {}, warn: (text) => void warnings.push(text) },
+      });
+      await client.createWorker({ topic, subscription: "s", schema: json(one), handler() {} });
+      await client.createProducer({ topic, schema: kinds(Placed, Cancelled, Refunded) });
+      await context.admin.topics.unload(topic);
+      await expect
+        .poll(() => warnings.join("\n"), { timeout: 20_000 })
+        .toMatch(/keeps trying to reconnect: .*To roll back/);
+    },
+    { tags: "long" },
+  );
+
+  behaviour("adds a bigint with a default", async ({ admin, connect, topic }) => {
+    const client = connect();
+    const newer = json(Stamp.extend({ cents: z.bigint().default(5n) }));
+    const producer = await client.createProducer({ topic, schema: json(Stamp) });
+    const consumer = await client.subscribe({ topic, subscription: "s", schema: newer });
+    await client.createProducer({ topic, schema: newer });
+    await client.createProducer({ topic, schema: newer });
+    await client.subscribe({ topic, subscription: "old", schema: json(Stamp) });
+    await producer.send({ value: { at: "" } });
+    expect((await consumer.receive({ timeoutMs: 20_000 })).value).toEqual({ at: "", cents: 5n });
+    expect((await admin.schemas.getAllSchemas(topic)).length).toBeLessThanOrEqual(3);
+  });
 
   behaviour("accepts a kind with the fields of an existing one under FULL", async ({ connect, topic }) => {
     const client = connect();

@@ -1,5 +1,6 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerState } from "../../consumer/consumer.ts";
+import { retriedRefusalOf } from "../../core/retried-refusals.ts";
 import { type PulsarError, TopicTerminatedError } from "../../errors.ts";
 import type { HandlingReports } from "./handling-reports.ts";
 
@@ -16,12 +17,14 @@ export class HandlingState {
   readonly #consumer: WatchedConsumer;
   readonly #clock: Clock;
   readonly #reports: HandlingReports;
+  readonly #client: object | undefined;
   #reported: ConsumerState = "ready";
   #lastError: PulsarError | undefined;
   #timer: Timer | undefined;
   #hasWarned = false;
 
-  constructor(consumer: WatchedConsumer, clock: Clock, reports: HandlingReports) {
+  constructor(consumer: WatchedConsumer, clock: Clock, reports: HandlingReports, client: object | undefined) {
+    this.#client = client;
     this.#consumer = consumer;
     this.#clock = clock;
     this.#reports = reports;
@@ -69,7 +72,10 @@ export class HandlingState {
 
   #warn(): void {
     this.#hasWarned = true;
-    const reason = this.#lastError === undefined ? "" : `: ${this.#lastError.message}`;
+    // What refuses the reconnect, such as a new schema, matters more than what ended the connection.
+    const refusalOf = (topic = ""): PulsarError | undefined => this.#client && retriedRefusalOf(this.#client, topic);
+    const cause = refusalOf(this.#lastError?.topic) ?? refusalOf(this.#consumer.topic) ?? this.#lastError;
+    const reason = cause === undefined ? "" : `: ${cause.message}`;
     const text = `has been disconnected for ${WARN_AFTER_MS / 1000} s and keeps trying to reconnect${reason}`;
     this.#reports.onWarning(this.#consumer.topic, "PULSEWIRE_DISCONNECTED", text);
   }

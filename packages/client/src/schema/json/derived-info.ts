@@ -4,14 +4,15 @@ import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
 import type { InfoWithFallback } from "../register-schema.ts";
 import { withAdapter } from "../schema-adapter.ts";
 import { alignRecords } from "./align-records.ts";
-import { avroOfJsonSchema, type JsonSchema } from "./avro-of-json-schema.ts";
+import { avroOfJsonSchema } from "./avro-of-json-schema.ts";
+import type { Describe } from "./describe-validator.ts";
 import { sameShapeIn } from "./same-shape.ts";
 import { withValidatorDefaults } from "./validator-defaults.ts";
 
 /** Returns the declaration for a validator's JSON Schema. @throws TypeError naming a field that JSON cannot store */
-export function derivedInfo(describe: () => JsonSchema): InfoWithFallback {
+export function derivedInfo(describe: Describe): InfoWithFallback {
   const plain = () => avroOfJsonSchema(describe());
-  const merged = () => avroOfJsonSchema(describe(), true);
+  const merged = () => avroOfJsonSchema(describe(true), true);
   const inlined = () => avroInfo("JSON", withValidatorDefaults(merged) ?? merged().definition);
   const fallback = adaptable(avroInfo("JSON", plain().definition), inlined);
   const definition = withValidatorDefaults(plain);
@@ -22,7 +23,7 @@ export function derivedInfo(describe: () => JsonSchema): InfoWithFallback {
  * Brokers pair the records of two unions by name, and a derived record is named after its position. Other names would
  * conflict with what topics and running consumers already have, so the names follow the topic's when they must.
  *
- * @param inlined returns the form that the validator had before a part of an intersection became shared
+ * @param inlined returns a second form, with bigint defaults, and with the shared parts of intersections merged
  */
 function adaptable(info: InfoWithFallback, inlined: () => SchemaInfo): InfoWithFallback {
   const compare = <R>(registered: SchemaInfo, use: (own: AvroSchema, other: AvroSchema) => R): R[] =>

@@ -12,7 +12,7 @@ const STAND_INS: ReadonlyMap<unknown, JsonSchema> = new Map<unknown, JsonSchema>
 ]);
 
 interface ZodContext {
-  readonly zodSchema: { readonly _zod: { readonly def: { readonly type: string } } };
+  readonly zodSchema: { readonly _zod: { readonly def: { readonly type: string; readonly defaultValue?: unknown } } };
   readonly jsonSchema: object;
 }
 
@@ -23,13 +23,28 @@ interface ArkTypeContext {
   readonly proto?: { readonly name: string };
 }
 
+function overrideZod({ zodSchema, jsonSchema }: ZodContext): void {
+  Object.assign(jsonSchema, STAND_INS.get(zodSchema._zod.def.type));
+}
+
+/** Zod leaves a bigint's default out of its JSON Schema. */
+const ZOD_WITH_BIGINT_DEFAULTS = {
+  unrepresentable: "any",
+  override: (context: ZodContext) => {
+    overrideZod(context);
+    const { defaultValue } = context.zodSchema._zod.def;
+    if (typeof defaultValue !== "bigint") return;
+    const number = Number(defaultValue);
+    Object.assign(context.jsonSchema, { default: Number.isSafeInteger(number) ? number : 0 });
+  },
+};
+
+/** @param withBigintDefaults false for the form that released versions register */
+export type Describe = (withBigintDefaults?: boolean) => JsonSchema;
+
 /** Each library's own options for those types. */
 const LIBRARY_OPTIONS: Readonly<Record<string, Record<string, unknown>>> = {
-  zod: {
-    unrepresentable: "any",
-    override: ({ zodSchema, jsonSchema }: ZodContext) =>
-      Object.assign(jsonSchema, STAND_INS.get(zodSchema._zod.def.type)),
-  },
+  zod: { unrepresentable: "any", override: overrideZod },
   valibot: {
     errorMode: "ignore",
     overrideSchema: ({ valibotSchema }: { readonly valibotSchema: { readonly type: string } }) =>
@@ -46,19 +61,20 @@ const LIBRARY_OPTIONS: Readonly<Record<string, Record<string, unknown>>> = {
 };
 
 /** Returns a function that describes a validator's output as JSON Schema, or undefined if the validator cannot. */
-export function describerOf(validator: StandardValidator): (() => JsonSchema) | undefined {
+export function describerOf(validator: StandardValidator): Describe | undefined {
   const { jsonSchema, vendor } = validator["~standard"];
   if (jsonSchema === undefined) return undefined;
   const plain = { target: "draft-2020-12" };
   const lenient = { ...plain, libraryOptions: LIBRARY_OPTIONS[vendor] };
+  const complete = vendor === "zod" ? { ...plain, libraryOptions: ZOD_WITH_BIGINT_DEFAULTS } : lenient;
   // ArkType describes a Date as any value instead of throwing.
   if (vendor === "arktype") return () => jsonSchema.output(lenient);
-  return () => {
+  return (withBigintDefaults) => {
     try {
       // Tried first, so that what released versions registered stays the same.
       return jsonSchema.output(plain);
     } catch {
-      return jsonSchema.output(lenient);
+      return jsonSchema.output(withBigintDefaults ? complete : lenient);
     }
   };
 }

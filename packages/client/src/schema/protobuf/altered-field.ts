@@ -1,7 +1,7 @@
 // Compares a value with what protobufjs reads back. Static code has no field types, so the decoded values stand in.
 
 import type { ValueIssue } from "@pulsewire/protocol/internal";
-import { type Fields, isRecord } from "../avro/avro-values.ts";
+import { type Fields, fieldOf, isRecord } from "../avro/avro-values.ts";
 import { shown, toText } from "../primitive/primitive-schema.ts";
 
 interface Long {
@@ -27,7 +27,7 @@ export function findAlteredField(given: unknown, decoded: Fields, named?: unknow
       ? undefined
       : compare(value, decoded[field], Object(named)[field], () => !needsInteger(decoded, field, value));
   for (const field of fields) {
-    const issue = compareField(field, given[field]);
+    const issue = compareField(field, fieldOf(given, field));
     if (issue !== undefined) return within(field, issue);
   }
   const stray = isContainer ? findStrayKey(given, decoded) : undefined;

@@ -7,9 +7,13 @@ type Test = (value: unknown) => boolean;
 
 const int32: Test = (value) => typeof value === "number" && (value | 0) === value;
 const uint32: Test = (value) => typeof value === "number" && value >>> 0 === value;
-const int64: Test = (value) => Number.isSafeInteger(value) || (isLongObject(value) && value.unsigned === false);
+const digits: Test = (value) => typeof value === "string" && /^\d{1,15}$/.test(value);
+const int64: Test = (value) =>
+  Number.isSafeInteger(value) || digits(value) || (isLongObject(value) && value.unsigned === false);
 const uint64: Test = (value) =>
-  Number.isSafeInteger(value) ? (value as number) >= 0 : isLongObject(value) && value.unsigned === true;
+  Number.isSafeInteger(value)
+    ? (value as number) >= 0
+    : digits(value) || (isLongObject(value) && value.unsigned === true);
 
 const SCALARS: Readonly<Record<string, Test>> = {
   int32,
