@@ -141,7 +141,8 @@ onEachBroker("schema changes", (behaviour) => {
         .poll(() => warnings.join("\n"), { timeout: 20_000 })
         .toMatch(/keeps trying to reconnect: .*To roll back/);
     },
-    { tags: "long" },
+    60_000,
+    ["long"],
   );
 
   behaviour("adds a bigint with a default", async ({ admin, connect, topic }) => {

@@ -40,9 +40,13 @@ function adaptable(info: InfoWithFallback, inlined: () => SchemaInfo): InfoWithF
     alignWith: (registered) => {
       const forms = compare(registered, (own, other) => {
         const aligned = avroInfo("JSON", alignRecords(own, other));
-        return { aligned, isReadable: findIncompatibility(parseWriterDefinition(aligned), other) === undefined };
+        const parsed = parseWriterDefinition(aligned);
+        return {
+          aligned,
+          conflicts: [findIncompatibility(parsed, other), findIncompatibility(other, parsed)].filter(Boolean).length,
+        };
       });
-      return (forms.find(({ isReadable }) => isReadable) ?? forms[0])?.aligned ?? info;
+      return forms.sort((a, b) => a.conflicts - b.conflicts)[0]?.aligned ?? info;
     },
   });
 }

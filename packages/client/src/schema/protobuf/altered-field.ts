@@ -63,7 +63,8 @@ export function foldCase(name: string): string {
 }
 
 export function isLongObject(value: unknown): value is Long {
-  return Number.isInteger(Object(value).low) && Number.isInteger(Object(value).high);
+  const long = value as Partial<Long> | null | undefined;
+  return Number.isInteger(long?.low) && Number.isInteger(long?.high);
 }
 
 interface Layout {

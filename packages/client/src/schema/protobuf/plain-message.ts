@@ -48,10 +48,9 @@ export function plainMessageTest(type: Type, known: Map<Type, Test> = new Map())
   };
   const test: Test = (value) => {
     // protobufjs skips inherited fields, such as a class's getters.
-    if (!inherits(value, Object.prototype) && !inherits(value, type.ctor.prototype)) return false;
-    for (const key in value) {
-      // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away, which beats Object.keys()
-      if (!Object.prototype.hasOwnProperty.call(value, key)) break;
+    if (!inherits(value, Object.prototype, type.ctor.prototype)) return false;
+    // A for-in loop is slow on a message instance, whose prototype has enumerable defaults.
+    for (const key of Object.keys(value)) {
       const field = value[key];
       if (!isAbsent(field) && !(tests.get(key)?.(field) ?? isExtra(key))) return false;
     }
@@ -79,8 +78,10 @@ function fieldTest(field: Field, known: Map<Type, Test>): Test {
     inherits(value, Object.prototype) && Object.keys(value).every((key) => isKey(key) && item(value[key]));
 }
 
-function inherits(value: unknown, prototype: unknown): value is Fields {
-  return typeof value === "object" && value !== null && Object.getPrototypeOf(value) === prototype;
+function inherits(value: unknown, prototype: unknown, other: unknown = prototype): value is Fields {
+  if (typeof value !== "object" || value === null) return false;
+  const own: unknown = Object.getPrototypeOf(value);
+  return own === prototype || own === other;
 }
 
 function isAbsent(value: unknown): boolean {
