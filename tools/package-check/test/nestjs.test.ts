@@ -70,7 +70,9 @@ it("passes its own tests with NestJS 11", () => {
     recursive: true,
     // Skip tests that need OpenTelemetry or the package's internals.
     filter: (file) =>
-      !/(heartbeats|named-topics|nest-version|opentelemetry|reply-writer|start-gate)\.test\.ts$/u.test(file),
+      !/(heartbeats|http-requests|keyed-batches|named-topics|nest-version|opentelemetry|reply-writer|start-gate)\.test\.ts$/u.test(
+        file,
+      ),
   });
   const vitest = dirname(createRequire(import.meta.url).resolve("vitest/package.json"));
   mkdirSync(join(folder, "node_modules"));
