@@ -13,7 +13,7 @@ import { errorsOf, schemaMismatch } from "./validation.ts";
 const decoder = new TextDecoder();
 
 export interface DefinedValue {
-  /** What the definition's producer sends. */
+  /** The value that the producer sends. */
   readonly value: unknown;
   readonly payload: Uint8Array;
   /** Identifies a retry. The payload cannot, because a default such as the current time changes it. */

@@ -3,7 +3,7 @@ import { errorsOf } from "../publish/validation.ts";
 import { definedData } from "../sse/event-data.ts";
 import { Gap } from "../sse/gaps.ts";
 
-/** What a topic definition adds to a pulled message. */
+/** The fields that a topic definition adds to a pulled message. */
 export type PulledValue = { readonly text: string } | { readonly errors: readonly object[] };
 
 /** An invalid message is still delivered, because only the caller can decide to acknowledge it. */

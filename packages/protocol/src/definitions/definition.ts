@@ -49,13 +49,13 @@ export interface RequestDefinition<Value = unknown, Input = unknown, Reply = unk
   };
 }
 
-/** What a definition's consumers receive: `ValueOf<typeof orders>`. */
+/** The type that consumers receive: `ValueOf<typeof orders>`. */
 export type ValueOf<D extends TopicDefinition | RequestDefinition> = NonNullable<D["~types"]>["value"];
 
-/** What a definition's publishers send, which may omit the fields that have a default: `Producer<InputOf<typeof orders>>`. */
+/** The type that publishers send, which may omit the fields that have a default: `Producer<InputOf<typeof orders>>`. */
 export type InputOf<D extends TopicDefinition | RequestDefinition> = NonNullable<D["~types"]>["input"];
 
-/** What the callers of a request receive: `ReplyOf<typeof price>`. */
+/** The type that the callers of a request receive: `ReplyOf<typeof price>`. */
 export type ReplyOf<D extends RequestDefinition> = NonNullable<D["~types"]>["reply"];
 
 /** Options common to all definitions. */
