@@ -82,5 +82,5 @@ export type { Reader, ReaderEvents } from "./reader/reader.ts";
 export type { ReaderOptions } from "./reader/reader-options.ts";
 export { type BuiltInSchemas, Schema } from "./schema/schema.ts";
 export type { SessionState, StateChange } from "./session/session.ts";
-export type { TokenSource } from "./session/socket-request.ts";
+export type { TokenSource } from "./session/token.ts";
 export type { TlsOptions } from "./socket/socket.ts";

@@ -1,5 +1,5 @@
 import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
-import type { TokenSource } from "../session/socket-request.ts";
+import type { TokenSource } from "../session/token.ts";
 import type { SocketPlatform, TlsOptions } from "../socket/socket.ts";
 import { OptionReader } from "./option-reader.ts";
 import { readServiceUrls } from "./service-urls.ts";

@@ -1,0 +1,20 @@
+import { AuthenticationError } from "../errors.ts";
+
+/**
+ * A token, or a function that returns one on each connect and reconnect. Surrounding whitespace, such as a file's
+ * trailing newline, and a `Bearer ` prefix are removed.
+ */
+export type TokenSource = string | (() => string | Promise<string>);
+
+/** Returns the token for one request. @throws AuthenticationError if no token can be obtained */
+export async function resolveToken(source: TokenSource | undefined): Promise<string | undefined> {
+  if (source === undefined) return undefined;
+  let token: unknown;
+  try {
+    token = typeof source === "function" ? await source() : source;
+  } catch (cause) {
+    throw new AuthenticationError("failed to get the token", { cause });
+  }
+  if (typeof token === "string" && token.trim() !== "") return token.trim().replace(/^Bearer +/i, "");
+  throw new AuthenticationError("token must be a non-empty string");
+}
