@@ -26,6 +26,7 @@ import { TopicSessions } from "./statistics/topic-sessions.ts";
 import { requireAuthorized, runCallback } from "./upgrade/callbacks.ts";
 import { checkHandshake } from "./upgrade/check-handshake.ts";
 import { closeCodeOfRefusal, refusalOf } from "./upgrade/error-status.ts";
+import { type LiveSession, readLiveSession } from "./upgrade/live-session.ts";
 import { logFailedHandshake, logRefusal } from "./upgrade/log-refusal.ts";
 import { readEndpoint } from "./upgrade/read-endpoint.ts";
 import { RefusedError, refusalPage, refuseUpgrade } from "./upgrade/refusal.ts";
@@ -52,6 +53,7 @@ export class WebSocketGateway implements AsyncDisposable {
   readonly #budget: MemoryBudget;
   readonly #server: WebSocketServer;
   readonly #sessions: Set<WebSocketSession> = new Set();
+  readonly #sessionsById: Map<string, WebSocketSession> = new Map();
   readonly #topics: TopicSessions = new TopicSessions();
   readonly #statistics: StatisticsRequests | undefined;
   readonly #opening: Set<Promise<void>> = new Set();
@@ -139,15 +141,26 @@ export class WebSocketGateway implements AsyncDisposable {
     const watch = watchSocket(socket, this.#ending.signal, this.#logger);
     const [path, query] = splitTarget(request.url);
     const endpoint = readEndpoint(path);
+    const live = readLiveSession(query);
+    // Comes before the limits and `authorize`, which may count the dead session. Only its client knows the id.
+    const previous = live && this.#sessionsById.get(live.id);
+    previous?.terminate();
     try {
-      const opened = await this.#open({ request, endpoint, given, query, signal: watch.signal });
+      const opened = await this.#open({
+        request,
+        endpoint,
+        given,
+        query,
+        replaced: previous?.closed,
+        signal: watch.signal,
+      });
       watch.stop();
-      this.#start(opened, request, socket, head);
+      this.#start(opened, request, socket, head, live);
     } catch (error) {
       watch.stop();
-      const refusal = refusalOf(error, endpoint.kind === "reader");
+      const refusal = refusalOf(error, endpoint.kind === "reader", typeof this.#options.client !== "function");
       logRefusal(this.#logger, error, { path, status: refusal.status, isCancelled: watch.signal.aborted });
-      const closeCode = query.get("rejectWithCloseCode") === "true" ? closeCodeOfRefusal(refusal) : undefined;
+      const closeCode = closeCodeOfRefusal(refusal, query, live !== undefined);
       if (closeCode === undefined) refuseUpgrade(socket, refusal);
       else
         this.#server.handleUpgrade(request, socket, head, (opened) =>
@@ -157,7 +170,7 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 
   /** Authorises the request and opens its handler. Releases everything on failure. */
-  async #open({ request, endpoint, given, query, signal }: PendingUpgrade): Promise<OpenedHandler> {
+  async #open({ request, endpoint, given, query, replaced, signal }: PendingUpgrade): Promise<OpenedHandler> {
     const { maxSessions, maxBufferedBytes, cryptoKeyReader } = this.#options;
     if (this.#closing !== undefined) throw refused(503, "the service is shutting down");
     if (this.#sessions.size + this.#opening.size >= maxSessions) throw refused(503, "too many sessions");
@@ -170,6 +183,7 @@ export class WebSocketGateway implements AsyncDisposable {
     }
     const names = given ?? parseSessionNames(endpoint, query);
     await requireAuthorized({ request, credentials, endpoint, names }, this.#options, signal);
+    await replaced;
     const expired = new AbortController();
     const lease = (until: AbortSignal): Promise<ClientLease> =>
       this.#clients.lease(credentials, () => expired.abort(), until);
@@ -202,13 +216,19 @@ export class WebSocketGateway implements AsyncDisposable {
     request: IncomingMessage,
     socket: Duplex,
     head: Buffer,
+    live: LiveSession | undefined,
   ): void {
     const { remoteAddress, remotePort } = request.socket;
     let session: WebSocketSession | undefined;
     try {
       this.#server.handleUpgrade(request, socket, head, (webSocket) => {
-        session = new WebSocketSession(webSocket, socket as Socket, handler, memory, this.#options);
+        session = new WebSocketSession(webSocket, socket as Socket, handler, memory, this.#options, live);
         this.#sessions.add(session);
+        if (live !== undefined) {
+          // An abandoned attempt may have opened meanwhile.
+          this.#sessionsById.get(live.id)?.terminate();
+          this.#sessionsById.set(live.id, session);
+        }
         this.#topics.add(handler, `/${remoteAddress}:${remotePort}`);
         const onExpired = (): void => session?.end(1008, "the credentials are no longer valid");
         expired.addEventListener("abort", onExpired);
@@ -220,6 +240,7 @@ export class WebSocketGateway implements AsyncDisposable {
       const closed = session?.closed ?? handler.close();
       void closed.then(() => {
         if (session !== undefined) this.#sessions.delete(session);
+        if (live !== undefined && this.#sessionsById.get(live.id) === session) this.#sessionsById.delete(live.id);
         this.#topics.delete(handler);
         memory.account.close();
         release({ linger: true });
@@ -246,6 +267,8 @@ interface PendingUpgrade {
   /** Replaces the names in the URL. */
   readonly given: SessionNames | undefined;
   readonly query: URLSearchParams;
+  /** Resolves when the client's previous session has released its subscription or producer name. */
+  readonly replaced: Promise<void> | undefined;
   readonly signal: AbortSignal;
 }
 

@@ -64,8 +64,8 @@ export interface GatewayOptions {
    */
   readonly maxSessionAgeMs?: number | undefined;
   /**
-   * Interval between pings. A client that has not responded by the next ping is disconnected. Corresponds to Pulsar's
-   * `webSocketPingDurationSeconds`. Default 0 (disabled).
+   * Pings every client at this interval, and disconnects one that has sent nothing by the next ping. Corresponds to
+   * Pulsar's `webSocketPingDurationSeconds`. Default 0 (disabled). `@pulsewire/websocket` asks for its own pings.
    */
   readonly pingIntervalMs?: number | undefined;
   /**

@@ -58,8 +58,8 @@ export class ReceiveQueue {
   #isFlushing = false;
   #isDiscarding = false;
   #onEmpty: (() => void) | undefined;
-  /** Set whenever reading resumes. */
-  wasPaused = false;
+  /** How often reading has resumed. */
+  resumes = 0;
 
   constructor(webSocket: WebSocket, socket: Socket, options: ReceiveQueueOptions) {
     this.#webSocket = webSocket;
@@ -204,7 +204,7 @@ export class ReceiveQueue {
       this.#awaitTurn();
       return 0;
     }
-    this.wasPaused = true;
+    this.resumes += 1;
     this.#webSocket.resume();
     this.#onEmpty?.();
     return this.#lastReadBytes;

@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import { type MemoryAccount, waitForSendTurn } from "@pulsewire/client/internal";
 import { CorkedSocket } from "@pulsewire/protocol/internal";
+import { LAST_PART_PREFIX, PART_PREFIX } from "@pulsewire/protocol/websocket";
 import type { WebSocket } from "ws";
 import { shouldCompress } from "./compression-limits.ts";
 import type { Fragments, Peer } from "./peer.ts";
@@ -16,6 +17,8 @@ export class SendQueue {
   readonly #socket: CorkedSocket;
   readonly #account: MemoryAccount;
   readonly #reading: Pick<Peer, "pause" | "resume">;
+  /** Whether the client wants each fragment as a WebSocket message of its own. */
+  readonly #sendsParts: boolean;
   #replyBytes = 0;
   #deliveryBytes = 0;
   #isReadingPaused = false;
@@ -23,11 +26,18 @@ export class SendQueue {
   #heldReplies: (() => void)[] | undefined;
   #onDrained: (() => void) | undefined;
 
-  constructor(webSocket: WebSocket, socket: Socket, account: MemoryAccount, reading: Pick<Peer, "pause" | "resume">) {
+  constructor(
+    webSocket: WebSocket,
+    socket: Socket,
+    account: MemoryAccount,
+    reading: Pick<Peer, "pause" | "resume">,
+    sendsParts: boolean,
+  ) {
     this.#webSocket = webSocket;
     this.#socket = new CorkedSocket(socket);
     this.#account = account;
     this.#reading = reading;
+    this.#sendsParts = sendsParts;
   }
 
   /** Stops reading from a client that does not read its replies. */
@@ -72,7 +82,11 @@ export class SendQueue {
     const replies: (() => void)[] = [];
     this.#heldReplies = replies;
     this.#account.add(heldBytes);
-    for (let index = 0; index < count && this.#isOpen; index++) await this.#deliver(at(index), index === count - 1);
+    for (let index = 0; index < count && this.#isOpen; index++) {
+      const isLast = index === count - 1;
+      if (this.#sendsParts) await this.#deliver((isLast ? LAST_PART_PREFIX : PART_PREFIX) + at(index), true);
+      else await this.#deliver(at(index), isLast);
+    }
     this.#account.add(-heldBytes);
     this.#heldReplies = undefined;
     for (const write of replies) write();

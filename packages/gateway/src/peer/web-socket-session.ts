@@ -1,12 +1,15 @@
 import type { Socket } from "node:net";
 import type { Logger } from "@pulsewire/client";
 import { warnOnce } from "@pulsewire/protocol/internal";
+import { PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/websocket";
 import type { WebSocket } from "ws";
 import type { SessionHandler } from "../handlers/session-handler.ts";
+import type { LiveSession } from "../upgrade/live-session.ts";
 import { closeWebSocket } from "./close-web-socket.ts";
 import { IdleWatch } from "./idle-watch.ts";
 import { limitAge } from "./max-age.ts";
 import type { CloseCode, Fragments, Peer } from "./peer.ts";
+import { watchPings } from "./ping-watch.ts";
 import { ReceiveQueue } from "./receive-queue.ts";
 import { SendQueue } from "./send-queue.ts";
 import type { SessionMemory } from "./session-memory.ts";
@@ -17,7 +20,7 @@ export interface SessionSettings {
   readonly sessionIdleTimeoutMs: number;
   /** 0 means unlimited. */
   readonly maxSessionAgeMs: number;
-  /** 0 disables pings. */
+  /** 0 pings only the clients that opted in. */
   readonly pingIntervalMs: number;
 }
 
@@ -32,9 +35,6 @@ export class WebSocketSession implements Peer {
   readonly #handler: SessionHandler;
   readonly #incoming: ReceiveQueue;
   readonly #outgoing: SendQueue;
-  readonly #idle: IdleWatch;
-  readonly #cancelAgeLimit: (() => void) | undefined;
-  #pingTimer: NodeJS.Timeout | undefined;
 
   constructor(
     webSocket: WebSocket,
@@ -42,6 +42,7 @@ export class WebSocketSession implements Peer {
     handler: SessionHandler,
     memory: SessionMemory,
     settings: SessionSettings,
+    live: LiveSession | undefined,
   ) {
     this.#webSocket = webSocket;
     this.#handler = handler;
@@ -51,13 +52,14 @@ export class WebSocketSession implements Peer {
       onText: (text) => handler.onText(text),
       onInvalid: (code, reason) => this.end(code, reason),
     });
-    this.#outgoing = new SendQueue(webSocket, socket, memory.account, this.#incoming);
-    this.#idle = new IdleWatch(socket, settings.sessionIdleTimeoutMs, () => {
+    this.#outgoing = new SendQueue(webSocket, socket, memory.account, this.#incoming, live !== undefined);
+    const idle = new IdleWatch(socket, settings.sessionIdleTimeoutMs, () => {
       this.end(1001, `Idle timeout expired: ${settings.sessionIdleTimeoutMs} ms`);
     });
+    const timerStops = [(): void => idle.stop()];
     this.closed = new Promise((resolve) => {
       webSocket.once("close", () => {
-        this.#stopTimers();
+        for (const stop of timerStops) stop();
         this.#outgoing.abort();
         // A client may close right after its last publish or acknowledgement.
         this.#incoming.flush(() => void handler.close().then(resolve));
@@ -65,8 +67,10 @@ export class WebSocketSession implements Peer {
     });
     // Handled by the `close` event that follows.
     webSocket.on("error", () => {});
-    if (settings.pingIntervalMs > 0) this.#startPings(settings.pingIntervalMs);
-    if (settings.maxSessionAgeMs > 0) this.#cancelAgeLimit = limitAge(this, handler, settings.maxSessionAgeMs);
+    const pings = { webSocket, socket, incoming: this.#incoming, onDead: (): void => this.terminate() };
+    if (settings.pingIntervalMs > 0) timerStops.push(watchPings(pings, settings.pingIntervalMs, 1));
+    if (live) timerStops.push(watchPings(pings, live.keepAliveMs / PINGS_PER_KEEP_ALIVE, PINGS_PER_KEEP_ALIVE));
+    if (settings.maxSessionAgeMs > 0) timerStops.push(limitAge(this, handler, settings.maxSessionAgeMs));
     handler.open(this);
     if (memory.evicted.aborted) this.#evict(settings.logger);
     else memory.evicted.addEventListener("abort", () => this.#evict(settings.logger));
@@ -122,28 +126,5 @@ export class WebSocketSession implements Peer {
     this.end(1013, "the service is out of buffer memory: reconnect");
     if (this.#webSocket.bufferedAmount > MAX_UNSENT_BYTES) this.terminate();
     void this.#handler.close();
-  }
-
-  #startPings(intervalMs: number): void {
-    let isAnswered = true;
-    this.#webSocket.on("pong", () => {
-      isAnswered = true;
-    });
-    this.#pingTimer = setInterval(() => {
-      // After a pause, the pong may still be unread.
-      if (!isAnswered && !this.#webSocket.isPaused && !this.#incoming.wasPaused) {
-        this.terminate();
-        return;
-      }
-      isAnswered = false;
-      this.#incoming.wasPaused = false;
-      if (this.isOpen) this.#webSocket.ping("PING");
-    }, intervalMs).unref();
-  }
-
-  #stopTimers(): void {
-    this.#idle.stop();
-    this.#cancelAgeLimit?.();
-    clearInterval(this.#pingTimer);
   }
 }

@@ -1,5 +1,5 @@
 import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
-import { FORBIDDEN_CLOSE_CODE, ProtocolError, UNAUTHENTICATED_CLOSE_CODE } from "@pulsewire/protocol/websocket";
+import { ProtocolError } from "@pulsewire/protocol/websocket";
 import { RefusedError, type UpgradeRejection } from "./refusal.ts";
 
 /** Other codes map to 500. */
@@ -25,14 +25,26 @@ const STATUSES: Readonly<Partial<Record<PulsarErrorCode, number>>> = {
 
 const UNAVAILABLE: readonly PulsarErrorCode[] = ["CONNECT", "NOT_CONNECTED", "SERVICE_NOT_READY"];
 
-/** Returns the close code that stands for a rejection's status, if there is one. */
-export function closeCodeOfRefusal({ status }: UpgradeRejection): number | undefined {
-  if (status === 401) return UNAUTHENTICATED_CLOSE_CODE;
-  return status === 403 ? FORBIDDEN_CLOSE_CODE : undefined;
+/**
+ * Returns the close code that stands for a rejection's status, if the client asked for one.
+ *
+ * @param isLive whether the client waits for a frame before it trusts an open socket, and so can take any 4xx this way
+ */
+export function closeCodeOfRefusal(
+  { status }: UpgradeRejection,
+  query: URLSearchParams,
+  isLive: boolean,
+): number | undefined {
+  if (query.get("rejectWithCloseCode") !== "true") return undefined;
+  return status === 401 || status === 403 || (isLive && status >= 400 && status < 500) ? 4000 + status : undefined;
 }
 
-/** Maps an upgrade error to an HTTP response. */
-export function refusalOf(error: unknown, isReader: boolean): UpgradeRejection {
+/**
+ * Maps an upgrade error to an HTTP response.
+ *
+ * @param isClientShared whether the broker saw the server's credentials. Their rejection must not sign a user out.
+ */
+export function refusalOf(error: unknown, isReader: boolean, isClientShared = false): UpgradeRejection {
   if (error instanceof RefusedError) return error.refusal;
   if (ProtocolError.isProtocolError(error) && error.code === "INVALID_WEBSOCKET_URL") {
     return { status: 400, reason: `Invalid query params: ${error.message}` };
@@ -43,6 +55,9 @@ export function refusalOf(error: unknown, isReader: boolean): UpgradeRejection {
   // The messages of connection errors would reveal the broker's address.
   const unavailable = `${prefix}the broker is unavailable`;
   if (UNAVAILABLE.includes(error.code)) return { status: 503, reason: unavailable };
+  if (error.code === "AUTHENTICATION" && isClientShared) {
+    return { status: 503, reason: `${prefix}the broker rejected the server's credentials` };
+  }
   // The message quotes the key reader's errors, which may name files or services.
   if (error.code === "CRYPTO") return { status: 400, reason: `${prefix}no public key for a name in encryptionKeys` };
   return {

@@ -44,6 +44,14 @@ export { endpointTopicName, formatEndpointPath, parseEndpointPath, parseTopicSel
 export type { WebSocketErrorCode } from "./error-code.ts";
 export { formatSendResult, readSendResult, WEBSOCKET_ERRORS } from "./error-code.ts";
 export {
+  DEFAULT_KEEP_ALIVE_MS,
+  KEEP_ALIVE_PARAMETER,
+  LAST_PART_PREFIX,
+  PART_PREFIX,
+  PINGS_PER_KEEP_ALIVE,
+  SESSION_PARAMETER,
+} from "./live-session.ts";
+export {
   FORBIDDEN_CLOSE_CODE,
   formatReaderStart,
   MAX_AGE_CLOSE_CODE,

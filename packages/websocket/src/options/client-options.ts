@@ -1,4 +1,5 @@
 import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
+import { DEFAULT_KEEP_ALIVE_MS } from "@pulsewire/protocol/websocket";
 import type { TokenSource } from "../session/token.ts";
 import type { SocketPlatform, TlsOptions } from "../socket/socket.ts";
 import { OptionReader } from "./option-reader.ts";
@@ -35,6 +36,11 @@ export interface ClientOptions {
   readonly headers?: Readonly<Record<string, string>> | undefined;
   /** TLS options for `wss://`. Unsupported in browsers. Defaults to Node's CAs with hostname verification. */
   readonly tls?: TlsOptions | undefined;
+  /**
+   * An `http.Agent` that opens the connections, such as one from `https-proxy-agent`. Unsupported in browsers. By
+   * default, the client follows Node's own proxy settings (`NODE_USE_ENV_PROXY=1`).
+   */
+  readonly agent?: object | undefined;
   /** Timeout for creating a producer, consumer or reader, including retries, and for `unsubscribe()`. Default 30 000, minimum 1. */
   readonly operationTimeoutMs?: number | undefined;
   /**
@@ -43,8 +49,9 @@ export interface ClientOptions {
    */
   readonly connectionTimeoutMs?: number | undefined;
   /**
-   * Ping interval. The connection is dropped if nothing arrives within the next interval. Default 30 000, minimum 1.
-   * The service closes sessions that are idle for 5 minutes.
+   * The client pings twice in each interval, and reconnects if nothing arrives within an interval after a ping. Our
+   * gateway waits as long for the client, and at least 30 seconds. Default 30 000, minimum 1. The service closes sessions
+   * that are idle for 5 minutes.
    */
   readonly keepAliveIntervalMs?: number | undefined;
   /** Reconnect backoff. */
@@ -53,7 +60,7 @@ export interface ClientOptions {
   readonly logger?: Logger | undefined;
 }
 
-export interface ResolvedClientOptions extends Resolved<Omit<ClientOptions, "serviceUrl">, "token"> {
+export interface ResolvedClientOptions extends Resolved<Omit<ClientOptions, "serviceUrl">, "token" | "agent"> {
   /** At least one, each without a trailing slash. */
   readonly baseUrls: readonly string[];
   readonly backoff: BackoffOptions;
@@ -72,14 +79,15 @@ export function resolveClientOptions(given: ClientOptions, platform: SocketPlatf
     sendsTokenInQuery: options.boolean("sendsTokenInQuery", !hasHeaders),
     headers: options.value("headers", {}, isStringRecord, "an object with string values"),
     tls: platform.readTls(options.nested("tls")),
+    agent: options.object<{ addRequest(): void }>("agent", ["addRequest"]),
     operationTimeoutMs: durationMs("operationTimeoutMs", 30_000),
     connectionTimeoutMs: durationMs("connectionTimeoutMs", 30_000),
-    keepAliveIntervalMs: durationMs("keepAliveIntervalMs", 30_000),
+    keepAliveIntervalMs: durationMs("keepAliveIntervalMs", DEFAULT_KEEP_ALIVE_MS),
     backoff: readBackoff(options.nested("backoff")),
     logger: safeLogger(options.object<Logger>("logger", ["debug", "info", "warn", "error"]) ?? silentLogger),
   };
   if (!hasHeaders) {
-    for (const name of ["headers", "tls"]) if (options.has(name)) options.reject(name, BROWSER);
+    for (const name of ["headers", "tls", "agent"]) if (options.has(name)) options.reject(name, BROWSER);
     if (!resolved.sendsTokenInQuery) options.reject("sendsTokenInQuery", "true in a browser");
   }
   options.finish();

@@ -1,17 +1,18 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/websocket";
 
-/** Pings at each interval and reports a dead peer if nothing arrives before the next. */
+/** Reports a dead peer if nothing arrives within the timeout of a ping. Counts pings, because a frozen tab's clock jumps. */
 export class KeepAlive {
   readonly #clock: Clock;
   readonly #intervalMs: number;
   readonly #ping: () => void;
   readonly #onTimeout: () => void;
   #timer: Timer | undefined;
-  #isAlive = true;
+  #unanswered = 0;
 
-  constructor(clock: Clock, intervalMs: number, ping: () => void, onTimeout: () => void) {
+  constructor(clock: Clock, timeoutMs: number, ping: () => void, onTimeout: () => void) {
     this.#clock = clock;
-    this.#intervalMs = intervalMs;
+    this.#intervalMs = Math.ceil(timeoutMs / PINGS_PER_KEEP_ALIVE);
     this.#ping = ping;
     this.#onTimeout = onTimeout;
     this.#wait();
@@ -19,7 +20,7 @@ export class KeepAlive {
 
   /** Call on any data from the peer. */
   onActivity(): void {
-    this.#isAlive = true;
+    this.#unanswered = 0;
   }
 
   stop(): void {
@@ -28,11 +29,11 @@ export class KeepAlive {
 
   #wait(): void {
     this.#timer = this.#clock.setTimeout(() => {
-      if (!this.#isAlive) {
+      if (this.#unanswered === PINGS_PER_KEEP_ALIVE) {
         this.#onTimeout();
         return;
       }
-      this.#isAlive = false;
+      this.#unanswered += 1;
       this.#wait();
       this.#ping();
     }, this.#intervalMs);

@@ -52,21 +52,21 @@ const BY_STATUS: Readonly<Record<number, ErrorClass>> = {
 };
 
 /** Returns the service's address without credentials, and a hint if its port is probably wrong. */
-export function describeService(baseUrl: string): string {
+export function describeService(baseUrl: string, isPage: boolean): string {
   const { protocol, host, port } = new URL(baseUrl);
   const address = `${protocol}//${host}`;
   const usual = `the WebSocket API is usually on port ${protocol === "wss:" ? 8443 : 8080}`;
   if (/^665[01]$/.test(port)) return `${address} (Pulsar's binary port; ${usual})`;
-  // `URL` also omits a default port that was written out.
-  return /:\d+(\/|$)/.test(baseUrl) ? address : `${address} (no port given; ${usual})`;
+  // A page usually connects to its own origin. `URL` also omits a default port that was written out.
+  return isPage || /:\d+(\/|$)/.test(baseUrl) ? address : `${address} (no port given; ${usual})`;
 }
 
-/** Returns the error for a socket that closed or failed to open. */
+/** Returns the error for a socket that closed or failed to open. @param service from {@link describeService} */
 export function errorOfEnd(
   end: SocketEnd,
   kind: SessionKind,
   wasOpen: boolean,
-  baseUrl: string,
+  service: string,
   context: PulsarErrorContext,
 ): PulsarError {
   if (end.kind === "refused") return end.toError(kind, context);
@@ -78,7 +78,7 @@ export function errorOfEnd(
   if (end.kind === "closed" && end.code === FORBIDDEN_CLOSE_CODE) return new AuthorizationError(why, details);
   return wasOpen
     ? new NotConnectedError(`connection lost: ${why}`, details)
-    : new ConnectError(`failed to connect to ${describeService(baseUrl)}: ${why}`, details);
+    : new ConnectError(`failed to connect to ${service}: ${why}`, details);
 }
 
 /** Returns the end of a socket whose upgrade was rejected. @param reason from the service's error page */
@@ -120,26 +120,4 @@ export function errorClassOf(text: string): ErrorClass | undefined {
 /** Extracts the simple name of a Java exception from an error message. */
 export function exceptionIn(text: string): string | undefined {
   return /\b(?:[a-z]\w*\.)+(?:\w+\$)?(\w+(?:Exception|Error))\b/.exec(text)?.[1];
-}
-
-// After a successful connect these are usually temporary: the broker still holds the previous session, a token is being
-// rotated, or the broker cannot load permissions, policies or schemas.
-const RETRIED_ONCE_CONNECTED: ReadonlySet<string> = new Set([
-  "PRODUCER_BUSY",
-  "CONSUMER_BUSY",
-  "AUTHENTICATION",
-  "AUTHORIZATION",
-  "NOT_ALLOWED",
-  "INCOMPATIBLE_SCHEMA",
-]);
-
-/** Why a session is connecting. `renewal` follows a close at the gateway's maximum age. */
-export type ConnectReason = "first" | "reconnect" | "renewal";
-
-/** Whether an error fails the session permanently. Some errors are only fatal before the first connection. */
-export function isFatal({ retryable, code, httpStatus, closeCode }: PulsarError, reason: ConnectReason): boolean {
-  if (retryable) return false;
-  // The gateway closed the session in order to check its access, so a denial is the result of that check.
-  const isDenied = closeCode !== undefined || (reason === "renewal" && (httpStatus === 401 || httpStatus === 403));
-  return isDenied || reason === "first" || !RETRIED_ONCE_CONNECTED.has(code);
 }

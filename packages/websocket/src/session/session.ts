@@ -1,5 +1,4 @@
-import { Backoff, Deferred, onAbort, rejected, type Timer, warnOnce } from "@pulsewire/protocol/internal";
-import { MAX_AGE_CLOSE_CODE } from "@pulsewire/protocol/websocket";
+import { Deferred, onAbort, rejected, type Timer, warnOnce } from "@pulsewire/protocol/internal";
 import {
   AlreadyClosedError,
   describeTarget,
@@ -11,11 +10,14 @@ import {
   UnknownServerError,
 } from "../errors.ts";
 import type { Schema } from "../schema/schema.ts";
-import type { Socket, SocketEnd } from "../socket/socket.ts";
+import type { Socket, SocketEnd, SocketEvents } from "../socket/socket.ts";
 import { KeepAlive } from "./keep-alive.ts";
+import { onOnline } from "./online.ts";
+import { openSocket } from "./open-socket.ts";
+import { RetryPolicy } from "./retry-policy.ts";
 import type { SessionEnvironment } from "./session-environment.ts";
-import { type ConnectReason, describeService, errorOfEnd, isFatal, type SessionKind } from "./session-errors.ts";
-import { createSocketRequest } from "./socket-request.ts";
+import { describeService, errorOfEnd, type SessionKind } from "./session-errors.ts";
+import { createSessionQuery, createSocketRequest } from "./socket-request.ts";
 
 /** The state of a producer, consumer or reader. */
 export type SessionState = "connecting" | "ready" | "reconnecting" | "closing" | "closed" | "failed";
@@ -23,7 +25,7 @@ export type SessionState = "connecting" | "ready" | "reconnecting" | "closing" |
 /** Payload of the `stateChange` event. */
 export interface StateChange {
   readonly state: SessionState;
-  /** The cause, for `reconnecting` and `failed`. */
+  /** The cause, for `reconnecting` and `failed`. `reconnecting` is repeated if access is denied but retries go on. */
   readonly error?: PulsarError | undefined;
 }
 
@@ -53,7 +55,7 @@ interface Attempt {
 type State =
   | { readonly kind: "connecting"; readonly attempt: Attempt }
   | { readonly kind: "reconnecting"; readonly attempt: Attempt }
-  | { readonly kind: "ready"; readonly attempt: Attempt; readonly keepAlive: KeepAlive; readonly since: number }
+  | { readonly kind: "ready"; readonly attempt: Attempt; readonly keepAlive: KeepAlive }
   | { readonly kind: "closing"; readonly attempt: Attempt; readonly done: Deferred<void> }
   | { readonly kind: "closed" }
   | { readonly kind: "failed"; readonly error: PulsarError };
@@ -62,10 +64,6 @@ type State =
 const CLOSE_TIMEOUT_MS = 5000;
 /** How long the first connection may take before a warning. */
 const UNREACHABLE_WARNING_MS = 3000;
-/** How long a proxy may repeat a fatal status, such as 404 during a restart. It may also be hiding the service's own. */
-const PROXY_RESTART_MS = 300_000;
-/** Shortens each delay by up to 20% to avoid a thundering herd when the service recovers. */
-const JITTER = 0.2;
 
 /**
  * Keeps a producer, consumer or reader connected, reconnecting with backoff until it closes or fails permanently.
@@ -74,22 +72,20 @@ const JITTER = 0.2;
 export class Session {
   readonly #link: SessionLink;
   readonly #environment: SessionEnvironment;
-  readonly #backoff: Backoff;
+  readonly #retries: RetryPolicy;
+  readonly #query: string;
   readonly #opening: Deferred<void> = new Deferred<void>().ignoreRejection();
   #state: State = { kind: "connecting", attempt: { timer: undefined, socket: undefined } };
   #lastError: PulsarError | undefined;
-  /** When the HTTP status of the failures last changed. */
-  #statusSince = 0;
-  #reason: ConnectReason = "first";
-  #shouldResetBackoff = false;
-  #lastDelayMs = 0;
+  #stopWatchingNetwork: (() => void) | undefined;
   /** Selects the service URL, so that each failure moves on to the next one. */
   #failures = 0;
 
   constructor(link: SessionLink, environment: SessionEnvironment) {
     this.#link = link;
     this.#environment = environment;
-    this.#backoff = new Backoff(environment.options.backoff, environment.random, JITTER);
+    this.#retries = new RetryPolicy(environment);
+    this.#query = createSessionQuery(environment.options);
   }
 
   get state(): SessionState {
@@ -138,7 +134,7 @@ export class Session {
 
   /** Call after a successful publish or delivery. The next reconnect then uses the initial delay. */
   resetBackoff(): void {
-    this.#shouldResetBackoff = true;
+    if (this.#state.kind === "ready") this.#retries.reset();
   }
 
   /** Drops the current socket and opens a new one. */
@@ -188,19 +184,23 @@ export class Session {
     return baseUrls[this.#failures % baseUrls.length] ?? "";
   }
 
+  get #service(): string {
+    return describeService(this.#baseUrl, !this.#environment.platform.hasHeaders);
+  }
+
   async #start(schema: Pick<Schema<never>, "load">): Promise<void> {
     try {
       await schema.load?.();
     } catch (cause) {
       this.fail(new SchemaSerializationError("failed to load the schema", { ...this.#link.errorContext, cause }));
     }
-    if (this.state === "connecting") this.#attempt("connecting", 0);
+    if (this.state !== "connecting") return;
+    this.#stopWatchingNetwork = onOnline(() => this.#onOnline());
+    this.#attempt("connecting", 0);
   }
 
   #attempt(kind: "connecting" | "reconnecting", delayMs: number): void {
     const attempt: Attempt = { timer: undefined, socket: undefined };
-    this.#lastDelayMs = delayMs;
-    this.#shouldResetBackoff = false;
     this.#enter({ kind, attempt }, this.#lastError);
     // There may be no open socket, so this timer must keep the process alive.
     if (delayMs > 0) attempt.timer = this.#environment.clock.setTimeout(() => this.#dial(attempt), delayMs, true);
@@ -212,16 +212,18 @@ export class Session {
     const onTimeout = (): void => this.#onFailure(attempt, this.#timedOut(options.connectionTimeoutMs));
     attempt.timer = clock.setTimeout(onTimeout, options.connectionTimeoutMs, true);
     const open = async (): Promise<void> => {
-      // Browsers hide the status of a rejected upgrade.
-      const extra = this.#reason === "renewal" && !platform.hasHeaders ? "&rejectWithCloseCode=true" : "";
-      const request = await createSocketRequest(this.#baseUrl + (await this.#link.path()) + extra, options);
+      // Browsers hide the status of a rejected upgrade. Asking for it costs a round trip, so the first attempt does not.
+      const needsCloseCode = !platform.hasHeaders && this.#failures > 0;
+      const query = this.#query + (needsCloseCode ? "&rejectWithCloseCode=true" : "");
+      const request = await createSocketRequest(this.#baseUrl + (await this.#link.path()) + query, options);
       if (!this.#isCurrent(attempt)) return;
-      attempt.socket = platform.open(request, {
+      const events: SocketEvents = {
         onOpen: () => this.#onOpen(attempt),
         onText: (text) => this.#onText(attempt, text),
         onPong: () => this.#onActivity(attempt),
         onEnd: (end) => this.#onEnd(attempt, end),
-      });
+      };
+      attempt.socket = openSocket(platform, request, events, needsCloseCode ? this.#link.heartbeat() : undefined);
     };
     open().catch((error: unknown) => {
       const isTyped = PulsarError.isPulsarError(error);
@@ -241,15 +243,14 @@ export class Session {
       this.#onFailure(attempt, new NotConnectedError("keep-alive timed out", this.#link.errorContext));
     };
     const keepAlive = new KeepAlive(clock, options.keepAliveIntervalMs, ping, onTimeout);
-    this.#reason = "reconnect";
-    this.#enter({ kind: "ready", attempt, keepAlive, since: clock.monotonicNow() });
+    this.#retries.onReady();
+    this.#enter({ kind: "ready", attempt, keepAlive });
     this.#link.onReady();
     this.#opening.resolve();
   }
 
   #onText(attempt: Attempt, text: string): void {
     if (!this.#isCurrent(attempt) || this.#state.kind === "closing") return;
-    this.#onActivity(attempt);
     try {
       this.#link.onText(text);
     } catch (error) {
@@ -272,7 +273,7 @@ export class Session {
     }
     this.#onFailure(
       attempt,
-      errorOfEnd(end, this.#link.kind, state.kind === "ready", this.#baseUrl, this.#link.errorContext),
+      errorOfEnd(end, this.#link.kind, state.kind === "ready", this.#service, this.#link.errorContext),
       end.kind === "refused" && end.isForeign,
     );
   }
@@ -285,33 +286,29 @@ export class Session {
   #onFailure(attempt: Attempt, error: PulsarError, isForeign = false): void {
     const state = this.#state;
     if (!this.#isCurrent(attempt) || state.kind === "closing") return;
-    const { clock, options } = this.#environment;
-    const hasBeenReady = this.#reason !== "first";
-    const now = clock.monotonicNow();
+    const { logger } = this.#environment.options;
+    const { hasBeenReady } = this.#retries;
     // An error such as a revoked permission may need an operator.
     const level = hasBeenReady && !error.retryable ? "warn" : "info";
-    options.logger[level]("disconnected", { ...this.#link.errorContext, code: error.code, error: error.message });
-    if (error.httpStatus !== this.#lastError?.httpStatus) this.#statusSince = now;
-    if (error.closeCode === MAX_AGE_CLOSE_CODE) this.#reason = "renewal";
+    logger[level]("disconnected", { ...this.#link.errorContext, code: error.code, error: error.message });
     this.#lastError = error;
     this.#failures += 1;
-    if (state.kind === "ready") {
-      // Keeps backing off if the service repeatedly accepts and then closes.
-      if (this.#shouldResetBackoff || now - state.since >= this.#lastDelayMs) this.#backoff.reset();
-      this.#link.onDisconnected(error);
-    }
-    const { maxReconnects, maxMs, unreachableMaxMs } = options.backoff;
-    const isLast = maxReconnects > 0 && hasBeenReady && this.#backoff.count >= maxReconnects;
-    const mayBeRestart = isForeign && hasBeenReady && now - this.#statusSince < PROXY_RESTART_MS;
-    if (isLast || (!mayBeRestart && isFatal(error, this.#reason))) {
+    if (state.kind === "ready") this.#link.onDisconnected(error);
+    const retry = this.#retries.onFailure(error, isForeign);
+    if (retry === undefined) {
       this.fail(error);
       return;
     }
-    const isUnreachable =
-      error.code === "CONNECT" || error.code === "NOT_CONNECTED" || (mayBeRestart && error.httpStatus !== 429);
-    const delayMs = this.#backoff.next(isUnreachable ? unreachableMaxMs : maxMs);
-    this.#attempt(hasBeenReady ? "reconnecting" : "connecting", delayMs);
+    this.#attempt(hasBeenReady ? "reconnecting" : "connecting", retry.delayMs);
+    if (retry.isDenied) this.#link.onStateChange({ state: this.state, error });
     attempt.socket?.terminate();
+  }
+
+  /** A connection or an attempt from the previous network would only time out. */
+  #onOnline(): void {
+    if (!("attempt" in this.#state)) return;
+    this.#retries.reset();
+    this.#onFailure(this.#state.attempt, new NotConnectedError("the network changed", this.#link.errorContext));
   }
 
   #onOpenTimeout(): void {
@@ -319,7 +316,7 @@ export class Session {
   }
 
   #timedOut(ms: number): PulsarError {
-    const message = `timed out after ${ms} ms waiting for a connection to ${describeService(this.#baseUrl)}`;
+    const message = `timed out after ${ms} ms waiting for a connection to ${this.#service}`;
     return new TimeoutError(message, this.#link.errorContext);
   }
 
@@ -329,10 +326,10 @@ export class Session {
     // Leaves out the topic, so that a client's sessions share one warning.
     const reason = error?.message.replace(describeTarget(error), "");
     const advice =
-      error?.httpStatus === undefined
+      this.#environment.platform.hasHeaders && error?.httpStatus === undefined
         ? ' To start a local broker, install @pulsewire/broker and run "npx pulsewire-broker".'
         : "";
-    const message = `${reason ?? `no response from ${describeService(this.#baseUrl)}`}. Still trying.${advice}`;
+    const message = `${reason ?? `no response from ${this.#service}`}. Still trying.${advice}`;
     warnOnce(logger, "PULSEWIRE_BROKER_UNREACHABLE", message);
   }
 
@@ -349,6 +346,7 @@ export class Session {
     const previous = this.#state;
     if ("attempt" in previous) this.#environment.clock.clearTimeout(previous.attempt.timer);
     if (previous.kind === "ready") previous.keepAlive.stop();
+    if (!("attempt" in next)) this.#stopWatchingNetwork?.();
     this.#state = next;
     if (next.kind !== previous.kind) this.#link.onStateChange({ state: next.kind, error });
   }

@@ -1,10 +1,11 @@
-import type { IncomingMessage } from "node:http";
-import type { Writable } from "node:stream";
+import type { Agent, IncomingMessage } from "node:http";
+import type { Duplex } from "node:stream";
 import { CorkedSocket } from "@pulsewire/protocol/internal";
 import { WebSocket } from "ws";
 import { readTlsOptions } from "../options/tls-options.ts";
 import { refused } from "../session/session-errors.ts";
 import { explainFailure } from "./explain-failure.ts";
+import { proxyAgent } from "./proxy-agent.ts";
 import { isFromService, refusalReason } from "./refusal-reason.ts";
 import type { Socket, SocketEnd, SocketEvents, SocketPlatform, SocketRequest } from "./socket.ts";
 import { tlsSettings } from "./tls-settings.ts";
@@ -15,16 +16,25 @@ const MAX_REFUSAL_BYTES = 65_536;
 /** Sockets for Node, Bun and Deno, based on `ws`. */
 export const nodeSockets: SocketPlatform = { hasHeaders: true, readTls: readTlsOptions, open: openNodeSocket };
 
-function openNodeSocket({ url, headers, tls }: SocketRequest, events: SocketEvents): Socket {
+function openNodeSocket({ url, headers, tls, agent }: SocketRequest, events: SocketEvents): Socket {
   const isSecure = url.startsWith("wss:");
-  const socket = new WebSocket(url, { headers, perMessageDeflate: false, ...(isSecure && tlsSettings(tls)) });
+  const socket = new WebSocket(url, {
+    headers,
+    agent: (agent as Agent | undefined) ?? proxyAgent(isSecure),
+    perMessageDeflate: false,
+    ...(isSecure && tlsSettings(tls)),
+  });
   let lastError: Error | undefined;
   let wasOpen = false;
   let refusal: SocketEnd | undefined;
   let connection: CorkedSocket | undefined;
-  socket.on("upgrade", (response: { readonly socket: Writable | null }) => {
+  socket.on("upgrade", (response: { readonly socket: Duplex | null }) => {
     // Bun does not expose the socket.
-    if (response.socket !== null) connection = new CorkedSocket(response.socket);
+    const stream = response.socket;
+    if (stream === null) return;
+    connection = new CorkedSocket(stream);
+    // A pong can wait behind a long message. An earlier listener would take the first bytes away from `ws`.
+    socket.once("open", () => stream.on("data", () => events.onPong()));
   });
   socket.on("open", () => {
     wasOpen = true;

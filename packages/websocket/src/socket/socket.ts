@@ -25,6 +25,7 @@ export interface SocketRequest {
   /** Empty in browsers, which cannot send any. */
   readonly headers: Readonly<Record<string, string>>;
   readonly tls: TlsOptions;
+  readonly agent?: object | undefined;
 }
 
 /** How a socket ended, or why it never opened. */
@@ -44,6 +45,7 @@ export type SocketEnd =
 export interface SocketEvents {
   onOpen(): void;
   onText(text: string): void;
+  /** A pong or any other sign of life. */
   onPong(): void;
   onEnd(end: SocketEnd): void;
 }

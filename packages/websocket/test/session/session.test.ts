@@ -162,7 +162,7 @@ it("reconnects when pings go unanswered", async () => {
   const session = await service.next();
   for (let turn = 1; turn <= 3; turn++) {
     await service.clock.advance(1000);
-    expect(session.pings).toBe(turn);
+    expect(session.pings).toBe(2 * turn);
     session.pong();
   }
   await service.clock.advance(2000);
@@ -177,7 +177,7 @@ it("sends heartbeats in a browser and reconnects when they go unanswered", async
   const publishing = await service.next();
   const consumer = await service.accepted(client.subscribe({ topic, subscription: "s" }));
   const consuming = await service.next();
-  await service.clock.advance(1000);
+  await service.clock.advance(500);
   expect(publishing.received).toEqual([{ context: "heartbeat" }]);
   expect(consuming.received).toEqual([{ type: "isEndOfTopic" }]);
   await publishing.deliver({ result: "send-error:7", errorMsg: "no payload", context: "heartbeat", errorCode: 0 });

@@ -1,0 +1,39 @@
+import { LAST_PART_PREFIX, PART_PREFIX } from "@pulsewire/protocol/websocket";
+import type { Socket, SocketEvents, SocketPlatform, SocketRequest } from "../socket/socket.ts";
+
+/**
+ * Opens a socket that passes on whole messages.
+ *
+ * @param probe a heartbeat, for a request with `rejectWithCloseCode`. The gateway then opens a rejected socket only to
+ *   close it, so `onOpen` waits until a frame shows that the session is real.
+ */
+export function openSocket(
+  platform: SocketPlatform,
+  request: SocketRequest,
+  events: SocketEvents,
+  probe: string | undefined,
+): Socket {
+  let isConfirmed = probe === undefined;
+  let isProbeAnswered = isConfirmed;
+  let parts = "";
+  const socket = platform.open(request, {
+    ...events,
+    onOpen: () => (probe === undefined ? events.onOpen() : socket.send(probe)),
+    onText: (text) => {
+      if (!isConfirmed) events.onOpen();
+      isConfirmed = true;
+      events.onPong();
+      if (text.startsWith(PART_PREFIX)) {
+        parts += text.slice(1);
+      } else if (!isProbeAnswered && text.startsWith('{"endOfTopic"')) {
+        // These answers are matched by order, so this one would be taken for that of a later request.
+        isProbeAnswered = true;
+      } else {
+        const message = text.startsWith(LAST_PART_PREFIX) ? parts + text.slice(1) : text;
+        parts = "";
+        events.onText(message);
+      }
+    },
+  });
+  return socket;
+}
