@@ -45,6 +45,18 @@ export function startSniProxy(): Promise<RoutingProxy> {
   });
 }
 
+/** Starts an HTTP proxy that only serves CONNECT. Its targets are `host:port`. */
+export function startConnectProxy(): Promise<RoutingProxy> {
+  return startProxy(async (socket, route) => {
+    let head = "";
+    while (!head.endsWith("\r\n\r\n")) head += await readBytes(socket, 1);
+    const port = route(/^CONNECT (\S+)/.exec(head)?.[1] ?? "");
+    if (port === undefined) return void socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    forward(socket, port);
+  });
+}
+
 function serverNameOf(hello: Buffer): string {
   // Skips the fixed fields, the session id, the cipher suites and the compression methods.
   let at = 38;

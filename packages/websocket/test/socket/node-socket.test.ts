@@ -1,9 +1,10 @@
 import { once } from "node:events";
-import { createServer as createHttpServer } from "node:http";
-import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
-import { afterEach, expect, it } from "vitest";
+import { Agent, createServer as createHttpServer } from "node:http";
+import { type AddressInfo, createConnection, createServer, type Server, type Socket } from "node:net";
+import { afterEach, expect, it, vi } from "vitest";
 import { WebSocketServer } from "ws";
 import { PulsarWebSocketClient } from "../../src/index.ts";
+import { nodeSockets } from "../../src/socket/node-socket.ts";
 
 const closing: (() => unknown)[] = [];
 
@@ -103,4 +104,23 @@ it("ignores binary frames and reconnects when the service closes", async () => {
     { state: "reconnecting", error: { code: "NOT_CONNECTED", closeCode: 1001 } },
     { state: "ready" },
   ]);
+});
+
+it("connects through the given agent", async () => {
+  const server = createHttpServer();
+  new WebSocketServer({ server });
+  const { port } = new URL(await listen(server));
+  const agent = Object.assign(new Agent(), { createConnection: () => createConnection(Number(port), "127.0.0.1") });
+  const client = new PulsarWebSocketClient({ serviceUrl: await startPeer((socket) => socket.destroy()), agent });
+  closing.push(() => client.close());
+  expect((await client.createProducer({ topic: "t" })).state).toBe("ready");
+});
+
+it("counts an unfinished message as a sign of life", async () => {
+  const server = createHttpServer();
+  new WebSocketServer({ server }).on("connection", (socket) => socket.send("{", { fin: false }));
+  const events = { onOpen: vi.fn(), onText: vi.fn(), onPong: vi.fn(), onEnd: vi.fn() };
+  closing.push(nodeSockets.open({ url: await listen(server), headers: {}, tls: {} }, events).terminate);
+  await vi.waitUntil(() => events.onPong.mock.calls.length > 0, { timeout: 30_000, interval: 5 });
+  expect(events.onText).not.toHaveBeenCalled();
 });
