@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { createNamespaces } from "../../src/model/admin.ts";
 import { checkPrograms, TIMEOUT_MS, WORKERS } from "../../src/model/check-programs.ts";
 import { scalableDeployments } from "../../src/model/deployment/program.ts";

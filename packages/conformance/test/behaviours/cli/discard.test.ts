@@ -1,5 +1,4 @@
-// @module-tag long-on-pulsar
-// @module-tag slow
+// @module-tag long
 import type { MessageId } from "@pulsewire/client";
 import { partitionNameOf } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";

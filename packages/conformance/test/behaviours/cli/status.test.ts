@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 // @module-tag slow
 import { randomBytes } from "node:crypto";
 import { Schema } from "@pulsewire/client";
