@@ -32,6 +32,9 @@ importers:
       dot-properties:
         specifier: ^1.1.2
         version: 1.1.2
+      eventsource-parser:
+        specifier: ^3.1.1
+        version: 3.1.1
       express:
         specifier: ^4.18.0 || ^5.0.0
         version: 5.3.0(supports-color@8.1.1)
@@ -1037,6 +1040,9 @@ importers:
       '@pulsewire/protocol':
         specifier: workspace:*
         version: link:../protocol
+      eventsource-parser:
+        specifier: ^3.1.1
+        version: 3.1.1
       ws:
         specifier: ^8.23.2
         version: 8.23.2

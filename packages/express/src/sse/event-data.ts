@@ -12,6 +12,15 @@ const MIB = 1024 * 1024;
 /** The clients of a shared reader encode each message once. */
 const defined = new WeakMap<Message<unknown>, Buffer | Gap>();
 
+/** Whether a message has no value, or one that its definition reads as null. */
+export function hasNullValue(message: Message<unknown>, schema: Schema<unknown> | undefined): boolean {
+  try {
+    return message.isNull || (schema !== undefined && message.data.length <= MAX_EVENT_BYTES && message.value === null);
+  } catch {
+    return false;
+  }
+}
+
 /** Returns the event data of a route without `map`. */
 export function payloadData({ isNull, data }: Message<unknown>): Buffer | Gap {
   if (data.length > MAX_EVENT_BYTES) return new Gap("TOO_LARGE");

@@ -33,9 +33,9 @@ export class EventResponse {
   /**
    * Starts the response.
    *
-   * @param id the start position, so that a client can resume before its first event
+   * @param opening ends the first block with the start position, so that a client can resume before its first event
    */
-  constructor(response: Response, id: string, options: EventResponseOptions) {
+  constructor(response: Response, opening: string, options: EventResponseOptions) {
     this.#response = response;
     this.#options = options;
     response.status(200).set({
@@ -54,7 +54,7 @@ export class EventResponse {
     }, options.heartbeatMs);
     whenClosed(response, () => this.#onClosed());
     response.flushHeaders();
-    this.#send(`retry: ${options.retryMs}\n${formatPosition(id, options.hasPositionEvents)}`);
+    this.#send(`retry: ${options.retryMs}\n${opening}`);
   }
 
   /**

@@ -3,12 +3,16 @@ import type { Logger, Message, Schema } from "@pulsewire/client";
 import { MemoryBudget } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Request, Response } from "express";
+import { isPersistent } from "../broker/topic-name.ts";
 import type { Callbacks } from "../http/callbacks.ts";
-import { definedData, mappedData, payloadData } from "./event-data.ts";
+import { definedData, hasNullValue, mappedData, payloadData } from "./event-data.ts";
 import { EventResponse } from "./event-response.ts";
-import { formatComment, formatEvent, formatGap } from "./event-text.ts";
+import { formatComment, formatEvent, formatGap, formatNull, formatPosition } from "./event-text.ts";
+import { followerOf } from "./followers.ts";
 import { Gap } from "./gaps.ts";
 import { type HeldBytes, holdBytes } from "./held-bytes.ts";
+import type { StreamStart } from "./open-reader.ts";
+import { PartitionKeys } from "./partition-keys.ts";
 import type { ResolvedSseOptions } from "./sse-options.ts";
 import type { StreamFeed } from "./stream-feed.ts";
 
@@ -28,8 +32,7 @@ export interface EventStreamParts {
   readonly topics: readonly string[];
   /** Set for a topic definition. */
   readonly schema: Schema<unknown> | undefined;
-  /** Whether the client resumes with an id that names no topic, such as one from another library. */
-  readonly isForeignId: boolean;
+  readonly start: StreamStart;
   readonly ending: AbortController;
   readonly options: ResolvedSseOptions;
   readonly callbacks: Callbacks;
@@ -42,6 +45,8 @@ export class EventStream {
   readonly #parts: EventStreamParts;
   readonly #events: EventResponse;
   readonly #hasPositionEvents: boolean;
+  /** Whether the client is `followEvents`. Other clients may not expect what it gets in addition. */
+  readonly #isFollower: boolean;
   /** The current message and its encoding. */
   readonly #held: (HeldBytes | undefined)[] = [];
   #position: string;
@@ -56,7 +61,8 @@ export class EventStream {
     this.#parts = parts;
     this.#position = feed.id;
     this.#hasPositionEvents = hasPositionEvents;
-    this.#events = new EventResponse(parts.response, feed.id, {
+    this.#isFollower = followerOf(parts.request) !== undefined;
+    this.#events = new EventResponse(parts.response, this.#opening(), {
       heartbeatMs,
       retryMs,
       maxStalledMs,
@@ -90,6 +96,17 @@ export class EventStream {
     }
   }
 
+  #opening(): string {
+    const { id, isAtGap } = this.#feed;
+    const { options, start, topics } = this.#parts;
+    if (!this.#isFollower) return formatPosition(id, this.#hasPositionEvents);
+    const heartbeat = formatComment(`heartbeatMs=${options.heartbeatMs}`);
+    // The gap carries the position. A client that was cut between the two would never learn of the gap.
+    if (isAtGap) return `${heartbeat}\n`;
+    const hasMissed = start.kind === "resume" && !topics.every(isPersistent);
+    return heartbeat + (hasMissed ? formatGap(id, new Gap("FELL_BEHIND")) : formatPosition(id, true));
+  }
+
   /** A method of its own, so that an idle stream does not keep its last message alive. */
   async #sendNext(): Promise<boolean> {
     this.#parts.ending.signal.throwIfAborted();
@@ -106,9 +123,11 @@ export class EventStream {
   }
 
   async #sendMessage(id: string, message: Message<unknown>): Promise<void> {
-    const { request, options } = this.#parts;
+    const { request, options, schema } = this.#parts;
     const { filter, map, eventProperty } = options;
+    const event = eventProperty === undefined ? undefined : message.properties[eventProperty];
     this.#held.push(holdBytes(message.data, this.#evict));
+    if (this.#sendsNull() && hasNullValue(message, schema)) return this.#sendNull(id, event, message);
     const defined = this.#definedData(message);
     if (defined instanceof Gap) return this.#sendGap(id, defined);
     if (defined !== undefined) this.#held.push(holdBytes(defined, this.#evict));
@@ -116,13 +135,28 @@ export class EventStream {
     const data = map === undefined ? (defined ?? payloadData(message)) : await this.#map(map, message);
     if (data === undefined) return;
     if (data instanceof Gap) return this.#sendGap(id, data);
-    const event = eventProperty === undefined ? undefined : message.properties[eventProperty];
     for (const slice of formatEvent({ id, event, data })) {
       const isOpen = this.#events.write(slice);
       if (isOpen !== true && !(await isOpen)) throw ENDING;
       this.#reportProgress();
       if (slice.length >= MIN_STEP_LENGTH && this.#isTurnOver()) await setImmediate();
     }
+    this.#lastEventId = id;
+  }
+
+  /** A definition's `filter` and `map` cannot take a null value, and skipping them could send another user's message. */
+  #sendsNull(): boolean {
+    const { filter, filterNull, map } = this.#parts.options;
+    if (filterNull !== undefined) return true;
+    return this.#isFollower && map === undefined && (filter === undefined || this.#parts.schema === undefined);
+  }
+
+  async #sendNull(id: string, event: string | undefined, message: Message<unknown>): Promise<void> {
+    const { request, options } = this.#parts;
+    const name = options.filterNull === undefined ? "filter" : "filterNull";
+    const filter = options[name];
+    if (filter !== undefined && !(await this.#wait(name, filter(message, request)))) return;
+    if (!(await this.#events.write(formatNull(id, event)))) throw ENDING;
     this.#lastEventId = id;
   }
 
@@ -161,7 +195,8 @@ export class EventStream {
   }
 
   async #sendGap(id: string, gap: Gap): Promise<void> {
-    const { logger, topics, isForeignId } = this.#parts;
+    const { logger, topics, start } = this.#parts;
+    const isForeignId = start.kind === "resume" && !PartitionKeys.occurIn(start.id);
     if (gap.code === "TOO_LARGE") logger.warn("a message is too large for an event stream", { topics, id });
     // An id from another library is a supported way to start, so only clients that ask get an event.
     const isEvent = gap.code !== "UNKNOWN_POSITION" || !isForeignId || this.#hasPositionEvents;

@@ -28,6 +28,11 @@ export function* formatEvent({ id, event = "", data }: EventParts): Generator<st
   yield `${decoder.end()}\nid: ${id}\n\n`;
 }
 
+/** The comment distinguishes a message without a value from the text "null". */
+export function formatNull(id: string, event: string | undefined): string {
+  return [formatComment("null"), ...formatEvent({ id, event, data: Buffer.from("null") })].join("");
+}
+
 export function formatGap(id: string, gap: Gap): string {
   return `id: ${id}\nevent: pulsewire-gap\ndata: ${JSON.stringify(gap)}\n\n`;
 }

@@ -56,9 +56,14 @@ export interface SseOptions<Topic = string, Received = Message<Uint8Array>> {
    * JSON. Default: the payload as a string, or a definition's value as JSON.
    */
   readonly map?: ((message: Received, request: Request) => unknown) | undefined;
+  /**
+   * Selects the messages without a value to send as null. They then skip `filter` and `map`. Set it if a definition has
+   * either of those, because they take only values, and such a message would become a gap.
+   */
+  readonly filterNull?: ((message: Message<unknown>, request: Request) => boolean | Promise<boolean>) | undefined;
   /** Message property to use as the event type. By default every event has the type `message`. */
   readonly eventProperty?: string | undefined;
-  /** Heartbeat interval in milliseconds. Default 15 000, minimum 1. */
+  /** Heartbeat interval in milliseconds. `followEvents` reconnects after it misses two. Default 15 000, minimum 1. */
   readonly heartbeatMs?: number | undefined;
   /** Client reconnect delay in milliseconds. Default 3000, minimum 0. */
   readonly retryMs?: number | undefined;
@@ -90,7 +95,7 @@ export interface SharedSseOptions<Topic = string, Received = Message<Uint8Array>
 
 type GivenOptions = SseOptions<RouteTopic, Message<unknown>>;
 
-type Optional = "allowTopics" | "authorize" | "filter" | "map" | "eventProperty" | "maxAgeMs";
+type Optional = "allowTopics" | "authorize" | "filter" | "filterNull" | "map" | "eventProperty" | "maxAgeMs";
 
 export interface ResolvedSseOptions extends Resolved<GivenOptions, Optional> {
   /** If set, clients whose position is within this history share one reader. */
@@ -128,6 +133,7 @@ function readSseOptions(read: OptionReader<SseOptions<RouteTopic, never>>): Reso
     // The route's topic decides the type of their messages.
     filter: read.callback("filter") as GivenOptions["filter"],
     map: read.callback("map") as GivenOptions["map"],
+    filterNull: read.callback("filterNull"),
     eventProperty: read.text("eventProperty"),
     heartbeatMs: read.int32("heartbeatMs", 15_000),
     retryMs: read.int32("retryMs", 3000, 0),

@@ -13,8 +13,8 @@ import { whenClosed } from "../http/when-closed.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { EndedStreams } from "./ended-streams.ts";
 import { ENDING, EventStream } from "./event-stream.ts";
+import { Followers } from "./followers.ts";
 import { openReader, type StreamStart } from "./open-reader.ts";
-import { PartitionKeys } from "./partition-keys.ts";
 import { respondRetryLater, shouldRetryLater } from "./retry-later.ts";
 import { SharedFeeds } from "./shared-feeds.ts";
 import { isStart, type ResolvedSseOptions } from "./sse-options.ts";
@@ -33,9 +33,12 @@ export interface SseParts {
 /** Creates a server-sent events route. By default each client gets a reader that closes on disconnect. */
 export function createSseRoute(options: ResolvedSseOptions, parts: SseParts): RequestHandler {
   const route = new SseRoute(options, parts);
+  const followers = new Followers();
   return handle(async (request, response) => {
     try {
-      await parts.bodies.hold(request, () => route.serve(request, response));
+      await parts.bodies.hold(request, () =>
+        followers.replace(request, response, () => route.serve(request, response)),
+      );
     } catch (error) {
       const problem = problemOf(error);
       if (problem === undefined || !shouldRetryLater(request, response, problem)) throw error;
@@ -102,8 +105,7 @@ class SseRoute {
       return;
     }
     const { callbacks, logger } = this.#parts;
-    const isForeignId = start.kind === "resume" && !PartitionKeys.occurIn(start.id);
-    const parts = { request, response, topics, schema, isForeignId, ending, options: this.#options, callbacks, logger };
+    const parts = { request, response, topics, schema, start, ending, options: this.#options, callbacks, logger };
     const feed = await this.#open(chosen, start, ending.signal);
     try {
       if (this.#ended.has(topics, feed.id)) response.status(204).end();

@@ -11,6 +11,8 @@ export type FeedItem = Message<unknown> | Gap;
 export interface StreamFeed {
   /** Event id after the last returned message. Initially the start position. A gap does not change it. */
   readonly id: string;
+  /** Whether the next item is known to be a gap. */
+  readonly isAtGap?: boolean;
   /** Resolves with undefined at the end of a terminated topic. Rejects on abort or a reader error. */
   next(): Promise<FeedItem | undefined>;
   close(): Promise<void>;
@@ -50,6 +52,10 @@ export class ReaderFeed implements StreamFeed {
 
   get id(): string {
     return this.positions.toString();
+  }
+
+  get isAtGap(): boolean {
+    return this.#pending instanceof Gap;
   }
 
   /** @param shouldStop called whenever the receiver queue is empty. If it resolves with true, the result is undefined. */

@@ -37,6 +37,10 @@ export class SwitchingFeed implements StreamFeed {
     return this.#source.id;
   }
 
+  get isAtGap(): boolean {
+    return this.#source.isAtGap === true;
+  }
+
   async next(): Promise<FeedItem | undefined> {
     for (;;) {
       const source = this.#source;

@@ -1,0 +1,76 @@
+import { onAbort, untilAborted } from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
+import { PulsarError } from "../errors.ts";
+import { onOnline } from "../session/online.ts";
+import { Connection } from "./connection.ts";
+import { deliver } from "./deliver.ts";
+import { checkOptions, type FollowEventsOptions } from "./follow-options.ts";
+import { RetryPolicy } from "./retry-policy.ts";
+
+/**
+ * Follows a `pulsar.sse()` route, and resumes after errors and silence. Resolves when the signal aborts or the topic
+ * ends. Rejects with a `PulsarError` if the server refuses the stream permanently, or with a callback's error.
+ */
+export function followEvents<Value>(
+  url: string | URL,
+  options: FollowEventsOptions<Value> & { readonly topic: TopicDefinition<Value> },
+): Promise<void>;
+/** Follows a route without a topic definition. Each value is the event's text. */
+export function followEvents(url: string | URL, options: FollowEventsOptions): Promise<void>;
+export async function followEvents<Value>(url: string | URL, options: FollowEventsOptions<Value>): Promise<void> {
+  const address = checkOptions(url, options);
+  const { signal, onStateChange } = options;
+  try {
+    await untilAborted(signal, () => follow(address, options));
+  } catch (error) {
+    if (!signal?.aborted) {
+      onStateChange?.({ state: "failed", error: PulsarError.isPulsarError(error) ? error : undefined });
+      throw error;
+    }
+  }
+  onStateChange?.({ state: "closed" });
+}
+
+async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Promise<void> {
+  const { signal, onStateChange } = options;
+  const retries = new RetryPolicy();
+  // Unlike a header, a parameter needs no CORS preflight.
+  const query = url.searchParams;
+  // Lets the server end this stream's previous connection. `randomUUID` is missing on plain HTTP.
+  const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
+  let id = options.lastEventId ?? "";
+  let interrupt = (): void => {};
+  const listeners = [onAbort(signal, () => interrupt()), onOnline(() => interrupt())];
+  try {
+    onStateChange?.({ state: "connecting" });
+    for (let attempt = 0; !signal?.aborted; attempt += 1) {
+      const connection = new Connection();
+      let isReady = false;
+      const interrupted = new Promise<void>((resolve) => {
+        interrupt = () => resolve(connection.close());
+      });
+      query.set("positionEvents", "true");
+      query.set("pulsewireStream", `${key}.${attempt}`);
+      if (id !== "") query.set("lastEventId", id);
+      for await (const event of connection.events(url, options, retries.connectTimeoutMs)) {
+        if (!isReady && !signal?.aborted) {
+          isReady = true;
+          retries.onReady();
+          onStateChange?.({ state: "ready" });
+        }
+        if (signal?.aborted) return;
+        id = event.id ?? id;
+        await deliver(event, id, options);
+      }
+      const { failure } = connection;
+      if (failure === undefined || signal?.aborted) return;
+      const delayMs = retries.delayAfter(failure, connection);
+      onStateChange?.({ state: "reconnecting", error: failure.error });
+      const timer = setTimeout(interrupt, delayMs);
+      await interrupted;
+      clearTimeout(timer);
+    }
+  } finally {
+    for (const remove of listeners) remove();
+  }
+}

@@ -1,0 +1,47 @@
+import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
+import type { Connection } from "./connection.ts";
+import type { Failure } from "./refusal.ts";
+
+const MAX_BACKOFF_MS = 10_000;
+/** How long a proxy may repeat a fatal status, such as 404 during a restart. */
+const PROXY_RESTART_MS = 300_000;
+
+/** Decides whether and when an event stream reconnects. */
+export class RetryPolicy {
+  #retryMs = 1000;
+  #failures = 0;
+  #timeouts = 0;
+  #wasReady = false;
+  #wasTokenRefused = false;
+  /** The sum of the delays after consecutive fatal statuses. A clock would also count the time in a frozen tab. */
+  #refusedMs = 0;
+
+  /** Usually short, because `fetch` may reuse another dead connection. A longer one allows for a slow server. */
+  get connectTimeoutMs(): number {
+    return this.#timeouts > 0 && this.#timeouts % 3 === 0 ? 45_000 : 10_000;
+  }
+
+  onReady(): void {
+    this.#wasReady = true;
+    this.#wasTokenRefused = false;
+    this.#failures = 0;
+    this.#timeouts = 0;
+  }
+
+  /** Returns the delay before the next attempt. @throws the error if it is permanent */
+  delayAfter({ error, isForeign }: Failure, { parser, isTimedOut }: Connection): number {
+    const isTokenRefused = error.code === "AUTHENTICATION";
+    if (isTokenRefused && this.#wasTokenRefused) throw error;
+    this.#wasTokenRefused = isTokenRefused;
+    this.#retryMs = parser.retryMs ?? this.#retryMs;
+    if (isTimedOut) this.#timeouts += 1;
+    if (isTokenRefused || isTimedOut) return 0;
+    const backoffMs = Math.min((this.#retryMs || 10) * 2 ** this.#failures, MAX_BACKOFF_MS);
+    // The jitter spreads the reconnects of pages that were cut together.
+    const delayMs = Math.min(Math.max(this.#retryMs, backoffMs), MAX_TIMER_MS) * (1 - 0.2 * Math.random());
+    this.#failures += 1;
+    if (!error.retryable && !(isForeign && this.#wasReady && this.#refusedMs < PROXY_RESTART_MS)) throw error;
+    this.#refusedMs = error.retryable ? 0 : this.#refusedMs + delayMs;
+    return delayMs;
+  }
+}
