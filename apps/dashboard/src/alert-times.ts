@@ -1,12 +1,15 @@
 import { alertsTopic } from "@pulsewire/messages";
+import { followEvents } from "@pulsewire/websocket/events";
 
 /**
- * Streams alert times over server-sent events. The browser reconnects and resumes automatically.
+ * Streams alert times over server-sent events, until the signal aborts.
  *
  * @param from start time in epoch milliseconds
  */
 export function readAlertTimes(from: number, onAlert: (at: number) => void, signal: AbortSignal): void {
-  const events = new EventSource(`/api/alerts?from=${new Date(from).toISOString()}`);
-  events.addEventListener("message", ({ data }) => onAlert(alertsTopic.parse(data).at));
-  signal.addEventListener("abort", () => events.close());
+  followEvents(`/api/alerts?from=${new Date(from).toISOString()}`, {
+    topic: alertsTopic,
+    signal,
+    onMessage: ({ value }) => value && onAlert(value.at),
+  }).catch(reportError);
 }

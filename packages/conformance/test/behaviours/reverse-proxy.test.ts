@@ -16,12 +16,12 @@ const schema = Schema.string;
 const WAIT = { timeout: 30_000, interval: 10 };
 const backoff = { initialMs: 10, maxMs: 50 };
 
-/** Runs the guide's recipe as it is printed, with shorter delays. */
+/** Runs the recipe that pages copied from an earlier guide, with shorter delays. */
 function follow(context: BehaviourContext<BehaviourBroker>, url: string) {
-  const guide = readFileSync(new URL("../../../../docs/express.md", import.meta.url), "utf8");
+  const recipe = readFileSync(new URL("./released-follow.txt", import.meta.url), "utf8");
   const seen = { data: [] as string[], positions: 0, end: undefined as number | undefined };
   let isOver = false;
-  runInNewContext(`${/^function follow\(.*?^\}/msu.exec(guide)?.[0]}; follow(url, onMessage, onEnd);`, {
+  runInNewContext(`${recipe}; follow(url, onMessage, onEnd);`, {
     url,
     fetch,
     onMessage: (data: string) => seen.data.push(data),
@@ -97,7 +97,7 @@ onEachBroker("a WebSocket client behind a reverse proxy", (behaviour) => {
   });
 });
 
-onEachBroker("the guide's EventSource recipe", (behaviour) => {
+onEachBroker("the released EventSource recipe", (behaviour) => {
   behaviour("resumes after a 502, also before its first event, and stops when access is revoked", async (context) => {
     const { admin, connect, topic } = context;
     await admin.topics.createPartitionedTopic(topic, 2);

@@ -1,0 +1,219 @@
+import { defineTopic } from "@pulsewire/protocol/topics";
+import { afterEach, beforeEach, expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
+import { type FollowEventsOptions, followEvents } from "../../src/events/index.ts";
+
+const ADDRESS = "http://127.0.0.1/news?from=earliest";
+const START = "retry: 3000\nid: start\nevent: pulsewire-position\ndata: \n\n";
+const PROBLEM = "application/problem+json";
+const advance = (ms = 0) => vi.advanceTimersByTimeAsync(ms);
+const never = () => new Promise<never>(() => {});
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+/** Follows a fake server, which responds only when the test does. */
+async function setUp(options: Partial<FollowEventsOptions> = {}) {
+  const requests: { id: string | null; init: RequestInit; respond(response: Response): void }[] = [];
+  const online = new Set<() => void>();
+  vi.stubGlobal("addEventListener", (_: string, listener: () => void) => online.add(listener));
+  vi.stubGlobal("removeEventListener", (_: string, listener: () => void) => online.delete(listener));
+  vi.stubGlobal("fetch", ({ searchParams }: URL, init: RequestInit) => {
+    return new Promise((respond) => requests.push({ id: searchParams.get("lastEventId"), init, respond }));
+  });
+  const [seen, states]: [unknown[], string[]] = [[], []];
+  const closing = new AbortController();
+  onTestFinished(() => closing.abort());
+  const done = followEvents(ADDRESS, {
+    signal: closing.signal,
+    onMessage: ({ value }) => seen.push(value),
+    onGap: ({ code }) => seen.push(code),
+    onStateChange: ({ state, error }) => states.push(error ? `${state} ${error.code}` : state),
+    ...options,
+  }).catch((error: unknown) => error);
+  const respond = (status: number, type = "text/html", body: string | ReadableStream | null = null) => {
+    requests.at(-1)?.respond(new Response(body, { status, headers: { "Content-Type": type } }));
+    return advance();
+  };
+  const open = async (first = START) => {
+    let body: ReadableStreamDefaultController | undefined;
+    await respond(200, "text/event-stream", new ReadableStream({ start: (controller) => (body = controller) }));
+    const write = (data: string | number[]) => {
+      body?.enqueue(Buffer.from(data));
+      return advance();
+    };
+    await write(first);
+    return write;
+  };
+  const goOnline = () => {
+    for (const listener of online) listener();
+    return advance();
+  };
+  await advance();
+  return { requests, seen, states, closing, done, online, respond, open, goOnline };
+}
+
+it.each([START, "retry: 3000\nid: start\n\n"])("replaces a silent connection at its start: %j", async (start) => {
+  const { open, requests, states } = await setUp();
+  await open(`${start}id: 1\ndata: incomplete`);
+  await advance(35_010);
+  expect(requests.map(({ id, init }) => `${id} ${init.signal?.aborted}`)).toEqual(["null true", "start false"]);
+  expect(states).toEqual(["connecting", "ready", "reconnecting TIMEOUT"]);
+});
+
+it("retries a hung token function and a hung request, and then waits longer for a slow server", async () => {
+  const { open, requests, states } = await setUp({ token: vi.fn(async () => "a").mockImplementationOnce(never) });
+  await advance(70_000);
+  expect(requests).toHaveLength(3);
+  await open();
+  expect(states.at(-1)).toBe("ready");
+});
+
+it("follows the route's heartbeat interval", async () => {
+  const { open, requests } = await setUp();
+  const write = await open(`: heartbeatMs=120000\n${START}`);
+  await advance(240_000);
+  await write(":\n\n");
+  await advance(240_000);
+  expect(requests).toHaveLength(1);
+  await advance(6000);
+  expect(requests).toHaveLength(2);
+});
+
+it("keeps a connection while an event arrives slowly, and when a timer fires just before its data", async () => {
+  const { open, seen, requests } = await setUp();
+  const write = await open();
+  for (const byte of Buffer.from("data: é\ndata: 😀\n\n")) {
+    await vi.advanceTimersToNextTimerAsync();
+    await write([byte]);
+  }
+  expect([seen, requests.length]).toEqual([["é\n😀"], 1]);
+});
+
+it("waits for a slow handler, also before it reconnects", async () => {
+  const onMessage = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 100_000)));
+  const { open, requests, goOnline } = await setUp({ onMessage });
+  await open(START + [1, 2, 3].map((id) => `id: ${id}\ndata: a\n\n`).join(""));
+  await advance(150_000);
+  await goOnline();
+  expect([onMessage.mock.calls.length, requests.length]).toEqual([2, 1]);
+  await advance(50_000);
+  expect([onMessage.mock.calls.length, requests[1]?.id]).toEqual([2, "2"]);
+});
+
+it("reconnects at once when the browser is back online, in every state", async () => {
+  const { open, respond, requests, goOnline } = await setUp();
+  for (const enter of [advance, open, () => respond(502)]) {
+    await enter();
+    await goOnline();
+  }
+  expect(requests).toHaveLength(4);
+});
+
+it.each([
+  [200, "text/html", "CONNECT"],
+  [200, "text/event-stream", "SERVICE_NOT_READY"],
+  [429, PROBLEM, "TOO_MANY_REQUESTS"],
+  [502, "text/html", "SERVICE_NOT_READY"],
+  [504, "text/html", "TIMEOUT"],
+])("retries status %i with %s, and is not ready", async (status, type, code) => {
+  const { respond, requests, states } = await setUp();
+  await respond(status, type, ": Too many open streams.\nretry: 3000\n\n");
+  await advance(500);
+  expect(requests).toHaveLength(1);
+  await advance(2500);
+  expect([states, requests.length]).toEqual([["connecting", `reconnecting ${code}`], 2]);
+});
+
+it("fails at once on a wrong path", async () => {
+  const { respond, done } = await setUp();
+  await respond(404);
+  expect(await done).toMatchObject({ httpStatus: 404 });
+});
+
+it("retries a proxy's 404 for five minutes once it has been ready", async () => {
+  const { open, goOnline, states } = await setUp();
+  await open();
+  vi.stubGlobal("fetch", async () => new Response(null, { status: 404 }));
+  await goOnline();
+  await advance(290_000);
+  expect(states.at(-1)).toBe("reconnecting TOPIC_NOT_FOUND");
+  await advance(30_000);
+  expect(states.at(-1)).toBe("failed TOPIC_NOT_FOUND");
+});
+
+it("tries one fresh token after each refusal", async () => {
+  let count = 0;
+  const test = await setUp({ token: () => `${count++}`, headers: { a: "b" }, credentials: "include" });
+  await test.respond(401);
+  await test.open();
+  await test.goOnline();
+  await test.respond(401);
+  await test.respond(401);
+  expect(await test.done).toMatchObject({ code: "AUTHENTICATION" });
+  const init = test.requests.at(-1)?.init;
+  expect(Object.fromEntries(new Headers(init?.headers))).toMatchObject({ authorization: "Bearer 3", a: "b" });
+  expect(init?.credentials).toBe("include");
+});
+
+it("keeps retrying a token function that throws", async () => {
+  const { states } = await setUp({ token: () => Promise.reject(new Error("offline")) });
+  await advance(60_000);
+  expect(states.slice(-3)).toEqual(Array(3).fill("reconnecting CONNECT"));
+});
+
+it("reports a value that the page's definition rejects as a gap", async () => {
+  const validate = (value: unknown) => (value === "a" ? { value } : { issues: [{ message: "not a" }] });
+  const types = { input: "", output: "" };
+  const topic = defineTopic({ name: "t", validator: { "~standard": { version: 1, vendor: "", validate, types } } });
+  const { open, seen } = await setUp({ topic });
+  await open('data: 1\n\ndata: null\n\ndata: "a"\n\n');
+  expect(seen).toEqual(["INVALID_VALUE", null, "a"]);
+});
+
+it("warns of a gap without onGap", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  await (await setUp({ onGap: undefined })).open('event: pulsewire-gap\ndata: {"code":"EXPIRED"}\n\n');
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("EXPIRED"));
+});
+
+it("fails with a handler's error", async () => {
+  const error = new TypeError("bug");
+  const { open, done, states, requests } = await setUp({ onMessage: () => Promise.reject(error) });
+  await open("data: a\n\n");
+  expect([await done, states.at(-1), requests[0]?.init.signal?.aborted]).toEqual([error, "failed", true]);
+});
+
+it.each(["connecting", "ready", "reconnecting"])("leaves nothing behind when closed while %s", async (state) => {
+  const { open, respond, closing, done, states, online } = await setUp();
+  if (state !== "connecting") await (state === "ready" ? open() : respond(502));
+  closing.abort();
+  await advance();
+  expect([await done, states.at(-1), online.size, vi.getTimerCount()]).toEqual([undefined, "closed", 0, 0]);
+});
+
+it("delivers nothing after the signal aborts", async () => {
+  const onMessage = vi.fn((): void => closing.abort());
+  const { open, closing } = await setUp({ onMessage });
+  await open("data: a\n\ndata: b\n\n");
+  expect(onMessage).toHaveBeenCalledOnce();
+});
+
+it.each<object>([
+  { topic: "news" },
+  { topic: defineTopic({ name: "t", schema: { info: { type: "AVRO" } } as never }) },
+  { onMessage: undefined },
+  { onError() {} },
+  { headers: { "Last-Event-ID": "1", Authorization: "secret" } },
+])("rejects the options %o", async (options) => {
+  const message = expect.not.stringContaining("secret");
+  expect(await (await setUp(options)).done).toMatchObject({ code: "INVALID_CONFIGURATION", message });
+});
+
+it.each(["/news", "ws://127.0.0.1"])("rejects the URL %s", async (url) => {
+  const done = followEvents(url, { onMessage: ({ value }) => expectTypeOf(value).toEqualTypeOf<string | null>() });
+  await expect(done).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
+});
