@@ -43,7 +43,7 @@ onEachBroker("followEvents", (behaviour) => {
     await sendAll(producer, ["a", "b"]);
     await expect.poll(() => proxy.refusals, WAIT).toBeGreaterThan(0);
     proxy.restart();
-    await expect.poll(() => seen.toSorted(), WAIT).toEqual(["a", "b"]);
+    await expect.poll(() => seen.map(String).toSorted(), WAIT).toEqual(["a", "b"]);
     isAllowed = false;
     proxy.restart();
     expect(await done).toMatchObject({ code: "AUTHORIZATION" });

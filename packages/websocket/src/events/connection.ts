@@ -14,6 +14,7 @@ import { type StreamEvent, StreamParser } from "./stream-parser.ts";
 
 type RequestOptions = Pick<FollowEventsOptions, "token" | "headers" | "credentials">;
 
+const TOKEN_TIMEOUT_MS = 30_000;
 /** Allows for a slow network, in addition to two heartbeats. */
 const LATENCY_MS = 5000;
 /** When a frozen tab wakes up, its timers can fire before it sees the data that has arrived. */
@@ -33,7 +34,7 @@ export class Connection {
     const { signal } = this.#closing;
     let isOpen = false;
     try {
-      const headers = await this.#wait("the token", connectTimeoutMs, () => headersOf(options));
+      const headers = await this.#wait("the token", TOKEN_TIMEOUT_MS, () => headersOf(options));
       const init = { headers, signal, credentials: options.credentials ?? "same-origin", cache: "no-store" } as const;
       const response = await this.#wait("a response", connectTimeoutMs, () => fetch(url, init));
       if (response.status === 204) return;

@@ -2,6 +2,7 @@ import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import type { Connection } from "./connection.ts";
 import type { Failure } from "./refusal.ts";
 
+const CONNECTIONS_PER_HOST = 6;
 const MAX_BACKOFF_MS = 10_000;
 /** How long a proxy may repeat a fatal status, such as 404 during a restart. */
 const PROXY_RESTART_MS = 300_000;
@@ -16,9 +17,14 @@ export class RetryPolicy {
   /** The sum of the delays after consecutive fatal statuses. A clock would also count the time in a frozen tab. */
   #refusedMs = 0;
 
-  /** Usually short, because `fetch` may reuse another dead connection. A longer one allows for a slow server. */
+  /**
+   * After a timeout, the browser's idle connections are probably dead too, and each attempt uses up one of them. So
+   * those attempts are short. A long one follows, in case the server is only slow.
+   */
   get connectTimeoutMs(): number {
-    return this.#timeouts > 0 && this.#timeouts % 3 === 0 ? 45_000 : 10_000;
+    const step = this.#timeouts % (CONNECTIONS_PER_HOST + 2);
+    if (step === 0) return 10_000;
+    return step <= CONNECTIONS_PER_HOST ? 3000 : 45_000;
   }
 
   onReady(): void {

@@ -66,10 +66,17 @@ it.each([START, "retry: 3000\nid: start\n\n"])("replaces a silent connection at 
 
 it("retries a hung token function and a hung request, and then waits longer for a slow server", async () => {
   const { open, requests, states } = await setUp({ token: vi.fn(async () => "a").mockImplementationOnce(never) });
-  await advance(70_000);
-  expect(requests).toHaveLength(3);
+  await advance(90_000);
+  expect(requests).toHaveLength(7);
   await open();
   expect(states.at(-1)).toBe("ready");
+});
+
+it("gets past a browser's six dead connections within a minute", async () => {
+  const { open, requests } = await setUp();
+  await open();
+  await advance(55_000);
+  expect(requests.length).toBeGreaterThan(6);
 });
 
 it("follows the route's heartbeat interval", async () => {
