@@ -78,7 +78,7 @@ export type {
   ProducerOptions,
 } from "./producer/producer-options.ts";
 // Reading
-export type { Reader, ReaderEvents } from "./reader/reader.ts";
+export type { Reader, ReaderEvents, ReaderGap } from "./reader/reader.ts";
 export type { ReaderOptions } from "./reader/reader-options.ts";
 export { type BuiltInSchemas, Schema } from "./schema/schema.ts";
 export type { SessionState, StateChange } from "./session/session.ts";

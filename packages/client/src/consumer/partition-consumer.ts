@@ -43,7 +43,7 @@ import { ReceivedMessage } from "./receiving/received-message.ts";
 import { ReceiverQueue } from "./receiving/receiver-queue.ts";
 import { FailoverRole } from "./subscription/failover-role.ts";
 import { FirstChunkSearch } from "./subscription/first-chunk-search.ts";
-import { ReadPosition } from "./subscription/read-position.ts";
+import { type PartitionCursor, ReadPosition } from "./subscription/read-position.ts";
 import { Seeker } from "./subscription/seek.ts";
 import { EARLIEST, type StartPosition } from "./subscription/start-position.ts";
 import { declaredSchema, toSubscribe } from "./subscription/subscribe-command.ts";
@@ -383,6 +383,11 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   getLastMessageIds(given?: CallOptions): Promise<readonly MessageId[]> {
     const call = this.callOptions("getLastMessageIds()", given);
     return ignoreRejection(this.getLastMessageId(call).then((id) => [id]));
+  }
+
+  /** Not part of the public API. */
+  getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
+    return publicCall(call?.signal, async () => [await this.#position.getCursor()]);
   }
 
   getBrokerConsumerStats(given?: CallOptions): Promise<readonly BrokerConsumerStats[]> {

@@ -2,6 +2,7 @@ import type { MessageId } from "@pulsewire/protocol";
 import { type Listener, printAs } from "@pulsewire/protocol/internal";
 import type { Consumer, ReceiveOptions, SeekFunction, SeekTarget } from "../consumer/consumer.ts";
 import { READER_FIELDS } from "../consumer/printed-fields.ts";
+import type { PartitionCursor } from "../consumer/subscription/read-position.ts";
 import { NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { CallOptions } from "../options/call-options.ts";
@@ -13,6 +14,7 @@ export interface ReadingConsumer<T> extends Consumer<T> {
   readonly ended: Promise<void>;
   callOptions<O extends object>(call: `${string}()`, given: O | undefined): Partial<O>;
   hasMessageAvailable(call?: CallOptions): Promise<boolean>;
+  getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]>;
   restartStatistics(): void;
   stopListener(timeoutMs?: number): Promise<void> | undefined;
 }
@@ -91,6 +93,11 @@ export class ConsumerReader<T> implements Reader<T> {
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
     return this.#consumer.getLastMessageIds(call);
+  }
+
+  /** Not part of the public API. */
+  getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
+    return this.#consumer.getCursors(call);
   }
 
   checkpoint(): Checkpoint {

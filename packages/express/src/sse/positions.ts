@@ -1,4 +1,5 @@
 import { type Checkpoint, type Message, MessageId } from "@pulsewire/client";
+import { isBeyond, wouldJump } from "@pulsewire/client/internal";
 import { isPersistent } from "../broker/topic-name.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PartitionKeys } from "./partition-keys.ts";
@@ -79,7 +80,7 @@ export class Positions {
   isBeyond({ topic = "", ledgerId, entryId }: MessageId): boolean {
     const position = this.#positions.get(this.#keys.of(topic));
     if (position?.kind !== "after") return false;
-    return position.ledger === ledgerId ? position.entry > entryId : position.ledger > ledgerId;
+    return isBeyond(idOf(position), { ledgerId, entryId });
   }
 
   /** Whether the reader must seek by timestamp. */
@@ -136,8 +137,7 @@ export class Positions {
   wouldJumpTo({ topic, messageId }: Pick<Message<unknown>, "topic" | "messageId">): boolean {
     const position = this.#positions.get(this.#keys.of(topic));
     if (position?.kind !== "after") return false;
-    const following = { ...position, entry: position.entry + 1n, batchIndex: -1 };
-    return isAfter(messageId.firstChunkMessageId ?? messageId, following);
+    return wouldJump(idOf(position), messageId);
   }
 
   /** Whether the stream is known to be at or past an event in every partition. */

@@ -11,6 +11,10 @@ export interface DeliveryLoopOptions {
   readonly hasQueued?: (() => boolean) | undefined;
   /** Emptied into the next message. */
   readonly skippedIds?: string[] | undefined;
+  /** Whether the client asked for `isNull`. */
+  readonly reportsNull: boolean;
+  /** Called when delivery continues after waiting for the window or the socket. */
+  readonly onResumed?: (() => void) | undefined;
   /** Called with each message before it is sent. */
   readonly onMessage?: ((message: Message<Uint8Array>, id: string) => void) | undefined;
   /** Called when receiving fails permanently. */
@@ -44,6 +48,7 @@ export class DeliveryLoop {
   run(): void {
     if (this.#isRunning || !this.#options.window.isOpen) return;
     this.#isRunning = true;
+    this.#options.onResumed?.();
     // `#isRunning` stays true after an error, so a failed loop never restarts.
     this.#deliver().catch((error: unknown) => this.#onError(error));
   }
@@ -64,7 +69,7 @@ export class DeliveryLoop {
   }
 
   readonly #send = (message: Message<Uint8Array>): Promise<void> | undefined => {
-    const { peer, window, onMessage, skippedIds } = this.#options;
+    const { peer, window, onMessage, onResumed, skippedIds, reportsNull } = this.#options;
     const { messageId, topic } = message;
     const id = messageId.toBase64();
     onMessage?.(message, id);
@@ -72,7 +77,9 @@ export class DeliveryLoop {
     if (messageId.batchIndex + 1 < messageId.batchSize) this.#openBatches.add(topic);
     else this.#openBatches.delete(topic);
     this.#delivered += 1;
-    return peer.deliver(encodeDelivery(message, id, skippedIds?.length ? skippedIds.splice(0) : undefined));
+    const skipped = skippedIds?.length ? skippedIds.splice(0) : undefined;
+    const isNull = (reportsNull && message.isNull) || undefined;
+    return peer.deliver(encodeDelivery(message, id, { skipped, isNull }))?.then(onResumed);
   };
 
   #onError(error: unknown): void {

@@ -1,11 +1,19 @@
 import type { EncryptedDataKey, EncryptionContext, Message } from "@pulsewire/client";
 import { withoutIdentity } from "@pulsewire/client/internal";
-import { type EncryptionContextJson, formatDelivery, formatTimestamp } from "@pulsewire/protocol/websocket";
+import {
+  type DeliveryJson,
+  type EncryptionContextJson,
+  formatDelivery,
+  formatTimestamp,
+} from "@pulsewire/protocol/websocket";
 import type { Fragments } from "../peer/peer.ts";
 
 /** A multiple of 3, so that base64 pads only the last fragment. */
 const FRAGMENT_BYTES = 3 * 64 * 1024;
 const PAYLOAD_START = '"payload":"';
+
+/** The fields that Apache Pulsar does not send. */
+type Extras = Pick<DeliveryJson, "skipped" | "isNull">;
 
 /** The messages of a batch share their publish time, which is costly to format. */
 let published = { time: Number.NaN, text: "" };
@@ -14,13 +22,13 @@ let published = { time: Number.NaN, text: "" };
 export function encodeDelivery(
   message: Message<Uint8Array>,
   messageId: string,
-  skipped?: string[],
+  extras: Extras = {},
 ): string | Fragments {
   const { data } = message;
-  if (data.length <= FRAGMENT_BYTES) return toText(message, messageId, data.toString("base64"), skipped);
+  if (data.length <= FRAGMENT_BYTES) return toText(message, messageId, data.toString("base64"), extras);
   // A small part of a batch would keep the rest alive.
   return toFragments(
-    toText(message, messageId, "", skipped),
+    toText(message, messageId, "", extras),
     2 * data.length < data.buffer.byteLength ? Buffer.from(data) : data,
   );
 }
@@ -35,7 +43,7 @@ function toFragments(text: string, data: Buffer): Fragments {
   return { heldBytes: data.length + 2 * text.length, count, at };
 }
 
-function toText(message: Message<Uint8Array>, messageId: string, payload: string, skipped?: string[]): string {
+function toText(message: Message<Uint8Array>, messageId: string, payload: string, { skipped, isNull }: Extras): string {
   const { properties, publishTime, redeliveryCount, eventTime, key, encryptionContext } = message;
   if (publishTime !== published.time) published = { time: publishTime, text: formatTimestamp(publishTime) };
   return formatDelivery({
@@ -43,6 +51,7 @@ function toText(message: Message<Uint8Array>, messageId: string, payload: string
     skipped,
     messageId,
     payload,
+    isNull,
     properties: withoutIdentity(properties),
     publishTime: published.text,
     redeliveryCount,

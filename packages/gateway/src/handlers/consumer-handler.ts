@@ -40,6 +40,8 @@ export interface ConsumerHandlerOptions {
   readonly receiverQueueSize: number;
   readonly ackTimeoutMs: number;
   readonly isMultiTopic: boolean;
+  /** Whether the client asked for `isNull`. */
+  readonly reportsNull: boolean;
   readonly account: MemoryAccount;
   /** Aborted to close without waiting for the broker. */
   readonly forceClose: AbortSignal;
@@ -82,6 +84,7 @@ export class ConsumerHandler implements SessionHandler {
     this.#loop = new DeliveryLoop({
       peer,
       window: this.#window,
+      reportsNull: this.#options.reportsNull,
       hasQueued: () => this.#consumer.queuedMessages > 0,
       receive: () => this.#consumer.receive(),
       onMessage: ({ messageId }, text) => {

@@ -23,6 +23,7 @@ export async function openConsumer(
   return new ConsumerHandler({
     ...toDelivery(parameters),
     consumer,
+    reportsNull: query.get("reportNull") === "true",
     account: memory.account,
     forceClose,
     isMultiTopic: false,
@@ -49,6 +50,7 @@ export async function openMultiTopicConsumer(
   return new ConsumerHandler({
     ...toDelivery(parameters),
     consumer,
+    reportsNull: query.get("reportNull") === "true",
     account: memory.account,
     forceClose,
     isMultiTopic: true,

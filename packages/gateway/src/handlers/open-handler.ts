@@ -11,8 +11,6 @@ export interface OpenHandlerOptions {
   readonly client: GatewayClient;
   readonly query: URLSearchParams;
   readonly memory: SessionMemory;
-  /** Whether the gateway ends sessions at a maximum age. */
-  readonly hasMaxAge: boolean;
   /** Encrypts and decrypts on behalf of WebSocket clients. */
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
   /** Aborted when the WebSocket client disconnects, to cancel opening. */

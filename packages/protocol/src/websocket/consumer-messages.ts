@@ -24,6 +24,8 @@ export interface DeliveryJson {
   readonly messageId: string;
   /** Base64. */
   readonly payload: string;
+  /** True for a null value, whose payload is empty. Only the Pulsewire gateway sends it, with `reportNull=true`. */
+  readonly isNull?: boolean | undefined;
   readonly properties: Readonly<Record<string, string>>;
   /** ISO date-time with offset. */
   readonly publishTime: string;
@@ -160,6 +162,7 @@ function deliveryOf(json: JsonObject): DeliveryJson {
     properties: textMap(json["properties"] ?? {}) ?? {},
     publishTime,
     redeliveryCount: typeof redeliveryCount === "number" ? redeliveryCount : 0,
+    ...(json["isNull"] === true ? { isNull: true } : {}),
     ...(typeof eventTime === "string" ? { eventTime } : {}),
     ...(context === undefined ? {} : { encryptionContext: encryptionContextOf(context) }),
     ...(typeof key === "string" ? { key } : {}),

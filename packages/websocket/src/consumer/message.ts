@@ -16,11 +16,14 @@ export interface Message<T> {
   /** Full topic name. Undefined for multi-topic consumers, because the WebSocket API does not report it. */
   readonly topic: string | undefined;
   /**
-   * The payload, decoded by the schema on first access.
+   * The payload, decoded by the schema on first access. Null for a tombstone ({@link isNull}), so include `null` in `T`
+   * if the topic has any.
    *
    * @throws SchemaSerializationError if decoding fails. The message can still be acknowledged.
    */
   readonly value: T;
+  /** Whether the value is null, as opposed to empty. Always set: it is optional so that test doubles still compile. */
+  readonly isNull?: boolean;
   /** The raw payload. */
   readonly data: Uint8Array;
   /** The message key, if any. */
@@ -40,6 +43,7 @@ export interface Message<T> {
 /** A decrypted message, either standalone or from a batch. */
 export interface DecryptedMessage {
   readonly payload: Uint8Array;
+  readonly isNull?: boolean | undefined;
   readonly key?: string | undefined;
   readonly properties?: Readonly<Record<string, string>> | undefined;
   /** Epoch milliseconds. */
@@ -115,6 +119,10 @@ export class ReceivedMessage<T> implements Message<T> {
     return this.#value.of;
   }
 
+  get isNull(): boolean {
+    return (this.#decrypted?.isNull ?? this.arrival.delivery.isNull) === true;
+  }
+
   get data(): Uint8Array {
     this.#data ??= this.#decrypted?.payload ?? fromBase64(this.arrival.delivery.payload);
     if (this.#data === undefined) throw new InvalidMessageError("invalid base64 payload", { topic: this.topic });
@@ -152,7 +160,7 @@ export class ReceivedMessage<T> implements Message<T> {
 
   #decode(): T {
     try {
-      return this.#schema.decode(this.data);
+      return this.isNull ? (null as T) : this.#schema.decode(this.data);
     } catch (cause) {
       throw new SchemaSerializationError(`failed to decode the payload: ${reasonOf(cause)}`, {
         topic: this.topic,

@@ -175,7 +175,7 @@ export class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   }
 
   path(): string {
-    return this.#options.path;
+    return `${this.#options.path}&reportNull=true`;
   }
 
   heartbeat(): string {

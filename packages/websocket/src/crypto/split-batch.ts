@@ -39,23 +39,25 @@ type SingleMetadata = Omit<DecryptedMessage, "payload"> & { readonly payloadSize
 
 /** Reads the fields that the WebSocket API exposes and skips the rest. */
 function readSingleMetadata(cursor: Cursor): SingleMetadata {
-  const properties: Record<string, string> = {};
+  const properties: [string, string][] = [];
   let key: string | undefined;
   let eventTime: number | undefined;
+  let isNull: boolean | undefined;
   let payloadSize = 0;
   while (cursor.pos < cursor.end) {
     const tag = readVarint(cursor);
     if (tag === 0x0a) {
       const [name = "", value = ""] = readTexts(readBytes(cursor));
-      properties[name] = value;
+      properties.push([name, value]);
     } else if (tag === 0x12) key = decoder.decode(readSlice(cursor));
     else if (tag === 0x18) payloadSize = readVarint(cursor);
     else if (tag === 0x28) eventTime = readVarint(cursor) || undefined;
+    else if (tag === 0x48) isNull = readVarint(cursor) !== 0;
     else if (tag % 8 === 0) readVarint(cursor);
     else if (tag % 8 === 2) readBytes(cursor);
     else throw malformed();
   }
-  return { properties, key, eventTime, payloadSize };
+  return { properties: Object.fromEntries(properties), isNull, key, eventTime, payloadSize };
 }
 
 /** Reads a protobuf KeyValue. */

@@ -3,16 +3,31 @@ import type { Message } from "../consumer/message.ts";
 import type { ReceiveOptions } from "../consumer/message-queue.ts";
 import type { SessionState, StateChange } from "../session/session.ts";
 
+/** Payload of the `gap` event. Event streams use the same codes. */
+export interface ReaderGap {
+  /**
+   * - `EXPIRED`: the broker has deleted the reader's position, and perhaps messages after it.
+   * - `UNKNOWN_POSITION`: the reader could not resume, or cannot tell whether it did.
+   * - `UNREADABLE`: the gateway skipped entries that it cannot read.
+   * - `FELL_BEHIND`: the reader was too slow for a non-persistent topic.
+   */
+  readonly code: "EXPIRED" | "UNKNOWN_POSITION" | "UNREADABLE" | "FELL_BEHIND";
+  /** A sentence for logs. */
+  readonly detail: string;
+}
+
 /** Events emitted by a reader. */
 export interface ReaderEvents {
   readonly stateChange: StateChange;
+  /** Messages may be missing. Emitted before the next message is returned. The reader continues. */
+  readonly gap: ReaderGap;
   /** The base64 ids of entries that the Pulsewire gateway could not read. Emitted when the next message arrives. */
   readonly skipped: readonly string[];
 }
 
 /**
  * Reads a topic from a chosen position, without a durable subscription. On reconnect it resumes after the last message
- * it returned.
+ * it returned, or emits `gap`.
  *
  * `for await (const message of reader)` waits for new messages until the reader closes. Leaving the loop does not close
  * it.

@@ -1,4 +1,11 @@
-import { type Listener, type Logger, readCallOptions, TypedEmitter } from "@pulsewire/protocol/internal";
+import {
+  type Listener,
+  type Logger,
+  type ReaderReport,
+  type ReaderReportJson,
+  readCallOptions,
+  TypedEmitter,
+} from "@pulsewire/protocol/internal";
 import { formatConsumerCommand, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import { EndOfTopicRequests } from "../consumer/end-of-topic-requests.ts";
 import { Arrival, type Message, ReceivedMessage } from "../consumer/message.ts";
@@ -7,6 +14,7 @@ import { NotSupportedError, type PulsarErrorContext } from "../errors.ts";
 import { SIGNAL, WAIT } from "../options/call-options.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
+import { PendingReports } from "./pending-reports.ts";
 import { ReadPosition } from "./read-position.ts";
 import type { Reader, ReaderEvents } from "./reader.ts";
 import { formatReaderPath, type ResolvedReaderOptions } from "./reader-options.ts";
@@ -33,9 +41,12 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
   readonly #emitter: TypedEmitter<ReaderEvents>;
   readonly #queue: MessageQueue<ReceivedMessage<T>>;
   readonly #position: ReadPosition;
+  readonly #reports: PendingReports;
   readonly #endOfTopic: EndOfTopicRequests;
   /** Identifies the current session. Only its messages occupy the service's window. */
   #epoch = 0;
+  /** Whether this session's service finds gaps and never repeats a message. */
+  #hasReports = false;
 
   constructor(options: ResolvedReaderOptions<T>, environment: SessionEnvironment) {
     this.#options = options;
@@ -45,6 +56,7 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
     this.#logger = environment.options.logger;
     this.#emitter = new TypedEmitter(this.#logger);
     this.#position = new ReadPosition(options.startMessageId);
+    this.#reports = new PendingReports(this.#position, environment.clock, (gap) => this.#emitter.emit("gap", gap));
     this.#queue = new MessageQueue(environment.clock, (message) => this.#onTaken(message));
     this.#endOfTopic = new EndOfTopicRequests((text) => this.session.send(text), environment.clock);
     this.session = new Session(this, environment);
@@ -86,15 +98,15 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
   }
 
   path(): string {
-    const { topic } = this.#options;
+    const { topic, startMessageId } = this.#options;
     // A non-persistent topic has no position to resume from.
     const after = this.#isPersistent ? this.#position.next(topic.isPartition) : "latest";
     if (after !== undefined) {
-      const path = formatReaderPath(this.#options, after);
-      // Apache Pulsar ignores both parameters.
+      const fallback = startMessageId === "earliest" ? startMessageId : "latest";
+      // Apache Pulsar ignores the added parameters. `reportStart` is for gateways without `reportGaps`.
+      const path = `${formatReaderPath(this.#options, after)}&reportNull=true&reportGaps=${fallback}`;
       if (after === "latest") return `${path}&reportStart=true`;
-      const { lastIds } = this.#position;
-      return after === "earliest" && lastIds !== "" ? `${path}&startAfter=${encodeURIComponent(lastIds)}` : path;
+      return after === "earliest" ? path + this.#position.query : path;
     }
     throw new NotSupportedError(
       'cannot resume a partitioned topic from "latest": use one reader per partition',
@@ -108,11 +120,21 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
 
   onReady(): void {
     this.#endOfTopic.onReady();
+    if (this.#epoch > 0 && (!this.#isPersistent || this.#position.isUnknown)) this.#report({ gap: "UNKNOWN_POSITION" });
   }
 
   onText(text: string): void {
-    if (text.startsWith('{"skipped"'))
+    if (text.startsWith('{"report"')) {
+      const { report } = JSON.parse(text) as ReaderReportJson;
+      this.#hasReports = true;
+      if (report.needsPositions) this.session.send(JSON.stringify({ startAfter: this.#position.lastIds }));
+      else this.#report(report);
+      return;
+    }
+    if (text.startsWith('{"skipped"')) {
+      if (!this.#hasReports) this.#report({ gap: "UNREADABLE" });
       this.#emitter.emit("skipped", (JSON.parse(text) as { skipped: string[] }).skipped);
+    }
     if (text.startsWith('{"startAfter"')) {
       this.#position.pin((JSON.parse(text) as { startAfter: string[] }).startAfter);
       return;
@@ -124,12 +146,15 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
     }
     const message = new ReceivedMessage(new Arrival(received.message, this.#epoch), this.topic, this.#options.schema);
     this.session.resetBackoff();
-    if (this.#isPersistent && this.#position.hasPassed(message.messageId)) this.#releaseSlot(message);
+    const isChecked = this.#hasReports || !this.#isPersistent;
+    if (!isChecked && this.#position.resumesInLaterLedger(message.messageId)) this.#report({ gap: "UNKNOWN_POSITION" });
+    if (this.#isPersistent && this.#position.hasPassed(message.messageId) && !isChecked) this.#releaseSlot(message);
     else this.#queue.push(message);
   }
 
   onDisconnected(): void {
     this.#epoch += 1;
+    this.#hasReports = false;
     if (!this.#isPersistent) return;
     // Queued messages are redelivered. If nothing has been read yet, the first one anchors the resume position and
     // stays queued across sessions until it is read.
@@ -137,6 +162,8 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
     const stays = first !== undefined && (this.#position.isAtStart || this.#position.hasPassed(first.messageId));
     this.#queue.clear(stays ? 1 : 0);
     if (stays) this.#position.reached(first.messageId);
+    this.#reports.clear();
+    this.#position.onDisconnected();
   }
 
   onStateChange(change: StateChange): void {
@@ -149,7 +176,12 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
 
   #onTaken(message: ReceivedMessage<T>): void {
     if (this.#isPersistent) this.#position.reached(message.messageId);
+    this.#reports.onTaken();
     this.#releaseSlot(message);
+  }
+
+  #report(report: ReaderReport): void {
+    this.#reports.add(report, this.#queue.length);
   }
 
   get #isPersistent(): boolean {

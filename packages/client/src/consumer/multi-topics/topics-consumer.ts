@@ -36,6 +36,7 @@ import { READER_FIELDS } from "../printed-fields.ts";
 import { ignoreRejection, isAnyTrue, publicCall, settleAll } from "../promises.ts";
 import type { Incoming } from "../receiving/incoming.ts";
 import { takerOf } from "../receiving/message-taker.ts";
+import type { PartitionCursor } from "../subscription/read-position.ts";
 import { chooseSeekTarget } from "../subscription/seek.ts";
 import { isList, toList } from "../to-list.ts";
 import { ConsumerSet } from "./consumer-set.ts";
@@ -327,6 +328,13 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     const call = this.callOptions("getLastMessageIds()", given);
     return publicCall(call.signal, () =>
       Promise.all(this.#set.all.map((partition) => partition.getLastMessageId(call))),
+    );
+  }
+
+  /** Not part of the public API. */
+  getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
+    return publicCall(call?.signal, async () =>
+      (await Promise.all(this.#set.all.map((partition) => partition.getCursors()))).flat(),
     );
   }
 

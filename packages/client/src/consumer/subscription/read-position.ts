@@ -9,6 +9,16 @@ import type { SubscribeState } from "./subscribe-command.ts";
 const FIRST_ENTRY_CHECK_MS = 2;
 const LAST_ENTRY_CHECK_MS = 512;
 
+/** The state of a subscription to one partition. */
+export interface PartitionCursor {
+  readonly topic: string;
+  /** The last stored message. Its entry id is -1 if there is none. */
+  readonly last: MessageId;
+  /** The entry before the first unacknowledged one. Its entry id is -1 at the start of a ledger. */
+  readonly markDelete: MessageId;
+  readonly queuedMessages: number;
+}
+
 /**
  * Tracks the application's position in a topic, for `hasMessageAvailable` and for resuming a non-durable subscription
  * after a reconnect. The broker stores the position of a durable one.
@@ -62,6 +72,20 @@ export class ReadPosition<T> {
     const { isPersistent, source, errorContext } = this.#partition;
     if (!isPersistent) throw new NotSupportedError("a non-persistent topic has no last message id", errorContext);
     return toLastMessageId(await this.#partition.fetchLastMessageId(), source.partitionIndex, source.topic);
+  }
+
+  async getCursor(): Promise<PartitionCursor> {
+    const { topic, partitionIndex } = this.#partition.source;
+    const response = await this.#partition.fetchLastMessageId();
+    // Not reported before protocol version 17.
+    const fallback = this.#start.kind === "latest" ? response.lastMessageId : { ledgerId: -1, entryId: -1 };
+    const { ledgerId, entryId } = response.consumerMarkDeletePosition ?? fallback;
+    return {
+      topic,
+      last: toLastMessageId(response, partitionIndex, topic),
+      markDelete: new MessageId(ledgerId, entryId, partitionIndex),
+      queuedMessages: this.#receiverQueue.queue.length,
+    };
   }
 
   /**

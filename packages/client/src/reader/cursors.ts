@@ -1,0 +1,13 @@
+import type { PartitionCursor } from "../consumer/subscription/read-position.ts";
+import type { CallOptions } from "../options/call-options.ts";
+import type { Reader } from "./reader.ts";
+
+/** A reader that can ask the broker about each of its partitions. Not a public API. */
+export interface CursorReader<T> extends Reader<T> {
+  getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]>;
+}
+
+/** False for a test double, and for a reader from an older copy of the package. */
+export function hasCursors<T>(reader: Reader<T>): reader is CursorReader<T> {
+  return "getCursors" in reader;
+}

@@ -1,0 +1,20 @@
+// Decides whether a reader that resumes after an id may have missed messages, for event streams and the gateway.
+
+import type { MessageId } from "@pulsewire/protocol";
+
+type Entry = Pick<MessageId, "ledgerId" | "entryId">;
+
+/** Whether a position is in a later entry than the end of its partition, as an id from another cluster can be. */
+export function isBeyond(position: Entry, end: Entry): boolean {
+  return position.ledgerId === end.ledgerId ? position.entryId > end.entryId : position.ledgerId > end.ledgerId;
+}
+
+/**
+ * Whether there is room for messages between a position and a later entry. An id does not show where its ledger ends, so
+ * this is true of every later ledger. If no earlier entry is stored, that is a gap.
+ */
+export function wouldJump(position: MessageId, next: Entry & Partial<Pick<MessageId, "firstChunkMessageId">>): boolean {
+  const { ledgerId, entryId, batchIndex, batchSize } = position;
+  const isWithinBatch = batchIndex >= 0 && batchIndex + 1 < batchSize;
+  return isBeyond(next.firstChunkMessageId ?? next, { ledgerId, entryId: isWithinBatch ? entryId : entryId + 1n });
+}

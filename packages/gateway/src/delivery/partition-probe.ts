@@ -1,0 +1,29 @@
+import { NotSupportedError } from "@pulsewire/client";
+import { hasCursors, type PartitionCursor } from "@pulsewire/client/internal";
+import type { GatewayClient } from "../clients/gateway-client.ts";
+import type { SessionMemory } from "../peer/session-memory.ts";
+
+/** Returns the cursor of a new reader: before a partition's first stored entry, or at the last entry written. */
+export type PartitionProbe = (
+  partition: string,
+  at: "earliest" | "latest",
+  signal: AbortSignal,
+) => Promise<PartitionCursor>;
+
+/** A broker has no last message id once it has deleted everything, but still puts a new cursor at that entry. */
+export function partitionProbe(client: GatewayClient, { limits }: SessionMemory): PartitionProbe {
+  return async (topic, startMessageId, signal) => {
+    const reader = await client.createReader(
+      // Skipping encrypted entries would move the cursor.
+      { ...limits, topic, startMessageId, receiverQueueSize: 1, cryptoFailureAction: "CONSUME" },
+      { signal },
+    );
+    try {
+      const [cursor] = hasCursors(reader) ? await reader.getCursors({ signal }) : [];
+      if (cursor === undefined) throw new NotSupportedError("the reader has no cursor", { topic });
+      return cursor;
+    } finally {
+      await reader.close({ signal }).catch(() => {});
+    }
+  };
+}

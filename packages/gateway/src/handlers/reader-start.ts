@@ -1,0 +1,27 @@
+import { MessageId, type ReaderStartId } from "@pulsewire/client";
+import { RefusedError } from "../upgrade/refusal.ts";
+
+/** Parses the `messageId` parameter. @throws RefusedError */
+export function parseStart(messageId = ""): ReaderStartId {
+  if (messageId === "" || messageId === "latest") return "latest";
+  if (messageId === "earliest") return "earliest";
+  return toId(messageId, "messageId must be earliest, latest or a base64 message id");
+}
+
+/** Parses a comma-separated list into the id of each partition. @throws RefusedError */
+export function parseStartAfter(list: string): Map<number, MessageId> {
+  const ids = new Map<number, MessageId>();
+  for (const text of list.split(",")) {
+    const id = toId(text, "startAfter must be a comma-separated list of base64 message ids");
+    ids.set(id.partitionIndex, id);
+  }
+  return ids;
+}
+
+function toId(text: string, problem: string): MessageId {
+  try {
+    return MessageId.fromBase64(text.replaceAll(" ", "+"));
+  } catch {
+    throw new RefusedError({ status: 400, reason: `Invalid query params: ${problem}` });
+  }
+}
