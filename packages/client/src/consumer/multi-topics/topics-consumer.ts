@@ -115,7 +115,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
       onChange: (error) => this.#onChange(error),
       onLastFailed: (error) => this.#fail(error),
       emit: (name, event) => {
-        if (this.#isOpen) this.emitter.emit(name, event);
+        // One partition may skip an entry while another still connects.
+        if (this.#isOpen || name === "unreadableMessage" || name === "chunksDiscarded") this.emitter.emit(name, event);
       },
     });
   }
