@@ -26,7 +26,8 @@ export class ReaderPositions {
   readonly #options: ReaderPositionsOptions;
   readonly #report: (report: ReaderReport) => void;
   readonly #ids: Map<number, MessageId> = new Map();
-  #starts: Map<number, MessageId> = new Map();
+  /** Omits partitions that start at their first entry, whose cursor may already have passed unreadable ones. */
+  readonly #starts: Map<number, MessageId> = new Map();
   readonly #unchecked: Set<number> = new Set();
   /** Invalidates the checks that began before a disconnect. */
   #epoch = 0;
@@ -47,7 +48,8 @@ export class ReaderPositions {
     await inGroups(cursors, async (cursor) => {
       const { partitionIndex: index } = cursor.last;
       const id = MessageId.isMessageId(start) ? start : listed?.get(index);
-      if (id === undefined || id.equals(MessageId.earliest) || id.equals(MessageId.latest)) {
+      if (id !== undefined || start === "latest") this.#starts.set(index, id ?? cursor.markDelete);
+      if (id === undefined) {
         this.#ids.set(index, start === "latest" ? cursor.markDelete : await this.#beforeFirst(cursor, signal));
         return;
       }
@@ -57,7 +59,6 @@ export class ReaderPositions {
       );
       this.#unchecked.add(index);
     });
-    this.#starts = new Map(this.#ids);
     // The topic has been recreated with fewer partitions.
     const isUnknown = [...(listed?.keys() ?? [])].some((index) => !this.#ids.has(index));
     this.#report({ start: toTexts(this.#ids.values()), ...(isUnknown && { gap: "UNKNOWN_POSITION" }) });

@@ -5,7 +5,9 @@ import { RefusedError } from "../upgrade/refusal.ts";
 export function parseStart(messageId = ""): ReaderStartId {
   if (messageId === "" || messageId === "latest") return "latest";
   if (messageId === "earliest") return "earliest";
-  return toId(messageId, "messageId must be earliest, latest or a base64 message id");
+  const id = toId(messageId, "messageId must be earliest, latest or a base64 message id");
+  if (id.equals(MessageId.latest)) return "latest";
+  return id.equals(MessageId.earliest) ? "earliest" : id;
 }
 
 /** Parses a comma-separated list into the id of each partition. @throws RefusedError */

@@ -123,3 +123,54 @@ it("resumes when reading a single partition", async () => {
   await reader.readNext();
   expect((await service.reconnect()).parameters).toMatchObject({ messageId: idOf(1, 3).toBase64() });
 });
+
+function gapsOf(reader: Reader<string>): string[] {
+  const seen: string[] = [];
+  reader.on("gap", ({ code }) => void seen.push(code));
+  return seen;
+}
+
+it("emits a gap if it is cut before it learns where latest was", async () => {
+  const { service, reader } = await start("latest");
+  const seen = gapsOf(reader);
+  await service.reconnect();
+  await service.clock.advance(1);
+  expect(seen).toEqual(["UNKNOWN_POSITION"]);
+});
+
+it("resumes from the start that an older gateway reports", async () => {
+  const { service, session, reader } = await start("latest");
+  const seen = gapsOf(reader);
+  await session.deliver({ startAfter: [idOf(4).toBase64()] });
+  const next = await service.reconnect();
+  expect(next.parameters).toMatchObject({ messageId: idOf(4).toBase64() });
+  await next.deliver(delivery(idOf(5)));
+  expect([await readAll(reader), seen]).toEqual([["1:5:-1"], []]);
+});
+
+it("emits a gap if a service without reports resumes in a later ledger", async () => {
+  const { service, session, reader } = await start();
+  const seen = gapsOf(reader);
+  await session.deliver(delivery(idOf(1)));
+  await reader.readNext();
+  await (await service.reconnect()).deliver(delivery(MessageId.of({ ledgerId: 2, entryId: 0 })));
+  await reader.readNext();
+  expect(seen).toEqual(["UNKNOWN_POSITION"]);
+});
+
+it("emits a gap between the messages around it", async () => {
+  const { session, reader } = await start();
+  const seen = gapsOf(reader);
+  for (const frame of [delivery(idOf(1)), { report: { gap: "EXPIRED" } }, delivery(idOf(5))])
+    await session.deliver(frame);
+  for await (const { value } of reader) if (seen.push(value) > 1) break;
+  expect(seen).toEqual(["1:1:-1", "EXPIRED", "1:5:-1"]);
+});
+
+it("does not move past messages that it has not returned", async () => {
+  const { service, session } = await start();
+  await session.deliver({ report: { start: [idOf(0).toBase64()] } });
+  await session.deliver(delivery(idOf(1)));
+  await session.deliver({ report: { gap: "EXPIRED", moved: [idOf(5).toBase64()] } });
+  expect((await service.reconnect()).parameters).toMatchObject({ messageId: idOf(0).toBase64() });
+});
