@@ -192,12 +192,10 @@ export class WebSocketGateway implements AsyncDisposable {
     try {
       memory.account.addFixed(SESSION_BYTES);
       const forceClose = anySignal(this.#forceClose.signal, expired.signal, memory.evicted);
-      const hasMaxAge = this.#options.maxSessionAgeMs > 0;
       const options = {
         client,
         query,
         memory,
-        hasMaxAge,
         cryptoKeyReader,
         signal,
         forceClose,

@@ -16,8 +16,8 @@ export interface Message<T> {
   /** Full topic name. Undefined for multi-topic consumers, because the WebSocket API does not report it. */
   readonly topic: string | undefined;
   /**
-   * The payload, decoded by the schema on first access. Null for a tombstone ({@link isNull}), so include `null` in `T`
-   * if the topic has any.
+   * The payload, decoded by the schema on first access. For a tombstone, it is empty for bytes and strings, and null
+   * for JSON. Check {@link isNull} if the topic has any.
    *
    * @throws SchemaSerializationError if decoding fails. The message can still be acknowledged.
    */
@@ -160,8 +160,9 @@ export class ReceivedMessage<T> implements Message<T> {
 
   #decode(): T {
     try {
-      return this.isNull ? (null as T) : this.#schema.decode(this.data);
+      return this.#schema.decode(this.data);
     } catch (cause) {
+      if (this.isNull) return null as T;
       throw new SchemaSerializationError(`failed to decode the payload: ${reasonOf(cause)}`, {
         topic: this.topic,
         cause,

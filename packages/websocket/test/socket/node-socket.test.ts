@@ -120,7 +120,8 @@ it("counts an unfinished message as a sign of life", async () => {
   const server = createHttpServer();
   new WebSocketServer({ server }).on("connection", (socket) => socket.send("{", { fin: false }));
   const events = { onOpen: vi.fn(), onText: vi.fn(), onPong: vi.fn(), onEnd: vi.fn() };
-  closing.push(nodeSockets.open({ url: await listen(server), headers: {}, tls: {} }, events).terminate);
+  const socket = nodeSockets.open({ url: await listen(server), headers: {}, tls: {} }, events);
+  closing.push(() => socket.terminate());
   await vi.waitUntil(() => events.onPong.mock.calls.length > 0, { timeout: 30_000, interval: 5 });
   expect(events.onText).not.toHaveBeenCalled();
 });
