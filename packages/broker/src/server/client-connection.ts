@@ -15,6 +15,8 @@ export interface ClientConnection {
   readonly isOpen: boolean;
   /** False while the write buffer is at or above the high-water mark. Send only responses until it drains. */
   readonly isWritable: boolean;
+  /** True while the write buffer holds more than senders that wait for {@link isWritable} can put there. */
+  readonly isCongested: boolean;
   /** Calls back once, when the connection is writable again or closed. */
   onceWritable(listener: () => void): void;
   /** Sends a command. Commands sent in the same tick share one write. No-op on a closed connection. */

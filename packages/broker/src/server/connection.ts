@@ -145,6 +145,10 @@ export class Connection implements ClientConnection {
     return this.#queue.isWritable;
   }
 
+  get isCongested(): boolean {
+    return this.#queue.queuedBytes > this.#outputLimitBytes;
+  }
+
   /** Starts reading. Call once. */
   start(listener: ConnectionListener, onCommand: CommandHandler): void {
     this.#listener = listener;
@@ -303,7 +307,7 @@ export class Connection implements ClientConnection {
   #push<T extends CommandType>(type: T, body: CommandBodies[T]): void {
     if (!this.#isOpen) return;
     this.#queue.push(type === "PONG" ? PONG : type === "PING" ? PING : encodeCommand(type, body));
-    if (this.#queue.queuedBytes > this.#outputLimitBytes) this.hold(ReadHold.OUTPUT);
+    if (this.isCongested) this.hold(ReadHold.OUTPUT);
   }
 
   readonly #onWritten = (): void => {

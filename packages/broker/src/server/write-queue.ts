@@ -130,6 +130,8 @@ export class WriteQueue {
     const waiting = this.#waiting;
     if (waiting.length === 0) return;
     this.#waiting = [];
+    // The first sender may fill the queue, and all then wait again in the same order. Rotating gives each its turn.
+    waiting.push(...waiting.splice(0, 1));
     for (const listener of waiting) queueMicrotask(listener);
   }
 }

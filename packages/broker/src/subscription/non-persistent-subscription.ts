@@ -20,6 +20,17 @@ import { checkSameMode, checkSubscribeRequest, type SharingMode, sharingModeOf }
 // Limits retries when the exclusive slot is still taken after closing a dead consumer.
 const MAX_LIVENESS_CHECKS = 5;
 
+/** Chooses all consumers before it sends, so that an entry's first copies cannot congest a connection for the rest. */
+export function dispatchEntry(entry: Entry, subscriptions: Iterable<NonPersistentSubscription>, nowMs: number): void {
+  const consumers = Array.from(subscriptions, (subscription) => subscription.route(entry));
+  for (const consumer of consumers) consumer?.send(entry, Math.max(1, entry.messageCount), undefined, 0, nowMs);
+}
+
+/** Ignores the high-water mark, because a burst or another topic's backlog reaches that on a healthy connection. */
+function keepsUp(consumer: Consumer): boolean {
+  return consumer.permits > 0 && !consumer.connection.isCongested;
+}
+
 /** Sends each message to a consumer with permits, or drops it. Has no cursor, backlog or acknowledgements. */
 export class NonPersistentSubscription implements ConsumerOwner {
   readonly name: string;
@@ -97,13 +108,13 @@ export class NonPersistentSubscription implements ConsumerOwner {
     return consumer;
   }
 
-  /** Sends an entry to an eligible consumer with permits, or counts it as dropped. */
-  onPublished(entry: Entry): void {
-    if (this.#consumers.length === 0) return;
+  /** Returns the consumer that gets the entry, or counts the entry as dropped. */
+  route(entry: Entry): Consumer | undefined {
+    if (this.#consumers.length === 0) return undefined;
     const messages = Math.max(1, entry.messageCount);
     const consumer = this.#targetOf(entry);
     if (consumer === undefined) this.#dropped.add(messages, this.#core.clock.now());
-    else consumer.send(entry, messages, undefined, 0, this.#core.clock.now());
+    return consumer;
   }
 
   onReadable(): void {}
@@ -242,7 +253,7 @@ export class NonPersistentSubscription implements ConsumerOwner {
     if (this.#mode?.type === "Shared") return this.#nextShared();
     const target =
       this.#mode?.type === "Key_Shared" ? this.#selector?.select(this.#selector.hashOf(entry.metadata)) : this.#active;
-    return target?.canReceive === true ? target : undefined;
+    return target !== undefined && keepsUp(target) ? target : undefined;
   }
 
   #nextShared(): Consumer | undefined {
@@ -252,7 +263,7 @@ export class NonPersistentSubscription implements ConsumerOwner {
     for (let i = 0; i < consumers.length; i++) {
       const at = (this.#next + i) % consumers.length;
       const consumer = consumers[at] as Consumer;
-      if (!consumer.canReceive || (best !== undefined && consumer.priorityLevel >= best.priorityLevel)) continue;
+      if (!keepsUp(consumer) || (best !== undefined && consumer.priorityLevel >= best.priorityLevel)) continue;
       best = consumer;
       bestAt = at;
     }

@@ -7,7 +7,7 @@ import { ServerFailure } from "../server-failure.ts";
 import { Entry } from "../storage/entry.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscription/delivery-totals.ts";
-import { NonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
+import { dispatchEntry, NonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
 import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
 import { topicFenced, topicInUse } from "./broker-exceptions.ts";
 import { MessageRate } from "./message-rate.ts";
@@ -194,7 +194,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
         messageId: { ledgerId: 0, entryId: 0 },
         highestSequenceId: highestSequenceId ?? -1,
       });
-      for (const subscription of this.subscriptions.values()) subscription.onPublished(entry);
+      dispatchEntry(entry, this.subscriptions.values(), this.core.clock.now());
     } catch (error) {
       if (error instanceof ServerFailure) {
         const { serverError, message } = error;

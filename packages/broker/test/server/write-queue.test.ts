@@ -43,6 +43,21 @@ describe("a write queue", () => {
     expect(sink.corked).toBe(0);
   });
 
+  it("gives each waiting sender a turn, although any of them fills the queue", async () => {
+    const sink = new FakeSink();
+    const queue = new WriteQueue(sink, 1, () => {});
+    const send = (name: string): void => {
+      if (queue.isWritable) queue.push(Buffer.from(name));
+      queue.onceWritable(() => send(name));
+    };
+    for (const name of "abc") send(name);
+    while (sink.chunks.length < 6) {
+      sink.take();
+      await new Promise(setImmediate);
+    }
+    expect(sink.chunks.join("")).toBe("abcabc");
+  });
+
   it("preserves order and content across ticks and frame sizes", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 1_000_000, () => {});

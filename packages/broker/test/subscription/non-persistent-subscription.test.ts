@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { EARLIEST, type Position } from "../../src/position/position.ts";
 import { Entry } from "../../src/storage/entry.ts";
-import { NonPersistentSubscription } from "../../src/subscription/non-persistent-subscription.ts";
+import { dispatchEntry, NonPersistentSubscription } from "../../src/subscription/non-persistent-subscription.ts";
 import { FakeConnection } from "../fixtures/fake-connection.ts";
 import { subscribeRequest } from "../fixtures/requests.ts";
 import { TopicFixture } from "./subscription-fixture.ts";
@@ -27,10 +27,10 @@ describe("a non-persistent subscription", () => {
     const { topic, subscription } = open();
     const client = new FakeConnection();
     const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
-    subscription.onPublished(entryOf("lost"));
+    dispatchEntry(entryOf("lost"), [subscription], 0);
     consumer.flow(1);
-    subscription.onPublished(entryOf("a", 10));
-    subscription.onPublished(entryOf("lost"));
+    dispatchEntry(entryOf("a", 10), [subscription], 0);
+    dispatchEntry(entryOf("lost"), [subscription], 0);
     expect(keysOf(client)).toEqual(["a"]);
     expect(client.messages[0]?.message).toMatchObject({ messageId: { ...POSITION, partition: -1 } });
     expect(consumer.consumerStats(1).availablePermits).toBe(-9);
@@ -39,12 +39,23 @@ describe("a non-persistent subscription", () => {
     expect(subscription).toMatchObject({ backlog: 0, markDeletePosition: EARLIEST, isDurable: false });
   });
 
+  it("sends above the high-water mark, and drops once the connection is congested", async () => {
+    const { subscription } = open();
+    const client = new FakeConnection();
+    (await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }))).flow(2);
+    client.isWritable = false;
+    dispatchEntry(entryOf("a"), [subscription], 0);
+    client.isCongested = true;
+    dispatchEntry(entryOf("lost"), [subscription], 0);
+    expect(keysOf(client)).toEqual(["a"]);
+  });
+
   it("dispatches round-robin to Shared consumers", async () => {
     const { subscription } = open();
     const clients = [new FakeConnection(), new FakeConnection()];
     for (const client of clients)
       (await subscription.addConsumer(subscribeRequest(client, { type: "Shared" }))).flow(2);
-    for (const key of ["a", "b", "c", "d", "e"]) subscription.onPublished(entryOf(key));
+    for (const key of ["a", "b", "c", "d", "e"]) dispatchEntry(entryOf(key), [subscription], 0);
     expect(clients.map(keysOf)).toEqual([
       ["a", "c"],
       ["b", "d"],
@@ -56,7 +67,7 @@ describe("a non-persistent subscription", () => {
     const clients = [new FakeConnection(), new FakeConnection()];
     for (const client of clients)
       (await subscription.addConsumer(subscribeRequest(client, { type: "Key_Shared" }))).flow(1000);
-    for (let i = 0; i < 100; i++) subscription.onPublished(entryOf(`k${i % 10}`));
+    for (let i = 0; i < 100; i++) dispatchEntry(entryOf(`k${i % 10}`), [subscription], 0);
     const [one, two] = clients.map((client) => new Set(keysOf(client)));
     expect([...(one ?? [])].some((key) => two?.has(key))).toBe(false);
     expect((one?.size ?? 0) + (two?.size ?? 0)).toBe(10);
@@ -73,9 +84,9 @@ describe("a non-persistent subscription", () => {
     );
     a.flow(10);
     b.flow(10);
-    subscription.onPublished(entryOf("1"));
+    dispatchEntry(entryOf("1"), [subscription], 0);
     a.close();
-    subscription.onPublished(entryOf("2"));
+    dispatchEntry(entryOf("2"), [subscription], 0);
     expect([keysOf(first), keysOf(second)]).toEqual([["1"], ["2"]]);
     expect(second.commands.map(({ body }) => (body as { isActive: boolean }).isActive)).toEqual([false, true]);
   });

@@ -41,6 +41,18 @@ onEachBroker("a non-persistent topic", (behaviour) => {
     expect(texts(await receive(consumer, 500))).toEqual(numbered(500));
   });
 
+  behaviour("delivers a large message to every subscription on one connection", async ({ connect, newTopic }) => {
+    const client = connect();
+    const topic = nonPersistent(newTopic());
+    const types = ["Exclusive", "Failover", "Shared", "Key_Shared"] as const;
+    const consumers = await Promise.all(
+      numbered(16).map((subscription, i) => client.subscribe({ topic, subscription, subscriptionType: types[i % 4] })),
+    );
+    const producer = await client.createProducer({ topic });
+    await producer.send({ value: Buffer.alloc(700_000) });
+    for (const consumer of consumers) expect((await receive(consumer, 1))[0]?.data.length).toBe(700_000);
+  });
+
   behaviour("keeps delivering to a reader after a reconnect", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const topic = nonPersistent(newTopic());
