@@ -1,5 +1,7 @@
 import { maxDecodedBytes } from "@pulsewire/protocol";
 import { MemoryBufferIsFullError } from "../errors.ts";
+import { HeapGuard } from "./heap-guard.ts";
+import { YOUNG_HEAP_BYTES } from "./v8-heap.ts";
 
 /** As a key in the options of a producer, consumer or reader, names the {@link MemoryAccount} that counts what it holds. */
 export const MEMORY_ACCOUNT: unique symbol = Symbol.for("pulsewire.memoryAccount");
@@ -22,8 +24,6 @@ const BUSY_PART = 1 / 128;
 /** An account is busy if this many shares pass through it in a period. */
 const BUSY_SHARES = 4;
 const BUSY_PERIOD_MS = 1000;
-/** V8's heap limit includes up to this much for short-lived objects. */
-const YOUNG_HEAP_BYTES = 192 * 1024 * 1024;
 
 /** The memory that a server holds for one caller. */
 export interface MemoryAccount {
@@ -48,6 +48,8 @@ export interface MemoryAccount {
    * @throws MemoryBufferIsFullError if the heap has no room for them
    */
   addFixed(bytes: number): void;
+  /** Call once those objects exist. Until then, they count on top of the measured heap. */
+  markOpen?(): void;
   /** Call when the caller waits for the server's own work. That time does not count as a stall. */
   waitsFor?(work: Promise<unknown>): void;
   /** Releases everything. Idempotent. */
@@ -57,6 +59,7 @@ export interface MemoryAccount {
 interface Holder {
   bytes: number;
   fixedBytes: number;
+  isOpening: boolean;
   /** The bytes added in the current period. */
   recentBytes: number;
   progressAtMs: number;
@@ -78,6 +81,11 @@ let freeFixedBytes: number | undefined;
 function maxFixedBytes(): number {
   const heapBytes = process.getBuiltinModule("v8").getHeapStatistics().heap_size_limit;
   return Math.max(maxDecodedBytes(), heapBytes - YOUNG_HEAP_BYTES - maxDecodedBytes());
+}
+
+function markOpen(holder: Holder): void {
+  if (holder.isOpening) HeapGuard.shared.addOpening(-holder.fixedBytes);
+  holder.isOpening = false;
 }
 
 /** Takes a delay that the server caused off the holder's time without progress. */
@@ -124,7 +132,7 @@ export class MemoryBudget {
    * @param maxShareBytes caps {@link MemoryAccount.shareBytes}
    */
   open(onEvicted: () => void, maxShareBytes: number = Number.POSITIVE_INFINITY): MemoryAccount {
-    const holder = { bytes: 0, fixedBytes: 0, recentBytes: 0, progressAtMs: 0, jobs: 0, onEvicted };
+    const holder = { bytes: 0, fixedBytes: 0, isOpening: true, recentBytes: 0, progressAtMs: 0, jobs: 0, onEvicted };
     const share = (): number => Math.min(maxShareBytes, this.#shareOf(holder));
     this.#holders.add(holder);
     return {
@@ -134,6 +142,7 @@ export class MemoryBudget {
       add: (bytes, isProgress = bytes <= 0) => this.#add(holder, bytes, isProgress),
       reserve: (bytes, isOneOfMany = false) => this.#reserve(holder, bytes, isOneOfMany),
       addFixed: (bytes) => this.#addFixed(holder, bytes),
+      markOpen: () => markOpen(holder),
       waitsFor: (work) => void waitFor(holder, work),
       close: () => this.#close(holder),
     };
@@ -162,6 +171,10 @@ export class MemoryBudget {
     if (!this.#holders.has(holder)) return;
     freeFixedBytes ??= maxFixedBytes();
     if (bytes > freeFixedBytes) throw new MemoryBufferIsFullError("too many sessions and partitions for the heap size");
+    const guard = HeapGuard.shared;
+    if (bytes <= 0) guard.release(-bytes);
+    else if (!guard.take(bytes)) throw new MemoryBufferIsFullError("the heap has no room for another session");
+    if (holder.isOpening) guard.addOpening(bytes);
     freeFixedBytes -= bytes;
     holder.fixedBytes += bytes;
   }

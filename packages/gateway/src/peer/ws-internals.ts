@@ -1,3 +1,5 @@
+import type { Logger } from "@pulsewire/client";
+import { warnOnce } from "@pulsewire/protocol/internal";
 import type { WebSocket } from "ws";
 
 /** `ws` parses nothing more until the callback is called, which must not be synchronous. */
@@ -7,6 +9,17 @@ type Decompress = (data: Buffer, isLast: boolean, callback: (error: null, data: 
 interface Internals {
   readonly _extensions?: { readonly "permessage-deflate"?: { decompress: Decompress } };
   readonly _receiver?: { readonly _numFragments?: number };
+}
+
+/** Warns once if a later version of `ws`, or a runtime's replacement for it, lacks the private fields. */
+export function checkInternals(webSocket: WebSocket, logger: Logger): void {
+  const { _extensions, _receiver } = webSocket as Internals;
+  // Compression is the only extension that the gateway negotiates.
+  const lacksDecompress = webSocket.extensions && typeof _extensions?.["permessage-deflate"]?.decompress !== "function";
+  if (!lacksDecompress && typeof _receiver?._numFragments === "number") return;
+  const message =
+    'this version of "ws" lacks private members that the gateway uses, so compressed or fragmented messages can exceed its memory limits: update Pulsewire, or install ws 8.23.2';
+  warnOnce(logger, "PULSEWIRE_UNSUPPORTED_WS", message);
 }
 
 /**

@@ -1,0 +1,71 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { HeapGuard } from "../../src/util/heap-guard.ts";
+import { oldGenerationBytes } from "../../src/util/v8-heap.ts";
+
+function guardOf(live: number, garbage = 0) {
+  const heap = {
+    live,
+    garbage,
+    limitBytes: 1000,
+    usedBytes: (): number => heap.live + heap.garbage,
+    collect: vi.fn((): boolean => {
+      heap.garbage = 0;
+      vi.advanceTimersByTime(10);
+      return true;
+    }),
+  };
+  return { heap, guard: new HeapGuard(heap) };
+}
+
+describe("the heap guard", () => {
+  beforeEach(() => void vi.useFakeTimers({ toFake: ["performance"] }));
+  afterEach(() => void vi.useRealTimers());
+
+  it("collects only if the heap looks full, and never refuses because of garbage", () => {
+    const { heap, guard } = guardOf(100);
+    for (heap.garbage of [600, 850, 850]) expect(guard.take(20)).toBe(true);
+    expect(heap.collect).toHaveBeenCalledTimes(2);
+  });
+
+  it("counts sessions that are still opening", () => {
+    const { guard } = guardOf(700);
+    guard.addOpening(90);
+    expect(guard.take(20)).toBe(false);
+    guard.addOpening(-90);
+    expect(guard.take(20)).toBe(true);
+  });
+
+  it("accepts 1% on a full heap, and replacements for sessions that close", () => {
+    const { guard } = guardOf(900);
+    expect([5, 5, 5].map((bytes) => guard.take(bytes))).toEqual([true, true, false]);
+    guard.release(5);
+    expect([5, 5].map((bytes) => guard.take(bytes))).toEqual([true, false]);
+  });
+
+  it("pauses after a collection that found no room, then notices freed memory", () => {
+    const { heap, guard } = guardOf(900);
+    expect(guard.take(20)).toBe(false);
+    Object.assign(heap, { live: 0, garbage: 900 });
+    vi.advanceTimersByTime(199);
+    expect(guard.take(20)).toBe(false);
+    vi.advanceTimersByTime(1);
+    expect(guard.take(20)).toBe(true);
+  });
+
+  it("accepts if the runtime cannot collect on request", () => {
+    const { heap, guard } = guardOf(0, 900);
+    heap.collect.mockReturnValue(false);
+    expect(guard.take(20)).toBe(true);
+  });
+});
+
+it.each([
+  [304, "--max-old-space-size=256", undefined, 256],
+  [448, "--max-old-space-size=100 --max_old_space_size=256", undefined, 256],
+  [4288, "", undefined, 4096],
+  [4864, "--max-semi-space-size=256", undefined, 4096],
+  [280, "", undefined, 252],
+  [448, "", 256, 256],
+])("finds the old generation of a %i MiB heap with flags '%s'", (totalMib, flags, workerMib, expected) => {
+  expect(oldGenerationBytes(totalMib * 2 ** 20, flags, workerMib) / 2 ** 20).toBe(expected);
+});
