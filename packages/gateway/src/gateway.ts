@@ -21,6 +21,7 @@ import { type ResolvedGatewayOptions, resolveGatewayOptions } from "./options/re
 import { closeWebSocket } from "./peer/close-web-socket.ts";
 import { openSessionMemory, type SessionMemory } from "./peer/session-memory.ts";
 import { WebSocketSession } from "./peer/web-socket-session.ts";
+import { checkInternals } from "./peer/ws-internals.ts";
 import { StatisticsRequests } from "./statistics/statistics-requests.ts";
 import { TopicSessions } from "./statistics/topic-sessions.ts";
 import { requireAuthorized, runCallback } from "./upgrade/callbacks.ts";
@@ -227,6 +228,8 @@ export class WebSocketGateway implements AsyncDisposable {
           this.#sessionsById.get(live.id)?.terminate();
           this.#sessionsById.set(live.id, session);
         }
+        memory.account.markOpen?.();
+        checkInternals(webSocket, this.#logger);
         this.#topics.add(handler, `/${remoteAddress}:${remotePort}`);
         const onExpired = (): void => session?.end(1008, "the credentials are no longer valid");
         expired.addEventListener("abort", onExpired);

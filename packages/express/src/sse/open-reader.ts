@@ -87,6 +87,7 @@ export async function openReader(start: StreamStart, options: OpenReaderOptions)
       signal: anySignal(options.signal, evicted.signal),
     });
     reader = opened.reader;
+    account.markOpen?.();
     evicted.signal.throwIfAborted();
     return { ...opened, close };
   } catch (error) {

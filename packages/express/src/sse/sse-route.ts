@@ -15,6 +15,7 @@ import { EndedStreams } from "./ended-streams.ts";
 import { ENDING, EventStream } from "./event-stream.ts";
 import { Followers } from "./followers.ts";
 import { openReader, type StreamStart } from "./open-reader.ts";
+import { holdStream } from "./partition-limit.ts";
 import { respondRetryLater, shouldRetryLater } from "./retry-later.ts";
 import { SharedFeeds } from "./shared-feeds.ts";
 import { isStart, type ResolvedSseOptions } from "./sse-options.ts";
@@ -81,7 +82,7 @@ class SseRoute {
     whenClosed(response, onClose);
     const unregister = this.#parts.lifecycle.add({ end: () => Promise.resolve(onClose()) });
     try {
-      await this.#stream(request, response, ending);
+      await holdStream(() => this.#stream(request, response, ending), this.#parts.logger);
     } catch (error) {
       if (error !== ENDING) throw error;
       if (!response.headersSent) this.#parts.lifecycle.requireStreaming();
