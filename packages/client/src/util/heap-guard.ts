@@ -4,12 +4,21 @@ import { type Heap, v8Heap } from "./v8-heap.ts";
 const FULL_PART = 0.8;
 /** Sessions may grow by this part of the limit between measurements, so a steady server pays for none. */
 const STEP_PART = 0.01;
-/** After a collection that found no room, the next waits this many times as long as it took. */
+/** Buffers may fill the heap up to this part, so a server refuses new callers before it evicts any. */
+const BUFFERS_FULL_PART = 0.85;
+/** Buffers may always take this part, because open sessions need some to make progress. */
+const MIN_BUFFERS_PART = 0.02;
+/** A collection that would otherwise repeat at once is followed by a pause of this many times its length. */
 const PAUSE_FACTOR = 20;
 
 let processGuard: HeapGuard | undefined;
 
-/** Decides whether the heap has room for more sessions and streams, beside everything else that the process holds. */
+function endOfPause(collectionStartMs: number): number {
+  const nowMs = performance.now();
+  return nowMs + PAUSE_FACTOR * (nowMs - collectionStartMs);
+}
+
+/** Decides whether the heap has room for more sessions and buffers, beside everything else that the process holds. */
 export class HeapGuard {
   readonly #heap: Heap;
   readonly #stepBytes: number;
@@ -17,6 +26,9 @@ export class HeapGuard {
   #allowedBytes: number;
   #openingBytes = 0;
   #nextCollectionMs = 0;
+  #bufferedBytes = 0;
+  #unmeasuredBytes = 0;
+  #bufferLimit = { bytes: 0, untilMs: 0 };
 
   constructor(heap: Heap) {
     this.#heap = heap;
@@ -46,6 +58,28 @@ export class HeapGuard {
     this.#openingBytes += bytes;
   }
 
+  /** Counts buffered bytes, or releases them if negative. Returns how many the caller must free. */
+  addBuffered(bytes: number): number {
+    this.#bufferedBytes += bytes;
+    const minBytes = this.#heap.limitBytes * MIN_BUFFERS_PART;
+    if (bytes <= 0 || this.#bufferedBytes <= minBytes) return 0;
+    this.#unmeasuredBytes += bytes;
+    if (this.#unmeasuredBytes < this.#stepBytes) return 0;
+    this.#unmeasuredBytes = 0;
+    return Math.max(0, this.#bufferedBytes - Math.max(minBytes, this.#maxBufferedBytes()));
+  }
+
+  #maxBufferedBytes(): number {
+    const freeBytes = (): number => this.#heap.limitBytes * BUFFERS_FULL_PART - this.#heap.usedBytes();
+    if (freeBytes() >= 0) return Number.POSITIVE_INFINITY;
+    const startMs = performance.now();
+    if (startMs >= this.#bufferLimit.untilMs) {
+      const bytes = this.#heap.collect() ? this.#bufferedBytes + freeBytes() : Number.POSITIVE_INFINITY;
+      this.#bufferLimit = { bytes, untilMs: endOfPause(startMs) };
+    }
+    return this.#bufferLimit.bytes;
+  }
+
   #hasRoom(bytes: number): boolean {
     const maxUsedBytes = this.#heap.limitBytes * FULL_PART - this.#stepBytes - this.#openingBytes - bytes;
     if (this.#heap.usedBytes() <= maxUsedBytes) return true;
@@ -53,8 +87,7 @@ export class HeapGuard {
     if (startMs < this.#nextCollectionMs) return false;
     // Only a collection tells garbage from data, and a server that refuses its callers may never need one by itself.
     if (!this.#heap.collect() || this.#heap.usedBytes() <= maxUsedBytes) return true;
-    const endMs = performance.now();
-    this.#nextCollectionMs = endMs + PAUSE_FACTOR * (endMs - startMs);
+    this.#nextCollectionMs = endOfPause(startMs);
     return false;
   }
 }

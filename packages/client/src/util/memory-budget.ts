@@ -186,7 +186,8 @@ export class MemoryBudget {
     if (bytes > 0) this.#trackBusy(holder, bytes, nowMs);
     holder.bytes += bytes;
     this.#usedBytes += bytes;
-    while (this.#usedBytes > this.#limitBytes && this.#evict(Number.POSITIVE_INFINITY));
+    const limitBytes = Math.min(this.#limitBytes, Math.max(0, this.#usedBytes - HeapGuard.shared.addBuffered(bytes)));
+    while (this.#usedBytes > limitBytes && this.#evict(Number.POSITIVE_INFINITY, undefined, limitBytes));
     if (bytes < 0) this.#admitSoon();
   }
 
@@ -246,8 +247,9 @@ export class MemoryBudget {
   }
 
   /** Returns false if every account above its share has made progress since then. */
-  #evict(sinceMs: number, isSpared?: (holder: Holder) => boolean): boolean {
-    const share = Math.max(this.#shareBytes, this.#smallAccountBytes());
+  #evict(sinceMs: number, isSpared?: (holder: Holder) => boolean, limitBytes = this.#limitBytes): boolean {
+    const sharedBytes = limitBytes * SHARED_PART;
+    const share = Math.max(sharedBytes / Math.max(1, this.#holders.size), this.#smallAccountBytes(sharedBytes));
     let oldest: Holder | undefined;
     for (const holder of this.#holders) {
       if (holder.bytes <= share || isSpared?.(holder)) continue;
@@ -263,7 +265,7 @@ export class MemoryBudget {
    * Returns the size below which all accounts together fit into the shared part. Among thousands of callers, a few
    * prefetched messages exceed a share, and evicting their slow but harmless caller would free almost nothing.
    */
-  #smallAccountBytes(): number {
+  #smallAccountBytes(sharedBytes: number): number {
     const totalByBits = new Float64Array(64);
     for (const { bytes } of this.#holders) {
       const bits = Math.ceil(Math.log2(Math.max(1, bytes)));
@@ -272,7 +274,7 @@ export class MemoryBudget {
     let total = 0;
     for (const [bits, bytes] of totalByBits.entries()) {
       total += bytes;
-      if (total > this.#limitBytes * SHARED_PART) return 2 ** (bits - 1);
+      if (total > sharedBytes) return 2 ** (bits - 1);
     }
     return Number.POSITIVE_INFINITY;
   }
@@ -282,6 +284,7 @@ export class MemoryBudget {
     if (!this.#holders.delete(holder)) return;
     this.#busy.delete(holder);
     this.#usedBytes -= holder.bytes;
+    HeapGuard.shared.addBuffered(-holder.bytes);
     for (const waiting of this.#waiting) if (waiting.holder === holder) this.#waiting.delete(waiting);
     this.#admitSoon();
   }

@@ -15,7 +15,7 @@ export function v8Heap(): Heap {
   const v8 = process.getBuiltinModule("v8");
   const flags = [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
   const workerMib = process.getBuiltinModule("worker_threads").resourceLimits?.maxOldGenerationSizeMb;
-  let gc: (() => void) | undefined;
+  let gc: (() => unknown) | undefined;
   return {
     limitBytes: oldGenerationBytes(v8.getHeapStatistics().heap_size_limit, flags, workerMib),
     usedBytes: () => v8.getHeapStatistics().used_heap_size,

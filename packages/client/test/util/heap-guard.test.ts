@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { HeapGuard } from "../../src/util/heap-guard.ts";
+import { MemoryBudget } from "../../src/util/memory-budget.ts";
 import { oldGenerationBytes } from "../../src/util/v8-heap.ts";
 
 function guardOf(live: number, garbage = 0) {
@@ -50,6 +51,22 @@ describe("the heap guard", () => {
     expect(guard.take(20)).toBe(false);
     vi.advanceTimersByTime(1);
     expect(guard.take(20)).toBe(true);
+  });
+
+  it("limits buffers to what fits into 85% of the heap, but always allows 2%", () => {
+    expect(guardOf(840, 100).guard.addBuffered(200)).toBe(0);
+    expect(guardOf(870).guard.addBuffered(200)).toBe(20);
+    expect(guardOf(950).guard.addBuffered(60)).toBe(40);
+  });
+
+  it("makes a budget evict below its own limit", async () => {
+    const shared = vi.spyOn(HeapGuard, "shared", "get").mockReturnValue(guardOf(870).guard);
+    const budget = new MemoryBudget(10_000);
+    const evicted: number[] = [];
+    for (const bytes of [5, 200, 10]) budget.open(() => evicted.push(bytes)).add(bytes);
+    shared.mockRestore();
+    await Promise.resolve();
+    expect(evicted).toEqual([200]);
   });
 
   it("accepts if the runtime cannot collect on request", () => {

@@ -16,7 +16,7 @@ app.get("/shared", pulsar.sse.shared({ topic: "wide" }));
 const server = app.listen(0, "127.0.0.1", () => process.send(server.address().port));
 pulsar.websocket().attach(server);
 process.on("message", (length) => {
-  globalThis.cache = Array.from({ length }, () => new Array(128 * 1024).fill(0.5));
+  globalThis.cache = Array.from({ length }, () => Array(128 * 1024).fill(0.5));
   process.send(length);
 });
 process.on("disconnect", () => process.exit());

@@ -35,7 +35,8 @@ async function serve(path: string) {
     });
   return {
     /** Resolves with the distinct results. */
-    open: async (length: number) => [...new Set(await Promise.all(Array.from({ length }, open)))].sort(),
+    open: async (length: number) =>
+      [...new Set(await Promise.all(Array.from({ length }, open)))].sort((a, b) => String(a).localeCompare(String(b))),
     setCache: async (mib: number) => {
       child.send(mib);
       await once(child, "message");
@@ -56,6 +57,12 @@ describe("a server with a 256 MB heap", { timeout: 120_000 }, () => {
     expect(await open(400)).toEqual([503, "open"]);
     await setCache(0);
     await expect.poll(() => open(10), { timeout: 60_000, interval: 500 }).toEqual(["open"]);
+  });
+
+  it("survives refusing many readers with little heap left", async () => {
+    const { open, setCache } = await serve(READER);
+    await setCache(215);
+    for (let i = 0; i < 6; i++) expect((await open(500)).filter((result) => result !== "open")).toEqual([503]);
   });
 
   it.each([READER, "/stream"])("counts neither garbage nor an open session twice on %s", async (path) => {

@@ -293,12 +293,20 @@ export class TopicAttachments<T> {
     const { set, context } = this.#options;
     this.#requireNew(additions);
     const created: PartitionConsumer<T>[] = [];
+    let failure: unknown;
     const added = await mapInSlices(
       additions.flatMap((addition) => addition.partitions.map((partition) => ({ addition, partition }))),
       ({ addition, partition }) => {
-        const consumer = this.#create(addition, partition, isLater, factory);
-        created.push(consumer);
-        return { topic: addition.topic, partition, consumer };
+        // An error for each partition would exhaust the heap of a server that is refusing many sessions.
+        if (failure !== undefined) throw failure;
+        try {
+          const consumer = this.#create(addition, partition, isLater, factory);
+          created.push(consumer);
+          return { topic: addition.topic, partition, consumer };
+        } catch (error) {
+          failure = error;
+          throw error;
+        }
       },
     ).catch(async (error: unknown) => {
       // A server may have room for only some of them.
