@@ -2,7 +2,7 @@ import { on, once } from "node:events";
 import { AuthenticationError } from "@pulsewire/client";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { WebSocket } from "ws";
-import { allClosed, ended, nextJson, PATHS, serveGateway } from "./served-gateway.ts";
+import { allClosed, ended, PATHS, serveGateway } from "./served-gateway.ts";
 
 const LIVE = `${PATHS.consumer}?pulsewireSession=a`;
 
@@ -13,7 +13,10 @@ function fakeIntervals(): void {
 
 function isServed(webSocket: WebSocket): Promise<boolean> {
   webSocket.send('{"type":"isEndOfTopic"}');
-  return Promise.race([nextJson(webSocket).then(() => true), once(webSocket, "close").then(() => false)]);
+  return new Promise((resolve) => {
+    webSocket.on("message", (data: Buffer) => data.includes("endOfTopic") && resolve(true));
+    webSocket.on("close", () => resolve(false));
+  });
 }
 
 it.each([
@@ -52,18 +55,33 @@ it("closes the previous session with an id before it opens the next", async () =
   await allClosed(served);
 });
 
-it("sends a long message in parts", async () => {
+it("sends a page a heartbeat that it can see", async () => {
+  fakeIntervals();
+  const webSocket = await (await serveGateway()).connect(LIVE);
+  vi.advanceTimersByTime(15_000);
+  expect(String(await once(webSocket, "message").then(([data]) => data))).toBe("+");
+});
+
+it.each([
+  [0, ""],
+  [0, "a"],
+  [500_000, ""],
+])("sends a long message in parts: %i bytes, %j", async (size, shift) => {
   const { fake, connect } = await serveGateway();
   const webSocket = await connect(LIVE, { perMessageDeflate: false });
-  const payload = Buffer.alloc(500_000, "++++", "base64");
-  fake.queue.push(payload);
+  const payload = Buffer.alloc(size, "++++", "base64");
+  const key = shift + "😀".repeat(70_000);
+  fake.queue.push(payload, { key });
   const parts: string[] = [];
   for await (const [data] of on(webSocket, "message")) {
     parts.push(String(data));
     if (!String(data).startsWith("+")) break;
   }
   expect(parts.map((part) => part[0]).join("")).toMatch(/^\+{2,}=$/);
-  expect(JSON.parse(parts.map((part) => part.slice(1)).join("")).payload).toBe(payload.toString("base64"));
+  expect(JSON.parse(parts.map((part) => part.slice(1)).join(""))).toMatchObject({
+    key,
+    payload: payload.toString("base64"),
+  });
 });
 
 it("gives the reason of any 4xx status only to a client that expects it", async () => {

@@ -6,6 +6,8 @@ export interface PingWatchOptions {
   readonly webSocket: WebSocket;
   readonly socket: Socket;
   readonly incoming: Pick<ReceiveQueue, "resumes">;
+  /** Called before a ping if the client has been active since the last one. */
+  readonly onAlive?: (() => void) | undefined;
   readonly onDead: () => void;
 }
 
@@ -16,7 +18,7 @@ export interface PingWatchOptions {
  * @returns a function that stops the pings
  */
 export function watchPings(options: PingWatchOptions, intervalMs: number, maxUnanswered: number): () => void {
-  const { webSocket, socket, incoming, onDead } = options;
+  const { webSocket, socket, incoming, onAlive, onDead } = options;
   let lastProgress = 0;
   let unanswered = 0;
   const timer = setInterval(() => {
@@ -24,6 +26,7 @@ export function watchPings(options: PingWatchOptions, intervalMs: number, maxUna
     const progress = socket.bytesRead + incoming.resumes;
     if (progress !== lastProgress || webSocket.isPaused) unanswered = 0;
     lastProgress = progress;
+    if (unanswered === 0) onAlive?.();
     if (unanswered >= maxUnanswered) onDead();
     else if (webSocket.readyState === webSocket.OPEN) webSocket.ping("PING");
     unanswered += 1;

@@ -1,9 +1,9 @@
 import type { Socket } from "node:net";
 import { type MemoryAccount, waitForSendTurn } from "@pulsewire/client/internal";
 import { CorkedSocket } from "@pulsewire/protocol/internal";
-import { LAST_PART_PREFIX, PART_PREFIX } from "@pulsewire/protocol/websocket";
 import type { WebSocket } from "ws";
 import { shouldCompress } from "./compression-limits.ts";
+import { PART_LENGTH, toParts } from "./message-parts.ts";
 import type { Fragments, Peer } from "./peer.ts";
 
 /** The frame header, write requests and callback of one message. */
@@ -17,7 +17,7 @@ export class SendQueue {
   readonly #socket: CorkedSocket;
   readonly #account: MemoryAccount;
   readonly #reading: Pick<Peer, "pause" | "resume">;
-  /** Whether the client wants each fragment as a WebSocket message of its own. */
+  /** Whether the client wants a long message in parts instead of fragments. */
   readonly #sendsParts: boolean;
   #replyBytes = 0;
   #deliveryBytes = 0;
@@ -51,7 +51,9 @@ export class SendQueue {
 
   /** See {@link Peer.deliver}. */
   deliver(message: string | Fragments): Promise<void> | undefined {
-    return typeof message === "string" ? this.#deliver(message, true) : this.#deliverFragments(message);
+    if (typeof message !== "string") return this.#deliverFragments(message);
+    if (!this.#sendsParts || message.length <= PART_LENGTH) return this.#deliver(message, true);
+    return this.#deliverFragments({ heldBytes: message.length, count: 1, at: () => message });
   }
 
   /** Stops waiting for the socket, which releases a message that is partly sent. Call once closing has begun. */
@@ -84,8 +86,9 @@ export class SendQueue {
     this.#account.add(heldBytes);
     for (let index = 0; index < count && this.#isOpen; index++) {
       const isLast = index === count - 1;
-      if (this.#sendsParts) await this.#deliver((isLast ? LAST_PART_PREFIX : PART_PREFIX) + at(index), true);
-      else await this.#deliver(at(index), isLast);
+      for (const text of this.#sendsParts ? toParts(at(index), isLast) : [at(index)]) {
+        if (this.#isOpen) await this.#deliver(text, isLast || this.#sendsParts);
+      }
     }
     this.#account.add(-heldBytes);
     this.#heldReplies = undefined;

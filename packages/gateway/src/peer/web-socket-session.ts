@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { Logger } from "@pulsewire/client";
 import { warnOnce } from "@pulsewire/protocol/internal";
-import { PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/websocket";
+import { PART_PREFIX, PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/websocket";
 import type { WebSocket } from "ws";
 import type { SessionHandler } from "../handlers/session-handler.ts";
 import type { LiveSession } from "../upgrade/live-session.ts";
@@ -69,7 +69,11 @@ export class WebSocketSession implements Peer {
     webSocket.on("error", () => {});
     const pings = { webSocket, socket, incoming: this.#incoming, onDead: (): void => this.terminate() };
     if (settings.pingIntervalMs > 0) timerStops.push(watchPings(pings, settings.pingIntervalMs, 1));
-    if (live) timerStops.push(watchPings(pings, live.keepAliveMs / PINGS_PER_KEEP_ALIVE, PINGS_PER_KEEP_ALIVE));
+    if (live !== undefined) {
+      // A page cannot see pings, and its own heartbeat can wait behind an upload. So it also gets an empty part.
+      const onAlive = (): void => this.send(PART_PREFIX);
+      timerStops.push(watchPings({ ...pings, onAlive }, live.keepAliveMs / PINGS_PER_KEEP_ALIVE, PINGS_PER_KEEP_ALIVE));
+    }
     if (settings.maxSessionAgeMs > 0) timerStops.push(limitAge(this, handler, settings.maxSessionAgeMs));
     handler.open(this);
     if (memory.evicted.aborted) this.#evict(settings.logger);

@@ -2,6 +2,7 @@ import { onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { PulsarError } from "../errors.ts";
 import { onOnline } from "../session/online.ts";
+import { createSessionId } from "../session/session-id.ts";
 import { Connection } from "./connection.ts";
 import { deliver } from "./deliver.ts";
 import { checkOptions, type FollowEventsOptions } from "./follow-options.ts";
@@ -36,8 +37,7 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
   const retries = new RetryPolicy();
   // Unlike a header, a parameter needs no CORS preflight.
   const query = url.searchParams;
-  // Lets the server end this stream's previous connection. `randomUUID` is missing on plain HTTP.
-  const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
+  const key = createSessionId();
   let id = options.lastEventId ?? "";
   let interrupt = (): void => {};
   const listeners = [onAbort(signal, () => interrupt()), onOnline(() => interrupt())];

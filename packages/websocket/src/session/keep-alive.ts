@@ -9,6 +9,8 @@ export class KeepAlive {
   readonly #onTimeout: () => void;
   #timer: Timer | undefined;
   #unanswered = 0;
+  #dueAt = 0;
+  #longestDelayMs = 0;
 
   constructor(clock: Clock, timeoutMs: number, ping: () => void, onTimeout: () => void) {
     this.#clock = clock;
@@ -16,6 +18,11 @@ export class KeepAlive {
     this.#ping = ping;
     this.#onTimeout = onTimeout;
     this.#wait();
+  }
+
+  /** The longest that a ping was overdue, as when a handler blocks the event loop. */
+  get longestDelayMs(): number {
+    return Math.max(this.#longestDelayMs, this.#clock.monotonicNow() - this.#dueAt);
   }
 
   /** Call on any data from the peer. */
@@ -28,7 +35,9 @@ export class KeepAlive {
   }
 
   #wait(): void {
+    this.#dueAt = this.#clock.monotonicNow() + this.#intervalMs;
     this.#timer = this.#clock.setTimeout(() => {
+      this.#longestDelayMs = this.longestDelayMs;
       if (this.#unanswered === PINGS_PER_KEEP_ALIVE) {
         this.#onTimeout();
         return;

@@ -92,12 +92,12 @@ export class RetryPolicy {
     return { delayMs: this.#lastDelayMs, isDenied: isRefused && this.#refusals === tokenTries };
   }
 
-  #isFatal({ retryable, code, httpStatus, closeCode }: PulsarError): boolean {
-    if (retryable) return false;
-    // Only a page is denied with a close code, and its user has to sign in. A renewal exists in order to check access.
-    if (closeCode !== undefined || (this.#reason === "renewal" && (httpStatus === 401 || httpStatus === 403)))
-      return true;
-    return !this.hasBeenReady || !RETRIED_ONCE_CONNECTED.has(code);
+  #isFatal(error: PulsarError): boolean {
+    if (error.retryable) return false;
+    // A page's user has to sign in, and a renewal exists in order to check access.
+    const isPage = !this.#environment.platform.hasHeaders;
+    if (isRefusal(error) && (isPage || (this.#reason === "renewal" && error.httpStatus !== undefined))) return true;
+    return error.closeCode !== undefined || !this.hasBeenReady || !RETRIED_ONCE_CONNECTED.has(error.code);
   }
 
   #isUnreachable({ code, httpStatus }: PulsarError): boolean {

@@ -1,4 +1,5 @@
 import { Deferred, onAbort, rejected, type Timer, warnOnce } from "@pulsewire/protocol/internal";
+import { KEEP_ALIVE_PARAMETER, SESSION_PARAMETER } from "@pulsewire/protocol/websocket";
 import {
   AlreadyClosedError,
   describeTarget,
@@ -17,7 +18,8 @@ import { openSocket } from "./open-socket.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import type { SessionEnvironment } from "./session-environment.ts";
 import { describeService, errorOfEnd, type SessionKind } from "./session-errors.ts";
-import { createSessionQuery, createSocketRequest } from "./socket-request.ts";
+import { createSessionId } from "./session-id.ts";
+import { createSocketRequest } from "./socket-request.ts";
 
 /** The state of a producer, consumer or reader. */
 export type SessionState = "connecting" | "ready" | "reconnecting" | "closing" | "closed" | "failed";
@@ -73,11 +75,13 @@ export class Session {
   readonly #link: SessionLink;
   readonly #environment: SessionEnvironment;
   readonly #retries: RetryPolicy;
-  readonly #query: string;
+  readonly #id: string = createSessionId();
   readonly #opening: Deferred<void> = new Deferred<void>().ignoreRejection();
   #state: State = { kind: "connecting", attempt: { timer: undefined, socket: undefined } };
   #lastError: PulsarError | undefined;
   #stopWatchingNetwork: (() => void) | undefined;
+  /** The longest time that this process blocked its event loop, and so answered no ping. */
+  #blockedMs = 0;
   /** Selects the service URL, so that each failure moves on to the next one. */
   #failures = 0;
 
@@ -85,7 +89,6 @@ export class Session {
     this.#link = link;
     this.#environment = environment;
     this.#retries = new RetryPolicy(environment);
-    this.#query = createSessionQuery(environment.options);
   }
 
   get state(): SessionState {
@@ -214,8 +217,12 @@ export class Session {
     const open = async (): Promise<void> => {
       // Browsers hide the status of a rejected upgrade. Asking for it costs a round trip, so the first attempt does not.
       const needsCloseCode = !platform.hasHeaders && this.#failures > 0;
-      const query = this.#query + (needsCloseCode ? "&rejectWithCloseCode=true" : "");
-      const request = await createSocketRequest(this.#baseUrl + (await this.#link.path()) + query, options);
+      // Otherwise a handler that always blocks would lose its connection and its acknowledgement each time.
+      const keepAliveMs = Math.max(options.keepAliveIntervalMs, Math.ceil(3 * this.#blockedMs));
+      const query =
+        `&${SESSION_PARAMETER}=${this.#id}&${KEEP_ALIVE_PARAMETER}=${keepAliveMs}` +
+        (needsCloseCode ? "&rejectWithCloseCode=true" : "");
+      const request = await createSocketRequest(this.#baseUrl + (await this.#link.path()) + query, this.#environment);
       if (!this.#isCurrent(attempt)) return;
       const events: SocketEvents = {
         onOpen: () => this.#onOpen(attempt),
@@ -293,7 +300,11 @@ export class Session {
     logger[level]("disconnected", { ...this.#link.errorContext, code: error.code, error: error.message });
     this.#lastError = error;
     this.#failures += 1;
-    if (state.kind === "ready") this.#link.onDisconnected(error);
+    if (state.kind === "ready") {
+      // A browser answers pings by itself.
+      if (attempt.socket?.ping) this.#blockedMs = Math.max(this.#blockedMs, state.keepAlive.longestDelayMs);
+      this.#link.onDisconnected(error);
+    }
     const retry = this.#retries.onFailure(error, isForeign);
     if (retry === undefined) {
       this.fail(error);

@@ -1,4 +1,4 @@
-import { AuthenticationError } from "../errors.ts";
+import { AuthenticationError, ConnectError } from "../errors.ts";
 
 /**
  * A token, or a function that returns one on each connect and reconnect. Surrounding whitespace, such as a file's
@@ -6,14 +6,20 @@ import { AuthenticationError } from "../errors.ts";
  */
 export type TokenSource = string | (() => string | Promise<string>);
 
-/** Returns the token for one request. @throws AuthenticationError if no token can be obtained */
-export async function resolveToken(source: TokenSource | undefined): Promise<string | undefined> {
+/**
+ * Returns the token for one request.
+ *
+ * @throws ConnectError if a page's function could not reach its server, and otherwise AuthenticationError
+ */
+export async function resolveToken(source: TokenSource | undefined, isPage = false): Promise<string | undefined> {
   if (source === undefined) return undefined;
   let token: unknown;
   try {
     token = typeof source === "function" ? await source() : source;
   } catch (cause) {
-    throw new AuthenticationError("failed to get the token", { cause });
+    // `fetch` reports a network fault as a TypeError.
+    const isUnreachable = isPage && (cause instanceof TypeError || cause instanceof ConnectError);
+    throw new (isUnreachable ? ConnectError : AuthenticationError)("failed to get the token", { cause });
   }
   if (typeof token === "string" && token.trim() !== "") return token.trim().replace(/^Bearer +/i, "");
   throw new AuthenticationError("token must be a non-empty string");

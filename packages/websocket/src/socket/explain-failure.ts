@@ -5,6 +5,8 @@ export function explainFailure(cause: Error & { readonly code?: unknown }, isSec
   const code = String(cause.code);
   // An AggregateError, from a host with several addresses, has no message.
   let message = cause.message || code;
+  // Some versions of Node quote the proxy's URL with its password.
+  if (code.startsWith("ERR_PROXY_")) return Object.assign(new Error(message.replace(/\/\/\S*@/g, "//")), { code });
   if (/wrong.version.number|packet.length.too.long/i.test(message)) {
     message = "the port does not use TLS: use ws://, or the TLS web port";
   } else if (code === "ECONNRESET" || code.startsWith("HPE_")) {

@@ -18,9 +18,10 @@ export const nodeSockets: SocketPlatform = { hasHeaders: true, readTls: readTlsO
 
 function openNodeSocket({ url, headers, tls, agent }: SocketRequest, events: SocketEvents): Socket {
   const isSecure = url.startsWith("wss:");
+  const chosenAgent = (agent as Agent | undefined) ?? proxyAgent(isSecure);
   const socket = new WebSocket(url, {
     headers,
-    agent: (agent as Agent | undefined) ?? proxyAgent(isSecure),
+    agent: chosenAgent,
     perMessageDeflate: false,
     ...(isSecure && tlsSettings(tls)),
   });
@@ -48,7 +49,7 @@ function openNodeSocket({ url, headers, tls, agent }: SocketRequest, events: Soc
     lastError = wasOpen ? error : explainFailure(error, isSecure);
   });
   socket.on("unexpected-response", (_request, response) => {
-    void readRefusal(response).then((end) => {
+    void readRefusal(response, chosenAgent !== undefined).then((end) => {
       refusal = end;
       socket.terminate();
     });
@@ -73,7 +74,7 @@ function openNodeSocket({ url, headers, tls, agent }: SocketRequest, events: Soc
   };
 }
 
-async function readRefusal(response: IncomingMessage): Promise<SocketEnd> {
+async function readRefusal(response: IncomingMessage, mayUseProxy: boolean): Promise<SocketEnd> {
   let page = "";
   try {
     response.setEncoding("latin1");
@@ -84,5 +85,7 @@ async function readRefusal(response: IncomingMessage): Promise<SocketEnd> {
   } catch {
     // The status alone is enough.
   }
-  return refused(response.statusCode ?? 0, refusalReason(page, response.statusMessage), !isFromService(page));
+  const isForeign = !isFromService(page);
+  const hint = isForeign && mayUseProxy ? ". This may come from your HTTP proxy: check the agent, or set NO_PROXY" : "";
+  return refused(response.statusCode ?? 0, refusalReason(page, response.statusMessage) + hint, isForeign);
 }

@@ -159,3 +159,29 @@ it("gives a page no advice about a local broker or its port", async () => {
   await service.clock.advance(3000);
   expect(warn.mock.calls[0]?.[0]).toBe("failed to connect to wss://shop.example: ECONNREFUSED. Still trying.");
 });
+
+it("waits for the network if a page's first token cannot be fetched", async () => {
+  const service = new FakeService(true);
+  const token = vi.fn(async () => "t").mockRejectedValueOnce(new TypeError("Failed to fetch"));
+  const creating = service.client({ token }).createReader({ topic });
+  await acceptInBrowser(await nextAttempt(service));
+  expect((await creating).state).toBe("ready");
+});
+
+it("fails a page whose token function has no token", async () => {
+  const { service, changes, first } = await subscribe(true, { token: vi.fn(() => "").mockReturnValueOnce("t") });
+  await first.finish();
+  await service.clock.advance(1000);
+  expect(changes).toEqual(["reconnecting NOT_CONNECTED", "failed AUTHENTICATION"]);
+});
+
+it.each([
+  [false, "105000"],
+  [true, "30000"],
+])("asks for more time after a blocked event loop, in a browser %s: %s", async (isBrowser, ms) => {
+  const { service, first } = await subscribe(isBrowser);
+  const blockedUntil = service.clock.monotonicNow() + 50_000;
+  vi.spyOn(service.clock, "monotonicNow").mockReturnValueOnce(blockedUntil);
+  await first.finish();
+  expect((await nextAttempt(service)).parameters).toMatchObject({ pulsewireKeepAliveMs: ms });
+});

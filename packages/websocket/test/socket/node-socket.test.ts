@@ -1,9 +1,11 @@
 import { once } from "node:events";
 import { Agent, createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createConnection, createServer, type Server, type Socket } from "node:net";
+import { inspect } from "node:util";
 import { afterEach, expect, it, vi } from "vitest";
 import { WebSocketServer } from "ws";
 import { PulsarWebSocketClient } from "../../src/index.ts";
+import { explainFailure } from "../../src/socket/explain-failure.ts";
 import { nodeSockets } from "../../src/socket/node-socket.ts";
 
 const closing: (() => unknown)[] = [];
@@ -124,4 +126,11 @@ it("counts an unfinished message as a sign of life", async () => {
   closing.push(() => socket.terminate());
   await vi.waitUntil(() => events.onPong.mock.calls.length > 0, { timeout: 30_000, interval: 5 });
   expect(events.onText).not.toHaveBeenCalled();
+});
+
+it("leaves a proxy's password out of Node's error", () => {
+  const error = Object.assign(new Error("no tunnel via http://otto:hunter2@proxy:3128"), { code: "ERR_PROXY_TUNNEL" });
+  const explained = explainFailure(error, true);
+  expect(explained.message).toBe("no tunnel via http://proxy:3128");
+  expect(inspect(explained)).not.toContain("hunter2");
 });
