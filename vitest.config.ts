@@ -114,6 +114,12 @@ export default defineConfig({
       project("tutorial", "tools/package-check", { include: tutorial }),
       project("installs", "tools/package-check", { ...installs, include: ["test/*.test.ts"], exclude: tutorial }),
       project("release", "tools/package-check", { ...installs, include: ["test/before-release/*.test.ts"] }),
+      // The scenarios mostly wait, so they all run at once.
+      project("browser", "tools/package-check", {
+        include: ["test/network/*.test.ts"],
+        maxConcurrency: 20,
+        testTimeout: 300_000,
+      }),
       project("apps", "apps/start", { include: ["test/end-to-end/*.test.ts"], isolate: true, maxWorkers: 2 }),
       // The first test may download Apache Pulsar.
       project("deploy", "bench/deploy", { include: real, testTimeout: 1_200_000 }),

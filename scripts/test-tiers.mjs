@@ -72,7 +72,7 @@ export const tiers = {
     { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
     { name: "long-docs", projects: ["docs"], tags: ["long"] },
     { name: "docs-on-pulsar", projects: ["docs"], tags: ["apache-pulsar"] },
-    ...["tutorial", "apps", "deploy", "installs", "go"].map((name) => ({ name, projects: [name] })),
+    ...["tutorial", "apps", "deploy", "installs", "browser", "go"].map((name) => ({ name, projects: [name] })),
     // The outage and security tests already use the launcher's restarts, clusters, TLS and tokens.
     { ...launcher, paths: ["parent-crash"] },
     ...otherNodes,

@@ -1,7 +1,6 @@
-import { accessSync, constants } from "node:fs";
-import { delimiter, join } from "node:path";
 import { isStrict } from "@pulsewire/apache-pulsar";
 import { type Browser, chromium } from "playwright-core";
+import { findProgram } from "./find-program.ts";
 
 const names = ["chromium", "chromium-browser", "google-chrome"];
 
@@ -15,7 +14,7 @@ const chromiumFlags = [
   "--disable-sync",
 ];
 
-const executablePath = findChromium();
+const executablePath = process.env["PULSEWIRE_CHROMIUM"] || findProgram(...names);
 const notFound = "Chromium not found: add it to PATH or set PULSEWIRE_CHROMIUM";
 
 /** Returns a title suffix that says why a browser suite is skipped, or an empty string if it runs. */
@@ -24,24 +23,7 @@ export function skipNote(otherProblems: readonly string[] = []): string {
   return problems.length === 0 || isStrict() ? "" : ` (skipped: ${problems.join("; ")})`;
 }
 
-export async function openBrowser(): Promise<Browser> {
+export async function openBrowser(flags: readonly string[] = []): Promise<Browser> {
   if (executablePath === undefined) throw new Error(notFound);
-  return await chromium.launch({ executablePath, args: chromiumFlags });
-}
-
-/** Returns `PULSEWIRE_CHROMIUM` if set, or else a Chromium on PATH, if any. */
-function findChromium(env: NodeJS.ProcessEnv = process.env): string | undefined {
-  const given = env["PULSEWIRE_CHROMIUM"];
-  if (given !== undefined && given !== "") return given;
-  const folders = (env["PATH"] ?? "").split(delimiter);
-  return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
-}
-
-function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
+  return await chromium.launch({ executablePath, args: [...chromiumFlags, ...flags] });
 }

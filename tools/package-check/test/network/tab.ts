@@ -1,0 +1,81 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { type FaultProxy, startFaultProxy } from "@pulsewire/conformance/fault-proxy";
+import { type Browser, chromium, type Page } from "playwright-core";
+import { expect } from "vitest";
+import { openBrowser } from "../../src/chromium.ts";
+import { freePort } from "../../src/shell.ts";
+
+export type PageSource = Pick<Browser, "newPage" | "close">;
+
+/**
+ * Opens a browser whose pages can freeze. Playwright keeps pages visible, which prevents that, except in the default
+ * context of a browser that it connects to. These pages share that context, so none can go offline alone.
+ */
+export async function openFreezableBrowser(): Promise<PageSource> {
+  const port = await freePort();
+  const browser = await openBrowser([`--remote-debugging-port=${port}`]);
+  const connected = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true });
+  const context = connected.contexts()[0] ?? expect.fail("Chromium has no default context");
+  return { newPage: () => context.newPage(), close: () => browser.close() };
+}
+
+/** A page with its own fault proxy, so that its faults affect no other page. */
+export class Tab implements AsyncDisposable {
+  readonly page: Page;
+  readonly proxy: FaultProxy;
+  /** Uncaught errors and unhandled rejections. */
+  readonly errors: string[] = [];
+
+  static async open(browser: PageSource, siteUrl: string, file: string): Promise<Tab> {
+    const tab = new Tab(await browser.newPage(), await startFaultProxy({ target: siteUrl, readsFrames: false }));
+    await tab.page.goto(`${tab.proxy.serviceUrl}/${file}`, { timeout: 120_000 });
+    return tab;
+  }
+
+  private constructor(page: Page, proxy: FaultProxy) {
+    this.page = page;
+    this.proxy = proxy;
+    page.on("pageerror", (error) => this.errors.push(String(error)));
+  }
+
+  /** Stops all traffic on the open connections, so that neither end sees even a close. New connections work. */
+  dropSilently(): void {
+    for (const connection of this.proxy.connections) {
+      connection.stall("toBroker");
+      connection.stall("toClient");
+    }
+  }
+
+  /** Cuts the open connections, and refuses new ones until `meanwhile` resolves. */
+  async disconnect(meanwhile: () => Promise<unknown>): Promise<void> {
+    this.proxy.refuse(true);
+    this.proxy.cutAll();
+    await meanwhile();
+    this.proxy.refuse(false);
+  }
+
+  async goOffline(durationMs: number): Promise<void> {
+    await this.page.context().setOffline(true);
+    await sleep(durationMs);
+    await this.page.context().setOffline(false);
+  }
+
+  /** Suspends the page's timers and events, as a browser does to a tab in the background. Fails if it kept running. */
+  async freeze(durationMs: number): Promise<void> {
+    const devTools = await this.page.context().newCDPSession(this.page);
+    const timer = `globalThis.pause = new Promise((resolve) => {
+      document.onfreeze = () => setTimeout((since) => resolve(Date.now() - since), 1000, Date.now());
+      setTimeout(resolve, ${durationMs / 2}, 0);
+    }); 0`;
+    await this.page.evaluate(timer);
+    await devTools.send("Page.setWebLifecycleState", { state: "frozen" });
+    await sleep(durationMs);
+    await devTools.send("Page.setWebLifecycleState", { state: "active" });
+    expect(await this.page.evaluate("pause"), "the time for which timers stopped").toBeGreaterThan(durationMs * 0.9);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.page.close();
+    await this.proxy.close();
+  }
+}
