@@ -117,7 +117,7 @@ export default defineConfig({
       // The scenarios mostly wait, so they all run at once.
       project("browser", "tools/package-check", {
         include: ["test/network/*.test.ts"],
-        maxConcurrency: 20,
+        maxConcurrency: 30,
         testTimeout: 300_000,
       }),
       project("apps", "apps/start", { include: ["test/end-to-end/*.test.ts"], isolate: true, maxWorkers: 2 }),

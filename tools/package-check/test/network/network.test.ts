@@ -100,6 +100,18 @@ describe.skipIf(skipped !== "").concurrent(`a page behind nginx${skipped}`, () =
     await visit.expectNothingLost({ maySendsTimeOut: true });
   });
 
+  it.for(["reader", "stream"])(
+    "replaces a dead %s within a minute if the browser's idle connections are dead too",
+    async (only) => {
+      await using visit = await startVisit({ sessions: allSessions.filter(({ name }) => name === only) });
+      await visit.tab.fillConnectionPool();
+      visit.tab.dropSilently();
+      visit.keepPublishing();
+      await visit.catchUp(MINUTE_MS);
+      await visit.expectNothingLost();
+    },
+  );
+
   it("has its sessions closed within a minute if it vanishes", async () => {
     await using visit = await startVisit({ sessions: allSessions.filter(({ kind }) => kind !== "stream") });
     visit.tab.proxy.refuse(true);

@@ -38,6 +38,11 @@ export class Tab implements AsyncDisposable {
     page.on("pageerror", (error) => this.errors.push(String(error)));
   }
 
+  /** Leaves as many idle connections as the browser allows, as loading a large page over HTTP/1.1 does. */
+  async fillConnectionPool(): Promise<void> {
+    await this.page.evaluate("Promise.all([1, 2, 3, 4, 5, 6].map((index) => fetch('/slow?' + index)))");
+  }
+
   /** Stops all traffic on the open connections, so that neither end sees even a close. New connections work. */
   dropSilently(): void {
     for (const connection of this.proxy.connections) {

@@ -20,6 +20,7 @@ app.delete("/tokens/:user", ({ params }, response) => {
   response.end();
 });
 app.get("/events/:topic", pulsar.sse({ topic: ({ params }) => orders.named(params.topic), authorize }));
+app.get("/slow", (_request, response) => void setTimeout(() => response.end(), 500));
 app.use(express.static(PAGES));
 
 const server = app.listen(Number(PORT), "127.0.0.1", (error) => {

@@ -50,7 +50,8 @@ function watch(session, log) {
 }
 
 async function fetchToken(user) {
-  const response = await fetch(`/tokens/${user}`, { cache: "no-store" });
+  // A request on a dead connection never ends by itself, and holds one of the browser's six connections to the host.
+  const response = await fetch(`/tokens/${user}`, { cache: "no-store", signal: AbortSignal.timeout(5000) });
   if (!response.ok) throw new Error(`the token request got ${response.status}`);
   return await response.text();
 }
