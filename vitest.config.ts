@@ -114,10 +114,10 @@ export default defineConfig({
       project("tutorial", "tools/package-check", { include: tutorial }),
       project("installs", "tools/package-check", { ...installs, include: ["test/*.test.ts"], exclude: tutorial }),
       project("release", "tools/package-check", { ...installs, include: ["test/before-release/*.test.ts"] }),
-      // The scenarios mostly wait, so they all run at once.
+      // The scenarios mostly wait, so they run side by side.
       project("browser", "tools/package-check", {
         include: ["test/network/*.test.ts"],
-        maxConcurrency: 30,
+        maxConcurrency: 20,
         testTimeout: 300_000,
       }),
       project("apps", "apps/start", { include: ["test/end-to-end/*.test.ts"], isolate: true, maxWorkers: 2 }),

@@ -19,7 +19,7 @@ const AT_ONCE_MS = 15_000;
 
 const skipped = skipNote(nginxProblems);
 
-describe.skipIf(skipped !== "").concurrent(`a page behind nginx${skipped}`, () => {
+describe.skipIf(skipped !== "")(`a page behind nginx${skipped}`, () => {
   let broker: EmbeddedBroker;
   let topics: Topics;
   let sharedSite: Site;
@@ -58,14 +58,66 @@ describe.skipIf(skipped !== "").concurrent(`a page behind nginx${skipped}`, () =
     return visit;
   }
 
-  it("keeps idle connections open", async () => {
+  // These run before the others, whose load would count against their deadlines.
+  describe("with a deadline", () => {
+    it.concurrent.for([
+      ["a string token", "string", true],
+      ["a fetched token", "fetched", true],
+      ["no sticky sessions", "string", false],
+    ] as const)("replaces silently dropped connections within a minute, with %s", async ([, token, isSticky]) => {
+      using ownSite = isSticky ? undefined : new Site(broker.serviceUrl);
+      await ownSite?.start({ isSticky });
+      await using visit = await startVisit({ token, site: ownSite ?? sharedSite });
+      visit.tab.dropSilently();
+      visit.keepPublishing();
+      const deadline = Date.now() + MINUTE_MS;
+      await visit.catchUp(MINUTE_MS);
+      await visit.expectNoDeadSessions(deadline - Date.now());
+      await visit.expectNothingLost({ maySendsTimeOut: true });
+    });
+
+    it.concurrent.for(["reader", "stream"])(
+      "replaces a dead %s within a minute if the browser's idle connections are dead too",
+      async (only) => {
+        await using visit = await startVisit({ sessions: allSessions.filter(({ name }) => name === only) });
+        await visit.tab.fillConnectionPool();
+        visit.tab.dropSilently();
+        visit.keepPublishing();
+        await visit.catchUp(MINUTE_MS);
+        await visit.expectNothingLost();
+      },
+    );
+
+    it.concurrent("has its sessions closed within a minute if it vanishes", async () => {
+      await using visit = await startVisit({ sessions: allSessions.filter(({ kind }) => kind !== "stream") });
+      visit.tab.proxy.refuse(true);
+      visit.tab.dropSilently();
+      visit.keepPublishing();
+      await visit.waitForEach(async ({ topic, states }) => {
+        expect(states.at(-1)?.state).toBe("reconnecting");
+        expect((await topic.stats()).sessions, "sessions on the broker").toBe(0);
+      }, MINUTE_MS);
+    });
+
+    it.concurrent("replaces dead connections at once when it is back online", async () => {
+      // Token requests would leave idle connections, which Chromium closes only on a real change of network.
+      await using visit = await startVisit({ token: "string" });
+      visit.tab.dropSilently();
+      visit.keepPublishing();
+      await visit.tab.goOffline(1000);
+      await visit.catchUp(AT_ONCE_MS);
+      await visit.expectNothingLost();
+    });
+  });
+
+  it.concurrent("keeps idle connections open", async () => {
     await using visit = await startVisit({ sessions: allSessions.filter(({ kind }) => kind !== "producer") });
     await sleep(OVER_A_MINUTE_MS);
     await visit.expectNothingLost();
     await visit.waitForEach(({ states }) => expect(states.map(({ state }) => state)).not.toContain("reconnecting"), 0);
   });
 
-  it.for([
+  it.concurrent.for([
     { what: "for 10 seconds", durationMs: 10_000, isDropped: false },
     { what: "for over a minute", durationMs: OVER_A_MINUTE_MS, isDropped: false },
     { what: "while its connections die", durationMs: OVER_A_MINUTE_MS, isDropped: true },
@@ -77,62 +129,14 @@ describe.skipIf(skipped !== "").concurrent(`a page behind nginx${skipped}`, () =
     await visit.expectNothingLost({ maySendsTimeOut: durationMs === OVER_A_MINUTE_MS });
   });
 
-  it("loses nothing when it is offline for over a minute", async () => {
+  it.concurrent("loses nothing when it is offline for over a minute", async () => {
     await using visit = await startVisit();
     visit.keepPublishing();
     await visit.tab.goOffline(OVER_A_MINUTE_MS);
     await visit.expectNothingLost({ maySendsTimeOut: true });
   });
 
-  it.for([
-    ["a string token", "string", true],
-    ["a fetched token", "fetched", true],
-    ["no sticky sessions", "string", false],
-  ] as const)("replaces silently dropped connections within a minute, with %s", async ([, token, isSticky]) => {
-    using ownSite = isSticky ? undefined : new Site(broker.serviceUrl);
-    await ownSite?.start({ isSticky });
-    await using visit = await startVisit({ token, site: ownSite ?? sharedSite });
-    visit.tab.dropSilently();
-    visit.keepPublishing();
-    const deadline = Date.now() + MINUTE_MS;
-    await visit.catchUp(MINUTE_MS);
-    await visit.expectNoDeadSessions(deadline - Date.now());
-    await visit.expectNothingLost({ maySendsTimeOut: true });
-  });
-
-  it.for(["reader", "stream"])(
-    "replaces a dead %s within a minute if the browser's idle connections are dead too",
-    async (only) => {
-      await using visit = await startVisit({ sessions: allSessions.filter(({ name }) => name === only) });
-      await visit.tab.fillConnectionPool();
-      visit.tab.dropSilently();
-      visit.keepPublishing();
-      await visit.catchUp(MINUTE_MS);
-      await visit.expectNothingLost();
-    },
-  );
-
-  it("has its sessions closed within a minute if it vanishes", async () => {
-    await using visit = await startVisit({ sessions: allSessions.filter(({ kind }) => kind !== "stream") });
-    visit.tab.proxy.refuse(true);
-    visit.tab.dropSilently();
-    visit.keepPublishing();
-    await visit.waitForEach(async ({ topic, states }) => {
-      expect(states.at(-1)?.state).toBe("reconnecting");
-      expect((await topic.stats()).sessions, "sessions on the broker").toBe(0);
-    }, MINUTE_MS);
-  });
-
-  it("replaces dead connections at once when it is back online", async () => {
-    await using visit = await startVisit();
-    visit.tab.dropSilently();
-    visit.keepPublishing();
-    await visit.tab.goOffline(1000);
-    await visit.catchUp(AT_ONCE_MS);
-    await visit.expectNothingLost();
-  });
-
-  it("loses nothing when connections are closed, reset or cut inside a message", async () => {
+  it.concurrent("loses nothing when connections are closed, reset or cut inside a message", async () => {
     await using visit = await startVisit();
     const { proxy } = visit.tab;
     await visit.tab.disconnect(() => visit.publish(10));
@@ -148,7 +152,7 @@ describe.skipIf(skipped !== "").concurrent(`a page behind nginx${skipped}`, () =
     await visit.expectNothingLost();
   });
 
-  it.for(["SIGTERM", "SIGKILL"] as const)("loses nothing in a rolling restart with %s", async (signal) => {
+  it.concurrent.for(["SIGTERM", "SIGKILL"] as const)("loses nothing in a rolling restart with %s", async (signal) => {
     using site = new Site(broker.serviceUrl);
     await site.start();
     await using visit = await startVisit({ site });
@@ -158,7 +162,7 @@ describe.skipIf(skipped !== "").concurrent(`a page behind nginx${skipped}`, () =
     await visit.waitForEach(({ states }) => expect(states.map(({ state }) => state)).toContain("reconnecting"), 0);
   });
 
-  it("reports a gap if messages were deleted while it was away, and continues", async () => {
+  it.concurrent("reports a gap if messages were deleted while it was away, and continues", async () => {
     await using visit = await startVisit({
       sessions: allSessions.filter(({ kind }) => kind === "reader" || kind === "stream"),
     });
@@ -175,27 +179,33 @@ describe.skipIf(skipped !== "").concurrent(`a page behind nginx${skipped}`, () =
     expect(visit.tab.errors).toEqual([]);
   });
 
-  it.for(["fetched", "fetched after a refusal"] as const)("outlives its token if a new one is %s", async (token) => {
-    await using visit = await startVisit({ token });
-    await sharedSite.expireTokens(visit.user);
-    visit.tab.proxy.cutAll();
-    visit.keepPublishing();
-    await visit.expectNothingLost();
-  });
+  it.concurrent.for(["fetched", "fetched after a refusal"] as const)(
+    "outlives its token if a new one is %s",
+    async (token) => {
+      await using visit = await startVisit({ token });
+      await sharedSite.expireTokens(visit.user);
+      visit.tab.proxy.cutAll();
+      visit.keepPublishing();
+      await visit.expectNothingLost();
+    },
+  );
 
-  it.for(["string", "cached"] as const)("reports AUTHENTICATION once a %s token has expired", async (token) => {
-    await using visit = await startVisit({ token });
-    await sharedSite.expireTokens(visit.user);
-    const cutAt = Date.now();
-    visit.tab.proxy.cutAll();
-    await visit.waitForEach(({ states }) => {
-      expect(states.at(-1)).toMatchObject({ state: "failed", code: "AUTHENTICATION" });
-      expect(states.filter(({ at }) => at >= cutAt).map(({ state }) => state)).not.toContain("ready");
-    });
-    expect(visit.tab.errors).toEqual([]);
-  });
+  it.concurrent.for(["string", "cached"] as const)(
+    "reports AUTHENTICATION once a %s token has expired",
+    async (token) => {
+      await using visit = await startVisit({ token });
+      await sharedSite.expireTokens(visit.user);
+      const cutAt = Date.now();
+      visit.tab.proxy.cutAll();
+      await visit.waitForEach(({ states }) => {
+        expect(states.at(-1)).toMatchObject({ state: "failed", code: "AUTHENTICATION" });
+        expect(states.filter(({ at }) => at >= cutAt).map(({ state }) => state)).not.toContain("ready");
+      });
+      expect(visit.tab.errors).toEqual([]);
+    },
+  );
 
-  it("runs the guide's React component under StrictMode", async () => {
+  it.concurrent("runs the guide's React component under StrictMode", async () => {
     const topic = await topics.create("orders");
     await using tab = await Tab.open(browser, sharedSite.url, "react.html");
     const expectPage = (states: readonly string[], ids: readonly number[], sessions: number): Promise<void> =>
