@@ -45,6 +45,7 @@ describe("in an empty project", () => {
     const names = [
       "commander",
       "dot-properties",
+      "eventsource-parser",
       "ip-address",
       "jose",
       "long",

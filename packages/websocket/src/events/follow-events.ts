@@ -3,6 +3,7 @@ import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { PulsarError } from "../errors.ts";
 import { onOnline } from "../session/online.ts";
 import { createSessionId } from "../session/session-id.ts";
+import { TokenFallback } from "../session/token-fallback.ts";
 import { Connection } from "./connection.ts";
 import { deliver } from "./deliver.ts";
 import { checkOptions, type FollowEventsOptions } from "./follow-options.ts";
@@ -35,6 +36,8 @@ export async function followEvents<Value>(url: string | URL, options: FollowEven
 async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Promise<void> {
   const { signal, onStateChange } = options;
   const retries = new RetryPolicy();
+  const tokens = new TokenFallback(options.token);
+  const request = { ...options, token: tokens.source };
   // Unlike a header, a parameter needs no CORS preflight.
   const query = url.searchParams;
   const key = createSessionId();
@@ -52,7 +55,7 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
       query.set("positionEvents", "true");
       query.set("pulsewireStream", `${key}.${attempt}`);
       if (id !== "") query.set("lastEventId", id);
-      for await (const event of connection.events(url, options, retries.connectTimeoutMs)) {
+      for await (const event of connection.events(url, request, retries.connectTimeoutMs)) {
         if (!isReady && !signal?.aborted) {
           isReady = true;
           retries.onReady();
@@ -64,6 +67,7 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
       }
       const { failure } = connection;
       if (failure === undefined || signal?.aborted) return;
+      tokens.onFailure(failure.error);
       const delayMs = retries.delayAfter(failure, connection);
       onStateChange?.({ state: "reconnecting", error: failure.error });
       const timer = setTimeout(interrupt, delayMs);

@@ -2,6 +2,7 @@ import { Backoff } from "@pulsewire/protocol/internal";
 import { MAX_AGE_CLOSE_CODE } from "@pulsewire/protocol/websocket";
 import type { PulsarError } from "../errors.ts";
 import type { SessionEnvironment } from "./session-environment.ts";
+import { isRefusal } from "./token.ts";
 
 /** How long a proxy may repeat a fatal status, such as 404 during a restart. It may also be hiding the service's own. */
 const PROXY_RESTART_MS = 300_000;
@@ -106,9 +107,4 @@ export class RetryPolicy {
     if (code === "AUTHENTICATION") return !this.#environment.platform.hasHeaders;
     return code === "CONNECT" || code === "NOT_CONNECTED" || code === "TIMEOUT";
   }
-}
-
-/** An error with a cause comes from a token function that threw, which says nothing about the user's access. */
-function isRefusal({ code, cause }: PulsarError): boolean {
-  return (code === "AUTHENTICATION" || code === "AUTHORIZATION") && cause === undefined;
 }

@@ -20,6 +20,7 @@ import type { SessionEnvironment } from "./session-environment.ts";
 import { describeService, errorOfEnd, type SessionKind } from "./session-errors.ts";
 import { createSessionId } from "./session-id.ts";
 import { createSocketRequest } from "./socket-request.ts";
+import { TokenFallback } from "./token-fallback.ts";
 
 /** The state of a producer, consumer or reader. */
 export type SessionState = "connecting" | "ready" | "reconnecting" | "closing" | "closed" | "failed";
@@ -75,6 +76,7 @@ export class Session {
   readonly #link: SessionLink;
   readonly #environment: SessionEnvironment;
   readonly #retries: RetryPolicy;
+  readonly #tokens: TokenFallback;
   readonly #id: string = createSessionId();
   readonly #opening: Deferred<void> = new Deferred<void>().ignoreRejection();
   #state: State = { kind: "connecting", attempt: { timer: undefined, socket: undefined } };
@@ -88,6 +90,7 @@ export class Session {
   constructor(link: SessionLink, environment: SessionEnvironment) {
     this.#link = link;
     this.#environment = environment;
+    this.#tokens = new TokenFallback(environment.options.token);
     this.#retries = new RetryPolicy(environment);
   }
 
@@ -222,7 +225,12 @@ export class Session {
       const query =
         `&${SESSION_PARAMETER}=${this.#id}&${KEEP_ALIVE_PARAMETER}=${keepAliveMs}` +
         (needsCloseCode ? "&rejectWithCloseCode=true" : "");
-      const request = await createSocketRequest(this.#baseUrl + (await this.#link.path()) + query, this.#environment);
+      const token = platform.hasHeaders ? options.token : this.#tokens.source;
+      const request = await createSocketRequest(
+        this.#baseUrl + (await this.#link.path()) + query,
+        token,
+        this.#environment,
+      );
       if (!this.#isCurrent(attempt)) return;
       const events: SocketEvents = {
         onOpen: () => this.#onOpen(attempt),
@@ -300,6 +308,7 @@ export class Session {
     logger[level]("disconnected", { ...this.#link.errorContext, code: error.code, error: error.message });
     this.#lastError = error;
     this.#failures += 1;
+    this.#tokens.onFailure(error);
     if (state.kind === "ready") {
       // A browser answers pings by itself.
       if (attempt.socket?.ping) this.#blockedMs = Math.max(this.#blockedMs, state.keepAlive.longestDelayMs);

@@ -1,4 +1,4 @@
-import { AuthenticationError, ConnectError } from "../errors.ts";
+import { AuthenticationError, ConnectError, type PulsarError } from "../errors.ts";
 
 /**
  * A token, or a function that returns one on each connect and reconnect. Surrounding whitespace, such as a file's
@@ -17,10 +17,15 @@ export async function resolveToken(source: TokenSource | undefined, isPage = fal
   try {
     token = typeof source === "function" ? await source() : source;
   } catch (cause) {
-    // `fetch` reports a network fault as a TypeError.
-    const isUnreachable = isPage && (cause instanceof TypeError || cause instanceof ConnectError);
+    // `fetch` reports a network fault as a TypeError, and a timeout as a DOMException.
+    const isUnreachable = isPage && [TypeError, DOMException, ConnectError].some((type) => cause instanceof type);
     throw new (isUnreachable ? ConnectError : AuthenticationError)("failed to get the token", { cause });
   }
   if (typeof token === "string" && token.trim() !== "") return token.trim().replace(/^Bearer +/i, "");
   throw new AuthenticationError("token must be a non-empty string");
+}
+
+/** An error with a cause comes from a token function that threw, which says nothing about the user's access. */
+export function isRefusal({ code, cause }: PulsarError): boolean {
+  return (code === "AUTHENTICATION" || code === "AUTHORIZATION") && cause === undefined;
 }
