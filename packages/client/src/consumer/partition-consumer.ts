@@ -387,7 +387,9 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   /** Not part of the public API. */
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
-    return publicCall(call?.signal, async () => [await this.#position.getCursor()]);
+    return publicCall(call?.signal, async () =>
+      this.#partition.isPersistent ? [await this.#position.getCursor()] : [],
+    );
   }
 
   getBrokerConsumerStats(given?: CallOptions): Promise<readonly BrokerConsumerStats[]> {

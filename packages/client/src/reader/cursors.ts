@@ -2,7 +2,7 @@ import type { PartitionCursor } from "../consumer/subscription/read-position.ts"
 import type { CallOptions } from "../options/call-options.ts";
 import type { Reader } from "./reader.ts";
 
-/** A reader that can ask the broker about each of its partitions. Not a public API. */
+/** A reader that can ask the broker about each of its persistent partitions. Not a public API. */
 export interface CursorReader<T> extends Reader<T> {
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]>;
 }

@@ -18,3 +18,7 @@ export function wouldJump(position: MessageId, next: Entry & Partial<Pick<Messag
   const isWithinBatch = batchIndex >= 0 && batchIndex + 1 < batchSize;
   return isBeyond(next.firstChunkMessageId ?? next, { ledgerId, entryId: isWithinBatch ? entryId : entryId + 1n });
 }
+
+export function entryAfter({ ledgerId, entryId }: Entry): Entry {
+  return { ledgerId, entryId: entryId + 1n };
+}

@@ -7,6 +7,7 @@ const testsBySetting: Readonly<Record<string, readonly string[]>> = {
   transactionCoordinatorEnabled: [
     "a transaction",
     "transactional ",
+    "a WebSocket reader through the gateway > gets the messages that an open transaction hid",
     "protocol: transactions >",
     "a message that two consumers acknowledge in transactions >",
     "a conflict in an acknowledged list >",

@@ -96,7 +96,7 @@ onEachBroker("followEvents", (behaviour) => {
     await expect.poll(() => states, WAIT).toContain("ready");
     expect(seen).toEqual([]);
     proxy.restart();
-    await expect.poll(() => seen, WAIT).toEqual(["FELL_BEHIND"]);
+    await expect.poll(() => seen, WAIT).toEqual(["UNKNOWN_POSITION"]);
   });
 
   behaviour("gets the heartbeat interval, and no new position before the gap that explains it", async (context) => {

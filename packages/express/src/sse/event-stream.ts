@@ -104,7 +104,7 @@ export class EventStream {
     // The gap carries the position. A client that was cut between the two would never learn of the gap.
     if (isAtGap) return `${heartbeat}\n`;
     const hasMissed = start.kind === "resume" && !topics.every(isPersistent);
-    return heartbeat + (hasMissed ? formatGap(id, new Gap("FELL_BEHIND")) : formatPosition(id, true));
+    return heartbeat + (hasMissed ? formatGap(id, new Gap("UNKNOWN_POSITION")) : formatPosition(id, true));
   }
 
   /** A method of its own, so that an idle stream does not keep its last message alive. */

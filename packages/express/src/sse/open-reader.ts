@@ -1,5 +1,11 @@
-import type { Logger, MessageId, PulsarClient, Reader, Schema } from "@pulsewire/client";
-import { MEMORY_ACCOUNT, type MemoryAccount, MemoryBudget } from "@pulsewire/client/internal";
+import type { Logger, PulsarClient, Reader, Schema } from "@pulsewire/client";
+import {
+  hasCursors,
+  MEMORY_ACCOUNT,
+  type MemoryAccount,
+  MemoryBudget,
+  partitionProbe,
+} from "@pulsewire/client/internal";
 import { anySignal, isScalable } from "@pulsewire/protocol/internal";
 import { isPersistent } from "../broker/topic-name.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -10,6 +16,7 @@ import { upgradeEventId } from "./legacy-event-id.ts";
 import { PartitionKeys } from "./partition-keys.ts";
 import { holdPartitions } from "./partition-limit.ts";
 import { Positions } from "./positions.ts";
+import { checkStart, type StartCheck } from "./start-check.ts";
 
 /** The start position requested by a client. */
 export type StreamStart =
@@ -18,12 +25,12 @@ export type StreamStart =
   /** `earliest`, `latest` or a string accepted by `Date.parse`. */
   | { readonly kind: "from"; readonly from: string };
 
-export interface OpenedReader {
+export interface OpenedReader extends StartCheck {
   readonly reader: Reader<unknown>;
   readonly positions: Positions;
   readonly skipped: SkippedEntries;
-  /** On a resumed stream, the partitions that need no more checking for expired messages. */
-  readonly confirmed: Set<string> | undefined;
+  readonly topics: readonly string[];
+  readonly receiverQueueSize: number;
   /** Whether the client's event id was unusable, in whole or in part. */
   readonly isUnknownPosition: boolean;
   close(): Promise<void>;
@@ -140,28 +147,26 @@ async function openAt(start: StreamStart, options: Opening): Promise<Omit<Opened
     { signal },
   );
   try {
-    // With an id from another cluster, the stream would skip every message until the topic's ids caught up.
-    if (start.kind === "resume" && topics.every(isPersistent)) {
-      const lastIds = await reader.getLastMessageIds({ signal });
-      if (scalable !== undefined) positions.keepOnly(lastIds);
-      // Nothing has been missed in these, even if their last message has expired.
-      for (const last of lastIds) if (positions.isAtEntry(last)) confirmed.add(last.topic ?? "");
-      const passed = lastIds.filter((last) => positions.isBeyond(last));
-      if (passed.length > 0) {
-        if (start.from === "earliest") positions.goToEarliest(passed.map(({ topic = "" }) => topic));
-        else positions.goAfter(passed);
-        await reader.close();
-        return { ...(await openAt({ ...start, id: positions.toString() }, options)), isUnknownPosition: true };
-      }
-    }
     if (scalable === undefined && positions.hasTimes)
       await reader.seek((partition) => positions.timeOf(partition), { signal });
+    const probe = partitionProbe(client, limits);
+    const isResumed = start.kind === "resume";
+    const check = await checkStart(reader, { topics, positions, isResumed, confirmed, probe, signal });
     signal.throwIfAborted();
+    const unknown = check.lost.filter(({ isUnknown }) => isUnknown);
+    if (unknown.length === 0 || !isResumed)
+      return { ...check, reader, topics, receiverQueueSize, positions, skipped, isUnknownPosition };
+    // With an id from another cluster, the stream would skip every message until the topic's ids caught up.
+    for (const { topic, end } of unknown) {
+      if (start.from === "earliest" || positions.startOf(topic) === "earliest") positions.goToEarliest([topic]);
+      else positions.goAfter(topic, end);
+    }
+    await reader.close();
+    return { ...(await openAt({ ...start, id: positions.toString() }, options)), isUnknownPosition: true };
   } catch (error) {
     await reader.close();
     throw error;
   }
-  return { reader, positions, skipped, confirmed: start.kind === "resume" ? confirmed : undefined, isUnknownPosition };
 }
 
 async function parseStart(start: StreamStart, { client, topics, limits, signal }: Opening): Promise<Positions> {
@@ -178,20 +183,28 @@ async function completeStart(positions: Positions, start: StreamStart, options: 
   positions.goToEarliest(partitions);
   const persistent = unknown.filter(isPersistent);
   if (start.from === "earliest" || persistent.length === 0) return;
-  if (start.from === "latest") positions.goAfter(await lastIdsOf(persistent, options));
+  if (start.from === "latest") await goToLatest(positions, persistent, options);
   else positions.goToTime(Date.parse(start.from), partitions.filter(isPersistent));
 }
 
 /** Pins `latest` to message ids, so that a resumed stream also covers partitions it has had no events from. */
-async function lastIdsOf(
+async function goToLatest(
+  positions: Positions,
   topics: readonly string[],
   { client, schema, signal }: Opening,
-): Promise<readonly MessageId[]> {
+): Promise<void> {
   // On a new topic, a reader without the schema would make the broker refuse the consumers that have it.
   const options = { ...selection(topics), schema, startMessageId: "latest", receiverQueueSize: 1 } as const;
   const reader = await client.createReader(options, { signal });
   try {
-    return await reader.getLastMessageIds({ signal });
+    if (topics.some(isScalable) || !hasCursors(reader)) {
+      for (const last of await reader.getLastMessageIds({ signal })) positions.goAfter(last.topic ?? "", last);
+      return;
+    }
+    for (const { topic, last, markDelete } of await reader.getCursors({ signal })) {
+      if (last.entry < 0) positions.raiseFloor(topic, markDelete);
+      else positions.goAfter(topic, last);
+    }
   } finally {
     await reader.close();
   }

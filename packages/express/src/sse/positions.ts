@@ -1,17 +1,24 @@
 import { type Checkpoint, type Message, MessageId } from "@pulsewire/client";
-import { isBeyond, wouldJump } from "@pulsewire/client/internal";
+import { entryAfter, isBeyond, wouldJump } from "@pulsewire/client/internal";
 import { isPersistent } from "../broker/topic-name.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PartitionKeys } from "./partition-keys.ts";
 
-/** A position in one partition: after a message, before the first message, or at a publish time. */
+/**
+ * A position in one partition: after a message, before the first message, or at a publish time.
+ *
+ * A floor is the entry up to which the partition had nothing to read. It shows whether later entries have been deleted.
+ * The stream does not start there, because a partition also looks empty while its first transaction is open.
+ */
 type Position =
   | { readonly kind: "after"; readonly ledger: bigint; readonly entry: bigint; readonly batchIndex: number }
-  | { readonly kind: "earliest" }
+  | { readonly kind: "earliest"; readonly floor?: MessageId }
   | { readonly kind: "time"; readonly publishTime: number };
 
 /** Keeps `Last-Event-ID` within common header size limits. */
 const MAX_PARTITIONS = 200;
+/** One more than older servers accept, so that they report a gap for an id that has been cut to this length. */
+const MAX_PARTS = MAX_PARTITIONS + 1;
 const PART = /^(?:([\da-f]{10})~)?(\d{1,9})\.(?:(e)|t(\d{1,15})|(\d{1,19})\.(\d{1,19})\.(-1|\d{1,9}))$/;
 const EARLIEST: Position = { kind: "earliest" };
 
@@ -22,6 +29,9 @@ const EARLIEST: Position = { kind: "earliest" };
  * `A.12.5.-1_B.e_C.t1700000000000` means after entry 5 of ledger 12 in partition A, earliest in B and a timestamp in C,
  * where the letters stand for {@link PartitionKeys}. Non-persistent partitions stay at earliest, because all their
  * messages have the same id.
+ *
+ * `b.12.6.0` means earliest in B, with a floor before entry 6. `b` has another hash than B, so older servers ignore the
+ * part. They start such a partition at earliest too, provided that another part names its topic.
  */
 export class Positions {
   readonly #keys: PartitionKeys;
@@ -39,14 +49,17 @@ export class Positions {
 
   /** Ignores positions in other topics. An id in another format has no positions. */
   static parse(text: string, keys: PartitionKeys): Positions {
-    const parts = text.split("_", MAX_PARTITIONS + 1).map((part) => PART.exec(part));
-    if (parts.length > MAX_PARTITIONS || parts.includes(null)) return Positions.none(keys);
-    const positions = parts.flatMap((part) => {
+    const parts = text.split("_", MAX_PARTS + 1).map((part) => PART.exec(part));
+    if (parts.length > MAX_PARTS || parts.includes(null)) return Positions.none(keys);
+    // Reversed, so that a floor replaces the part that follows it for older servers.
+    const positions = parts.toReversed().flatMap((part) => {
       const [, hash, partition, ...fields] = part ?? [];
-      const topic = keys.topicWith(hash);
+      const floorTopic = hash && keys.topicWith(floorHashOf(hash));
+      const topic = floorTopic ?? keys.topicWith(hash);
       if (topic === undefined) return [];
       const position = isPersistent(topic) ? readPosition(fields) : EARLIEST;
-      return position === undefined ? [] : [[keys.of(topic, Number(partition)), position] as const];
+      if (position === undefined) return [];
+      return [[keys.of(topic, Number(partition)), floorTopic ? toFloor(position) : position] as const];
     });
     return new Positions(keys, positions);
   }
@@ -71,9 +84,25 @@ export class Positions {
     for (const partition of partitions) this.#set(this.#keys.of(partition), { kind: "time", publishTime });
   }
 
-  /** Moves past the ids returned by `getLastMessageIds`, each of which carries its topic. */
-  goAfter(lastIds: readonly MessageId[]): void {
-    for (const id of lastIds) this.#set(this.#keys.of(id.topic ?? ""), positionAfter(id));
+  /** Moves past the last id of a partition, which has no entry if the partition is empty. */
+  goAfter(partition: string, last: MessageId): void {
+    this.#set(this.#keys.of(partition), positionAfter(last));
+  }
+
+  /** Records that a partition has nothing to read up to an entry, unless the stream is already there. */
+  raiseFloor(partition: string, floor: MessageId): void {
+    const id = this.idIn(partition);
+    if (floor.ledgerId < 0n || (id !== undefined && !wouldJump(id, entryAfter(floor)))) return;
+    this.#set(this.#keys.of(partition), { kind: "earliest", floor });
+  }
+
+  /** Returns the last message or the floor of a partition, if it has either. */
+  idIn(partition: string): MessageId | undefined {
+    const position = this.#positions.get(this.#keys.of(partition));
+    if (position?.kind !== "after") return position?.kind === "earliest" ? position.floor : undefined;
+    const { ledger: ledgerId, entry: entryId, batchIndex } = position;
+    // A position has a batch index only if the batch may continue.
+    return MessageId.of({ ledgerId, entryId, batchIndex, batchSize: batchIndex < 0 ? 0 : batchIndex + 2 });
   }
 
   /** Whether the position in a partition is in a later entry than the partition's last message. */
@@ -145,7 +174,7 @@ export class Positions {
     if (this.hasTimes) return false;
     return [...Positions.parse(id, this.#keys).#positions].every(([key, other]) => {
       const own = this.#positions.get(key);
-      if (other.kind !== "after") return other.kind === "earliest";
+      if (other.kind !== "after") return other.kind === "earliest" && hasReachedFloor(own, other.floor);
       const batchIndex = other.batchIndex < 0 ? Number.POSITIVE_INFINITY : other.batchIndex;
       return own?.kind === "after" && !isAfter({ ledgerId: other.ledger, entryId: other.entry, batchIndex }, own);
     });
@@ -153,7 +182,15 @@ export class Positions {
 
   toString(): string {
     const parts: string[] = [];
-    for (const [key, position] of this.#positions) parts.push(`${key}.${formatPosition(position)}`);
+    const forOlderServers = new Map<string, string | undefined>();
+    for (const [key, position] of this.#positions) {
+      const hash = key.slice(0, key.indexOf("~"));
+      const floor = position.kind === "earliest" ? position.floor : undefined;
+      if (floor === undefined) parts.push(`${key}.${formatPosition(position)}`);
+      else parts.push(`${floorHashOf(key)}.${floor.ledgerId}.${floor.entryId + 1n}.0`);
+      if (floor === undefined || !forOlderServers.has(hash)) forOlderServers.set(hash, floor && `${key}.e`);
+    }
+    for (const part of forOlderServers.values()) if (part !== undefined && parts.length < MAX_PARTS) parts.push(part);
     return parts.join("_");
   }
 
@@ -171,8 +208,31 @@ function idOf({ ledger: ledgerId, entry: entryId, batchIndex }: Extract<Position
   return MessageId.of({ ledgerId, entryId, batchIndex });
 }
 
-function positionAfter({ ledgerId, entryId, batchIndex }: MessageId): Position {
-  return entryId < 0n ? EARLIEST : { kind: "after", ledger: ledgerId, entry: entryId, batchIndex };
+function positionAfter({ ledgerId, entryId, batchIndex, batchSize }: MessageId): Position {
+  if (entryId < 0n) return EARLIEST;
+  return {
+    kind: "after",
+    ledger: ledgerId,
+    entry: entryId,
+    batchIndex: batchIndex + 1 === batchSize ? -1 : batchIndex,
+  };
+}
+
+/** Inverts the first digit of a hash or key. Doing so twice restores it. */
+function floorHashOf(text: string): string {
+  return (15 - Number.parseInt(text.charAt(0), 16)).toString(16) + text.slice(1);
+}
+
+function toFloor(next: Position): Position {
+  if (next.kind !== "after") return EARLIEST;
+  return { kind: "earliest", floor: MessageId.of({ ledgerId: next.ledger, entryId: next.entry - 1n }) };
+}
+
+/** A higher floor does not count, because it cannot filter out the messages that the stream had before it. */
+function hasReachedFloor(own: Position | undefined, floor: MessageId | undefined): boolean {
+  if (floor === undefined) return true;
+  if (own?.kind === "after") return !isBeyond(floor, idOf(own));
+  return own?.kind === "earliest" && own.floor?.ledgerId === floor.ledgerId && own.floor.entryId === floor.entryId;
 }
 
 /** A position without a batch index is past the whole batch. */

@@ -66,8 +66,11 @@ export class SharedFeed {
 
   /** Returns a cursor after an event, or undefined if the event is not in the history. */
   joinAfter(id: string, signal: AbortSignal): StreamFeed | undefined {
-    // A gap has the id of the message before it, so the client may not have seen it.
-    const index = this.#entries.findLastIndex((entry) => entry.id === id && !(entry.item instanceof Gap));
+    // If a gap has the id of the event before it, the client may not have seen it.
+    const index = this.#entries.findLastIndex(
+      (entry, at) =>
+        entry.id === id && !(entry.item instanceof Gap && id === (this.#entries[at - 1]?.id ?? this.#idBefore)),
+    );
     return index < 0 && (id !== this.#idBefore || this.#isGapBefore)
       ? undefined
       : this.#cursor(this.#first + index + 1, id, signal);
@@ -103,8 +106,7 @@ export class SharedFeed {
           const entry = this.#entries[cursor.number - this.#first];
           if (entry !== undefined) {
             cursor.number += 1;
-            if (entry.item instanceof Gap) return entry.item;
-            if (cursor.seen?.advance(entry.item) === false) continue;
+            if (!(entry.item instanceof Gap) && cursor.seen?.advance(entry.item) === false) continue;
             cursor.id = cursor.seen?.toString() ?? entry.id;
             if (cursor.id === entry.id) cursor.seen = undefined;
             return entry.item;

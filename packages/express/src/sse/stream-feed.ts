@@ -1,6 +1,7 @@
 import type { Message } from "@pulsewire/client";
-import { waitForSendTurn } from "@pulsewire/client/internal";
-import { onAbort } from "@pulsewire/protocol/internal";
+import { type LostPosition, waitForSendTurn } from "@pulsewire/client/internal";
+import { onAbort, untilAborted } from "@pulsewire/protocol/internal";
+import { isPersistent } from "../broker/topic-name.ts";
 import { Gap } from "./gaps.ts";
 import type { OpenedReader } from "./open-reader.ts";
 import type { Positions } from "./positions.ts";
@@ -9,7 +10,7 @@ export type FeedItem = Message<unknown> | Gap;
 
 /** The message source for one client's stream. */
 export interface StreamFeed {
-  /** Event id after the last returned message. Initially the start position. A gap does not change it. */
+  /** Event id after the last returned message. Initially the start position. A gap may move it past deleted entries. */
   readonly id: string;
   /** Whether the next item is known to be a gap. */
   readonly isAtGap?: boolean;
@@ -33,8 +34,10 @@ export class ReaderFeed implements StreamFeed {
   readonly #stopListening: () => void;
   /** Ends a pending read when something other than a message happens. */
   #reading: AbortController = new AbortController();
-  /** The first item, or a message that follows a gap. */
-  #pending: FeedItem | undefined;
+  /** What comes before the reader's next message. */
+  readonly #pending: FeedItem[] = [];
+  /** These positions move together with their gap, so that a client cannot resume past it unawares. */
+  readonly #lost: LostPosition[];
   #turnBytes = 0;
 
   /** @param isShared a reader that serves many clients does not wait for turns */
@@ -43,11 +46,24 @@ export class ReaderFeed implements StreamFeed {
     this.#opened = opened;
     this.positions = opened.positions;
     this.#signal = signal;
-    if (opened.isUnknownPosition) this.#pending = new Gap("UNKNOWN_POSITION");
+    if (opened.isUnknownPosition) this.#pending.push(new Gap("UNKNOWN_POSITION"));
+    this.#lost = [...opened.lost];
     const interrupt = (): void => this.#reading.abort(INTERRUPTED);
     opened.reader.on("endOfTopic", interrupt);
     opened.skipped.onAdded = interrupt;
     this.#stopListening = onAbort(signal, interrupt);
+    if (opened.watch !== undefined) {
+      opened.watch.onLost = (lost) => {
+        this.#lost.push(...lost);
+        interrupt();
+      };
+    }
+    if (opened.topics.every(isPersistent)) return;
+    opened.reader.on("stateChange", ({ state }) => {
+      if (state !== "ready" || this.isAtGap) return;
+      this.#pending.push(new Gap("UNKNOWN_POSITION"));
+      interrupt();
+    });
   }
 
   get id(): string {
@@ -55,7 +71,7 @@ export class ReaderFeed implements StreamFeed {
   }
 
   get isAtGap(): boolean {
-    return this.#pending instanceof Gap;
+    return this.#pending[0] instanceof Gap;
   }
 
   /** @param shouldStop called whenever the receiver queue is empty. If it resolves with true, the result is undefined. */
@@ -68,13 +84,19 @@ export class ReaderFeed implements StreamFeed {
     for (;;) {
       this.#signal.throwIfAborted();
       if (this.#reading.signal.aborted) this.#reading = new AbortController();
-      if (this.#pending === undefined && reader.queuedMessages === 0) {
+      const item = this.#pending.shift() ?? this.#takeLost();
+      if (item instanceof Gap) return item;
+      if (item !== undefined) {
+        this.#turnBytes += MESSAGE_BYTES + item.data.length;
+        if (this.positions.advance(item)) return item;
+        continue;
+      }
+      if (reader.queuedMessages === 0) {
         if (skipped.takeAll()) return new Gap("UNREADABLE");
-        if (reader.hasReachedEndOfTopic || (shouldStop !== undefined && (await shouldStop(this)))) return undefined;
+        if (reader.hasReachedEndOfTopic ? await this.#hasNoGap() : await shouldStop?.(this)) return undefined;
       }
       try {
-        const item = this.#accept(this.#pending ?? (await reader.readNext({ signal: this.#reading.signal })));
-        if (item !== undefined) return item;
+        await this.#read();
       } catch (error) {
         if (error !== INTERRUPTED) throw error;
       }
@@ -84,7 +106,8 @@ export class ReaderFeed implements StreamFeed {
   /** Whether the broker confirms that every message has been read, and no gap has appeared in the meantime. */
   async isAtEnd(): Promise<boolean> {
     const { signal } = this.#reading;
-    return !(await this.#opened.reader.hasMessageAvailable({ signal }).catch(() => true)) && !signal.aborted;
+    if (await this.#opened.reader.hasMessageAvailable({ signal }).catch(() => true)) return false;
+    return this.#hasNoGap().catch(() => false);
   }
 
   close(): Promise<void> {
@@ -92,12 +115,32 @@ export class ReaderFeed implements StreamFeed {
     return this.#opened.close();
   }
 
-  /** Returns the gap before a message if there is one, and undefined if the client already has the message. */
-  #accept(item: FeedItem): FeedItem | undefined {
-    const gap = item instanceof Gap ? undefined : this.#gapBefore(item);
-    this.#pending = gap && item;
-    if (!(item instanceof Gap)) this.#turnBytes += MESSAGE_BYTES + item.data.length;
-    return gap ?? (item instanceof Gap || this.positions.advance(item) ? item : undefined);
+  /** A reader is also at the end if its unread messages have been deleted. */
+  async #hasNoGap(): Promise<boolean> {
+    await untilAborted(this.#signal, async () => this.#opened.watch?.check());
+    return !this.#reading.signal.aborted;
+  }
+
+  #takeLost(): Gap | undefined {
+    if (this.#lost.length === 0) return undefined;
+    // The client reconnects, and then gets the gap and a new position.
+    if (this.#lost.some(({ isUnknown }) => isUnknown)) throw new Error("the position is beyond the end of the topic");
+    for (const { topic, end } of this.#lost.splice(0)) this.positions.raiseFloor(topic, end);
+    return new Gap("EXPIRED");
+  }
+
+  /** Adds the next message to the pending items, after any gap before it. */
+  async #read(): Promise<void> {
+    const { reader, watch, receiverQueueSize } = this.#opened;
+    const message = await reader.readNext({ signal: this.#reading.signal });
+    // Permits return half a queue at a time.
+    if (2 * (reader.queuedMessages + 1) >= receiverQueueSize) watch?.onBehind();
+    const checking = isPersistent(message.topic) ? watch?.advance(message) : undefined;
+    const code = checking && (await untilAborted(this.#signal, () => checking));
+    if (code !== undefined) this.#pending.push(new Gap(code));
+    const gap = this.#gapBefore(message);
+    if (gap !== undefined) this.#pending.push(gap);
+    this.#pending.push(message);
   }
 
   #gapBefore(message: Message<unknown>): Gap | undefined {

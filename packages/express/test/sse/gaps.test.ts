@@ -57,7 +57,7 @@ it("reports in order the entries that a partition skips while the reader opens",
   await admin.topics.createPartitionedTopic(topic, 2);
   await publish("secret", "one", "secret", "two");
   const createReader = pulsar.client.createReader.bind(pulsar.client);
-  vi.spyOn(pulsar.client, "createReader").mockImplementation(async (...args) => {
+  vi.spyOn(pulsar.client, "createReader").mockImplementationOnce(async (...args) => {
     const reader = await createReader(...args);
     await vi.waitUntil(() => reader.queuedMessages === 2, { timeout: 30_000 });
     return reader;
@@ -174,5 +174,5 @@ it("reports its own id as a gap if that is damaged or the topic is now empty", a
   await admin.topics.delete(topic, { force: true });
   const resumed = await EventClient.connect(url, client.lastEventId);
   await publish("three");
-  expect(await take(resumed, 2)).toEqual(["UNKNOWN_POSITION", "three"]);
+  expect(await take(resumed, 2)).toEqual(["EXPIRED", "three"]);
 });

@@ -4,9 +4,6 @@ import { isNonPersistent, type ReaderReport, type ReaderReportJson } from "@puls
 import type { Peer } from "../peer/peer.ts";
 import { ReaderPositions, type ReaderPositionsOptions, type RequestedStart } from "./reader-positions.ts";
 
-/** How often a reader that is behind asks the broker for the end of its partitions. */
-const CHECK_INTERVAL_MS = 10_000;
-
 export interface GapReporterOptions extends ReaderPositionsOptions {
   readonly skipped: SkippedEntries;
   readonly receiverQueueSize: number;
@@ -21,10 +18,8 @@ export class GapReporter {
   /** Reports from before the upgrade. */
   readonly #unsent: string[] = [];
   #peer: Peer | undefined;
-  #timer: NodeJS.Timeout | undefined;
   #needsPositions = false;
-  #isStarted = false;
-  #isConnected = true;
+  /** Only for a non-persistent topic. */
   #isBehind = false;
   #isWaiting = false;
   /** One gap stands for all unreadable entries up to the next message. */
@@ -33,20 +28,20 @@ export class GapReporter {
   constructor(options: GapReporterOptions) {
     this.#options = options;
     const { reader, skipped } = options;
-    if (!isNonPersistent(reader.topic)) this.#positions = new ReaderPositions(options, (report) => this.#send(report));
     skipped.onAdded = () => {
       if (this.#isWaiting) this.#reportTrailingSkips();
     };
-    reader.on("stateChange", ({ state }) => {
-      if (state === "reconnecting") {
-        this.#isConnected = false;
-        this.#positions?.onDisconnected();
-      } else if (state === "ready" && !this.#isConnected) {
-        this.#isConnected = true;
-        if (this.#positions === undefined) this.#send({ gap: "UNKNOWN_POSITION" });
-        else if (this.#isStarted) void this.#check();
-      }
-    });
+    if (isNonPersistent(reader.topic)) {
+      reader.on("stateChange", ({ state }) => {
+        if (state === "ready") this.#send({ gap: "UNKNOWN_POSITION" });
+      });
+      return;
+    }
+    const positions = new ReaderPositions(options, (report) => this.#send(report));
+    positions.watch.onLost = (lost) => {
+      positions.replace(lost, this.#closed.signal).catch(() => this.#peer?.end(1011, "failed to resume the reader"));
+    };
+    this.#positions = positions;
   }
 
   /** Whether the client has yet to send the positions for {@link resumeAt}. */
@@ -57,8 +52,6 @@ export class GapReporter {
   async start(start: RequestedStart, signal: AbortSignal): Promise<void> {
     if (this.#positions === undefined) this.#send({ start: [] });
     else await this.#positions.start(start, signal);
-    this.#isStarted = true;
-    this.#scheduleCheck();
   }
 
   /** Takes the place of {@link start} if the client's positions do not fit into a URL. */
@@ -84,28 +77,23 @@ export class GapReporter {
     const { reader, skipped } = this.#options;
     this.#reportTrailingSkips();
     this.#isWaiting = reader.queuedMessages === 0;
-    if (this.#isWaiting && this.#positions === undefined) this.#isBehind = false;
+    if (this.#isWaiting) this.#isBehind = false;
     const message = await reader.readNext();
     this.#isWaiting = false;
     if (skipped.takeUpTo(message, this.#isUnread)) this.#reportSkip();
     this.#hasReportedSkip = false;
-    const checking = this.#positions?.advance(
-      message.messageId,
-      this.#isConnected && !this.#isBehind,
-      this.#closed.signal,
-    );
-    if (checking !== undefined) await checking;
-    this.#scheduleCheck();
+    const checking = this.#positions?.watch.advance(message);
+    const gap = checking && (await checking);
+    if (gap !== undefined) this.#send({ gap });
     return message;
   }
 
   /** Call when delivery continues after waiting for the client. */
   onResumed(): void {
     const { reader, receiverQueueSize } = this.#options;
-    if (this.#isBehind) return;
-    if (this.#positions !== undefined) this.#isBehind = reader.queuedMessages > 0;
+    if (reader.queuedMessages > 0) this.#positions?.watch.onBehind();
     // Permits return half a queue at a time, and a non-persistent topic drops the messages that have none.
-    else if (2 * reader.queuedMessages > receiverQueueSize) {
+    if (this.#positions === undefined && !this.#isBehind && 2 * reader.queuedMessages > receiverQueueSize) {
       this.#isBehind = true;
       this.#send({ gap: "FELL_BEHIND" });
     }
@@ -113,7 +101,7 @@ export class GapReporter {
 
   close(): void {
     this.#closed.abort();
-    clearTimeout(this.#timer);
+    this.#positions?.watch.close();
   }
 
   /** A broker resends the entry at the start position, which may be unreadable or the last chunk of a message. */
@@ -127,27 +115,6 @@ export class GapReporter {
   #reportSkip(): void {
     if (!this.#hasReportedSkip) this.#send({ gap: "UNREADABLE" });
     this.#hasReportedSkip = true;
-  }
-
-  #scheduleCheck(): void {
-    if (this.#timer !== undefined || this.#positions?.hasUnchecked !== true || this.#closed.signal.aborted) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      void this.#check();
-    }, CHECK_INTERVAL_MS).unref();
-  }
-
-  async #check(): Promise<void> {
-    const { reader } = this.#options;
-    if (this.#isWaiting) this.#isBehind = false;
-    if (!this.#isConnected || this.#positions?.hasUnchecked !== true) return;
-    try {
-      await this.#positions.checkEnds(this.#closed.signal);
-    } catch {
-      // After any other failure, the next check tries again.
-      if (reader.state === "closing" || reader.state === "closed") this.#peer?.end(1011, "failed to resume the reader");
-    }
-    this.#scheduleCheck();
   }
 
   #send(report: ReaderReport): void {

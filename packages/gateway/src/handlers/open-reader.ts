@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import type { MessageId, Reader, SkippedEntry } from "@pulsewire/client";
-import { GENERATED_NAME, hasCursors, SkippedEntries } from "@pulsewire/client/internal";
+import { GENERATED_NAME, hasCursors, partitionProbe, SkippedEntries } from "@pulsewire/client/internal";
 import { isNonPersistent, partitionOf } from "@pulsewire/protocol/internal";
 import { MAX_RECEIVER_QUEUE_SIZE, parseReaderParameters } from "@pulsewire/protocol/websocket";
+import { withoutFloor } from "../delivery/floor-id.ts";
 import { GapReporter } from "../delivery/gap-reporter.ts";
-import { partitionProbe } from "../delivery/partition-probe.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
 import { ReaderHandler } from "./reader-handler.ts";
 import { parseStart, parseStartAfter } from "./reader-start.ts";
@@ -29,7 +29,7 @@ export async function openReader(
   const start = parseStart(messageId);
   const list = start === "earliest" && query.get("startAfter");
   const listed = list ? parseStartAfter(list) : new Map<number, MessageId>();
-  const startOf = (partition: string) => listed.get(partitionOf(partition)) ?? start;
+  const startOf = (partition: string) => withoutFloor(listed.get(partitionOf(partition)) ?? start);
   const skippedIds: string[] = [];
   const skipped = new SkippedEntries();
   const options = {
@@ -41,7 +41,7 @@ export async function openReader(
     subscriptionName,
     [GENERATED_NAME]: true,
     topic,
-    startMessageId: list ? startOf : start,
+    startMessageId: list ? startOf : withoutFloor(start),
     receiverQueueSize: size,
     readerName: readerName === "" ? undefined : readerName,
     cryptoKeyReader,
@@ -49,9 +49,10 @@ export async function openReader(
   };
   const reader = await client.createReader(options, { signal });
   const fallback = query.get("reportGaps");
+  const probe = partitionProbe(client, memory.limits);
   const gaps =
     (fallback === "earliest" || fallback === "latest") && hasCursors(reader)
-      ? new GapReporter({ reader, skipped, fallback, receiverQueueSize: size, probe: partitionProbe(client, memory) })
+      ? new GapReporter({ reader, skipped, fallback, receiverQueueSize: size, probe })
       : undefined;
   try {
     if (list && query.get("morePositions") === "true") gaps?.askForPositions();

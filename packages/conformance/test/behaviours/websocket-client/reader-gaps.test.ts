@@ -170,6 +170,18 @@ onEachBroker(
       expect(await read()).toEqual(["new"]);
     });
 
+    behaviour("gets the messages that an open transaction hid when it started", async (context) => {
+      const { open, send } = await setUp(context);
+      const client = context.connect();
+      const transaction = await client.newTransaction();
+      const producer = await client.createProducer({ topic: context.topic });
+      await producer.send({ value: Buffer.from("hidden") }, { transaction });
+      const { read, whileOffline } = await open({ startMessageId: "earliest" });
+      await whileOffline(() => transaction.commit());
+      await send(["next"]);
+      expect(await read()).toEqual(["hidden"]);
+    });
+
     behaviour("resumes inside a batch, and reports the loss of its rest", async (context) => {
       const { open, send, deleteMessages } = await setUp(context);
       const { read, whileOffline } = await open();

@@ -1,7 +1,7 @@
-import { NotSupportedError } from "@pulsewire/client";
-import { hasCursors, type PartitionCursor } from "@pulsewire/client/internal";
-import type { GatewayClient } from "../clients/gateway-client.ts";
-import type { SessionMemory } from "../peer/session-memory.ts";
+import type { PulsarClient } from "../client.ts";
+import type { PartitionCursor } from "../consumer/subscription/read-position.ts";
+import { NotSupportedError } from "../errors.ts";
+import { hasCursors } from "./cursors.ts";
 
 /** Returns the cursor of a new reader: before a partition's first stored entry, or at the last entry written. */
 export type PartitionProbe = (
@@ -11,7 +11,10 @@ export type PartitionProbe = (
 ) => Promise<PartitionCursor>;
 
 /** A broker has no last message id once it has deleted everything, but still puts a new cursor at that entry. */
-export function partitionProbe(client: GatewayClient, { limits }: SessionMemory): PartitionProbe {
+export function partitionProbe(
+  client: Pick<PulsarClient, "createReader">,
+  limits: { readonly maxDecompressedSizeBytes: number },
+): PartitionProbe {
   return async (topic, startMessageId, signal) => {
     const reader = await client.createReader(
       // Skipping encrypted entries would move the cursor.

@@ -1,0 +1,53 @@
+import type { MessageId, Reader } from "@pulsewire/client";
+import { GapWatch, hasCursors, type LostPosition, type PartitionProbe } from "@pulsewire/client/internal";
+import { isScalable } from "@pulsewire/protocol/internal";
+import { isPersistent } from "../broker/topic-name.ts";
+import type { Positions } from "./positions.ts";
+
+export interface StartCheck {
+  /** Undefined if the reader has no cursors, as on a scalable topic. */
+  readonly watch?: GapWatch;
+  /** Takes the watch's place on a resumed stream: the partitions that need no more checking for expired messages. */
+  readonly confirmed?: Set<string>;
+  readonly lost: readonly LostPosition[];
+}
+
+export interface StartCheckOptions {
+  readonly topics: readonly string[];
+  readonly positions: Positions;
+  readonly isResumed: boolean;
+  readonly confirmed: Set<string>;
+  readonly probe: PartitionProbe;
+  readonly signal: AbortSignal;
+}
+
+/** Compares a new reader's positions with what the broker stores, and gives a floor to those that need one. */
+export async function checkStart(reader: Reader<unknown>, options: StartCheckOptions): Promise<StartCheck> {
+  const { topics, positions, isResumed, probe, signal } = options;
+  if (topics.some(isScalable) || !hasCursors(reader)) return isResumed ? checkLastIds(reader, options) : { lost: [] };
+  const watch = new GapWatch(reader, probe);
+  const { ids, lost } = await watch.start(
+    ({ topic, last }) => {
+      // Whatever an empty partition stores from now on is later than a time in the past.
+      const time = positions.timeOf(topic);
+      if (last.entry < 0 && time !== undefined && time.timestamp <= Date.now()) positions.goToEarliest([topic]);
+      return positions.idIn(topic);
+    },
+    !isResumed,
+    signal,
+  );
+  for (const [topic, id] of ids) {
+    if (positions.timeOf(topic) === undefined && positions.idIn(topic) === undefined) positions.raiseFloor(topic, id);
+  }
+  return { watch, lost };
+}
+
+async function checkLastIds(reader: Reader<unknown>, options: StartCheckOptions): Promise<StartCheck> {
+  const { topics, positions, confirmed, signal } = options;
+  const lastIds = topics.every(isPersistent) ? await reader.getLastMessageIds({ signal }) : [];
+  if (topics.some(isScalable)) positions.keepOnly(lastIds);
+  // Nothing has been missed in these, even if their last message has expired.
+  for (const last of lastIds) if (positions.isAtEntry(last)) confirmed.add(last.topic ?? "");
+  const toLost = (end: MessageId): LostPosition => ({ topic: end.topic ?? "", end, isUnknown: true });
+  return { confirmed, lost: lastIds.filter((last) => positions.isBeyond(last)).map(toLost) };
+}
