@@ -5,6 +5,7 @@ import { Router } from "express";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
 import { serve } from "../../src/express/serve.ts";
+import { createProducer } from "../../src/raw/raw-producer.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered } from "../../src/suite/receiving.ts";
@@ -129,6 +130,25 @@ for (const isShared of [false, true]) {
         await send(["kept"]);
         release?.(true);
         await expect.poll(() => seen.slice(-2), POLL).toEqual(["EXPIRED", "kept"]);
+      });
+
+      behaviour("reports interleaved chunks only if their message is missing", async (context) => {
+        const { open, send, partition } = await setUp(context, isShared);
+        const live = await open();
+        const producer = await createProducer(await context.connectRaw(), partition);
+        for (const word of ["b0", "a0", "b1", "a1", "a2", "c0", "b2", "c1", "c2"]) {
+          const metadata = {
+            uuid: word.charAt(0),
+            chunkId: Number(word[1]),
+            numChunksFromMsg: 3,
+            totalChunkMsgSize: 3,
+          };
+          await producer.send(metadata.uuid, { metadata });
+        }
+        await live.sees("aaa", "bbb", "ccc");
+        await send(["next"]);
+        await (await open(live.ids[0])).sees("UNREADABLE", "ccc", "next");
+        await (await open(live.ids[2])).sees("next");
       });
 
       behaviour("reports no gap between two stored ledgers", async (context) => {

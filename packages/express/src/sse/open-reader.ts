@@ -1,6 +1,7 @@
 import type { Logger, PulsarClient, Reader, Schema } from "@pulsewire/client";
 import {
   hasCursors,
+  isBeyond,
   MEMORY_ACCOUNT,
   type MemoryAccount,
   MemoryBudget,
@@ -125,6 +126,7 @@ async function openAt(start: StreamStart, options: Opening): Promise<Omit<Opened
   const positions = await parseStart(start, options);
   const isUnknownPosition = start.kind === "resume" && !topics.some((topic) => positions.has(topic));
   await completeStart(positions, start, options);
+  const starts = new Map(options.partitionsByTopic.flat().map((name) => [name, positions.startOf(name)]));
   const skipped = new SkippedEntries();
   const confirmed = new Set<string>();
   const reader = await client.createReader(
@@ -135,8 +137,10 @@ async function openAt(start: StreamStart, options: Opening): Promise<Omit<Opened
       skipListener: (entry) => {
         // The first entry is the client's last one, which cannot be read again if its first chunk has expired.
         const { topic = "" } = entry.messageId;
+        const from = starts.get(topic) ?? "earliest";
         if (positions.isAtEntry(entry.messageId)) confirmed.add(topic);
-        else skipped.add(entry);
+        // Chunks of earlier messages may lie between the chunks of that message.
+        else if (from === "earliest" || isBeyond(entry.messageId, from)) skipped.add(entry);
       },
       receiverQueueSize,
       receiverQueueSizeBytes,
