@@ -65,7 +65,7 @@ async function setUp(context: BehaviourContext<BrokerUnderTest>, isShared: boole
   };
   /** Returns the id with which a short visit ends. */
   const visit = async (query: string): Promise<string | undefined> =>
-    /id: (.*)\n\n$/.exec(await (await fetch(`${route({ maxAgeMs: 1 })}?${query}`)).text())?.[1];
+    /.*\nid: (\S+)/s.exec(await (await fetch(`${route({ maxAgeMs: 1 })}?${query}`)).text())?.[1];
   const withoutBroker = async (action: () => Promise<void>): Promise<void> => {
     proxy.refuse(true);
     proxy.cutAll();
