@@ -106,7 +106,7 @@ export class SharedFeed {
           const entry = this.#entries[cursor.number - this.#first];
           if (entry !== undefined) {
             cursor.number += 1;
-            if (!(entry.item instanceof Gap) && cursor.seen?.advance(entry.item) === false) continue;
+            if (cursor.seen !== undefined && !this.#advance(cursor.seen, entry)) continue;
             cursor.id = cursor.seen?.toString() ?? entry.id;
             if (cursor.id === entry.id) cursor.seen = undefined;
             return entry.item;
@@ -118,6 +118,13 @@ export class SharedFeed {
       },
       close: () => Promise.resolve(),
     };
+  }
+
+  /** Moves a client past an entry. Returns false if its own reader has already covered that. */
+  #advance(seen: Positions, entry: Entry): boolean {
+    if (!(entry.item instanceof Gap)) return seen.advance(entry.item);
+    const next = this.#entries.slice(this.#entries.indexOf(entry)).find(({ item }) => !(item instanceof Gap));
+    return entry.item.code !== "EXPIRED" || next === undefined || !seen.hasReached(next.id);
   }
 
   async #run(): Promise<void> {

@@ -1,6 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { type Message, MessageId } from "@pulsewire/client";
 import { expect, it } from "vitest";
+import { Gap } from "../../src/sse/gaps.ts";
 import { PartitionKeys } from "../../src/sse/partition-keys.ts";
 import { Positions } from "../../src/sse/positions.ts";
 import { SharedFeed } from "../../src/sse/shared-feed.ts";
@@ -41,4 +42,23 @@ it("takes over a reader at any position in the history without gaps or duplicate
     for (const message of messages.filter((each) => !seen.includes(each))) expect(await cursor.next()).toBe(message);
     expect([await cursor.next(), cursor.id]).toEqual([undefined, source.id]);
   }
+});
+
+it.each([
+  ["0.e", new Gap("EXPIRED")],
+  ["0.0.0.-1", undefined],
+])("repeats a deletion only to a reader that has not passed it, at %s", async (id, expected) => {
+  const unread = [new Gap("EXPIRED"), messages[0]];
+  const source = {
+    get id() {
+      return unread.length > 0 ? "0.e" : "0.0.0.-1";
+    },
+    next: () => Promise.resolve(unread.shift()),
+    close: () => Promise.resolve(),
+  };
+  const shared = new SharedFeed(source, { maxMessages: 4, maxBytes: 1 });
+  await setImmediate();
+  const own = { positions: Positions.parse(id, keys), id } as ReaderFeed;
+  expect(await (await shared.takeOver(own, new AbortController().signal))?.next()).toEqual(expected);
+  await shared.close();
 });
