@@ -1,7 +1,9 @@
-import type { PulsarClient } from "../client.ts";
 import type { PartitionCursor } from "../consumer/subscription/read-position.ts";
 import { NotSupportedError } from "../errors.ts";
+import type { CallOptions } from "../options/call-options.ts";
 import { hasCursors } from "./cursors.ts";
+import type { Reader } from "./reader.ts";
+import type { ReaderOptions } from "./reader-options.ts";
 
 /** Returns the cursor of a new reader: before a partition's first stored entry, or at the last entry written. */
 export type PartitionProbe = (
@@ -12,7 +14,7 @@ export type PartitionProbe = (
 
 /** A broker has no last message id once it has deleted everything, but still puts a new cursor at that entry. */
 export function partitionProbe(
-  client: Pick<PulsarClient, "createReader">,
+  client: { createReader(options: ReaderOptions, call: CallOptions): Promise<Reader<Uint8Array>> },
   limits: { readonly maxDecompressedSizeBytes: number },
 ): PartitionProbe {
   return async (topic, startMessageId, signal) => {
