@@ -145,7 +145,7 @@ export class WebSocketGateway implements AsyncDisposable {
     const live = readLiveSession(query);
     // Comes before the limits and `authorize`, which may count the dead session. Only its client knows the id.
     const previous = live && this.#sessionsById.get(live.id);
-    previous?.terminate();
+    previous?.abandon();
     try {
       const opened = await this.#open({
         request,
@@ -225,7 +225,7 @@ export class WebSocketGateway implements AsyncDisposable {
         this.#sessions.add(session);
         if (live !== undefined) {
           // An abandoned attempt may have opened meanwhile.
-          this.#sessionsById.get(live.id)?.terminate();
+          this.#sessionsById.get(live.id)?.abandon();
           this.#sessionsById.set(live.id, session);
         }
         memory.account.markOpen?.();

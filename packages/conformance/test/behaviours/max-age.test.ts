@@ -143,28 +143,34 @@ onEachBroker("a WebSocket session with a maximum age", (behaviour) => {
     );
   });
 
-  behaviour("delivers each message once to a consumer that acknowledges in time", async (context) => {
-    const { connect, topic } = context;
-    const { access, client } = await connectToGateway(context, 3000);
-    const consumer = await client.subscribe({ topic, schema, subscription: "s", receiverQueueSize: 2 });
-    const producer = await connect().createProducer({ topic });
-    let sent = 0;
-    const seen: string[] = [];
-    for (let after = 0; after < 20; after += access.calls - 1) {
-      // Keeps a backlog, so that deliveries are in flight at all times.
-      if (sent - seen.length < 100) {
-        sendAll(producer, numbered(100, sent)).catch(() => {});
-        sent += 100;
+  behaviour(
+    "delivers each message once to a consumer that acknowledges in time",
+    async (context) => {
+      const { connect, topic } = context;
+      // The gateway waits for acknowledgements for a tenth of the age, which must outlast a pause on a busy machine.
+      const { access, client } = await connectToGateway(context, 20_000);
+      const consumer = await client.subscribe({ topic, schema, subscription: "s", receiverQueueSize: 2 });
+      const producer = await connect().createProducer({ topic });
+      let sent = 0;
+      const seen: string[] = [];
+      for (let after = 0; after < 20; after += access.calls - 1) {
+        // Keeps a backlog, so that deliveries are in flight at all times.
+        if (sent - seen.length < 100) {
+          sendAll(producer, numbered(100, sent)).catch(() => {});
+          sent += 100;
+        }
+        const message = await consumer.receive({ timeoutMs: 20_000 });
+        seen.push(message.value);
+        // The handler's work, during which a close would drop the acknowledgement.
+        await new Promise((resolve) => setTimeout(resolve, 5));
+        await consumer.acknowledge(message);
       }
-      const message = await consumer.receive({ timeoutMs: 20_000 });
-      seen.push(message.value);
-      // The handler's work, during which a close would drop the acknowledgement.
-      await new Promise((resolve) => setTimeout(resolve, 5));
-      await consumer.acknowledge(message);
-    }
-    expect(seen).toEqual(numbered(seen.length));
-    expect(consumer.statistics().totalAcksDropped).toBe(0);
-  });
+      expect(seen).toEqual(numbered(seen.length));
+      expect(consumer.statistics().totalAcksDropped).toBe(0);
+    },
+    60_000,
+    ["long"],
+  );
 
   behaviour("delivers each message once to a handler that is slower than the age", async (context) => {
     const { connect, topic } = context;

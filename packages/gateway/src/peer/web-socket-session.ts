@@ -124,6 +124,13 @@ export class WebSocketSession implements Peer {
     this.#webSocket.terminate();
   }
 
+  /** Drops the connection of a client that has reconnected. It resends its publishes, but not its acknowledgements. */
+  abandon(): void {
+    if (this.#handler.kind === "consumer") this.#incoming.flush();
+    else this.#incoming.discard();
+    this.#webSocket.terminate();
+  }
+
   #evict(logger: Logger): void {
     warnOnce(logger, "PULSEWIRE_SESSION_EVICTED", "closing slow WebSocket sessions: maxTotalBufferedBytes is reached");
     this.#incoming.discard();

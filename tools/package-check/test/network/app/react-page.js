@@ -3,7 +3,7 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 
 const root = createRoot(document.querySelector("main"));
-const token = fetch("/tokens/react").then((response) => response.text());
+const token = fetch("/tokens/react").then(async (response) => (await response.json()).token);
 const getToken = () => token;
 
 /** Lets the test mount and unmount a component under StrictMode. */

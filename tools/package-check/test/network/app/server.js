@@ -14,7 +14,7 @@ function authorize({ headers, url }) {
 
 const pulsar = createPulsar({ serviceUrl: SERVICE_URL });
 const app = express();
-app.get("/tokens/:user", ({ params }, response) => response.send(`${params.user}.${Date.now()}`));
+app.get("/tokens/:user", ({ params }, response) => response.json({ token: `${params.user}.${Date.now()}` }));
 app.delete("/tokens/:user", ({ params }, response) => {
   expiredUntil.set(params.user, Date.now());
   response.end();

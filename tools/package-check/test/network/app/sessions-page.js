@@ -53,7 +53,8 @@ async function fetchToken(user) {
   // A request on a dead connection never ends by itself, and holds one of the browser's six connections to the host.
   const response = await fetch(`/tokens/${user}`, { cache: "no-store", signal: AbortSignal.timeout(5000) });
   if (!response.ok) throw new Error(`the token request got ${response.status}`);
-  return await response.text();
+  // Chromium reports a response that is cut inside its headers as an empty 200, which is not valid JSON.
+  return (await response.json()).token;
 }
 
 async function start({ user, sessions, tokenSource }) {
