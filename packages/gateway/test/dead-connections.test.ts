@@ -1,7 +1,8 @@
-import { on, once } from "node:events";
+import { EventEmitter, on, once } from "node:events";
 import { AuthenticationError } from "@pulsewire/client";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { WebSocket } from "ws";
+import { watchPings } from "../src/peer/ping-watch.ts";
 import { allClosed, ended, PATHS, serveGateway } from "./served-gateway.ts";
 
 const LIVE = `${PATHS.consumer}?pulsewireSession=a`;
@@ -39,6 +40,20 @@ it("keeps a client that sends commands but answers no ping", async () => {
     vi.advanceTimersByTime(20_000);
     expect(await isServed(webSocket)).toBe(true);
   }
+});
+
+it("counts pongs if the socket does not count its bytes, as on Bun", () => {
+  fakeIntervals();
+  const webSocket: EventEmitter = Object.assign(new EventEmitter(), { ping: () => {} });
+  const onDead = vi.fn();
+  watchPings({ webSocket, socket: { bytesRead: 0 }, incoming: { resumes: 0 }, onDead } as never, 1000, 1);
+  for (let count = 0; count < 3; count++) {
+    vi.advanceTimersByTime(1000);
+    webSocket.emit("pong");
+  }
+  expect(onDead).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(2000);
+  expect(onDead).toHaveBeenCalledOnce();
 });
 
 it("closes the previous session with an id before it opens the next", async () => {

@@ -69,8 +69,8 @@ describe.skipIf(skipped !== "")(`in Chromium${skipped}`, () => {
         secret: "psst",
       });
       expect(await tab.evaluate(`refused(${JSON.stringify({ serviceUrl })})`)).toEqual({
-        code: "CONNECT",
-        retryable: true,
+        code: "AUTHENTICATION",
+        retryable: false,
       });
       expect(errors).toEqual([]);
     } finally {

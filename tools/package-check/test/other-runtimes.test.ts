@@ -76,5 +76,7 @@ it.each([
   ["deno", ["run", "--allow-all", "client.mjs"]],
 ])("runs the embedded broker and the client over the binary protocol in %s", (host, args) => {
   const result = runProgram(join(folder, "node_modules", ".bin", host), args, folder);
-  expect(result).toEqual({ code: 0, output: roundTripOutput });
+  // Bun replaces `ws` with its own implementation.
+  const output = host === "bun" ? result.output.replace(/.*PULSEWIRE_UNSUPPORTED_WS.*\n.*\n/, "") : result.output;
+  expect({ ...result, output }).toEqual({ code: 0, output: roundTripOutput });
 });

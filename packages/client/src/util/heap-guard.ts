@@ -22,7 +22,7 @@ function endOfPause(collectionStartMs: number): number {
 export class HeapGuard {
   readonly #heap: Heap;
   readonly #stepBytes: number;
-  /** What may be taken before the next measurement. */
+  /** The bytes that may be taken before the next measurement. */
   #allowedBytes: number;
   #openingBytes = 0;
   #nextCollectionMs = 0;

@@ -34,7 +34,7 @@ export class ReaderFeed implements StreamFeed {
   readonly #stopListening: () => void;
   /** Ends a pending read when something other than a message happens. */
   #reading: AbortController = new AbortController();
-  /** What comes before the reader's next message. */
+  /** The items that come before the reader's next message. */
   readonly #pending: FeedItem[] = [];
   /** These positions move together with their gap, so that a client cannot resume past it unawares. */
   readonly #lost: LostPosition[];

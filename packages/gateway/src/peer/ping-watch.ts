@@ -21,6 +21,11 @@ export function watchPings(options: PingWatchOptions, intervalMs: number, maxUna
   const { webSocket, socket, incoming, onAlive, onDead } = options;
   let lastProgress = 0;
   let unanswered = 0;
+  // Bun's sockets do not count the bytes of a WebSocket.
+  const onFrame = (): void => {
+    unanswered = 0;
+  };
+  webSocket.on("pong", onFrame).on("message", onFrame);
   const timer = setInterval(() => {
     // During a pause and right after it, an answer may still be unread.
     const progress = socket.bytesRead + incoming.resumes;

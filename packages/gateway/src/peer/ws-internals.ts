@@ -18,7 +18,7 @@ export function checkInternals(webSocket: WebSocket, logger: Logger): void {
   const lacksDecompress = webSocket.extensions && typeof _extensions?.["permessage-deflate"]?.decompress !== "function";
   if (!lacksDecompress && typeof _receiver?._numFragments === "number") return;
   const message =
-    'this version of "ws" lacks private members that the gateway uses, so compressed or fragmented messages can exceed its memory limits: update Pulsewire, or install ws 8.23.2';
+    'this version of "ws" lacks private members that the gateway uses, so compressed or fragmented messages can exceed its memory limits: update Pulsewire, or use ws 8.23.2 on Node';
   warnOnce(logger, "PULSEWIRE_UNSUPPORTED_WS", message);
 }
 

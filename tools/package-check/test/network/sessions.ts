@@ -10,7 +10,7 @@ export interface Session {
   readonly isQuiet?: boolean;
 }
 
-/** What the page has recorded for a session. */
+/** The page's record of a session. */
 export interface SessionLog {
   /** The orders received or, for a producer, confirmed. */
   readonly ids: readonly number[];
