@@ -174,7 +174,8 @@ onEachBroker("a WebSocket session with a maximum age", (behaviour) => {
 
   behaviour("delivers each message once to a handler that is slower than the age", async (context) => {
     const { connect, topic } = context;
-    const { access, client } = await connectToGateway(context);
+    // A late acknowledgement carries over to one session, which must last until a busy broker redelivers.
+    const { access, client } = await connectToGateway(context, 3000);
     const consumer = await client.subscribe({ topic, schema, subscription: "s" });
     await sendAll(await connect().createProducer({ topic, batchingEnabled: false }), numbered(3));
     const receive = () => consumer.receive({ timeoutMs: 20_000 });
