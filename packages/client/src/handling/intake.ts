@@ -24,7 +24,7 @@ export class Intake {
   next(): Job | undefined {
     if (this.#workload.source === undefined || !this.#hasRoom) return undefined;
     const job = this.take(this.accepts);
-    if (job === undefined) this.#watch();
+    if (job === undefined && this.#workload.queueChecks === 0) this.#watch();
     return job;
   }
 

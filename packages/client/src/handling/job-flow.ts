@@ -229,7 +229,6 @@ export class JobFlow {
 
   onRevoked(entry: HeldEntry): void {
     this.#workload.history.onRevoked(entry);
-    this.#rules.onRevoked(entry);
     for (const job of entry.jobs.filter((each) => isWaiting(each) || each.state === "delayed")) this.#drop(job);
   }
 

@@ -1,6 +1,6 @@
+import type { ReceivedEntry } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
 import type { Failure, Outcome } from "./calls/outcome.ts";
-import type { HeldEntry } from "./jobs/held-entry.ts";
 import type { Call, Job, Jobs } from "./jobs/job.ts";
 import type { Phase, Rule } from "./rule.ts";
 
@@ -10,6 +10,7 @@ const PER_MESSAGE = [
   "keeps",
   "mayStart",
   "onAdvance",
+  "onQueued",
   "onTaken",
   "onCallStarted",
   "onCallEnded",
@@ -82,6 +83,14 @@ export class RuleSet implements Required<Rule> {
     for (const rule of this.#with.onAdvance) rule.onAdvance();
   }
 
+  onQueued(entry: ReceivedEntry<unknown>): void {
+    for (const rule of this.#with.onQueued) rule.onQueued(entry);
+  }
+
+  onQueueDropped(source: object): void {
+    for (const rule of this.#all) rule.onQueueDropped?.(source);
+  }
+
   onTaken(job: Job): void {
     for (const rule of this.#with.onTaken) rule.onTaken(job);
   }
@@ -100,10 +109,6 @@ export class RuleSet implements Required<Rule> {
 
   onSettled(job: Job): void {
     for (const rule of this.#with.onSettled) rule.onSettled(job);
-  }
-
-  onRevoked(entry: HeldEntry): void {
-    for (const rule of this.#all) rule.onRevoked?.(entry);
   }
 
   onShareFailed(): void {

@@ -1,6 +1,6 @@
+import type { ReceivedEntry } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
 import type { Failure, Outcome } from "./calls/outcome.ts";
-import type { HeldEntry } from "./jobs/held-entry.ts";
 import type { Call, Job, Jobs } from "./jobs/job.ts";
 import type { HandlingPlan } from "./plan/handling-plan.ts";
 import type { Services } from "./services.ts";
@@ -15,7 +15,7 @@ export type Phase = "running" | "draining" | "drained" | "stopped";
 /**
  * An optional behaviour of a scheduler, such as a protection. To add one, write its file in `rules/` and list it in
  * `rules-of.ts`. A rule keeps its own data, reads the {@link Workload} and acts through its {@link Commands}. It may
- * also set `outageSinceMs`, shorten the drain, and set the fields that {@link Job} marks for rules.
+ * also set `outageSinceMs` and `queueChecks`, shorten the drain, and set the fields that {@link Job} marks for rules.
  *
  * Take timers from `services.clock`, and clear them in the `stopped` phase, which `running` can follow. Most methods
  * run for every message, so they should not allocate.
@@ -51,6 +51,10 @@ export interface Rule {
   onPhase?(phase: Phase): void;
   /** The scheduler is about to take messages and start calls. */
   onAdvance?(): void;
+  /** An entry has arrived in its receiver queue. The rule must not take a message before it returns. */
+  onQueued?(entry: ReceivedEntry<unknown>): void;
+  /** The broker has taken back the queued entries with this `source`. */
+  onQueueDropped?(source: object): void;
   onTaken?(job: Job): void;
   onCallStarted?(call: Call): void;
   /** The handler has returned, and the outcome has not been applied to the jobs yet. */
@@ -63,8 +67,6 @@ export interface Rule {
   onFailed?(settled: Promise<void> | undefined): void;
   /** The job is settled, has a planned retry, or is left for its handler to settle. */
   onSettled?(job: Job): void;
-  /** The broker has taken the entry back. */
-  onRevoked?(entry: HeldEntry): void;
   /** A shared message could not be published, so its job runs here. */
   onShareFailed?(): void;
   /** An application's test asks to end the running waits. */

@@ -5,6 +5,7 @@ import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import { isListenerObserved } from "../consumer/diagnostics.ts";
 import type { Incoming } from "../consumer/receiving/incoming.ts";
 import type { Invalidation, MessageTaker } from "../consumer/receiving/message-taker.ts";
+import type { ReceivedEntry } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
 import { newRootScope } from "../util/root-context.ts";
 import { ABANDONED, type Outcome } from "./calls/outcome.ts";
@@ -164,7 +165,12 @@ export class Scheduler implements MessageTaker {
     for (const source of this.#workload.held.partitions.keys()) this.onRevoked(source, "close");
   }
 
+  onQueued(entry: ReceivedEntry<unknown>): void {
+    this.#rules.onQueued(entry);
+  }
+
   onRevoked(source: object, cause: Invalidation): void {
+    this.#rules.onQueueDropped(source);
     for (const entry of this.#workload.held.revoke(source, cause)) this.#flow.onRevoked(entry);
     const lost = this.#workload.calls.filter(({ jobs }) => this.keepsOrder && jobs[0].entry.isLost);
     // Abort listeners are the application's code, which must not run while the consumer changes its state.

@@ -14,6 +14,7 @@ import type { MessageStatistics } from "./reports/message-statistics.ts";
 /** The part of `PulsarClient` with which a rule opens topics of its own. */
 export interface HandlingClient {
   createProducer(options: ProducerOptions, call: CallOptions): Promise<Producer<Uint8Array>>;
+  getPartitionsForTopic(topic: string, call: CallOptions): Promise<string[]>;
   createReader(options: ReaderOptions, call: CallOptions): Promise<Reader<Uint8Array>>;
   subscribe(options: ConsumerOptions, call: CallOptions): Promise<Consumer<Uint8Array>>;
 }

@@ -28,6 +28,8 @@ export class Workload {
   /** Set once the scheduler is closing, or leaving its consumer. */
   drain: Drain | undefined;
   isPaused = false;
+  /** The number of running checks for which a rule keeps messages in their queue. Each ends with `advance`. */
+  queueChecks = 0;
   /** When the current outage began. Set by a rule, and undefined without an outage. */
   outageSinceMs: number | undefined;
 

@@ -1,6 +1,7 @@
 import type { Consumer } from "../consumer.ts";
 import type { Incoming } from "./incoming.ts";
 import type { MessageListener } from "./message-listener.ts";
+import type { ReceivedEntry } from "./received-message.ts";
 
 /** An event after which the broker sends unacknowledged messages again, or stops sending. */
 export type Invalidation = "rewind" | "disconnect" | "standby" | "seek" | "clusterSwitch" | "close";
@@ -19,6 +20,8 @@ export interface MessageTaker {
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void;
   /** Called when the consumer closes. Resolves once the started work has ended. */
   stop(timeoutMs: number): Promise<void>;
+  /** An entry is about to join its receiver queue. A taker from an older copy of the package lacks this. */
+  onQueued?(entry: ReceivedEntry<unknown>): void;
   /** The broker has taken back the messages of one partition. Must not take a message before it returns. */
   onRevoked(source: object, cause: Invalidation): void;
 }

@@ -322,6 +322,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
       // An abort redelivers without a request, so an earlier delivery may still be queued and unseen.
       this.dropEntries(entriesOf(ReceivedMessage.entryOf(messages[0])));
     }
+    if (messages[0] !== undefined) this.#partition.taker?.onQueued?.(ReceivedMessage.entryOf(messages[0]));
     let withheld = 0;
     for (const message of messages) {
       if (deadLetters?.withholds(message) === true) {

@@ -2,7 +2,7 @@ import { canReturnMessages, canReturnPrefetch } from "../plan/handling-plan.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 import { AckTimeouts } from "./ack-timeouts.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
-import { CrashGuard } from "./crash-guard.ts";
+import { CrashGuard } from "./crashes/crash-guard.ts";
 import { MixedKeys } from "./mixed-keys.ts";
 import { PrefetchReturn } from "./prefetch-return.ts";
 import { RequestReturn } from "./request-return.ts";
@@ -11,7 +11,7 @@ import { WorkSharing } from "./work-sharing.ts";
 
 /** Creates the rules that a plan asks for, in the order in which they are asked. Nothing outside `rules/` imports one. */
 export function rulesOf(context: RuleContext): Rule[] {
-  const { plan, services, commands } = context;
+  const { plan, services } = context;
   const { circuitBreaker, maxCrashes, shareWork } = plan.options;
   const { ackTimeoutMs } = plan.consumer;
   const soloRuns = SoloRuns.of(services.client, services.clock);
@@ -19,10 +19,10 @@ export function rulesOf(context: RuleContext): Rule[] {
   if (canReturnPrefetch(plan)) rules.push(new PrefetchReturn(context));
   if (circuitBreaker !== undefined) rules.push(new CircuitBreaker(context, circuitBreaker));
   // Every scheduler waits for solo runs, because another handler of its client may count crashes.
-  rules.push(soloRuns.ruleFor(commands));
-  // The crash guard stores counts when it is asked about a call, so it follows the rules that can hold one up.
-  if (maxCrashes !== undefined) rules.push(new CrashGuard(context, maxCrashes, soloRuns));
+  rules.push(soloRuns.ruleFor(context));
   if (shareWork) rules.push(new WorkSharing(context));
+  // The crash guard stores marks when it is asked about a call, so it follows the rules that can hold up or share one.
+  if (maxCrashes !== undefined) rules.push(new CrashGuard(context, maxCrashes, soloRuns));
   if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
   if (plan.options.ordering === "key") rules.push(new MixedKeys(context));
   if (plan.requests !== undefined && canReturnMessages(plan)) rules.push(new RequestReturn(context, plan.requests));

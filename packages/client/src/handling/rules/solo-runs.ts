@@ -1,27 +1,40 @@
-import { type Clock, Deferred, waitFor } from "@pulsewire/protocol/internal";
-import type { Job } from "../jobs/job.ts";
-import type { Commands, Rule } from "../rule.ts";
+import { type Clock, Deferred } from "@pulsewire/protocol/internal";
+import type { Call, Job } from "../jobs/job.ts";
+import type { Rule, RuleContext } from "../rule.ts";
+import type { Workload } from "../workload.ts";
+import { resolvesWithin } from "./crashes/resolves-within.ts";
 
 /** A timeout cannot stop a handler, so it is assumed to run this much longer. */
 export const OVERRUN_MS = 20_000;
 
-/** How long a solo run holds up ordinary calls at most. The run may hang, or wait for another handler. */
-const HOLDS_CALLS_MS = 20_000;
+/** Every wait has a limit, because a call may hang or wait for another handler. */
+const LIMITS_MS = {
+  /** The wait for work that may have caused the same crash. It holds up no call. */
+  otherSuspects: 60_000,
+  /** The job's own handler is held up this long before the run, and again during it. */
+  ownHandler: 20_000,
+  /** Other handlers are held up this long in all. */
+  otherHandlers: 5000,
+  nextSoloRun: 900_000,
+} as const;
 
-/** How long a solo run holds up the next solo run at most. */
-const HOLDS_SOLO_RUNS_MS = 900_000;
+const CHECK_INTERVAL_MS = 100;
 
 const byClient: WeakMap<object, SoloRuns> = new WeakMap();
 
 /** Lets a job run while no other handler of its client does, so that a crash can be blamed on its message. */
 export class SoloRuns {
+  /** The jobs that run in the ordinary way although their entry has had a crash. */
+  readonly suspects: Set<Job> = new Set();
   readonly #clock: Clock;
-  readonly #waiting: Set<() => void> = new Set();
+  readonly #workloads: Set<Workload> = new Set();
+  readonly #waiting: Set<RuleContext> = new Set();
   #last: Promise<void> = Promise.resolve();
-  #job: Job | undefined;
-  #calls = 0;
-  #idle: Deferred<void> | undefined;
+  #run: { readonly job: Job; readonly workload: Workload; holdsOthers: boolean } | undefined;
+  #callEnded: Deferred<void> | undefined;
   #overrunEndMs = Number.NEGATIVE_INFINITY;
+  /** Until then, other handlers catch up with the work that the last run has held up. */
+  #catchUpEndMs = Number.NEGATIVE_INFINITY;
 
   private constructor(clock: Clock) {
     this.#clock = clock;
@@ -33,46 +46,83 @@ export class SoloRuns {
     return runs;
   }
 
-  /** Returns the rule that counts one scheduler's calls, and holds them up during a solo run. */
-  ruleFor({ advance }: Commands): Rule {
+  /** Returns the rule that follows one scheduler's calls, and holds them up during a solo run. */
+  ruleFor(context: RuleContext): Rule {
     return {
-      mayStart: (jobs) => {
-        if (this.#job === undefined || this.#job === jobs[0]) return true;
-        this.#waiting.add(advance);
-        return false;
+      onPhase: (phase) => {
+        if (phase === "running") this.#workloads.add(context.workload);
+        else if (phase === "stopped") this.#workloads.delete(context.workload);
       },
-      onCallStarted: () => {
-        this.#calls += 1;
+      mayStart: (jobs) => {
+        const run = this.#run;
+        if (run === undefined || run.job === jobs[0]) return true;
+        if (!run.holdsOthers && run.workload !== context.workload) return true;
+        this.#waiting.add(context);
+        return false;
       },
       onCallEnded: ({ running }) => {
         if (running.hasTimedOut) this.#overrunEndMs = this.#clock.monotonicNow() + OVERRUN_MS;
-        if (--this.#calls === 0) this.#idle?.resolve();
+        this.#callEnded?.resolve();
       },
     };
   }
 
   /** @param ended resolves once the job has run or is dropped */
-  request(job: Job, start: () => void, ended: Promise<void>): void {
-    const wait = (timeoutMs: number, ...others: Promise<void>[]): Promise<void> =>
-      waitFor(Promise.race([ended, ...others]), { clock: this.#clock, timeoutMs, onTimeout: Error }).catch(() => {});
+  request(job: Job, context: RuleContext, ended: Promise<void>): void {
+    const requestedAtMs = this.#clock.monotonicNow();
+    // Another handler's message may have caused the crash, and be a step behind in the search.
+    const isEarlier = ({ running: { startedAtMs } }: Call): boolean =>
+      startedAtMs <= requestedAtMs && this.#clock.monotonicNow() - startedAtMs < LIMITS_MS.otherSuspects;
+    const isClear = (): boolean => this.suspects.size === 0 && !this.#calls.some(isEarlier);
     this.#last = this.#last.then(async () => {
-      this.#job = job;
-      this.#idle = new Deferred();
-      if (this.#calls > 0) await wait(HOLDS_CALLS_MS, this.#idle.promise);
-      const overrunMs = Math.ceil(this.#overrunEndMs - this.#clock.monotonicNow());
-      if (overrunMs > 0) await wait(overrunMs);
-      start();
-      await wait(HOLDS_CALLS_MS);
-      this.#job = this.#idle = undefined;
-      // Ordinary calls resume after a timer, so that the next solo run does not have to wait for them.
-      this.#clock.setTimeout(() => this.#wake(), 0);
-      await wait(HOLDS_SOLO_RUNS_MS);
+      await this.#until(job, requestedAtMs + LIMITS_MS.otherSuspects, isClear);
+      await this.#runAlone(job, context, ended);
+      await resolvesWithin(ended, LIMITS_MS.nextSoloRun, this.#clock);
     });
+  }
+
+  async #runAlone(job: Job, { workload, commands }: RuleContext, ended: Promise<void>): Promise<void> {
+    const clock = this.#clock;
+    const run = { job, workload, holdsOthers: false };
+    this.#run = run;
+    await this.#until(job, clock.monotonicNow() + LIMITS_MS.ownHandler, () => workload.calls.length === 0);
+    await this.#until(job, Math.max(this.#overrunEndMs, this.#catchUpEndMs), () => false);
+
+    const heldAtMs = clock.monotonicNow();
+    const leftOf = (limitMs: number): number => heldAtMs + limitMs - clock.monotonicNow();
+    run.holdsOthers = true;
+    await this.#until(job, heldAtMs + LIMITS_MS.otherHandlers / 2, () => this.#calls.length === 0);
+    commands.runNext(job);
+    await resolvesWithin(ended, leftOf(LIMITS_MS.otherHandlers), clock);
+    run.holdsOthers = false;
+    if ([...this.#waiting].some((other) => other.workload !== workload)) {
+      this.#catchUpEndMs = clock.monotonicNow() + (clock.monotonicNow() - heldAtMs) / 2;
+    }
+    this.#wake();
+
+    await resolvesWithin(ended, leftOf(LIMITS_MS.ownHandler), clock);
+    this.#run = undefined;
+    // The handler resumes after a timer, so that its next solo run does not have to wait for ordinary calls.
+    clock.setTimeout(() => this.#wake(), 0);
+  }
+
+  get #calls(): Call[] {
+    return [...this.#workloads].flatMap(({ calls }) => calls);
+  }
+
+  /** Also ends if the job is dropped. */
+  async #until(job: Job, endMs: number, isDone: () => boolean): Promise<void> {
+    while (job.state === "waiting" && this.#clock.monotonicNow() < endMs && !isDone()) {
+      this.#callEnded = new Deferred();
+      const waitMs = Math.min(CHECK_INTERVAL_MS, endMs - this.#clock.monotonicNow());
+      await resolvesWithin(this.#callEnded.promise, waitMs, this.#clock);
+    }
+    this.#callEnded = undefined;
   }
 
   #wake(): void {
     const waiting = [...this.#waiting];
     this.#waiting.clear();
-    for (const onAllowed of waiting) onAllowed();
+    for (const { commands } of waiting) commands.advance();
   }
 }

@@ -1,0 +1,195 @@
+import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
+import { TimeoutError } from "../../../errors.ts";
+import { hasCode } from "../../../util/has-code.ts";
+import { inRootContext } from "../../../util/root-context.ts";
+import { type Activity, type CrashRecord, CrashRecords, type Mark } from "./crash-records.ts";
+import { CrashTopic, type CrashTopicOptions, WRITE_TIMEOUT_MS } from "./crash-topic.ts";
+import { resolvesWithin } from "./resolves-within.ts";
+import { RollCall } from "./roll-call.ts";
+
+/** A change that no call waits for is stored after this time, unless another record takes it along. */
+const LATER_MS = 1000;
+
+/** A handler's part in its client's record. */
+export interface CrashLogMember {
+  marks(): Iterable<Mark>;
+  onError(error: unknown): void;
+}
+
+const byClient: WeakMap<object, Map<string, CrashLog>> = new WeakMap();
+
+/** Publishes the marks of all handlers of a client as one record, and follows the records of other processes. */
+export class CrashLog {
+  /** This process has not crashed, so its own records are left out. */
+  readonly others: CrashRecords = new CrashRecords();
+  readonly #process: string = [0, 1].map(() => Math.random().toString(36).slice(2)).join("");
+  readonly #options: CrashTopicOptions;
+  readonly #clock: Clock;
+  readonly #topic: CrashTopic;
+  readonly #rollCall: RollCall;
+  readonly #members: Set<CrashLogMember> = new Set();
+  /** The processes whose records must be published again, each with whether the next write should do that. */
+  readonly #changed: Map<string, boolean> = new Map();
+  #latest: CrashRecord | undefined;
+  #readBack: Deferred<void> = new Deferred();
+  #lastWrite: Promise<unknown> = Promise.resolve();
+  #nextWrite: Promise<boolean> | undefined;
+  #timer: Timer | undefined;
+  #isFailing = false;
+  #isClosed = false;
+
+  private constructor(options: CrashTopicOptions) {
+    this.#options = options;
+    this.#clock = options.clock;
+    this.#rollCall = new RollCall(options.clock);
+    this.#topic = new CrashTopic(options, {
+      onRecord: (record, isInOrder) => this.#onRecord(record, isInOrder),
+      renew: (records) => this.#renew(records),
+      onReaderState: (isReady) => this.#rollCall.onConnection(isReady),
+      onError: (error) => this.#onError(error),
+    });
+  }
+
+  /** Returns the client's log for the topic. The member must {@link leave} it, even if {@link open} fails. */
+  static join(options: CrashTopicOptions, member: CrashLogMember): CrashLog {
+    const logs = byClient.get(options.client) ?? new Map<string, CrashLog>();
+    const log = logs.get(options.topic) ?? new CrashLog(options);
+    byClient.set(options.client, logs.set(options.topic, log));
+    log.#members.add(member);
+    return log;
+  }
+
+  open(): Promise<void> {
+    return inRootContext(() => this.#topic.open());
+  }
+
+  async leave(member: CrashLogMember): Promise<void> {
+    if (!this.#members.delete(member)) return;
+    this.flush();
+    if (this.#members.size > 0) return;
+    byClient.get(this.#options.client)?.delete(this.#options.topic);
+    this.#isClosed = true;
+    this.#readBack.resolve();
+    await this.#topic.close();
+  }
+
+  /**
+   * Resolves with true once the current marks are stored, and all earlier records are read. Resolves with false at once
+   * while the topic is failing.
+   */
+  store(): Promise<boolean> {
+    return this.#isFailing ? Promise.resolve(false) : this.#enqueueWrite();
+  }
+
+  storeLater(): void {
+    if (this.#isClosed) return;
+    this.#timer ??= this.#clock.setTimeout(() => {
+      if (this.#collectChanges()) void this.#enqueueWrite();
+    }, LATER_MS);
+  }
+
+  /** Sends all changes without waiting for earlier writes, because the client may be about to close. */
+  flush(): void {
+    if (!this.#collectChanges()) return;
+    this.#publish().catch((error: unknown) => this.#onError(error));
+  }
+
+  /** See {@link RollCall.findSilent}. */
+  findCrashed(processes: readonly string[], isDecisive: boolean): Promise<string[]> {
+    return this.#rollCall.findSilent(processes, () => this.store(), isDecisive);
+  }
+
+  /** Withdraws a crashed process's marks on an entry, or only the given ones. */
+  forget(process: string, entry: string, activities?: readonly Activity[]): void {
+    for (const activity of activities ?? this.others.activitiesOn(entry)?.get(process) ?? []) {
+      if (!this.others.remove(process, `${entry}|${activity}`)) continue;
+      // The marks of a finished entry can wait. Those of its messages would count again after the next crash.
+      this.#changed.set(process, activities !== undefined || this.#changed.get(process) === true);
+      this.storeLater();
+    }
+  }
+
+  /** Lets the next write take all changes, and returns whether there are any. */
+  #collectChanges(): boolean {
+    this.#clock.clearTimeout(this.#timer);
+    this.#timer = undefined;
+    for (const process of this.#changed.keys()) this.#changed.set(process, true);
+    return this.#isFailing || this.#changed.size > 0 || this.#marks().join() !== (this.#latest?.marks.join() ?? "");
+  }
+
+  #marks(): Mark[] {
+    return [...this.#members].flatMap((member) => [...member.marks()]);
+  }
+
+  #enqueueWrite(): Promise<boolean> {
+    const wasFailing = this.#isFailing;
+    this.#nextWrite ??= this.#lastWrite.then(() => {
+      this.#nextWrite = undefined;
+      return this.#isClosed || (this.#isFailing && !wasFailing) ? false : this.#write();
+    });
+    this.#lastWrite = this.#nextWrite;
+    return this.#nextWrite;
+  }
+
+  async #write(): Promise<boolean> {
+    const readBack = new Deferred<void>();
+    this.#readBack = readBack;
+    let failure: unknown;
+    this.#publish().catch((error: unknown) => {
+      failure = error;
+      readBack.reject(error);
+    });
+    if (await resolvesWithin(readBack.promise, WRITE_TIMEOUT_MS, this.#clock)) this.#isFailing = false;
+    else this.#onError(failure ?? new TimeoutError(`a record was not stored and read within ${WRITE_TIMEOUT_MS} ms`));
+    return !this.#isFailing && !this.#isClosed;
+  }
+
+  async #publish(): Promise<void> {
+    const changed = [...this.#changed].filter(([, isDue]) => isDue).map(([process]) => process);
+    for (const process of changed) this.#changed.delete(process);
+    this.#latest = {
+      process: this.#process,
+      version: (this.#latest?.version ?? 0) + 1,
+      writtenAt: this.#clock.now(),
+      marks: this.#marks(),
+      asks: this.#rollCall.unasked,
+    };
+    const records = [...changed.flatMap((process) => this.others.get(process) ?? []), this.#latest];
+    try {
+      await inRootContext(() => this.#topic.publish(records));
+    } catch (error) {
+      for (const process of changed) this.#changed.set(process, true);
+      throw error;
+    }
+  }
+
+  #onRecord(record: CrashRecord, isInOrder: boolean): void {
+    const { process, version, asks = [] } = record;
+    if (process !== this.#process) {
+      if (version > (this.others.versionOf(process) ?? version)) this.#rollCall.onAnswer(process);
+      this.others.apply(record);
+      if (isInOrder && asks.includes(this.#process)) void this.#enqueueWrite();
+    } else if (isInOrder) {
+      this.#rollCall.onAsked(asks);
+      if (version === this.#latest?.version) this.#readBack.resolve();
+    }
+  }
+
+  async #renew(records: readonly CrashRecord[]): Promise<void> {
+    this.others.expire(this.#clock.now());
+    const needed = records.filter(({ process, version }) => {
+      const current = process === this.#process ? this.#latest : this.others.get(process);
+      return current?.version === version && current.marks.length > 0;
+    });
+    for (const { process } of needed) this.#changed.set(process, true);
+    if (needed.length > 0) await this.store();
+  }
+
+  #onError(error: unknown): void {
+    this.#isFailing = true;
+    if (this.#isClosed || hasCode(error, "ALREADY_CLOSED")) return;
+    const [member] = this.#members;
+    member?.onError(error);
+    this.storeLater();
+  }
+}

@@ -1,0 +1,167 @@
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import type { Consumer } from "../../../consumer/consumer.ts";
+import type { Message } from "../../../message.ts";
+import type { Producer } from "../../../producer/producer.ts";
+import type { CursorReader } from "../../../reader/cursors.ts";
+import type { Reader } from "../../../reader/reader.ts";
+import { hasCode } from "../../../util/has-code.ts";
+import type { HandlingClient } from "../../services.ts";
+import { type CrashRecord, parseCrashRecord } from "./crash-records.ts";
+
+/** Handlers wait this long for a record at most. An uncounted crash is better than a stopped worker. */
+export const WRITE_TIMEOUT_MS = 5000;
+
+/** A record is renewed at this age. That keeps it clear of a TTL or backlog quota, and a start has little to read. */
+const RENEWAL_AGE_MS = 30_000;
+const RENEWAL_INTERVAL_MS = 10_000;
+
+export interface CrashTopicOptions {
+  readonly client: HandlingClient;
+  readonly clock: Clock;
+  readonly topic: string;
+  readonly subscription: string;
+}
+
+export interface CrashTopicListener {
+  /** @param isInOrder whether all earlier records have been passed too */
+  onRecord(record: CrashRecord, isInOrder: boolean): void;
+  /** The records are about to be deleted. Resolves once those that are still needed are published again. */
+  renew(records: readonly CrashRecord[]): Promise<void>;
+  onReaderState(isReady: boolean): void;
+  onError(error: unknown): void;
+}
+
+/**
+ * Keeps each process's latest record in a topic. Every instance follows all records with a reader. A Shared
+ * subscription retains them: the instance that gets a record acknowledges it only once it is replaced or renewed.
+ */
+export class CrashTopic {
+  readonly #options: CrashTopicOptions;
+  readonly #listener: CrashTopicListener;
+  readonly #closing: AbortController = new AbortController();
+  /** The unacknowledged records, by process. */
+  readonly #held: Map<string, { readonly record: CrashRecord; readonly message: Message<Uint8Array> }> = new Map();
+  #partition: string | undefined;
+  #consumer: Consumer<Uint8Array> | undefined;
+  #reader: Reader<Uint8Array> | undefined;
+  #producer: Producer<Uint8Array> | undefined;
+  #connecting: Promise<void> | undefined;
+  #timer: Timer | undefined;
+
+  constructor(options: CrashTopicOptions, listener: CrashTopicListener) {
+    this.#options = options;
+    this.#listener = listener;
+  }
+
+  /** Rejects like `subscribe` or `createProducer`. */
+  async open(): Promise<void> {
+    try {
+      await this.#connect();
+    } catch (error) {
+      // Old records can exceed a backlog quota while all instances are down. Their renewal ends that.
+      if (!hasCode(error, "PRODUCER_BLOCKED_QUOTA_EXCEEDED")) throw error;
+    }
+  }
+
+  async publish(records: readonly CrashRecord[]): Promise<void> {
+    // Sends at once if it can, so that a close which follows waits for the records.
+    if (![this.#consumer, this.#reader, this.#producer].every(isUsable)) await this.#connect();
+    const send = (record: CrashRecord): unknown =>
+      this.#producer?.send({
+        key: record.process,
+        value: Buffer.from(JSON.stringify(record)),
+        disableReplication: true,
+      });
+    await Promise.all(records.map(send));
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort();
+    this.#options.clock.clearTimeout(this.#timer);
+    await this.#connecting?.catch(() => {});
+    await Promise.allSettled([this.#producer, this.#reader, this.#consumer].map((part) => part?.close()));
+  }
+
+  #connect(): Promise<void> {
+    this.#connecting ??= this.#openMissing().finally(() => {
+      this.#connecting = undefined;
+    });
+    return this.#connecting;
+  }
+
+  async #openMissing(): Promise<void> {
+    const { client, subscription } = this.#options;
+    const call = { signal: this.#closing.signal };
+    // One partition gives all records one order.
+    this.#partition ??= (await client.getPartitionsForTopic(this.#options.topic, call))[0] as string;
+    const topic = this.#partition;
+    if (!isUsable(this.#consumer)) {
+      this.#held.clear();
+      this.#consumer = await client.subscribe({ topic, subscription, subscriptionType: "Shared" }, call);
+      void this.#follow(this.#consumer, false);
+    }
+    if (!isUsable(this.#reader)) {
+      // A client from an older copy of the package cannot tell where the subscription stands.
+      const cursors = await (this.#consumer as Partial<Pick<CursorReader<unknown>, "getCursors">>).getCursors?.(call);
+      this.#reader = await client.createReader({ topic, startMessageId: cursors?.[0]?.markDelete ?? "earliest" }, call);
+      this.#reader.on("stateChange", ({ state }) => this.#listener.onReaderState(state === "ready"));
+      this.#listener.onReaderState(true);
+      void this.#follow(this.#reader, true);
+    }
+    if (isUsable(this.#producer)) return;
+    const options = { batchingEnabled: false, blockIfQueueFull: true, sendTimeoutMs: WRITE_TIMEOUT_MS };
+    this.#producer = await client.createProducer({ topic, compressionType: "LZ4", ...options }, call);
+  }
+
+  async #follow(messages: AsyncIterable<Message<Uint8Array>>, isReader: boolean): Promise<void> {
+    try {
+      for await (const message of messages) {
+        const record = parseCrashRecord(message.data.toString());
+        if (record !== undefined) this.#onRecord(record, message, isReader);
+        else if (!isReader) this.#acknowledge(message);
+      }
+    } catch (error) {
+      this.#listener.onError(error);
+    }
+  }
+
+  #onRecord(record: CrashRecord, message: Message<Uint8Array>, isReader: boolean): void {
+    this.#listener.onRecord(record, isReader);
+    const held = this.#held.get(record.process);
+    const order = held && (record.version - held.record.version || message.messageId.compareTo(held.message.messageId));
+    if (held !== undefined && Number(order) > 0) {
+      this.#held.delete(record.process);
+      this.#acknowledge(held.message);
+    }
+    if (isReader) return;
+    if (Number(order) < 0) this.#acknowledge(message);
+    else this.#held.set(record.process, { record, message });
+    this.#renewAfter(0);
+  }
+
+  #renewAfter(delayMs: number): void {
+    if (this.#closing.signal.aborted) return;
+    this.#timer ??= this.#options.clock.setTimeout(() => void this.#renew(), delayMs);
+  }
+
+  async #renew(): Promise<void> {
+    const now = this.#options.clock.now();
+    const due = [...this.#held.values()].filter(({ message }) => Math.abs(now - message.publishTime) > RENEWAL_AGE_MS);
+    await this.#listener.renew(due.map(({ record }) => record));
+    for (const held of due) {
+      if (this.#held.get(held.record.process) === held) this.#held.delete(held.record.process);
+      this.#acknowledge(held.message);
+    }
+    this.#timer = undefined;
+    if (this.#held.size > 0) this.#renewAfter(RENEWAL_INTERVAL_MS);
+  }
+
+  #acknowledge(message: Message<Uint8Array>): void {
+    // After a lost acknowledgement, the record is redelivered and acknowledged again.
+    if (!this.#closing.signal.aborted) this.#consumer?.acknowledge(message).catch(() => {});
+  }
+}
+
+function isUsable(part: { readonly state: string } | undefined): boolean {
+  return part !== undefined && part.state !== "failed" && part.state !== "closed";
+}

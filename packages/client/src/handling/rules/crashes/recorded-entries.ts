@@ -1,0 +1,128 @@
+import type { ReceivedEntry } from "../../../consumer/receiving/received-message.ts";
+import type { Message } from "../../../message.ts";
+import type { HeldEntry } from "../../jobs/held-entry.ts";
+import { type Job, receivedEntryOf } from "../../jobs/job.ts";
+import type { RuleContext } from "../../rule.ts";
+import type { CrashLog } from "./crash-log.ts";
+import type { Mark } from "./crash-records.ts";
+import { Takeovers } from "./takeovers.ts";
+
+/** One delivery of an entry whose crashes are counted. */
+export interface RecordedEntry {
+  readonly key: string;
+  readonly source: object;
+  state: "new" | "checking" | "checked" | "taken";
+  /** Whether a crash counts against the whole entry. After the first one, only the running messages are marked. */
+  isMarked: boolean;
+  /** The processes that have crashed with a mark on the entry. */
+  crashed: readonly string[];
+  /** False if the crash topic was failing, so that those processes may be alive. */
+  isCertain: boolean;
+}
+
+/** Keeps the entries that may have caused a crash in the receiver queue, until they are marked and their past is known. */
+export class RecordedEntries {
+  readonly #context: RuleContext;
+  readonly #log: CrashLog;
+  readonly #maxCrashes: number;
+  readonly #takeovers: Takeovers;
+  readonly #all: Set<RecordedEntry> = new Set();
+  readonly #byEntry: WeakMap<ReceivedEntry<unknown> | HeldEntry, RecordedEntry | undefined> = new WeakMap();
+  /** A consumer from an older copy of the package does not report arrivals. */
+  #seesArrivals = false;
+
+  constructor(context: RuleContext, log: CrashLog, maxCrashes: number) {
+    this.#context = context;
+    this.#log = log;
+    this.#maxCrashes = maxCrashes;
+    this.#takeovers = new Takeovers(context);
+  }
+
+  *marks(): Iterable<Mark> {
+    for (const { key, isMarked } of this.#all) if (isMarked) yield `${key}|held`;
+  }
+
+  of({ entry }: Job): RecordedEntry | undefined {
+    return this.#all.size === 0 ? undefined : this.#byEntry.get(entry);
+  }
+
+  onQueued(received: ReceivedEntry<unknown>): void {
+    this.#seesArrivals = true;
+    this.#classify(received);
+  }
+
+  onQueueDropped(source: object): void {
+    this.#takeovers.reset(source);
+    for (const each of this.#all) if (each.source === source && each.state !== "taken") this.#remove(each);
+  }
+
+  mayTake(next: Message<unknown>): boolean {
+    if (this.#all.size === 0 && this.#seesArrivals) return true;
+    const received = receivedEntryOf(next);
+    if (!this.#seesArrivals && !this.#byEntry.has(received)) this.#byEntry.set(received, this.#classify(received));
+    const recorded = this.#byEntry.get(received);
+    if (recorded === undefined || !this.#all.has(recorded)) return true;
+    if (recorded.state === "new") void this.#checkNew();
+    return recorded.state !== "checking";
+  }
+
+  onTaken({ entry, received }: Job): void {
+    const recorded = this.#all.size === 0 ? undefined : this.#byEntry.get(receivedEntryOf(received));
+    if (recorded === undefined || recorded.state === "taken") return;
+    recorded.state = "taken";
+    this.#byEntry.set(entry, recorded);
+    entry.onClosed = () => {
+      if (!entry.mayReturn) for (const process of recorded.crashed) this.#log.forget(process, recorded.key);
+      this.#remove(recorded);
+    };
+  }
+
+  #classify(received: ReceivedEntry<unknown>): RecordedEntry | undefined {
+    const mayBeTakenOver = this.#takeovers.includes(received);
+    if (!mayBeTakenOver && !this.#log.others.hasMarks) return undefined;
+    const { source, ledger, entry, metadata } = received;
+    // The key includes the publish time, because another cluster has the same positions.
+    const key = `${source.topic} ${ledger}:${entry} ${metadata.publishTime}`;
+    if (!mayBeTakenOver && this.#log.others.activitiesOn(key) === undefined) return undefined;
+    const recorded: RecordedEntry = { key, source, state: "new", isMarked: false, crashed: [], isCertain: false };
+    this.#all.add(recorded);
+    this.#byEntry.set(received, recorded);
+    return recorded;
+  }
+
+  /** Checks all new entries together, so that they need only one record. */
+  async #checkNew(): Promise<void> {
+    const { workload, commands } = this.#context;
+    const entries = [...this.#all].filter(({ state }) => state === "new");
+    for (const each of entries) {
+      each.state = "checking";
+      each.isMarked = true;
+    }
+    workload.queueChecks += 1;
+    const isCurrent = await this.#log.store();
+    await this.#findCrashes(entries, isCurrent);
+    for (const each of entries) if (each.state === "checking") each.state = "checked";
+    workload.queueChecks -= 1;
+    commands.advance();
+  }
+
+  async #findCrashes(entries: readonly RecordedEntry[], isCurrent: boolean): Promise<void> {
+    const markers = entries.map(({ key }) => [...(this.#log.others.activitiesOn(key)?.keys() ?? [])]);
+    const processes = [...new Set(markers.flat())];
+    if (processes.length === 0) return;
+    const isDecisive = markers.some(({ length }) => length >= this.#maxCrashes);
+    const crashed = await this.#log.findCrashed(processes, isDecisive);
+    // Silence only counts if this process would have read an answer.
+    const isCertain = isDecisive && isCurrent && (await this.#log.store());
+    for (const [index, each] of entries.entries()) {
+      each.crashed = crashed.filter((process) => markers[index]?.includes(process));
+      each.isMarked = each.crashed.length === 0;
+      each.isCertain = isCertain;
+    }
+  }
+
+  #remove(recorded: RecordedEntry): void {
+    this.#all.delete(recorded);
+    this.#log.storeLater();
+  }
+}

@@ -1,0 +1,119 @@
+import { isRetryTopic } from "@pulsewire/protocol/internal";
+import { compareEntries, type EntryPosition } from "../../../consumer/entry-map.ts";
+import type { ReceivedEntry } from "../../../consumer/receiving/received-message.ts";
+import { activeMessagesOf } from "../../plan/handling-plan.ts";
+import type { RuleContext } from "../../rule.ts";
+
+/** A pause of this length gives another instance the time to receive an entry and crash. */
+const PAUSE_MS = 100;
+
+/** Ending a process takes at least this long. */
+const FASTEST_CRASH_MS = 2;
+
+/** An entry is late if it took longer to arrive than all others in this period and the one before. */
+const PERIOD_MS = 500;
+
+/** After this many consecutive positions, no other instance is getting entries of the partition. */
+const CONSECUTIVE_WHEN_ALONE = 16;
+
+/** A crash also loses the acknowledgements of recent work, which then returns ahead of the entry that caused it. */
+const LOST_ACKS = { entries: 16, workMs: 40 } as const;
+
+/** Limits the size of a record. */
+const MAX_ENTRIES = 4000;
+
+/** The entries of a partition that should arrive in order. */
+interface Track {
+  last: EntryPosition;
+  arrivedAtMs: number;
+  consecutive: number;
+  /** Set while the arriving entries may belong to a takeover. */
+  takeover: { readonly publishedBy: number; entries: number; messages: number } | undefined;
+}
+
+/**
+ * Picks the entries that may come from an instance that has crashed, because the broker does not count such a
+ * redelivery. It arrives first on a connection, out of order, or else after a pause in which nothing newer arrived.
+ */
+export class Takeovers {
+  readonly #context: RuleContext;
+  readonly #tracks: WeakMap<object, Track> = new WeakMap();
+  /** Delayed messages are out of order in steady work too, so only their pauses count. */
+  readonly #delayedTracks: WeakMap<object, Track> = new WeakMap();
+  #arrivedAtMs = Number.NEGATIVE_INFINITY;
+  #periodEndMs = 0;
+  #highestAgeMs = Number.NEGATIVE_INFINITY;
+  #earlierHighestAgeMs = Number.NEGATIVE_INFINITY;
+
+  constructor(context: RuleContext) {
+    this.#context = context;
+  }
+
+  /** The broker has taken the partition's entries back, and may give it others. */
+  reset(source: object): void {
+    this.#tracks.delete(source);
+    this.#delayedTracks.delete(source);
+  }
+
+  /** Call once for each entry, as it arrives. */
+  includes(received: ReceivedEntry<unknown>): boolean {
+    const { plan, services } = this.#context;
+    const { source, metadata, ledger, entry } = received;
+    const isDelayed = Number(metadata.deliverAtTime ?? 0) > 0;
+    const tracks = isDelayed ? this.#delayedTracks : this.#tracks;
+    const known = tracks.get(source);
+    // Retries have no order to go by, and a shared job may come from a batch that has crashed already.
+    if (received.redeliveryCount > 0) return true;
+    if (known === undefined && isRetryTopic(source.topic, plan.options.subscription)) return true;
+
+    const nowMs = services.clock.monotonicNow();
+    const publishTime = Number(metadata.publishTime);
+    const ageMs = services.clock.now() - publishTime;
+    const track = known ?? { last: received, arrivedAtMs: nowMs, consecutive: 0, takeover: undefined };
+    if (known === undefined) tracks.set(source, track);
+    const isOutOfOrder = !isDelayed && compareEntries(received, track.last) <= 0;
+    const isNext = ledger === track.last.ledger && Number(entry) === Number(track.last.entry) + 1;
+    track.consecutive = isNext ? track.consecutive + 1 : 0;
+    const followsPause = this.#followsPause(track, nowMs, ageMs) && track.consecutive < CONSECUTIVE_WHEN_ALONE;
+    track.last = { ledger, entry };
+    track.arrivedAtMs = this.#arrivedAtMs = nowMs;
+    if (known === undefined || isOutOfOrder || followsPause) {
+      track.takeover = { publishedBy: publishTime + Math.max(0, ageMs), entries: 0, messages: 0 };
+    }
+    return this.#continuesTakeover(track, received, publishTime);
+  }
+
+  #followsPause(track: Track, nowMs: number, ageMs: number): boolean {
+    const pauseMs = nowMs - track.arrivedAtMs;
+    if (ageMs >= PAUSE_MS) return pauseMs >= PAUSE_MS;
+    // Short pauses are too common to record them all, so a quick crash needs a second sign.
+    return (this.#isLate(nowMs, ageMs) && pauseMs >= FASTEST_CRASH_MS) || nowMs - this.#arrivedAtMs >= PAUSE_MS;
+  }
+
+  #isLate(nowMs: number, ageMs: number): boolean {
+    if (nowMs > this.#periodEndMs) {
+      this.#periodEndMs = nowMs + PERIOD_MS;
+      this.#earlierHighestAgeMs = this.#highestAgeMs;
+      this.#highestAgeMs = Number.NEGATIVE_INFINITY;
+    }
+    const isLate = ageMs > Math.max(this.#highestAgeMs, this.#earlierHighestAgeMs);
+    this.#highestAgeMs = Math.max(this.#highestAgeMs, ageMs);
+    return isLate;
+  }
+
+  /** The entry that caused a crash is among the first ones. The rest of the prefetch had not started. */
+  #continuesTakeover(track: Track, { source, batchSize }: ReceivedEntry<unknown>, publishTime: number): boolean {
+    const { takeover } = track;
+    if (takeover === undefined) return false;
+    const { plan, workload } = this.#context;
+    const active = activeMessagesOf(plan);
+    // Entries that wait here, as for their key, were waiting in the other instance too.
+    const waiting = workload.held.partitions.get(source)?.entries.length ?? 0;
+    const lostAcks = Math.min(MAX_ENTRIES, (active * LOST_ACKS.workMs) / workload.times.nextMs);
+    const maxEntries = Math.min(MAX_ENTRIES, active + LOST_ACKS.entries + 2 * waiting);
+    if (takeover.entries >= maxEntries && takeover.messages >= lostAcks) track.takeover = undefined;
+    takeover.entries += 1;
+    takeover.messages += Math.max(1, batchSize);
+    return track.takeover !== undefined && publishTime <= takeover.publishedBy;
+  }
+}
