@@ -33,13 +33,11 @@ export interface ProtectionOptions {
    */
   readonly circuitBreaker?: boolean | CircuitBreakerOptions | undefined;
   /**
-   * Dead-letters a message after it has ended this many processes. Minimum 2, because a message must crash once more
-   * when it runs alone. A crash in steady work is not counted. The counts are stored in the topic
-   * `pulsewire-crashes-<subscription>`, in the consumed topic's namespace.
+   * Dead-letters a message after it has ended this many processes. The first crash may go uncounted. The counts are
+   * stored in the topic `pulsewire-crashes-<subscription>`, in the consumed topic's namespace.
    *
-   * An instance records only the first entries after its start, and those that it takes over from another. If a process
-   * ends during such an entry, its messages are recorded one by one. Those that were running at the next crash then run
-   * alone, while the client's other handlers wait for up to a minute.
+   * Before its last crash, the message runs alone, while the client's other handlers wait for up to five seconds. The
+   * minimum is therefore 2. Prefer 3: with 2, all messages that were under way at any counted crash run one at a time.
    */
   readonly maxCrashes?: number | false | undefined;
   /**

@@ -18,6 +18,9 @@ const LIMITS_MS = {
   nextSoloRun: 900_000,
 } as const;
 
+/** The first run of a series waits this long, so that the other messages from the same crash can arrive. */
+const ARRIVAL_MS = 1000;
+
 const CHECK_INTERVAL_MS = 100;
 
 const byClient: WeakMap<object, SoloRuns> = new WeakMap();
@@ -30,6 +33,8 @@ export class SoloRuns {
   readonly #workloads: Set<Workload> = new Set();
   readonly #waiting: Set<RuleContext> = new Set();
   #last: Promise<void> = Promise.resolve();
+  #requests = 0;
+  #firstStartMs = 0;
   #run: { readonly job: Job; readonly workload: Workload; holdsOthers: boolean } | undefined;
   #callEnded: Deferred<void> | undefined;
   #overrunEndMs = Number.NEGATIVE_INFINITY;
@@ -69,15 +74,18 @@ export class SoloRuns {
 
   /** @param ended resolves once the job has run or is dropped */
   request(job: Job, context: RuleContext, ended: Promise<void>): void {
-    const requestedAtMs = this.#clock.monotonicNow();
+    if (this.#requests++ === 0) this.#firstStartMs = this.#clock.monotonicNow() + ARRIVAL_MS;
+    const dueAtMs = Math.max(this.#clock.monotonicNow(), this.#firstStartMs);
     // Another handler's message may have caused the crash, and be a step behind in the search.
     const isEarlier = ({ running: { startedAtMs } }: Call): boolean =>
-      startedAtMs <= requestedAtMs && this.#clock.monotonicNow() - startedAtMs < LIMITS_MS.otherSuspects;
+      startedAtMs <= dueAtMs && this.#clock.monotonicNow() - startedAtMs < LIMITS_MS.otherSuspects;
     const isClear = (): boolean => this.suspects.size === 0 && !this.#calls.some(isEarlier);
     this.#last = this.#last.then(async () => {
-      await this.#until(job, requestedAtMs + LIMITS_MS.otherSuspects, isClear);
+      await this.#until(job, dueAtMs, () => false);
+      await this.#until(job, dueAtMs + LIMITS_MS.otherSuspects, isClear);
       await this.#runAlone(job, context, ended);
       await resolvesWithin(ended, LIMITS_MS.nextSoloRun, this.#clock);
+      this.#requests -= 1;
     });
   }
 

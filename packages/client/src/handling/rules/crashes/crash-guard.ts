@@ -10,6 +10,7 @@ import type { Phase, Rule, RuleContext } from "../../rule.ts";
 import { OVERRUN_MS, type SoloRuns } from "../solo-runs.ts";
 import { CrashLog, type CrashLogMember } from "./crash-log.ts";
 import type { Mark } from "./crash-records.ts";
+import { setExitDelay } from "./exit-delay.ts";
 import { RecordedEntries, type RecordedEntry } from "./recorded-entries.ts";
 
 /**
@@ -57,10 +58,12 @@ export class CrashGuard implements Rule, CrashLogMember {
   }
 
   close(): Promise<void> {
+    setExitDelay(this.#context.workload, false);
     return this.#log.leave(this);
   }
 
   onPhase(phase: Phase): void {
+    setExitDelay(this.#context.workload, phase === "running");
     if (phase === "draining") this.#log.flush();
   }
 
@@ -170,10 +173,9 @@ export class CrashGuard implements Rule, CrashLogMember {
     const byProcess = this.#log.others.activitiesOn(key);
     const all = crashed.flatMap((process) => byProcess?.get(process) ?? []);
     const index = indexOf(job);
-    const ran = all.filter((each) => each.has(`running ${index}`) || each.has(`alone ${index}`));
     return {
-      // Only the entry's first crash counts against all its messages.
-      crashes: ran.length + Number(all.some((each) => each.has("held") && !ran.includes(each))),
+      crashes: all.filter((each) => each.has("held") || each.has(`running ${index}`) || each.has(`alone ${index}`))
+        .length,
       hasCrashedAlone: all.some((each) => each.has(`alone ${index}`)),
       isDeadLettered: all.some((each) => each.has(`deadLettered ${index}`)),
     };

@@ -1,5 +1,6 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../../../consumer/consumer.ts";
+import { PulsarError } from "../../../errors.ts";
 import type { Message } from "../../../message.ts";
 import type { Producer } from "../../../producer/producer.ts";
 import type { CursorReader } from "../../../reader/cursors.ts";
@@ -14,6 +15,8 @@ export const WRITE_TIMEOUT_MS = 5000;
 /** A record is renewed at this age. That keeps it clear of a TTL or backlog quota, and a start has little to read. */
 const RENEWAL_AGE_MS = 30_000;
 const RENEWAL_INTERVAL_MS = 10_000;
+
+const PURPOSE = ". The option maxCrashes needs this topic, with a producer, a reader and a Shared subscription";
 
 export interface CrashTopicOptions {
   readonly client: HandlingClient;
@@ -59,7 +62,10 @@ export class CrashTopic {
       await this.#connect();
     } catch (error) {
       // Old records can exceed a backlog quota while all instances are down. Their renewal ends that.
-      if (!hasCode(error, "PRODUCER_BLOCKED_QUOTA_EXCEEDED")) throw error;
+      if (hasCode(error, "PRODUCER_BLOCKED_QUOTA_EXCEEDED")) return;
+      const isRefusal = PulsarError.isPulsarError(error) && error.topic?.startsWith(this.#options.topic);
+      if (isRefusal && !error.message.endsWith(PURPOSE)) error.message += PURPOSE;
+      throw error;
     }
   }
 

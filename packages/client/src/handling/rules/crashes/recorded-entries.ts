@@ -96,7 +96,7 @@ export class RecordedEntries {
     const entries = [...this.#all].filter(({ state }) => state === "new");
     for (const each of entries) {
       each.state = "checking";
-      each.isMarked = true;
+      each.isMarked = this.#log.others.activitiesOn(each.key) === undefined;
     }
     workload.queueChecks += 1;
     const isCurrent = await this.#log.store();
@@ -109,16 +109,16 @@ export class RecordedEntries {
   async #findCrashes(entries: readonly RecordedEntry[], isCurrent: boolean): Promise<void> {
     const markers = entries.map(({ key }) => [...(this.#log.others.activitiesOn(key)?.keys() ?? [])]);
     const processes = [...new Set(markers.flat())];
-    if (processes.length === 0) return;
+    if (processes.length === 0 && entries.every(({ isMarked }) => isMarked)) return;
     const isDecisive = markers.some(({ length }) => length >= this.#maxCrashes);
     const crashed = await this.#log.findCrashed(processes, isDecisive);
-    // Silence only counts if this process would have read an answer.
-    const isCertain = isDecisive && isCurrent && (await this.#log.store());
     for (const [index, each] of entries.entries()) {
       each.crashed = crashed.filter((process) => markers[index]?.includes(process));
       each.isMarked = each.crashed.length === 0;
-      each.isCertain = isCertain;
     }
+    // Silence only counts if this process would have read an answer.
+    const isCertain = (await this.#log.store()) && isCurrent && isDecisive;
+    for (const each of entries) each.isCertain = isCertain;
   }
 
   #remove(recorded: RecordedEntry): void {

@@ -5,7 +5,7 @@ import { activeMessagesOf } from "../../plan/handling-plan.ts";
 import type { RuleContext } from "../../rule.ts";
 
 /** A pause of this length gives another instance the time to receive an entry and crash. */
-const PAUSE_MS = 100;
+export const PAUSE_MS = 100;
 
 /** Ending a process takes at least this long. */
 const FASTEST_CRASH_MS = 2;
