@@ -12,6 +12,9 @@ import type { Services } from "./services.ts";
 import type { Settlement } from "./settlement.ts";
 import type { Workload } from "./workload.ts";
 
+/** A retry waits at most this long for its failure to be confirmed, because a crash would lose its count and delay. */
+const MAX_UNCONFIRMED_MS = 30_000;
+
 /**
  * Moves a job through its life, and is the only writer of `job.state`.
  *
@@ -192,21 +195,37 @@ export class JobFlow {
     else this.#delay(job);
   }
 
-  #delay(job: Job): void {
+  #delay(job: Job, isConfirmed: boolean = false): void {
     const delayMs = Math.max(1, Math.ceil((job.retry?.dueAtMs ?? 0) - this.#clock.monotonicNow()));
-    const publish = (remainingMs: number): void =>
-      void this.#await(job, this.#settlement.publishRetry(job, remainingMs), () => this.#release(job));
+    const { via = "process", confirmation } = job.retry ?? {};
+    const waitMs = confirmation === undefined ? delayMs : Math.min(delayMs, MAX_UNCONFIRMED_MS);
     const onDue = (): void => {
-      if (job.retry?.via === "retryTopic") publish(0);
-      else this.#joinLane(job);
+      if (via === "process") this.#joinLane(job);
+      else this.#publish(job, delayMs - waitMs);
       this.#advance();
     };
     job.state = "delayed";
     this.#workload.held.isolate(job);
     this.#clock.clearTimeout(job.timer);
-    if (job.retry?.via === "retryTopic" && this.#workload.drain !== undefined) publish(delayMs);
-    else job.timer = this.#clock.setTimeout(onDue, delayMs, true);
+    const maxLocalMs = via === "retryTopic" ? (this.#plan.maxLocalDelayMs ?? 0) : 0;
+    const leavesNow = this.#workload.drain !== undefined || (isConfirmed && delayMs > maxLocalMs);
+    if (via !== "process" && leavesNow) this.#publish(job, delayMs);
+    else job.timer = this.#clock.setTimeout(onDue, waitMs, true);
+    if (confirmation !== undefined) void this.#awaitConfirmation(job);
     if (this.#plan.options.retry.mode !== "inline") this.#onTurn(this.#workload.lanes.leave(job));
+  }
+
+  /** The broker's count cannot be lowered, so the retry stays in process if an outage shows during its delay. */
+  async #awaitConfirmation(job: Job): Promise<void> {
+    const { retry } = job;
+    const isConfirmed = await retry?.confirmation;
+    if (retry === undefined || job.retry !== retry || job.state !== "delayed") return;
+    job.retry = { dueAtMs: retry.dueAtMs, via: isConfirmed ? retry.via : "process" };
+    this.#delay(job, isConfirmed);
+  }
+
+  #publish(job: Job, delayMs: number): void {
+    void this.#await(job, this.#settlement.publishRetry(job, delayMs), () => this.#release(job));
   }
 
   #release(job: Job): void {
@@ -232,10 +251,10 @@ export class JobFlow {
     for (const job of entry.jobs.filter((each) => isWaiting(each) || each.state === "delayed")) this.#drop(job);
   }
 
-  /** Publishes delayed `retryTopic` retries now, so that a close need not wait for them. */
+  /** Passes on the delayed retries that go through the broker, so that a close need not wait for them. */
   publishDelayed(): void {
     for (const job of this.#workload.held.jobs)
-      if (job.state === "delayed" && job.retry?.via === "retryTopic") this.#delay(job);
+      if (job.state === "delayed" && job.retry?.via !== "process") this.#delay(job);
   }
 
   skipDelays(): void {

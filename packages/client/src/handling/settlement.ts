@@ -71,15 +71,16 @@ export class Settlement {
     this.held.onSettled(job);
   }
 
-  nack(job: Job, delayMs: number = this.#backoffMs(job)): void {
-    const { entry, received } = job;
+  nack(job: Job, delayMs: number = this.#backoffMs(job), confirmation?: Promise<boolean>): void {
     checkDelay("negativeAcknowledge", delayMs);
     this.#postpone(job, Math.max(MIN_NACK_DELAY_MS, delayMs));
-    if (this.#redeliversInProcess(job)) {
-      job.received = classOf(received).redeliver(received);
-      return;
-    }
-    if (!entry.isRevoked) entry.partition.consumer.negativeAcknowledge(received, { delayMs });
+    if (this.#redeliversInProcess(job)) job.received = classOf(job.received).redeliver(job.received);
+    else if (confirmation === undefined || job.isOverdue) this.#requestRedelivery(job, delayMs);
+    else job.retry &&= { ...job.retry, via: "nack", confirmation };
+  }
+
+  #requestRedelivery(job: Job, delayMs: number): void {
+    if (!job.entry.isRevoked) job.entry.partition.consumer.negativeAcknowledge(job.received, { delayMs });
     this.abandon(job);
   }
 
@@ -105,8 +106,9 @@ export class Settlement {
     return true;
   }
 
-  /** Publishes a job's planned retry to the retry topic. Never rejects. */
-  publishRetry(job: Job, delayMs: number): Promise<void> {
+  /** Passes a job's planned retry to the broker. Never rejects. */
+  publishRetry(job: Job, delayMs: number): Promise<void> | void {
+    if (job.retry?.via === "nack") return this.#requestRedelivery(job, delayMs);
     const { reports } = this.#services;
     return this.#copy(job, delayMs).catch((error: unknown) => reports.onSettleFailed(job.received.topic, error));
   }
@@ -149,7 +151,7 @@ export class Settlement {
     const { reports } = this.#services;
     const { retry, deadLetter } = this.#plan.options;
     const { received, attempt, entry } = job;
-    const { reason, error } = failure;
+    const { reason, error, confirmation } = failure;
     reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
     // An aborted transaction makes the broker redeliver.
     if (failure.isTransient) entry.expectRedelivery();
@@ -162,14 +164,22 @@ export class Settlement {
     }
     const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
     const chosenMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : undefined;
-    if (failure.isExcused) return this.#postpone(job, chosenMs ?? 0, "process", 0);
+    if (failure.isExcused) return this.#excuse(job, chosenMs ?? 0);
     const delayMs = chosenMs ?? this.#backoffMs(job);
     // In the retry topic, an undecodable entry's bytes would pass for a message.
     const cannotCopy = retry.mode === "retryTopic" && receivedEntryOf(received).decodeError !== undefined;
-    if (retry.mode === "nack" || job.isOverdue || cannotCopy) return this.nack(job, delayMs);
-    const via = retry.mode === "retryTopic" ? "retryTopic" : "process";
-    this.#postpone(job, delayMs, via);
-    if (via === "retryTopic" && delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
+    if (retry.mode === "nack" || job.isOverdue || cannotCopy) return this.nack(job, delayMs, confirmation);
+    if (retry.mode === "inline") return this.#postpone(job, delayMs);
+    this.#postpone(job, delayMs, "retryTopic");
+    if (confirmation !== undefined) job.retry &&= { ...job.retry, confirmation };
+    else if (delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
+  }
+
+  #excuse(job: Job, delayMs: number): void {
+    this.#postpone(job, delayMs, "process", 0);
+    // An ack timeout counts the attempt before the call has ended.
+    this.history.refund(job, job.attempt);
+    if (job.isOverdue) this.#requestRedelivery(job, delayMs);
   }
 
   async #copy(job: Job, delayMs: number): Promise<void> {
@@ -197,12 +207,15 @@ export class Settlement {
   }
 
   /** A retry stays in process if the broker would break the order, miscount, or repeat a batch's other messages. */
-  #redeliversInProcess({ state, isOverdue, attempt, entry }: Job): boolean {
+  #redeliversInProcess(job: Job): boolean {
+    const { state, isOverdue, attempt, entry } = job;
     const { retry, subscriptionType } = this.#plan.options;
     if (state === "released" || isOverdue) return false;
     // A handler that asks for retries beyond its last attempt may be waiting for a later message.
     if (this.#keepsOrder) return attempt <= retry.maxAttempts;
-    return !entry.isCountedByBroker && !isOrdered(subscriptionType) && !isNonPersistent(entry.partition.topic);
+    return (
+      !this.history.isCountedByBroker(job) && !isOrdered(subscriptionType) && !isNonPersistent(entry.partition.topic)
+    );
   }
 
   #backoffMs({ attempt }: Job): number {

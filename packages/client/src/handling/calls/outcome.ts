@@ -9,6 +9,8 @@ export interface Failure {
   readonly isTransient?: true;
   /** The failure is part of an outage, so it uses up no attempt. */
   readonly isExcused?: true;
+  /** Set if the failure may be the start of an outage. Resolves with true if it is not. */
+  readonly confirmation?: Promise<boolean>;
 }
 
 /** The result of one attempt to handle a message. */

@@ -10,6 +10,8 @@ const MAX_RECORDS = 20_000;
 interface Progress {
   readonly attempt: number;
   dueAtMs?: number | undefined;
+  /** Whether `attempt` replaces the broker's count, which includes failures in an outage. */
+  readonly isRefunded?: boolean;
   /** The epoch in which a redelivery needs no call. In a later epoch, an administrator may have asked for the repeat. */
   readonly finishedIn?: object;
 }
@@ -27,24 +29,41 @@ export class AttemptHistory {
 
   /** Sets a new job's attempt number and planned retry. Returns false if an earlier delivery has finished the message. */
   resume(job: Job): boolean {
-    const { received, entry } = job;
+    const known = this.#recordOf(job);
+    job.attempt = known?.isRefunded ? known.attempt : Math.max(this.storedAttemptOf(job), known?.attempt ?? 1);
+    job.retry = known?.dueAtMs === undefined ? undefined : { dueAtMs: known.dueAtMs, via: "process" };
+    return known?.finishedIn !== job.entry.partition.epoch;
+  }
+
+  /** Returns the attempt number that another instance would give this delivery. */
+  storedAttemptOf({ received, entry }: Job): number {
     const { options, isManual } = this.#plan;
     if (entry.partition !== this.#partition) this.#isRetryTopic = isRetryTopic(received.topic, options.subscription);
     this.#partition = entry.partition;
     // A message that was forwarded from elsewhere may carry another subscription's count.
     const copies = this.#isRetryTopic ? reconsumeTimesOf(received.properties) : 0;
-    const known = this.#records.size === 0 ? undefined : this.#records.get(keyOf(job));
-    job.attempt = Math.max(
-      1 + copies + (entry.isCountedByBroker || isManual ? received.redeliveryCount : 0),
-      known?.attempt ?? 1,
-    );
-    job.retry = known?.dueAtMs === undefined ? undefined : { dueAtMs: known.dueAtMs, via: "process" };
-    return known?.finishedIn !== entry.partition.epoch;
+    return 1 + copies + (entry.isCountedByBroker || isManual ? received.redeliveryCount : 0);
+  }
+
+  /** Whether the broker's redelivery count is a count of this message's attempts. */
+  isCountedByBroker(job: Job): boolean {
+    return job.entry.isCountedByBroker && this.#recordOf(job)?.isRefunded !== true;
+  }
+
+  /** Sets the number of the job's next attempt, also for later deliveries of its message. */
+  refund(job: Job, attempt: number): void {
+    const known = this.#recordOf(job);
+    const isRefunded = known?.isRefunded || job.isOverdue || this.storedAttemptOf(job) > attempt;
+    job.attempt = attempt;
+    if (known?.finishedIn === job.entry.partition.epoch) return;
+    if (isRefunded || known !== undefined) this.#set(keyOf(job), { attempt, isRefunded });
   }
 
   /** Keeps the attempt number and delay of a message that the broker will redeliver. */
   remember(job: Job, attempt: number = job.attempt): void {
-    if (attempt > 1) this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs });
+    if (attempt <= 1) return;
+    const isRefunded = this.#recordOf(job)?.isRefunded === true;
+    this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs, isRefunded });
   }
 
   /** Records that a message needs no more attempts, if it may be redelivered. Otherwise forgets it. */
@@ -69,6 +88,10 @@ export class AttemptHistory {
 
   clearDelays(): void {
     for (const progress of this.#records.values()) progress.dueAtMs = undefined;
+  }
+
+  #recordOf(job: Job): Progress | undefined {
+    return this.#records.size === 0 ? undefined : this.#records.get(keyOf(job));
   }
 
   #set(key: string, progress: Progress): void {

@@ -9,8 +9,10 @@ import type { HeldEntry } from "./held-entry.ts";
 /** A planned attempt. */
 export interface Retry {
   readonly dueAtMs: number;
-  /** Whether the job runs again in this process, or its message is copied to the retry topic. */
-  readonly via: "process" | "retryTopic";
+  /** Whether the job runs again in this process, is copied to the retry topic, or is negatively acknowledged. */
+  readonly via: "process" | "retryTopic" | "nack";
+  /** Resolves with true once the retry may go to the broker, or with false if it must stay in this process. */
+  readonly confirmation?: Promise<boolean> | undefined;
 }
 
 /**

@@ -7,6 +7,8 @@ export class AckTimeouts implements Rule {
   readonly #timeoutMs: number;
   /** With ordering, a running call has no ack timeout, because the redelivery would come after later messages. */
   readonly #limitsCalls: boolean;
+  /** When each running call's timeout began. */
+  readonly #startsMs: Map<Call, number> = new Map();
 
   constructor(context: RuleContext, timeoutMs: number) {
     this.#context = context;
@@ -25,8 +27,11 @@ export class AckTimeouts implements Rule {
     this.#stop(job);
   }
 
-  onCallStarted({ jobs }: Call): void {
-    if (this.#limitsCalls) for (const job of jobs) this.#start(job);
+  onCallStarted(call: Call): void {
+    // The broker would count a probe's redelivery as an attempt, so its timeout begins when the outage ends.
+    if (!this.#limitsCalls || this.#context.workload.outageSinceMs !== undefined) return;
+    this.#startsMs.set(call, this.#context.services.clock.monotonicNow());
+    for (const job of call.jobs) this.#start(job);
   }
 
   onCallEnded(call: Call): void {
@@ -37,6 +42,10 @@ export class AckTimeouts implements Rule {
       // The redelivery of an overdue message can include others, such as the rest of its batch.
       if (isAnyOverdue) job.entry.expectRedelivery();
     }
+    const wasProbe = !this.#startsMs.delete(call) && this.#limitsCalls;
+    if (!wasProbe) return;
+    for (const other of this.#context.workload.calls)
+      if (other !== call && !this.#startsMs.has(other)) this.onCallStarted(other);
   }
 
   onSettled(job: Job): void {
@@ -44,12 +53,14 @@ export class AckTimeouts implements Rule {
     if (isLeftToHandler) this.#start(job);
   }
 
-  readonly #isOverdue = ({ running }: Call): boolean =>
-    this.#limitsCalls && this.#context.services.clock.monotonicNow() - running.startedAtMs >= this.#timeoutMs;
+  readonly #isOverdue = (call: Call): boolean =>
+    this.#context.services.clock.monotonicNow() - (this.#startsMs.get(call) ?? Number.POSITIVE_INFINITY) >=
+    this.#timeoutMs;
 
   #start(job: Job): void {
     job.entry.partition.incoming.handOver(job.received);
-    if (!job.entry.isCountedByBroker) this.#context.workload.history.remember(job, job.attempt + 1);
+    const { history } = this.#context.workload;
+    if (!history.isCountedByBroker(job)) history.remember(job, job.attempt + 1);
   }
 
   #stop(job: Job): void {

@@ -1,4 +1,4 @@
-import { Deferred, type Resolved, type Timer } from "@pulsewire/protocol/internal";
+import { isRetryTopic, type Resolved, type Timer } from "@pulsewire/protocol/internal";
 import { identityOf } from "../../message-identity.ts";
 import { type Failure, isFinal, type Outcome } from "../calls/outcome.ts";
 import type { Drain } from "../drain.ts";
@@ -7,19 +7,15 @@ import type { CircuitBreakerOptions } from "../plan/protection-options.ts";
 import type { Phase, Rule, RuleContext } from "../rule.ts";
 import type { Services } from "../services.ts";
 import { FailedMessages } from "./failed-messages.ts";
+import { ProgressElsewhere } from "./progress-elsewhere.ts";
 import { shareStartedBatches } from "./share-started-batches.ts";
+import { UnconfirmedFailures } from "./unconfirmed-failures.ts";
 
 /** The probes of a round double up to this number, to get past a run of bad messages. */
 const MAX_PROBES = 32;
 
 /** After this time, a probe that hangs no longer holds up the next one. */
 const HUNG_PROBE_MS = 60_000;
-
-/** How long a failed last attempt waits to see whether an outage has begun. */
-const CONFIRM_MS = 3000;
-
-/** How long a failed last attempt waits at most, if other calls are still running or due. */
-const MAX_CONFIRM_MS = 600_000;
 
 /**
  * Multiples of this ratio spread the probes over the failed messages. Probing in order would not do: the oldest messages
@@ -29,6 +25,7 @@ const GOLDEN_RATIO = 1.618034;
 
 interface Outage {
   readonly sinceMs: number;
+  readonly elsewhere: ProgressElsewhere;
   /** Jobs whose messages have failed. */
   kept: Job[];
   /** The failed job that is being tried again. */
@@ -51,14 +48,16 @@ export class CircuitBreaker implements Rule {
   readonly #options: Resolved<CircuitBreakerOptions>;
   readonly #services: Services;
   #failed: FailedMessages = new FailedMessages();
-  /** The attempt at which each message first failed, since the last success. */
-  #streak: Map<string, number> = new Map();
+  readonly #unconfirmed: UnconfirmedFailures;
   /** The attempt numbers to restore for the messages whose failures opened the breaker. */
   #refunds: Map<string, number> = new Map();
-  /** The messages of the streak that count towards the threshold. */
+  /** The jobs for which a copy with the refunded count was tried. */
+  readonly #recopied: WeakSet<Job> = new WeakSet();
+  /** The messages that count towards the threshold, since the last success. */
   readonly #counted: Set<string> = new Set();
   #lastFailure: Failure | undefined;
-  #confirmation: { readonly ended: Deferred<void>; timer: Timer } | undefined;
+  /** When the last successful call began, or else when this instance started. */
+  #healthyAtMs: number;
   /** Set while the breaker is open. */
   #outage: Outage | undefined;
   /** The drain in which the started batches were last shared. */
@@ -68,6 +67,10 @@ export class CircuitBreaker implements Rule {
     this.#context = context;
     this.#services = context.services;
     this.#options = options;
+    const { workload, services } = context;
+    const isBusy = (): boolean => workload.isPaused || workload.calls.length + workload.ready.length > 0;
+    this.#unconfirmed = new UnconfirmedFailures(services.clock, isBusy);
+    this.#healthyAtMs = services.clock.monotonicNow();
   }
 
   mayStart(): boolean {
@@ -76,9 +79,8 @@ export class CircuitBreaker implements Rule {
 
   onPhase(phase: Phase): void {
     if (phase === "running") this.#services.statistics.breaker = "closed";
-    else if (phase === "draining") this.#endConfirmation();
     else if (phase === "stopped") this.#stop();
-    else this.#shareBeforeClose();
+    else if (phase === "drained") this.#shareBeforeClose();
   }
 
   /** In an outage, a close cannot finish its started batches. It tries once to move their rest to the retry topic. */
@@ -90,15 +92,28 @@ export class CircuitBreaker implements Rule {
   }
 
   onAdvance(): void {
+    const { drain } = this.#context.workload;
+    if (drain === undefined) return;
     // No call can succeed, so a close has nothing to wait for.
-    if (this.#outage !== undefined) this.#context.workload.drain?.limitTo(0);
+    if (this.#outage !== undefined) drain.limitTo(0);
+    // The scheduler may be about to start a call.
+    else queueMicrotask(this.#endWaitsIfIdle);
   }
+
+  /** A close waits for a confirmation only while a call can still bring one. */
+  readonly #endWaitsIfIdle = (): void => {
+    const { drain, calls } = this.#context.workload;
+    if (drain?.isForced || !calls.some(({ isAwaited }) => isAwaited)) this.#unconfirmed.endWaits();
+  };
 
   /** Whether untried messages wait behind failed ones, and none can run. */
   get #isBlocked(): boolean {
     const { limits, ready, lanes } = this.#context.workload;
-    const isFull = this.#context.plan.options.ordering === "topic" || limits.areReached();
-    return ready.length === 0 && (lanes.queued > 0 || (isFull && this.#context.workload.queued > 0));
+    const { ordering, retry } = this.#context.plan.options;
+    const isFull = ordering === "topic" || limits.areReached();
+    // In the other modes, a failed probe goes to the end of its lane.
+    const blocksLanes = retry.mode === "inline" && lanes.queued > 0;
+    return ready.length === 0 && (blocksLanes || (isFull && this.#context.workload.queued > 0));
   }
 
   /** Whether a failure now uses up no attempt. */
@@ -109,14 +124,40 @@ export class CircuitBreaker implements Rule {
 
   /** In an outage, keeps a job that has failed until it is chosen as a probe or the outage ends. */
   keeps(job: Job): boolean {
-    if (this.#outage === undefined && (job.attempt === 1 || this.#refunds.size === 0)) return false;
-    const id = identityOf(job.received);
-    job.attempt = this.#refunds.get(id) ?? job.attempt;
-    this.#refunds.delete(id);
-    if (this.#outage === undefined || !this.#failed.has(id)) return false;
+    this.#refund(job);
+    if (this.#outage === undefined) return false;
+    if (this.#storeRefund(job)) return true;
+    if (!this.#failed.has(identityOf(job.received))) return false;
     if (this.#outage.retried === job) this.#outage.retried = undefined;
     job.retries += 1;
     this.#outage.kept.push(job);
+    return true;
+  }
+
+  /** Gives back the attempts that an outage used before the breaker opened, here or in another instance. */
+  #refund(job: Job): void {
+    if (job.attempt <= 1 || (this.#outage === undefined && this.#refunds.size === 0)) return;
+    const id = identityOf(job.received);
+    const startsOver = this.#excusesFailures && !this.#isOldCopy(job) && this.#failed.startOver(id);
+    const attempt = startsOver ? 1 : (this.#refunds.get(id) ?? job.attempt);
+    this.#refunds.delete(id);
+    if (attempt < job.attempt) this.#context.workload.history.refund(job, attempt);
+  }
+
+  /** Whether the message went to the retry topic before the outage. */
+  #isOldCopy({ entry, received }: Job): boolean {
+    const { clock } = this.#services;
+    const isCopy = isRetryTopic(entry.partition.topic, this.#context.plan.options.subscription);
+    return isCopy && clock.now() - received.publishTime > clock.monotonicNow() - this.#healthyAtMs;
+  }
+
+  /** Replaces a copy whose count is too high, so that the refund outlasts this instance. Returns whether it does. */
+  #storeRefund(job: Job): boolean {
+    const { plan, workload, commands } = this.#context;
+    if (plan.options.retry.mode !== "retryTopic" || this.#recopied.has(job)) return false;
+    if (workload.history.storedAttemptOf(job) <= job.attempt) return false;
+    this.#recopied.add(job);
+    commands.share(job);
     return true;
   }
 
@@ -132,39 +173,34 @@ export class CircuitBreaker implements Rule {
       this.#outage.probe = undefined;
       this.#services.statistics.breaker = "open";
     }
+    const job = call.jobs[0];
     if (outcome.kind === "failed") this.#onFailure(call, outcome);
     // A call whose handler has asked for a retry is no success.
-    else if (outcome.kind === "done" && !outcome.isSkipped && call.jobs[0].retry === undefined) this.#onSuccess(call);
+    else if (outcome.kind === "done" && !outcome.isSkipped && job.retry === undefined)
+      this.#onSuccess(call.running.startedAtMs, job.retries === 0 && job.attempt === 1);
   }
 
-  /** Excuses failures in an outage. A last attempt that suggests one first waits for a success or more failures. */
+  /** Excuses failures in an outage. Any other failure may be the start of one, and waits for a later success. */
   judge(job: Job, failure: Failure): Failure | Promise<Failure> | undefined {
-    const { plan, workload } = this.#context;
-    const excuse = (): Failure | undefined => (this.#excusesFailures ? { ...failure, isExcused: true } : undefined);
-    const isLast = workload.drain === undefined && isFinal(failure, job.attempt, plan.options.retry.maxAttempts);
-    if (!isLast || this.#outage !== undefined || !this.#streak.has(identityOf(job.received))) return excuse();
-    this.#confirmation ??= { ended: new Deferred(), timer: this.#waitForResults(MAX_CONFIRM_MS) };
-    return this.#confirmation.ended.promise.then(() => excuse() ?? failure);
+    const excused: Failure = { ...failure, isExcused: true };
+    if (this.#excusesFailures) return excused;
+    const confirmation = this.#unconfirmed.confirmationOf(identityOf(job.received));
+    if (confirmation === undefined) return undefined;
+    if (!isFinal(failure, job.attempt, this.#context.plan.options.retry.maxAttempts))
+      return { ...failure, confirmation };
+    return this.#unconfirmed
+      .waitFor(confirmation)
+      .then((isConfirmed) => (!isConfirmed && (this.#excusesFailures || this.#canLeave(job)) ? excused : failure));
   }
 
-  #waitForResults(leftMs: number): Timer {
-    const check = (): void => {
-      const { isPaused, calls, ready } = this.#context.workload;
-      const isBusy = isPaused || calls.length + ready.length > 0;
-      if (this.#confirmation === undefined || leftMs <= 0 || !isBusy) this.#endConfirmation();
-      else this.#confirmation.timer = this.#waitForResults(leftMs - CONFIRM_MS);
-    };
-    return this.#services.clock.setTimeout(check, CONFIRM_MS, true);
-  }
-
-  #endConfirmation(): void {
-    this.#services.clock.clearTimeout(this.#confirmation?.timer);
-    this.#confirmation?.ended.resolve();
-    this.#confirmation = undefined;
+  /** Whether a close can leave the job to the next instance without repeating finished messages. */
+  #canLeave({ entry }: Job): boolean {
+    const { drain, held } = this.#context.workload;
+    return drain !== undefined && !entry.hasProgress && held.withheldAcks === 0;
   }
 
   skipDelays(): void {
-    this.#endConfirmation();
+    this.#unconfirmed.endWaits();
     if (this.#outage === undefined) return;
     this.#services.clock.clearTimeout(this.#outage.timer);
     this.#startRound(this.#outage);
@@ -175,15 +211,16 @@ export class CircuitBreaker implements Rule {
     this.#services.clock.clearTimeout(this.#outage?.timer);
     this.#outage = this.#context.workload.outageSinceMs = undefined;
     this.#failed = new FailedMessages();
-    this.#endStreak();
+    this.#unconfirmed.takeAll();
+    this.#counted.clear();
     this.#services.statistics.breaker = undefined;
   }
 
-  #onFailure({ jobs }: Call, failure: Failure): void {
+  #onFailure({ jobs, running }: Call, failure: Failure): void {
     for (const { received, attempt } of jobs) {
       const id = identityOf(received);
+      if (this.#outage === undefined) this.#unconfirmed.add(id, attempt, running.startedAtMs);
       if (!this.#failed.add(id, attempt >= this.#context.plan.options.retry.maxAttempts) || this.#outage) continue;
-      if (!this.#streak.has(id)) this.#streak.set(id, attempt);
       // One bad message can fail a handler's whole batch, so the messages that share a failure count once.
       if (failure !== this.#lastFailure) this.#counted.add(id);
       this.#lastFailure = failure;
@@ -191,13 +228,16 @@ export class CircuitBreaker implements Rule {
     if (this.#counted.size >= this.#options.failureThreshold) this.#open(failure);
   }
 
-  #onSuccess({ running, jobs }: Call): void {
+  /** @param isNew whether the message had not failed before */
+  #onSuccess(startedAtMs: number, isNew: boolean): void {
     const outage = this.#outage;
     // A call from before the outage says nothing about its end.
-    if (running.startedAtMs <= (outage?.sinceMs ?? Number.NEGATIVE_INFINITY)) return;
+    if (startedAtMs <= (outage?.sinceMs ?? Number.NEGATIVE_INFINITY)) return;
     this.#failed.successes += 1;
-    if (jobs[0].retries === 0 && jobs[0].attempt === 1) this.#failed.newSuccesses += 1;
-    if (this.#streak.size > 0) this.#endStreak();
+    if (isNew) this.#failed.newSuccesses += 1;
+    this.#healthyAtMs = startedAtMs;
+    this.#unconfirmed.onSuccess(startedAtMs);
+    if (this.#counted.size > 0) this.#counted.clear();
     if (outage === undefined) return;
     this.#failed.outages += 1;
     const { clock, reports, statistics } = this.#services;
@@ -209,19 +249,16 @@ export class CircuitBreaker implements Rule {
     this.#context.commands.handBack(this, outage.kept);
   }
 
-  #endStreak(): void {
-    this.#streak = new Map();
-    this.#counted.clear();
-    this.#endConfirmation();
-  }
-
   #open({ reason }: Failure): void {
     const { clock, reports, statistics } = this.#services;
     const text = `opened its circuit breaker after ${this.#counted.size} messages failed in a row, and resumes when a probe succeeds: ${reason}`;
-    this.#outage = { sinceMs: clock.monotonicNow(), kept: [], rounds: 0, probesLeft: 0 };
+    const elsewhere = new ProgressElsewhere(this.#context, this.#options.failureThreshold);
+    this.#outage = { sinceMs: clock.monotonicNow(), elsewhere, kept: [], rounds: 0, probesLeft: 0 };
     this.#context.workload.outageSinceMs = this.#outage.sinceMs;
-    this.#refunds = this.#streak;
-    this.#endStreak();
+    this.#refunds = this.#unconfirmed.takeAll();
+    this.#counted.clear();
+    for (const job of this.#context.workload.held.jobs)
+      if (job.state === "waiting" || job.state === "delayed") this.#refund(job);
     this.#scheduleRound(this.#outage);
     statistics.breaker = "open";
     reports.onWarning(statistics.topic, "PULSEWIRE_CIRCUIT_OPEN", text);
@@ -235,7 +272,8 @@ export class CircuitBreaker implements Rule {
   #startRound(outage: Outage): void {
     const nowMs = this.#services.clock.monotonicNow();
     const isExcusing = this.#excusesFailures;
-    if (isExcusing) outage.blockedSinceMs = this.#isBlocked ? (outage.blockedSinceMs ?? nowMs) : undefined;
+    const isBlocked = this.#isBlocked && !this.#makeRoom(outage);
+    if (isExcusing) outage.blockedSinceMs = isBlocked ? (outage.blockedSinceMs ?? nowMs) : undefined;
     outage.rounds += 1;
     outage.probesLeft = Math.min(2 ** outage.rounds, MAX_PROBES);
     if (nowMs - (outage.probe?.running.startedAtMs ?? nowMs) >= HUNG_PROBE_MS)
@@ -249,5 +287,17 @@ export class CircuitBreaker implements Rule {
     outage.retried = probes.at(-1) ?? outage.retried;
     for (const job of probes) job.skipsBatching = true;
     this.#context.commands.handBack(this, probes);
+    void outage.elsewhere.check().then((hasSucceeded) => {
+      if (hasSucceeded && this.#outage === outage) this.#onSuccess(nowMs, true);
+    });
+  }
+
+  /** Moves failed messages to the retry topic, so that untried ones fit. Returns whether it moved any. */
+  #makeRoom({ kept }: Outage): boolean {
+    if (this.#context.plan.options.retry.mode !== "retryTopic") return false;
+    // A partition's oldest entry stays, because other instances take a moving cursor for a success.
+    const movable = kept.filter(({ state, entry }) => state === "waiting" && entry !== entry.partition.entries[0]);
+    for (const job of new Set(movable.slice(-MAX_PROBES))) this.#context.commands.share(job);
+    return movable.length > 0;
   }
 }

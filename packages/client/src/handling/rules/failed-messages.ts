@@ -20,9 +20,22 @@ export class FailedMessages {
   /** The number of outages that have ended. */
   outages = 0;
   readonly #records: Map<string, History> = new Map();
+  readonly #startedOver: Set<string> = new Set();
 
   has(id: string): boolean {
     return this.#records.has(id);
+  }
+
+  /**
+   * Returns whether all of a message's failures may belong to the outage, because no success here has followed one. It
+   * does so only once, or an instance that stays broken would keep a bad message from ever using up its attempts.
+   */
+  startOver(id: string): boolean {
+    const { recoveries = 0, successes = this.successes } = this.#records.get(id) ?? {};
+    if (recoveries > 0 || successes !== this.successes || this.#startedOver.has(id)) return false;
+    if (this.#startedOver.size >= MAX_MESSAGES) this.#startedOver.clear();
+    this.#startedOver.add(id);
+    return true;
   }
 
   /** Records a failure, and returns whether it suggests an outage. */
