@@ -7,7 +7,7 @@ import type { CircuitBreakerOptions } from "../plan/protection-options.ts";
 import type { Phase, Rule, RuleContext } from "../rule.ts";
 import type { Services } from "../services.ts";
 import { FailedMessages } from "./failed-messages.ts";
-import { ProgressElsewhere } from "./progress-elsewhere.ts";
+import { isStalledElsewhere, ProgressElsewhere } from "./progress-elsewhere.ts";
 import { shareStartedBatches } from "./share-started-batches.ts";
 import { UnconfirmedFailures } from "./unconfirmed-failures.ts";
 
@@ -128,7 +128,6 @@ export class CircuitBreaker implements Rule {
     if (this.#outage === undefined) return false;
     if (this.#storeRefund(job)) return true;
     if (!this.#failed.has(identityOf(job.received))) return false;
-    if (this.#outage.retried === job) this.#outage.retried = undefined;
     job.retries += 1;
     this.#outage.kept.push(job);
     return true;
@@ -174,6 +173,7 @@ export class CircuitBreaker implements Rule {
       this.#services.statistics.breaker = "open";
     }
     const job = call.jobs[0];
+    if (this.#outage?.retried === job) this.#outage.retried = undefined;
     if (outcome.kind === "failed") this.#onFailure(call, outcome);
     // A call whose handler has asked for a retry is no success.
     else if (outcome.kind === "done" && !outcome.isSkipped && job.retry === undefined)
@@ -188,9 +188,14 @@ export class CircuitBreaker implements Rule {
     if (confirmation === undefined) return undefined;
     if (!isFinal(failure, job.attempt, this.#context.plan.options.retry.maxAttempts))
       return { ...failure, confirmation };
-    return this.#unconfirmed
-      .waitFor(confirmation)
-      .then((isConfirmed) => (!isConfirmed && (this.#excusesFailures || this.#canLeave(job)) ? excused : failure));
+    return this.#excusesLast(job, failure, this.#unconfirmed.waitFor(confirmation)).then((is) =>
+      is ? excused : failure,
+    );
+  }
+
+  async #excusesLast(job: Job, failure: Failure, confirmation: Promise<boolean>): Promise<boolean> {
+    if ((await isStalledElsewhere(this.#context, confirmation)) && this.#outage === undefined) this.#open(failure);
+    return !(await confirmation) && (this.#excusesFailures || this.#canLeave(job));
   }
 
   /** Whether a close can leave the job to the next instance without repeating finished messages. */
@@ -251,7 +256,10 @@ export class CircuitBreaker implements Rule {
 
   #open({ reason }: Failure): void {
     const { clock, reports, statistics } = this.#services;
-    const text = `opened its circuit breaker after ${this.#counted.size} messages failed in a row, and resumes when a probe succeeds: ${reason}`;
+    const { size } = this.#counted;
+    const cause =
+      size < this.#options.failureThreshold ? "its subscription stalled" : `${size} messages failed in a row`;
+    const text = `opened its circuit breaker after ${cause}, and resumes when a probe succeeds: ${reason}`;
     const elsewhere = new ProgressElsewhere(this.#context, this.#options.failureThreshold);
     this.#outage = { sinceMs: clock.monotonicNow(), elsewhere, kept: [], rounds: 0, probesLeft: 0 };
     this.#context.workload.outageSinceMs = this.#outage.sinceMs;

@@ -1,6 +1,7 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { isRetryTopic } from "@pulsewire/protocol/internal";
 import { compareEntries } from "../../consumer/entry-map.ts";
+import type { PartitionCursor } from "../../consumer/subscription/read-position.ts";
 import type { CursorReader } from "../../reader/cursors.ts";
 import type { RuleContext } from "../rule.ts";
 
@@ -21,17 +22,12 @@ export class ProgressElsewhere {
 
   /** Resolves with whether another instance has had a success since the first check. Never rejects. */
   async check(): Promise<boolean> {
-    const { held, source } = this.#context.workload;
-    const { subscriptionType, retry } = this.#context.plan.options;
     // On a Shared subscription, an open breaker passes its messages to the other instances.
-    if (this.#isAsking || subscriptionType === "Shared" || retry.mode !== "retryTopic") return false;
-    if (!held.entries.every(({ partition }) => this.#isRetryTopic(partition.topic))) return false;
+    if (this.#isAsking || this.#context.plan.options.subscriptionType === "Shared") return false;
     this.#isAsking = true;
-    const consumer = source?.consumer as Partial<Pick<CursorReader<unknown>, "getCursors">> | undefined;
-    const cursors = await consumer?.getCursors?.().catch(() => undefined);
+    const cursors = await cursorsElsewhere(this.#context);
     this.#isAsking = false;
-    for (const { topic, markDelete: position } of cursors ?? []) {
-      if (this.#isRetryTopic(topic)) continue;
+    for (const { topic, markDelete: position } of cursors) {
       const last = this.#cursors.get(topic) ?? { position, moves: 0 };
       // A cursor moves to the start of a new ledger without an acknowledgement.
       const hasMoved = position.entry >= 0 && compareEntries(position, last.position) > 0;
@@ -40,8 +36,30 @@ export class ProgressElsewhere {
     // Fewer moves can come from the failed messages that an instance copies before its own breaker opens.
     return [...this.#cursors.values()].some(({ moves }) => moves >= this.#failureThreshold);
   }
+}
 
-  #isRetryTopic(topic: string): boolean {
-    return isRetryTopic(topic, this.#context.plan.options.subscription);
-  }
+/**
+ * Resolves with whether a Failover subscription's other instances left a backlog untouched while a failure went
+ * unconfirmed. A standby may get too few messages to see an outage by itself. Never rejects.
+ */
+export async function isStalledElsewhere(context: RuleContext, confirmation: Promise<boolean>): Promise<boolean> {
+  if (context.plan.options.subscriptionType !== "Failover") return false;
+  const asked = cursorsElsewhere(context);
+  if ((await confirmation) || context.workload.drain !== undefined) return false;
+  const [before, after] = await Promise.all([asked, cursorsElsewhere(context)]);
+  const positionsOf = (cursors: PartitionCursor[]): string => cursors.map(({ markDelete }) => markDelete).join();
+  const hasBacklog = before.some(({ last, markDelete }) => last.entry >= 0 && compareEntries(last, markDelete) > 0);
+  return hasBacklog && positionsOf(before) === positionsOf(after);
+}
+
+/** Returns the cursors of the consumed topics, if this instance holds only retries and the broker answers. */
+async function cursorsElsewhere({
+  plan: { options },
+  workload: { held, source },
+}: RuleContext): Promise<PartitionCursor[]> {
+  const isRetry = ({ topic }: { readonly topic: string }): boolean => isRetryTopic(topic, options.subscription);
+  if (options.retry.mode !== "retryTopic" || !held.entries.every(({ partition }) => isRetry(partition))) return [];
+  const consumer = source?.consumer as Partial<Pick<CursorReader<unknown>, "getCursors">> | undefined;
+  const cursors = await consumer?.getCursors?.().catch(() => undefined);
+  return cursors?.filter((cursor) => !isRetry(cursor)) ?? [];
 }

@@ -63,6 +63,30 @@ describe("the circuit breaker", () => {
     expect(worker.failures).toHaveLength(20);
   });
 
+  it("leaves an unconfirmed last attempt to the next instance when it closes", async () => {
+    const { worker, advance, connection } = await startDown(["a", "b"], { retry: { maxAttempts: 1 } });
+    await advance(100);
+    const closed = worker.close();
+    await advance(5);
+    expect(await outcome(closed)).toBe("resolved");
+    expect(connection.acked).toEqual([]);
+  });
+
+  it("requests no redelivery for the failures that open it", async () => {
+    const { advance, connection } = await startDown(["a"]);
+    for (let entry = 1; entry < 5; entry++) connection.deliver(batch(entry, ["b"]));
+    await advance(5000);
+    expect(connection.log.join()).not.toMatch(/redeliver/i);
+  });
+
+  it("keeps probing when a failed probe goes behind other messages of its key", async () => {
+    const worker = await startDown(Array.from({ length: 8 }, () => "a"));
+    await worker.advance(60_000);
+    worker.isDown = false;
+    await worker.advance(10_100);
+    expect(worker.handled).toHaveLength(8);
+  });
+
   it("does not delay close()", async () => {
     const { worker, advance, connection } = await startDown(texts("a", 20));
     await advance(100);
