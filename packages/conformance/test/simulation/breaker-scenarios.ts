@@ -59,7 +59,7 @@ const FLEETS: Options[] = [
 
 for (const options of FLEETS) {
   for (const event of ["slow start", "unload", "deploy", "deploy with batches"]) {
-    await scenario(`uses no attempts in an outage: ${event}, ${JSON.stringify(options)}`, async (service, broker) => {
+    await scenario(`uses no attempts in an outage: ${event}, ${JSON.stringify(options)}`, async (service) => {
       const database = new Database();
       const start = () => service.start(database.handler(options));
       const instances = [await start(), await start()];
@@ -67,7 +67,7 @@ for (const options of FLEETS) {
       if (event === "slow start") await trickle(service, jobs, 700);
       else await service.send(jobs, { batchSize: event === "deploy with batches" ? 8 : 1 });
       await sleep(100_000);
-      if (event === "unload") await broker.unload("jobs");
+      if (event === "unload") await service.broker.unload("jobs");
       await sleep(100_000);
       database.isDown = false;
       if (event.startsWith("deploy")) await Promise.all([await start(), ...instances.map(({ close }) => close())]);
@@ -164,6 +164,23 @@ for (const mode of MODES) {
     service.expectSaved(values);
   });
 }
+
+await scenario("keeps the delay that a handler chose in an outage through an unload", async (service) => {
+  // The client must load after the timers are replaced.
+  const { RetryLaterError } = await import("@pulsewire/client");
+  let calls = 0;
+  const work = async (): Promise<void> => {
+    if (++calls === 1) throw new RetryLaterError("too many requests", 60_000);
+  };
+  await service.start({ circuitBreaker: { failureThreshold: 1 }, work });
+  await service.send(["later"]);
+  await sleep(1000);
+  await service.broker.unload("jobs");
+  await sleep(50_000);
+  service.expectSaved([]);
+  await sleep(30_000);
+  service.expectSaved(["later"]);
+});
 
 await scenario("stores a refund on the retry topic for the next instance", async (service) => {
   const database = new Database();

@@ -61,7 +61,7 @@ export class AttemptHistory {
 
   /** Keeps the attempt number and delay of a message that the broker will redeliver. */
   remember(job: Job, attempt: number = job.attempt): void {
-    if (attempt <= 1) return;
+    if (attempt <= 1 && job.retries === 0) return;
     const isRefunded = this.#recordOf(job)?.isRefunded === true;
     this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs, isRefunded });
   }
