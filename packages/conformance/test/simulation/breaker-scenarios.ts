@@ -70,7 +70,10 @@ for (const options of FLEETS) {
       if (event === "unload") await service.broker.unload("jobs");
       await sleep(100_000);
       database.isDown = false;
-      if (event.startsWith("deploy")) await Promise.all([await start(), ...instances.map(({ close }) => close())]);
+      if (event.startsWith("deploy")) {
+        await start();
+        await Promise.all(instances.map((instance) => instance.close()));
+      }
       await sleep(60_000);
       service.expectSaved(jobs);
       database.expectNoAttemptsUsed();
