@@ -56,6 +56,7 @@ import { PeriodicCheck } from "./session/periodic-check.ts";
 import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
 import type { ConsumerStatistics } from "./statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "./statistics/producer-statistics.ts";
+import { isCrashTopic } from "./topics/crash-topic-name.ts";
 import { fetchLayout } from "./topics/layout-watch.ts";
 import { addMigrationHint } from "./topics/migration-hint.ts";
 import { countPartitions, parseTopic } from "./topics/topic-partitions.ts";
@@ -440,7 +441,10 @@ export class PulsarClient {
    */
   async checkHealth(given?: CheckHealthOptions): Promise<HealthReport> {
     const options = callOptions("checkHealth()", given, this.#options.logger);
-    const others = [...this.#closables].filter(({ dismissed }) => dismissed === undefined);
+    // Workers keep handling messages while their crash topic is unavailable.
+    const others = [...this.#closables].filter(
+      ({ dismissed, topic }) => dismissed === undefined && !isCrashTopic(topic),
+    );
     return checkHealth(options, [...others, ...this.#workers], this.#context, signalOf(options, this.#closing));
   }
 

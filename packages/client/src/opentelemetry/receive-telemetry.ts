@@ -2,6 +2,7 @@ import { type Context, context, SpanKind } from "@opentelemetry/api";
 import { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { ReceiveDiagnostics } from "../monitoring/channels.ts";
+import { isCrashTopic } from "../topics/crash-topic-name.ts";
 import { linksTo } from "./creation-context.ts";
 import { type Actor, commonTopic, messageAttributes, spanAttributes, spanName } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";
@@ -32,6 +33,7 @@ export class ReceiveTelemetry {
   }
 
   readonly onStart = (published: unknown): void => {
+    if (isCrashTopic((published as ReceiveDiagnostics).topic)) return;
     const open = { startedAt: Date.now(), startedAtMs: performance.now(), parent: context.active() };
     this.#open.set(published as ReceiveDiagnostics, open);
   };

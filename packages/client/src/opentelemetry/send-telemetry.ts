@@ -1,5 +1,6 @@
 import { context, type Span, SpanKind, trace } from "@opentelemetry/api";
 import type { SendDiagnostics } from "../monitoring/channels.ts";
+import { isCrashTopic } from "../topics/crash-topic-name.ts";
 import { creationSpanOf, injectContext } from "./creation-context.ts";
 import { type Actor, spanAttributes, spanName } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";
@@ -24,6 +25,7 @@ export class SendTelemetry {
 
   readonly onStart = (published: unknown): void => {
     const send = published as SendDiagnostics;
+    if (isCrashTopic(send.topic)) return;
     const actor = actorOf(send);
     const creation = creationSpanOf(send.message.properties);
     const span = this.#scope.tracer.startSpan(spanName("send", actor), {

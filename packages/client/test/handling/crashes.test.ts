@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { type CrashRecord, CrashRecords, type Mark } from "../../src/handling/rules/crashes/crash-records.ts";
-import { setExitDelay } from "../../src/handling/rules/crashes/exit-delay.ts";
+import { watchProcessEnd } from "../../src/handling/rules/crashes/process-end.ts";
 import type { Workload } from "../../src/handling/workload.ts";
 
 const record = (version: number, ...marks: Mark[]): CrashRecord => ({ process: "p", version, writtenAt: 0, marks });
@@ -29,12 +29,12 @@ it("delays an exit only during a call, and leaves no listener behind", () => {
   const before = process.listeners("exit");
   const calls: object[] = [];
   const workload = { calls } as Workload;
-  setExitDelay(workload, true);
+  watchProcessEnd(workload, true);
   const onExit = process.listeners("exit").find((listener) => !before.includes(listener));
   onExit?.(1);
   calls.push({});
   onExit?.(1);
-  setExitDelay(workload, false);
+  watchProcessEnd(workload, false);
   expect(wait.mock.calls.map((args) => args[3])).toEqual([150]);
   expect(process.listeners("exit")).toEqual(before);
 });

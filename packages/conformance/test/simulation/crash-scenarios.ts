@@ -3,6 +3,7 @@
 import { type Handler, type Service, scenario } from "./service.ts";
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
+import { EmbeddedBroker } from "@pulsewire/broker";
 import { Schema } from "@pulsewire/client";
 
 const RECORDS = "pulsewire-crashes-service";
@@ -11,7 +12,7 @@ const range = (length: number, prefix = ""): string[] => Array.from({ length }, 
 const crashing =
   (crashMs: number, jobMs: number): Handler["work"] =>
   (value, crash) =>
-    value === "bad" ? sleep(crashMs).then(crash) : sleep(jobMs);
+    value.startsWith("bad") ? sleep(crashMs).then(crash) : sleep(jobMs);
 
 async function trickle(service: Service, values: string[], intervalMs: number, topic = "jobs"): Promise<void> {
   await service.send([], { topic });
@@ -114,11 +115,61 @@ await scenario("attaches once for all handlers, and writes little in a busy flee
 });
 
 await scenario("warns and keeps working while its topic takes no records", async (service) => {
-  await service.superviseFleet(2, { maxCrashes: 3, work: () => sleep(1) });
+  const instance = await service.start({ maxCrashes: 3, work: () => sleep(1) });
   service.broker.terminate(RECORDS);
   await trickle(service, range(40), 500);
   service.expectSaved(range(40));
-  equal(service.countWarnings("cannot count crashes"), 2);
+  equal(service.countWarnings("cannot count crashes"), 1);
+  ok(await instance.isHealthy());
+});
+
+await scenario("does not blame a long job for a crashing message that arrives during its run", async (service) => {
+  await service.send(["good", "bad0"]);
+  await service.superviseFleet(1, { maxCrashes: 3, concurrency: 8, work: crashing(200, 120_000) });
+  await sleep(12_000);
+  await service.send(["bad1"]);
+  await sleep(900_000);
+  service.expectSaved(["good"], { deadLetters: range(2, "bad"), mayRepeat: true });
+});
+
+await scenario("finds a message that crashes only in its second attempt", async (service) => {
+  await service.send(["bad"]);
+  const work: Handler["work"] = async (_value, crash, attempt) => {
+    if (attempt === 1) throw new Error("the query failed");
+    crash();
+  };
+  equal(await service.supervise({ maxCrashes: 3, ordering: "key", work }), 3);
+  service.expectSaved([], { deadLetters: ["bad"] });
+});
+
+await scenario("counts a close that follows an uncaught exception", async (service) => {
+  await service.send(["bad"]);
+  for (let count = 0; count < 4; count++) {
+    const instance = await service.start({ maxCrashes: 3, work: () => sleep(3_600_000) });
+    await sleep(5000);
+    process.emit("uncaughtExceptionMonitor", new Error("thrown in a callback"));
+    await instance.close();
+  }
+  service.expectSaved([], { deadLetters: ["bad"] });
+});
+
+await scenario("shares a slow batch after an unrelated crash", async (service) => {
+  let calls = 0;
+  const work: Handler["work"] = (_value, crash) => (calls++ === 0 ? sleep(50).then(crash) : sleep(2000));
+  await service.superviseFleet(4, { maxCrashes: 3, shareWork: true, work });
+  await service.send(range(100), { batchSize: 100 });
+  await sleep(70_000);
+  service.expectSaved(range(100), { mayRepeat: true });
+});
+
+await scenario("keeps its records going on another cluster", async (service) => {
+  const { client } = await service.start({ maxCrashes: 3, work: () => sleep(1) });
+  await trickle(service, range(10), 2000);
+  const { serviceUrl } = await EmbeddedBroker.start({ config: { clusterName: "other" } });
+  for (const each of [client, service.client]) each.updateServiceUrl(serviceUrl);
+  await sleep(2000);
+  await trickle(service, ["moved"], 1000);
+  service.expectSaved([...range(10), "moved"]);
 });
 
 await scenario("ignores the records of earlier releases", async (service) => {

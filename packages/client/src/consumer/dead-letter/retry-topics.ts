@@ -12,13 +12,11 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../../core/client-context.ts";
 import { AuthorizationError, TopicNotFoundError } from "../../errors.ts";
+import { isCrashTopic } from "../../topics/crash-topic-name.ts";
 import { findPartitions, parseTopic, type TopicPartitions } from "../../topics/topic-partitions.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { fullName } from "../options/topic-selection.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
-
-/** Starts the name of the topic in which workers count crashes. */
-export const CRASH_TOPIC_PREFIX = "pulsewire-crashes-";
 
 type RetryOptions = Pick<ResolvedConsumerOptions<unknown>, "selection" | "retryEnable" | "deadLetterPolicy">;
 
@@ -46,7 +44,7 @@ export function isSkippedMatch(
   { subscription, retryEnable, deadLetterPolicy: policy }: RetryOptions & { readonly subscription: string },
 ): boolean {
   if (policy === undefined) return false;
-  if (topic.includes(`/${CRASH_TOPIC_PREFIX}`)) return true;
+  if (isCrashTopic(topic)) return true;
   const parent = parentTopicOf(topic);
   if ([policy.deadLetterTopic, policy.retryLetterTopic].some((name) => name && fullName(name) === parent)) return true;
   // A Java pattern consumer has a retry topic for each of its topics, and reads those that match the pattern.

@@ -1,9 +1,9 @@
 import { withoutDomain } from "@pulsewire/protocol/internal";
-import { CRASH_TOPIC_PREFIX } from "../../consumer/dead-letter/retry-topics.ts";
 import type { ConsumerSettings } from "../../consumer/options/consumer-options.ts";
 import { fullName, readTopicSelection } from "../../consumer/options/topic-selection.ts";
 import type { Message } from "../../message.ts";
 import { OptionReader } from "../../options/option-reader.ts";
+import { CRASH_TOPIC_PREFIX } from "../../topics/crash-topic-name.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
 /** What a `Processor` subscribes to, and how it handles the messages. */

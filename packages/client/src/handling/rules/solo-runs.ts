@@ -11,11 +11,12 @@ export const OVERRUN_MS = 20_000;
 const LIMITS_MS = {
   /** The wait for work that may have caused the same crash. It holds up no call. */
   otherSuspects: 60_000,
-  /** The job's own handler is held up this long before the run, and again during it. */
-  ownHandler: 20_000,
+  /** The wait for the running calls of the job's own handler. */
+  ownCalls: 20_000,
   /** Other handlers are held up this long in all. */
   otherHandlers: 5000,
-  nextSoloRun: 900_000,
+  /** The run holds up its own handler, which is the most likely to get another crashing message, and the next run. */
+  run: 900_000,
 } as const;
 
 /** The first run of a series waits this long, so that the other messages from the same crash can arrive. */
@@ -74,7 +75,8 @@ export class SoloRuns {
 
   /** @param ended resolves once the job has run or is dropped */
   request(job: Job, context: RuleContext, ended: Promise<void>): void {
-    if (this.#requests++ === 0) this.#firstStartMs = this.#clock.monotonicNow() + ARRIVAL_MS;
+    const isFirst = this.#requests++ === 0;
+    if (isFirst) this.#firstStartMs = this.#clock.monotonicNow() + ARRIVAL_MS;
     const dueAtMs = Math.max(this.#clock.monotonicNow(), this.#firstStartMs);
     // Another handler's message may have caused the crash, and be a step behind in the search.
     const isEarlier = ({ running: { startedAtMs } }: Call): boolean =>
@@ -83,8 +85,8 @@ export class SoloRuns {
     this.#last = this.#last.then(async () => {
       await this.#until(job, dueAtMs, () => false);
       await this.#until(job, dueAtMs + LIMITS_MS.otherSuspects, isClear);
+      if (isFirst) await this.#until(job, this.#overrunEndMs, () => false);
       await this.#runAlone(job, context, ended);
-      await resolvesWithin(ended, LIMITS_MS.nextSoloRun, this.#clock);
       this.#requests -= 1;
     });
   }
@@ -93,8 +95,8 @@ export class SoloRuns {
     const clock = this.#clock;
     const run = { job, workload, holdsOthers: false };
     this.#run = run;
-    await this.#until(job, clock.monotonicNow() + LIMITS_MS.ownHandler, () => workload.calls.length === 0);
-    await this.#until(job, Math.max(this.#overrunEndMs, this.#catchUpEndMs), () => false);
+    await this.#until(job, clock.monotonicNow() + LIMITS_MS.ownCalls, () => workload.calls.length === 0);
+    await this.#until(job, this.#catchUpEndMs, () => false);
 
     const heldAtMs = clock.monotonicNow();
     const leftOf = (limitMs: number): number => heldAtMs + limitMs - clock.monotonicNow();
@@ -108,7 +110,7 @@ export class SoloRuns {
     }
     this.#wake();
 
-    await resolvesWithin(ended, leftOf(LIMITS_MS.ownHandler), clock);
+    await resolvesWithin(ended, leftOf(LIMITS_MS.run), clock);
     this.#run = undefined;
     // The handler resumes after a timer, so that its next solo run does not have to wait for ordinary calls.
     clock.setTimeout(() => this.#wake(), 0);

@@ -10,7 +10,7 @@ import type { Phase, Rule, RuleContext } from "../../rule.ts";
 import { OVERRUN_MS, type SoloRuns } from "../solo-runs.ts";
 import { CrashLog, type CrashLogMember } from "./crash-log.ts";
 import type { Mark } from "./crash-records.ts";
-import { setExitDelay } from "./exit-delay.ts";
+import { followsException, watchProcessEnd } from "./process-end.ts";
 import { RecordedEntries, type RecordedEntry } from "./recorded-entries.ts";
 
 /**
@@ -58,12 +58,13 @@ export class CrashGuard implements Rule, CrashLogMember {
   }
 
   close(): Promise<void> {
-    setExitDelay(this.#context.workload, false);
+    watchProcessEnd(this.#context.workload, false);
     return this.#log.leave(this);
   }
 
   onPhase(phase: Phase): void {
-    setExitDelay(this.#context.workload, phase === "running");
+    if (phase === "draining" && followsException(this.#context.workload)) this.#log.keepRecord();
+    watchProcessEnd(this.#context.workload, phase === "running");
     if (phase === "draining") this.#log.flush();
   }
 
@@ -93,8 +94,17 @@ export class CrashGuard implements Rule, CrashLogMember {
 
   onTaken(job: Job): void {
     this.#entries.onTaken(job);
-    // A copy on the retry topic would start without crashes.
-    if (job.isForOthers && this.#context.workload.drain === undefined && this.#suspectOf(job)) job.isForOthers = false;
+    if (job.isForOthers && !this.#mayShare(job)) job.isForOthers = false;
+  }
+
+  /** A copy on the retry topic starts without crashes. That is only worth it for slow jobs, after a single crash. */
+  #mayShare(job: Job): boolean {
+    const { workload, services } = this.#context;
+    const suspect = this.#suspectOf(job);
+    if (suspect === undefined || workload.drain !== undefined) return true;
+    const nowMs = services.clock.monotonicNow();
+    const isSlow = workload.times.isKnown || workload.calls.some(({ running }) => nowMs - running.startedAtMs > 50);
+    return isSlow && suspect.crashed.length === 1;
   }
 
   /** Returns an outcome if the message has used up its crashes. */
@@ -136,13 +146,15 @@ export class CrashGuard implements Rule, CrashLogMember {
     return this.#writes === 0;
   }
 
-  onCallEnded({ jobs, running: { hasTimedOut } }: Call): void {
+  onCallEnded({ jobs, running: { hasTimedOut } }: Call, outcome: Outcome): void {
+    // A failed call proves nothing: the next attempt may be the one that crashes.
+    const isHarmless = outcome.kind === "done";
     for (const job of jobs) {
       const recorded = this.#entries.of(job);
       if (recorded === undefined) continue;
       const mark = this.#marked.get(job) ?? `${recorded.key}|held`;
       const cleared = [`running ${indexOf(job)}`, `alone ${indexOf(job)}`] as const;
-      if (!hasTimedOut) for (const process of recorded.crashed) this.#log.forget(process, recorded.key, cleared);
+      if (isHarmless) for (const process of recorded.crashed) this.#log.forget(process, recorded.key, cleared);
       this.#endRun(job, hasTimedOut ? this.#keepDuringOverrun(mark) : undefined);
     }
   }

@@ -10,6 +10,9 @@ import { RollCall } from "./roll-call.ts";
 /** A change that no call waits for is stored after this time, unless another record takes it along. */
 const LATER_MS = 1000;
 
+/** A process that still runs after this time was not shutting down after all. */
+const SHUTDOWN_MS = 60_000;
+
 /** A handler's part in its client's record. */
 export interface CrashLogMember {
   marks(): Iterable<Mark>;
@@ -37,6 +40,7 @@ export class CrashLog {
   #timer: Timer | undefined;
   #isFailing = false;
   #isClosed = false;
+  #keepsRecordUntilMs = Number.NEGATIVE_INFINITY;
 
   private constructor(options: CrashTopicOptions) {
     this.#options = options;
@@ -45,7 +49,12 @@ export class CrashLog {
     this.#topic = new CrashTopic(options, {
       onRecord: (record, isInOrder) => this.#onRecord(record, isInOrder),
       renew: (records) => this.#renew(records),
-      onReaderState: (isReady) => this.#rollCall.onConnection(isReady),
+      onDisconnected: () => this.#rollCall.onDisconnected(),
+      onReconnected: () => {
+        this.#rollCall.onReconnected();
+        // This also answers any question that the reader has missed.
+        void this.#enqueueWrite();
+      },
       onError: (error) => this.#onError(error),
     });
   }
@@ -92,6 +101,17 @@ export class CrashLog {
   flush(): void {
     if (!this.#collectChanges()) return;
     this.#publish().catch((error: unknown) => this.#onError(error));
+  }
+
+  /** Leaves the stored marks in place and stops answering, so that the shutdown counts as a crash. */
+  keepRecord(): void {
+    this.#keepsRecordUntilMs = this.#clock.monotonicNow() + SHUTDOWN_MS;
+    this.#isFailing = true;
+    this.storeLater();
+  }
+
+  get #keepsRecord(): boolean {
+    return this.#clock.monotonicNow() < this.#keepsRecordUntilMs;
   }
 
   /** See {@link RollCall.findSilent}. */
@@ -145,6 +165,7 @@ export class CrashLog {
   }
 
   async #publish(): Promise<void> {
+    if (this.#keepsRecord) throw new Error("the process is shutting down after an uncaught exception");
     const changed = [...this.#changed].filter(([, isDue]) => isDue).map(([process]) => process);
     for (const process of changed) this.#changed.delete(process);
     this.#latest = {
@@ -189,7 +210,7 @@ export class CrashLog {
     this.#isFailing = true;
     if (this.#isClosed || hasCode(error, "ALREADY_CLOSED")) return;
     const [member] = this.#members;
-    member?.onError(error);
+    if (!this.#keepsRecord) member?.onError(error);
     this.storeLater();
   }
 }

@@ -4,13 +4,17 @@ import { PulsarError } from "../../../errors.ts";
 import type { Message } from "../../../message.ts";
 import type { Producer } from "../../../producer/producer.ts";
 import type { CursorReader } from "../../../reader/cursors.ts";
-import type { Reader } from "../../../reader/reader.ts";
+import type { Reader, ReaderState } from "../../../reader/reader.ts";
 import { hasCode } from "../../../util/has-code.ts";
 import type { HandlingClient } from "../../services.ts";
 import { type CrashRecord, parseCrashRecord } from "./crash-records.ts";
+import { resolvesWithin } from "./resolves-within.ts";
 
 /** Handlers wait this long for a record at most. An uncounted crash is better than a stopped worker. */
 export const WRITE_TIMEOUT_MS = 5000;
+
+/** A close waits this long for the last record. */
+const CLOSE_TIMEOUT_MS = 1000;
 
 /** A record is renewed at this age. That keeps it clear of a TTL or backlog quota, and a start has little to read. */
 const RENEWAL_AGE_MS = 30_000;
@@ -30,7 +34,8 @@ export interface CrashTopicListener {
   onRecord(record: CrashRecord, isInOrder: boolean): void;
   /** The records are about to be deleted. Resolves once those that are still needed are published again. */
   renew(records: readonly CrashRecord[]): Promise<void>;
-  onReaderState(isReady: boolean): void;
+  onDisconnected(): void;
+  onReconnected(): void;
   onError(error: unknown): void;
 }
 
@@ -85,7 +90,11 @@ export class CrashTopic {
     this.#closing.abort();
     this.#options.clock.clearTimeout(this.#timer);
     await this.#connecting?.catch(() => {});
-    await Promise.allSettled([this.#producer, this.#reader, this.#consumer].map((part) => part?.close()));
+    const parts = [this.#producer, this.#reader, this.#consumer];
+    const closed = Promise.allSettled(parts.map(async (part) => part?.close()));
+    if (!(await resolvesWithin(closed, CLOSE_TIMEOUT_MS, this.#options.clock))) {
+      this.#producer?.close({ drain: false }).catch(() => {});
+    }
   }
 
   #connect(): Promise<void> {
@@ -110,13 +119,21 @@ export class CrashTopic {
       // A client from an older copy of the package cannot tell where the subscription stands.
       const cursors = await (this.#consumer as Partial<Pick<CursorReader<unknown>, "getCursors">>).getCursors?.(call);
       this.#reader = await client.createReader({ topic, startMessageId: cursors?.[0]?.markDelete ?? "earliest" }, call);
-      this.#reader.on("stateChange", ({ state }) => this.#listener.onReaderState(state === "ready"));
-      this.#listener.onReaderState(true);
+      this.#reader.on("stateChange", ({ state }) => this.#onReaderState(state));
       void this.#follow(this.#reader, true);
     }
     if (isUsable(this.#producer)) return;
     const options = { batchingEnabled: false, blockIfQueueFull: true, sendTimeoutMs: WRITE_TIMEOUT_MS };
     this.#producer = await client.createProducer({ topic, compressionType: "LZ4", ...options }, call);
+  }
+
+  #onReaderState(state: ReaderState): void {
+    if (state === "reconnecting") this.#listener.onDisconnected();
+    if (state !== "ready") return;
+    // The reader's position means nothing on another cluster, so a new one starts where the subscription stands.
+    this.#reader?.close().catch(() => {});
+    this.#reader = undefined;
+    this.#listener.onReconnected();
   }
 
   async #follow(messages: AsyncIterable<Message<Uint8Array>>, isReader: boolean): Promise<void> {

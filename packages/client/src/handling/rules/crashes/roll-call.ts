@@ -40,14 +40,15 @@ export class RollCall {
     this.#asked.delete(process);
   }
 
-  onConnection(isReady: boolean): void {
+  onDisconnected(): void {
+    this.#disconnectedAtMs ??= this.#clock.monotonicNow();
+  }
+
+  onReconnected(): void {
     const nowMs = this.#clock.monotonicNow();
-    if (!isReady) this.#disconnectedAtMs ??= nowMs;
-    else if (this.#disconnectedAtMs !== undefined) {
-      // A reconnect's backoff is about as long as the outage so far.
-      this.#reconnectedByMs = nowMs + Math.min(MAX_RECONNECT_MS, nowMs - this.#disconnectedAtMs);
-      this.#disconnectedAtMs = undefined;
-    }
+    // A reconnect's backoff is about as long as the outage so far.
+    this.#reconnectedByMs = nowMs + Math.min(MAX_RECONNECT_MS, nowMs - (this.#disconnectedAtMs ?? nowMs));
+    this.#disconnectedAtMs = undefined;
   }
 
   /**
