@@ -14,6 +14,9 @@ const MAX_PREFETCH_MS = 2000;
 /** One call of this length shows that the handler has slowed down. Shorter ones must come twice in a row. */
 const LONG_CALL_MS = 5000;
 
+/** A rise of this size is checked at once. A smaller one may only be a pause of the process. */
+const SLOWDOWN_MS = 1000;
+
 const CHECK_INTERVAL_MS = 100;
 const RETURN_INTERVAL_MS = 5000;
 
@@ -49,20 +52,22 @@ export class PrefetchReturn implements Rule {
   }
 
   onCallEnded({ running }: Call, _outcome: Outcome, nowMs: number): void {
-    if (nowMs < this.#nextCheckMs) return;
-    this.#nextCheckMs = nowMs + CHECK_INTERVAL_MS;
     const durationMs = nowMs - running.startedAtMs;
-    this.#callMs = durationMs >= LONG_CALL_MS ? durationMs : this.#workload.times.nextMs;
+    const callMs = durationMs >= LONG_CALL_MS ? durationMs : this.#workload.times.nextMs;
+    // Calls that start together end together, so the next chance to notice a slowdown may be a whole call away.
+    if (nowMs < this.#nextCheckMs && callMs < this.#callMs + SLOWDOWN_MS) return;
+    this.#nextCheckMs = nowMs + CHECK_INTERVAL_MS;
+    this.#callMs = callMs;
     const partitions = [...this.#workload.held.partitions.values()];
     const queued = partitions.reduce((sum, { incoming }) => sum + incoming.queuedMessages, 0);
     if (queued * this.#callMs <= MAX_PREFETCH_MS * this.#active || queued <= 2 * this.#active) {
       if (this.#timer === undefined) this.#stop();
       return;
     }
-    for (const partition of partitions) {
-      // The queue regrows to about this size, however slow the handler is.
-      if (partition.incoming.shrinkPrefetch(2 * this.#active + 2)) this.#oversized.add(partition);
-    }
+    // The queues that get messages regrow to about this size, however slow the handler is.
+    const filled = partitions.filter(({ incoming }) => incoming.queuedMessages > 0).length;
+    const size = Math.floor((2 * this.#active) / filled) + 2;
+    for (const partition of partitions) if (partition.incoming.shrinkPrefetch(size)) this.#oversized.add(partition);
   }
 
   mayTake(next: Message<unknown>): boolean {
