@@ -16,10 +16,16 @@ import { crypto } from "./util/on-demand.cjs";
  */
 export const IDENTITY_PROPERTY = "PULSEWIRE_ID";
 
+/** Describes the first publish of a message that a handler has copied to its retry topic. */
+export const PUBLICATION_PROPERTY = "PULSEWIRE_PUBLISHED";
+
+/** Global, because the application and the client may use different copies of the package. */
+export const STORED: unique symbol = Symbol.for("pulsewire.storedMessage");
+
 const ID_LENGTH = 32;
 const ID = /^[\da-f]{32}$/;
 const FAILURE_PROPERTY =
-  /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|pw-reason|pw-schema|pw-raw-entry)$/;
+  /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|PULSEWIRE_PUBLISHED|pw-reason|pw-schema|pw-raw-entry)$/;
 const RETRY_ENDING = new RegExp(`-${RETRY_SUFFIX}$`);
 
 type Properties = Message<unknown>["properties"];
@@ -39,8 +45,14 @@ type Properties = Message<unknown>["properties"];
  *   copy has a new id. Pulsewire keeps either id from then on.
  */
 export function identityOf(message: Message<unknown>): string {
-  const { topic, properties } = message;
-  return storedIdentityOf(topic, properties) ?? identityByOrigin(message, properties) ?? identityByPosition(message);
+  const stored = asStored(message);
+  const { topic, properties } = stored;
+  return storedIdentityOf(topic, properties) ?? identityByOrigin(stored, properties) ?? identityByPosition(stored);
+}
+
+/** Returns the retry topic's copy behind a handler's message, or else the message. */
+export function asStored<T>(message: Message<T>): Message<T> {
+  return (message as { readonly [STORED]?: Message<T> } | undefined)?.[STORED] ?? message;
 }
 
 /** Returns the id in the properties of a message in `topic`, unless they were forwarded from another message. */

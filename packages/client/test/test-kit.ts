@@ -15,7 +15,7 @@ import type { RequestType, ResponseBody } from "../src/connection/request-types.
 import { fromServerError } from "../src/connection/server-errors.ts";
 import type { ConsumerContext } from "../src/consumer/consumer-context.ts";
 import { createProducer } from "../src/create/create-producer.ts";
-import { NotConnectedError, type PulsarError } from "../src/errors.ts";
+import { NotConnectedError, type PulsarError, TopicNotFoundError } from "../src/errors.ts";
 import type { ClusterLinkOptions } from "../src/failover/cluster-link.ts";
 import { noAuthentication } from "../src/security/auth/authentication.ts";
 import { createReconnectLimiter } from "../src/session/reconnect-limiter.ts";
@@ -47,7 +47,10 @@ export function testContext(
     lookup: {
       lookup: unexpected,
       schema: unexpected,
-      partitions: async () => 0,
+      partitions: async (topic, options) => {
+        if (options?.autoCreate === false && topic.endsWith("-RETRY")) throw new TopicNotFoundError("no such topic");
+        return 0;
+      },
       topicsOfNamespace: async () => [],
       ...overrides.lookup,
     },

@@ -39,6 +39,7 @@ export abstract class BaseConsumer<T> {
   readonly #ended: Deferred<void> = new Deferred();
   /** With multiple partitions, the parent consumer closes the interceptors. */
   readonly #hasParent: boolean;
+  #companion: { close(): Promise<void> } | undefined;
   #closing: Promise<void> | undefined;
   /** Replaces the subclass's state, which can still change while a close waits for the listener. */
   #closeState: "closing" | "closed" | undefined;
@@ -151,7 +152,9 @@ export abstract class BaseConsumer<T> {
     if (listenerStopped !== undefined) await listenerStopped;
     this.incoming.queue.close(error);
     this.#emitter.emit("stateChange", { state: "closing" });
+    const companionClosed = this.#companion?.close();
     await this.shutDown(error);
+    if (companionClosed !== undefined) await companionClosed;
     this.#closeState = "closed";
     this.#closeInterceptors();
     this.#ended.resolve();
@@ -160,8 +163,14 @@ export abstract class BaseConsumer<T> {
     await this.ended;
   }
 
+  /** Closes `companion` when this consumer closes or fails. Not part of the public interfaces. */
+  closeWith(companion: { close(): Promise<void> }): void {
+    this.#companion = companion;
+    void this.ended.then(() => companion.close());
+  }
+
   #closeInterceptors(): void {
-    if (!this.#hasParent) this.incoming.interception?.close();
+    if (!this.#hasParent && !this.#options.readsLeftovers) this.incoming.interception?.close();
   }
 
   /** Starts the next statistics interval. */

@@ -199,6 +199,10 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     return this.#queue.peek();
   }
 
+  get deadLetterTopic(): string | undefined {
+    return this.#partition.options.deadLetterPolicy?.deadLetterTopic;
+  }
+
   async storeDeadLetter(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
     if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
     await (this.#deliveries.deadLetters as DeadLetters<T>).sendNow(message, properties);

@@ -12,6 +12,8 @@ import { type BrokerConsumerStats, toBrokerConsumerStats } from "./broker-consum
 import type { Consumer, ConsumerEvents } from "./consumer.ts";
 import type { ConsumerContext } from "./consumer-context.ts";
 import type { DeadLetters } from "./dead-letter/dead-letters.ts";
+import { restore } from "./dead-letter/restored-message.ts";
+import { isRetryPartition } from "./dead-letter/retry-topics.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
 import { EpochMark } from "./receiving/epoch-mark.ts";
 import { type MessageTaker, takerOf } from "./receiving/message-taker.ts";
@@ -87,7 +89,16 @@ export class PartitionContext<T> {
     this.subscriptionName = new SubscriptionName(options, context.rolePrefix);
     const writers = createWriterSchemas({ ...context, schema, topic, signal: this.signal });
     this.taker = takerOf(options.messageListener);
-    this.source = { topic, partitionIndex, schema, writers, positionEpoch: {}, copiesData: this.taker !== undefined };
+    const isHandled = this.taker !== undefined;
+    this.source = {
+      topic,
+      partitionIndex,
+      schema,
+      writers,
+      positionEpoch: {},
+      copiesData: isHandled,
+      restore: isHandled && isRetryPartition(options) ? restore : undefined,
+    };
     this.emitter = emitter;
     this.totals = totals;
     this.errorContext = { topic, subscription: options.subscription, consumerName };

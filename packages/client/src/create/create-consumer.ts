@@ -1,7 +1,9 @@
 import { isScalable, warnOfDeadLetterRetention } from "@pulsewire/protocol/internal";
+import type { BaseConsumer } from "../consumer/base-consumer.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
+import { LeftoverRetries } from "../consumer/dead-letter/leftover-retries.ts";
 import {
   addJavaRetryTopic,
   isSkippedMatch,
@@ -15,6 +17,7 @@ import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
 import { fullName, type TopicSelection } from "../consumer/options/topic-selection.ts";
 import { PartitionConsumer } from "../consumer/partition-consumer.ts";
+import { takerOf } from "../consumer/receiving/message-taker.ts";
 import type { Closable } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
 import { ScalableConsumer } from "../scalable/scalable-consumer.ts";
@@ -22,15 +25,31 @@ import { loadSchema } from "../schema/prepare-schema.ts";
 import { findPartitions, parseTopic } from "../topics/topic-partitions.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
 
+type Created<T> = Consumer<T> & Closable & Pick<BaseConsumer<T>, "closeWith">;
+
 /** Creates and subscribes a single-topic, multi-topic or pattern consumer. */
 export async function createConsumer<T>(
   options: ResolvedConsumerOptions<T>,
   context: ConsumerContext,
   signal: AbortSignal,
 ): Promise<Consumer<T> & Closable> {
-  const { selection } = options;
   warnOfDeadLetterLoss(options, context);
   await loadSchema(options, context, signal);
+  const consumer = await createSelectedConsumer(options, context, signal);
+  const taker = takerOf(options.messageListener);
+  if (taker?.leftovers === undefined || options.subscriptionMode !== "Durable") return consumer;
+  const subscribe = (own: ResolvedConsumerOptions<T>, ownSignal: AbortSignal): Promise<TopicsConsumer<T>> =>
+    createTopicsConsumer(own, [own.topic], context, ownSignal);
+  consumer.closeWith(new LeftoverRetries({ consumer, options, context, taker, leftovers: taker.leftovers, subscribe }));
+  return consumer;
+}
+
+function createSelectedConsumer<T>(
+  options: ResolvedConsumerOptions<T>,
+  context: ConsumerContext,
+  signal: AbortSignal,
+): Promise<Created<T>> {
+  const { selection } = options;
   if (selection.kind === "pattern") return createPatternConsumer(options, selection, context, signal);
   const topics = selection.kind === "topic" ? [selection.topic] : selection.topics;
   if (options.retryEnable) return createRetryingConsumer(options, topics, context, signal);
@@ -44,7 +63,7 @@ async function createRetryingConsumer<T>(
   topics: readonly string[],
   context: ConsumerContext,
   signal: AbortSignal,
-): Promise<Consumer<T> & Closable> {
+): Promise<Created<T>> {
   const { subscription, deadLetterPolicy: policy } = options;
   requireQueue(options);
   const [first] = topics;
@@ -66,7 +85,7 @@ async function createTopicConsumer<T>(
   given: ResolvedConsumerOptions<T>,
   context: ConsumerContext,
   signal: AbortSignal,
-): Promise<Consumer<T> & Closable> {
+): Promise<Created<T>> {
   const name = parseTopic(given.topic);
   const options = { ...given, topic: name.toString() };
   // Without this lookup, the broker would treat a partitioned topic's name as a separate, non-partitioned topic.
@@ -94,7 +113,7 @@ async function createTopicsConsumer<T>(
   topics: readonly string[],
   context: ConsumerContext,
   signal: AbortSignal,
-): Promise<Consumer<T> & Closable> {
+): Promise<TopicsConsumer<T>> {
   if (topics.some(isScalable)) {
     const scalable = new ScalableConsumer(options, context);
     await scalable.subscribe(topics, signal);
@@ -124,7 +143,7 @@ async function createPatternConsumer<T>(
   selection: Extract<TopicSelection, { readonly kind: "pattern" }>,
   context: ConsumerContext,
   signal: AbortSignal,
-): Promise<Consumer<T> & Closable> {
+): Promise<Created<T>> {
   const consumer = new TopicsConsumer(options, context);
   const topics = new PatternTopics(consumer.attachments, patternRetryTopic(options));
   const { pattern } = selection;

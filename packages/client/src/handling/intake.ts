@@ -2,7 +2,7 @@ import type { Message } from "../message.ts";
 import type { Job } from "./jobs/job.ts";
 import { activeMessagesOf, type HandlingPlan, retriesKeepSlots } from "./plan/handling-plan.ts";
 import type { RuleSet } from "./rule-set.ts";
-import type { Workload } from "./workload.ts";
+import type { Source, Workload } from "./workload.ts";
 
 /** Decides when a message leaves the receiver queue and becomes a job. */
 export class Intake {
@@ -10,8 +10,10 @@ export class Intake {
   readonly #workload: Workload;
   readonly #rules: RuleSet;
   readonly #advance: () => void;
-  /** The source whose next message is awaited. */
-  #watched: Workload["source"];
+  /** The sources whose next message is awaited. */
+  readonly #watched: WeakSet<Source> = new WeakSet();
+  /** Sources take turns, so that one's backlog cannot hold up another. */
+  #turn = 0;
 
   constructor(plan: HandlingPlan, workload: Workload, rules: RuleSet, advance: () => void) {
     this.#plan = plan;
@@ -22,17 +24,25 @@ export class Intake {
 
   /** Returns the next job, if there is room for one. */
   next(): Job | undefined {
-    if (this.#workload.source === undefined || !this.#hasRoom) return undefined;
+    const { source, leftovers } = this.#workload;
+    if (source === undefined || !this.#hasRoom) return undefined;
     const job = this.take(this.accepts);
-    if (job === undefined && this.#workload.queueChecks === 0) this.#watch();
-    return job;
+    if (job !== undefined || this.#workload.queueChecks > 0) return job;
+    this.#watch(source);
+    for (const leftover of leftovers) this.#watch(leftover);
+    return undefined;
   }
 
   /** Takes an accepted message, whatever the limits. */
   take(accepts: (next: Message<unknown>) => boolean): Job | undefined {
-    const { source, held } = this.#workload;
-    const message = source?.incoming.queue.tryTake(accepts);
-    return source && message && held.add(message, source.incoming, source.consumer);
+    const { source: main, leftovers, held } = this.#workload;
+    for (let left = leftovers.length; left >= 0; left--) {
+      this.#turn = (this.#turn + 1) % (leftovers.length + 1);
+      const source = this.#turn === 0 ? main : leftovers[this.#turn - 1];
+      const message = source?.incoming.queue.tryTake(accepts);
+      if (source !== undefined && message !== undefined) return held.add(message, source.incoming, source.consumer);
+    }
+    return undefined;
   }
 
   /** Whether the order, the drain, the rules and the limits allow this message. */
@@ -58,14 +68,13 @@ export class Intake {
   }
 
   /** Waits for the next message, unless the limits are reached: waiting makes an auto-scaled receiver queue grow. */
-  #watch(): void {
-    const { source, limits } = this.#workload;
-    if (this.#watched === source || limits.areReached()) return;
-    this.#watched = source;
+  #watch(source: Source): void {
+    if (this.#watched.has(source) || this.#workload.limits.areReached()) return;
+    this.#watched.add(source);
     const onQueued = (): void => {
-      if (this.#watched === source) this.#watched = undefined;
+      this.#watched.delete(source);
       this.#advance();
     };
-    source?.incoming.queue.untilQueued({}).then(onQueued, () => {});
+    source.incoming.queue.untilQueued({}).then(onQueued, () => {});
   }
 }

@@ -12,6 +12,12 @@ import { Lanes } from "./jobs/lanes.ts";
 import type { HandlingPlan } from "./plan/handling-plan.ts";
 import type { Settlement } from "./settlement.ts";
 
+/** A consumer and its receiver queues. */
+export interface Source {
+  readonly incoming: Incoming<unknown>;
+  readonly consumer: Consumer<unknown>;
+}
+
 /** The facts that a scheduler's parts and rules share, so that they need not call each other. */
 export class Workload {
   readonly held: HeldMessages;
@@ -24,7 +30,9 @@ export class Workload {
   readonly calls: Call[] = [];
   readonly times: CallTimes = new CallTimes();
   /** The current consumer and its receiver queues. */
-  source: { readonly incoming: Incoming<unknown>; readonly consumer: Consumer<unknown> } | undefined;
+  source: Source | undefined;
+  /** The consumers of retry topics that other options have left. They close with the current consumer. */
+  readonly leftovers: Source[] = [];
   /** Set once the scheduler is closing, or leaving its consumer. */
   drain: Drain | undefined;
   isPaused = false;
@@ -41,6 +49,7 @@ export class Workload {
 
   /** The number of messages in the receiver queues. */
   get queued(): number {
-    return [...(this.source?.incoming.partitions() ?? [])].reduce((sum, { queuedMessages }) => sum + queuedMessages, 0);
+    const partitions = [this.source, ...this.leftovers].flatMap((source) => [...(source?.incoming.partitions() ?? [])]);
+    return partitions.reduce((sum, { queuedMessages }) => sum + queuedMessages, 0);
   }
 }

@@ -10,6 +10,7 @@ import { publicCall, settleAll } from "../consumer/promises.ts";
 import { toList } from "../consumer/to-list.ts";
 import { NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
+import { asStored } from "../message-identity.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import { LayoutWatch } from "../topics/layout-watch.ts";
@@ -103,7 +104,7 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     if (this.#needsConfirmation(options) || !this.#hasLeft(message) || this.#options.subscriptionType === "Shared") {
       return super.acknowledgeCumulative(message, options);
     }
-    return SegmentConsumer.acknowledgeUpTo(this.#left.get(message.topic ?? "")?.consumers() ?? [], idOf(message));
+    return SegmentConsumer.acknowledgeUpTo(this.#left.get(idOf(message).topic ?? "")?.consumers() ?? [], idOf(message));
   }
 
   override negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
@@ -139,6 +140,7 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
   #isQueue(topic: string): boolean {
     const { subscriptionType, retryEnable, deadLetterPolicy } = this.#options;
     // Retries have no order, and brokers only delay messages on shared subscriptions.
+    if (this.#options.readsLeftovers) return true;
     return subscriptionType === "Shared" || (retryEnable && topic === deadLetterPolicy?.retryLetterTopic);
   }
 
@@ -193,7 +195,7 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
   }
 
   #hasLeft(message: Message<T> | MessageId): boolean {
-    const topic = message?.topic;
+    const topic = asStored(message as Message<T>)?.topic;
     return topic !== undefined && this.#left.has(topic) && !this.attachments.has(topic);
   }
 

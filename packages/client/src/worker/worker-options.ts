@@ -141,8 +141,8 @@ export function planWorker<T>(settings: WorkerSettings<T>): WorkerPlan {
   const names = namesOf(selection);
   const readsNonPersistent =
     selection.kind === "pattern" ? selection.mode !== "PERSISTENT" : names.some(isNonPersistent);
-  // A negative acknowledgement can also redeliver the rest of a producer's batch, so a retry topic is better. But with
-  // several topics, handlers rely on `message.topic`, and non-persistent topics cannot redeliver at all.
+  // A negative acknowledgement can also redeliver the rest of a producer's batch, so a retry topic is better. But it is
+  // named after one topic, and non-persistent topics cannot redeliver at all.
   const persistentMode = selection.kind === "topic" ? "retryTopic" : "nack";
   const options = readHandlingOptions(read, given, {
     subscriptionInitialPosition: "Earliest",

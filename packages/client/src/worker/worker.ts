@@ -7,7 +7,7 @@ import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 
 /** The second argument of a worker's handler. */
 export interface WorkerContext<T> {
-  /** After a retry through the retry topic this is the copy, whose `REAL_TOPIC` property names the original topic. */
+  /** The message as it was published. If it came through the retry topic, `messageId` is its position there. */
   readonly message: Message<T>;
   /**
    * Identifies the message across topics, and stays the same through redelivery, retry, dead-lettering and replay. Store
@@ -33,6 +33,7 @@ export interface WorkerBatchContext<T> extends Omit<WorkerContext<T>, "message" 
 
 /** Identifies a message that a worker could not handle. */
 export interface WorkerFailure {
+  /** The topic or partition that the message was published to. */
   readonly topic: string;
   readonly messageId: MessageId;
   /** The messages of the error and its causes. */

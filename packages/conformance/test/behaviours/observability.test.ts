@@ -41,6 +41,25 @@ onEachBroker("observability", (behaviour) => {
     expect(send?.attributes["messaging.destination.partition.id"]).toMatch(/^[01]$/u);
   });
 
+  behaviour("names a worker's retry after the topic that it was published to", async (context) => {
+    const { connect, topic } = context;
+    const { takeSpans } = recordSpans(context);
+    const client = connect();
+    const worker = await client.createWorker({
+      topic,
+      subscription: "s",
+      retry: { minDelayMs: 1 },
+      handler: (_, { attempt }) => attempt > 1 || Promise.reject(new Error("not now")),
+    });
+    worker.on("failed", () => {});
+    await (await client.createProducer({ topic })).send({ value: Buffer.from("x") });
+    const names: string[] = [];
+    await eventually(async () => {
+      names.push(...takeSpans().map(({ name }) => name.replace(topic, "T")));
+      expect(names.filter((name) => name.startsWith("process T"))).toEqual(["process T", "process T"]);
+    });
+  });
+
   behaviour("links a batch receive span to each message's send span", async (context) => {
     const { connect, topic } = context;
     const { takeSpans, instrumentation } = recordSpans(context);

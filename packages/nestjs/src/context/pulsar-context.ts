@@ -56,7 +56,7 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     return this.args[0];
   }
 
-  /** Returns the full topic name, including any partition suffix. */
+  /** Returns the full name of the topic that the message was published to, including any partition suffix. */
   getTopic(): string {
     return this.args[1];
   }
@@ -65,6 +65,7 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     return this.#delivery.consumer.subscription;
   }
 
+  /** Returns the consumer that received the message. A retry topic from earlier options has its own. */
   getConsumer(): Consumer<unknown> {
     return this.#delivery.consumer;
   }

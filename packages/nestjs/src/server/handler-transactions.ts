@@ -85,8 +85,11 @@ export class HandlerTransactions {
   }
 
   async #commit(transaction: Transaction, members: readonly PulsarContext[]): Promise<void> {
-    const messages = members.map((member) => member.getMessage());
-    await members[0]?.getConsumer().acknowledge(messages, { transaction });
+    // A leftover retry topic has a consumer of its own.
+    for (const consumer of new Set(members.map((member) => member.getConsumer()))) {
+      const messages = members.filter((each) => each.getConsumer() === consumer).map((each) => each.getMessage());
+      await consumer.acknowledge(messages, { transaction });
+    }
     for (;;) {
       try {
         return await transaction.commit();

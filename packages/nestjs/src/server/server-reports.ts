@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { LoggerService } from "@nestjs/common";
 import type { Consumer, ConsumerStateChange, Message, MessageId } from "@pulsewire/client";
-import { type FailedAttempt, FailureLog, type HandlingReports } from "@pulsewire/client/internal";
+import { asPublished, type FailedAttempt, FailureLog, type HandlingReports } from "@pulsewire/client/internal";
 import { systemClock } from "@pulsewire/protocol/internal";
 import { reasonOf } from "../reason-of.ts";
 
@@ -148,7 +148,8 @@ export class ServerReports implements HandlingReports {
   }
 }
 
-function toEvent({ topic, messageId }: Message<unknown>, reason: string): PulsarMessageEvent {
+function toEvent(message: Message<unknown>, reason: string): PulsarMessageEvent {
+  const { topic, messageId } = asPublished(message);
   return { topic, messageId, reason };
 }
 

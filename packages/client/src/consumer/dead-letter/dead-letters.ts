@@ -11,6 +11,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import { InvalidMessageError, MemoryBufferIsFullError, PulsarError, type PulsarErrorCode } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { asStored, PUBLICATION_PROPERTY } from "../../message-identity.ts";
 import { MESSAGE_OVERHEAD_BYTES } from "../../producer/outgoing-message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import { SchemaPropertyCache } from "../../schema/schema-property.ts";
@@ -26,6 +27,7 @@ import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { findSchema } from "./dead-letter-schema.ts";
 import { listenerFailures, reasonProperty } from "./failure-reason.ts";
+import { publicationProperty } from "./publication.ts";
 import { isRetryPartition } from "./retry-topics.ts";
 
 /** Limit on entries with a locally tracked redelivery count. */
@@ -147,17 +149,21 @@ export class DeadLetters<T> {
    * @param count the copy's number of retries, by default one more than the message's
    */
   async sendLater(
-    message: Message<T>,
+    given: Message<T>,
     delayMs: number,
     properties: Readonly<Record<string, string>>,
     count?: number,
   ): Promise<void> {
+    const message = asStored(given);
+    const { taker, source } = this.#partition;
+    const isFirstCopy = source.restore === undefined;
     const schema = await this.#schemaOf(message);
     // As in the Java client, the given properties can set the count.
     const times = count ?? reconsumeTimesOf({ ...message.properties, ...properties }) + 1;
     const origin = this.#originOf(parentTopicOf(message.topic));
     const extraProperties = {
       ...properties,
+      ...(taker !== undefined && isFirstCopy && publicationProperty(message)),
       [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(times),
       [DEAD_LETTER_PROPERTIES.delayTime]: String(delayMs),
     };
@@ -169,10 +175,12 @@ export class DeadLetters<T> {
   }
 
   /** Publishes a message to the dead letter topic. Rejects like {@link sendLater}. */
-  async sendNow(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
+  async sendNow(given: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
+    const message = asStored(given);
     const schema = await this.#schemaOf(message);
     const copy = copyMessage(message, this.#originOf(withoutSegment(message.topic)), properties);
-    await this.#deadLetters.send(copy, message, schema);
+    const { [PUBLICATION_PROPERTY]: _, ...kept }: Record<string, string> = copy.properties ?? {};
+    await this.#deadLetters.send({ ...copy, properties: kept }, message, schema);
   }
 
   #originOf(topic: string): MessageOrigin {

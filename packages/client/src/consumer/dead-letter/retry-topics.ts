@@ -17,6 +17,7 @@ import { findPartitions, parseTopic, type TopicPartitions } from "../../topics/t
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { fullName } from "../options/topic-selection.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
+import { RetryTopicSearch } from "./retry-topic-search.ts";
 
 type RetryOptions = Pick<ResolvedConsumerOptions<unknown>, "selection" | "retryEnable" | "deadLetterPolicy">;
 
@@ -28,10 +29,11 @@ export function patternRetryTopic({ selection, retryEnable, deadLetterPolicy }: 
 
 /** Whether a partition or segment holds the subscription's retries. */
 export function isRetryPartition(
-  options: RetryOptions & Pick<ResolvedConsumerOptions<unknown>, "topic" | "subscription" | "javaRetryTopics">,
+  options: RetryOptions &
+    Pick<ResolvedConsumerOptions<unknown>, "topic" | "subscription" | "javaRetryTopics" | "readsLeftovers">,
 ): boolean {
   const { topic, subscription, retryEnable, deadLetterPolicy, javaRetryTopics = [] } = options;
-  if (!retryEnable) return false;
+  if (!retryEnable) return options.readsLeftovers === true;
   const parentOf = (name: string): string => parentTopicOf(fullName(classicNameOf(name)));
   const parent = parentOf(topic);
   if (parent.endsWith(retryTopicOf("", subscription))) return true;
@@ -100,7 +102,8 @@ export async function addJavaRetryTopic(
 ): Promise<void> {
   let found: TopicPartitions | undefined;
   try {
-    if (await isSafeToLookUp(topic, context, signal)) found = await findExisting(topic, context, signal);
+    if (await new RetryTopicSearch(context, signal, false).isSafeToLookUp(topic))
+      found = await findExisting(topic, context, signal);
     if (found !== undefined) await attach(found);
   } catch (error) {
     signal.throwIfAborted();
@@ -110,15 +113,6 @@ export async function addJavaRetryTopic(
     if (found === undefined && error instanceof AuthorizationError) context.logger.debug(text, { topic });
     else warnOnce(context.logger, "PULSEWIRE_JAVA_RETRY_TOPIC_SKIPPED", text, { topic });
   }
-}
-
-/** An older broker may create the topic that it is asked about, so it must list the topic first. */
-async function isSafeToLookUp(topic: string, context: ClientContext, signal: AbortSignal): Promise<boolean> {
-  const connection = await context.serviceConnector?.connect(topic, { signal });
-  if (connection === undefined || connection.features.supportsGetPartitionedMetadataWithoutAutoCreation) return true;
-  const namespace = parseTopic(topic).namespace.toString();
-  const names = await context.lookup.topicsOfNamespace(namespace, { mode: "PERSISTENT", signal });
-  return names?.some((name) => parentTopicOf(name) === topic) === true;
 }
 
 async function findExisting(

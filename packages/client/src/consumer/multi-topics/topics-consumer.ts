@@ -91,7 +91,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     super(options, context);
     this.#options = options;
     this.#clock = context.clock;
-    const isRetryingWorker = options.retryEnable && takerOf(options.messageListener) !== undefined;
+    const isRetryingWorker =
+      options.retryEnable && !options.readsLeftovers && takerOf(options.messageListener) !== undefined;
     const retryTopic = isRetryingWorker ? options.deadLetterPolicy?.retryLetterTopic : undefined;
     this.#retryTopic = retryTopic === undefined || isScalable(retryTopic) ? undefined : fullName(retryTopic);
     this.#queue = new FanInQueue(

@@ -35,6 +35,8 @@ interface Computed {
   readonly entryBucketDispatch?: boolean | undefined;
   /** Full names of a Java client's retry topics. They are consumed if they exist, and never created or published to. */
   readonly javaRetryTopics?: readonly string[] | undefined;
+  /** Set on the extra consumer of a handler's leftover retry topic. */
+  readonly readsLeftovers?: boolean | undefined;
   /** Set if `receiverQueueSize` is the default, and a larger queue would keep no messages from other consumers. */
   readonly growsReceiverQueue?: boolean | undefined;
   /** Set on the partitions of a consumer with auto-scaled queues. */

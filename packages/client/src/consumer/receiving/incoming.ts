@@ -6,6 +6,8 @@ import type { AsyncQueue, MessageQueue } from "./async-queue.ts";
 export interface IncomingPartition<T> {
   readonly queuedMessages: number;
   readonly queuedBytes: number;
+  /** Undefined if the dead letter topic has the partition's default name. */
+  readonly deadLetterTopic?: string | undefined;
   /** Lets the broker send more messages, as if the queued ones had been received. */
   prefetchMore(): void;
   /** Exempts a message that has left the queue from the ack timeout and the dead letter policy until {@link handOver}. */

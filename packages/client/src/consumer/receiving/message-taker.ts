@@ -17,6 +17,8 @@ export interface MessageTaker {
    * dispatcher reads up to 100 batches, and discards those that do not fit.
    */
   readonly growsQueue: boolean;
+  /** Undefined if the taker wants nothing from retry topics that its options do not name. */
+  readonly leftovers?: LeftoverTaker | undefined;
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void;
   /** Called when the consumer closes. Resolves once the started work has ended. */
   stop(timeoutMs: number): Promise<void>;
@@ -24,6 +26,14 @@ export interface MessageTaker {
   onQueued?(entry: ReceivedEntry<unknown>): void;
   /** The broker has taken back the messages of one partition. Must not take a message before it returns. */
   onRevoked(source: object, cause: Invalidation): void;
+}
+
+/** Takes the messages that a subscription has on retry topics from other options. */
+export interface LeftoverTaker {
+  /** Takes this consumer's messages too, until it ends. */
+  add(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void;
+  /** Reports messages that stay on such a topic. */
+  onStranded(text: string): void;
 }
 
 /** Global, because NestJS and the client may come from different copies of the package. */

@@ -31,6 +31,8 @@ export interface EntrySource<T> {
   positionEpoch: object;
   /** Gives the application a copy of each payload, so that a retry or dead letter has the bytes as they were sent. */
   readonly copiesData: boolean;
+  /** Set on a handler's retry topic. Returns a copy as it was first published. */
+  readonly restore?: (<V>(copy: ReceivedMessage<V>) => Message<V>) | undefined;
 }
 
 /** State shared by all messages of a received entry. */
@@ -152,6 +154,11 @@ export class ReceivedMessage<T> implements Message<T> {
   static redeliver<T>(old: ReceivedMessage<T>): ReceivedMessage<T> {
     const entry = { ...old.#entry, redeliveryCount: old.redeliveryCount + 1 };
     return new ReceivedMessage(entry, old.#batchIndex, old.#isNull, old.#metadataStart, old.#start, old.#end);
+  }
+
+  /** Returns the constructor's arguments for another view of the same bytes. */
+  static partsOf<T>(message: ReceivedMessage<T>): [ReceivedEntry<T>, number, boolean, number, number, number] {
+    return [message.#entry, message.#batchIndex, message.#isNull, message.#metadataStart, message.#start, message.#end];
   }
 
   /** Faster than the getters, which decode the properties too and keep them. */

@@ -99,8 +99,8 @@ onEachBroker("a Nest event handler", (behaviour) => {
     expect((await deadLetterOf(context.connect(), topic)).data.toString()).toBe('"x"');
     expect(attempts).toEqual([
       [1, topic],
-      [2, `${topic}-service-RETRY`],
-      [3, `${topic}-service-RETRY`],
+      [2, topic],
+      [3, topic],
     ]);
   });
 

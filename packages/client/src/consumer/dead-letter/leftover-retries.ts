@@ -1,0 +1,180 @@
+import {
+  isNonPersistent,
+  isRetryTopic,
+  javaRetryTopicOf,
+  reasonOf,
+  retryTopicOf,
+  sharedDeadLetterTopicOf,
+} from "@pulsewire/protocol/internal";
+import { PulsarError } from "../../errors.ts";
+import { PeriodicCheck } from "../../session/periodic-check.ts";
+import { hasCode } from "../../util/has-code.ts";
+import type { Consumer } from "../consumer.ts";
+import type { ConsumerContext } from "../consumer-context.ts";
+import type { TopicsConsumer } from "../multi-topics/topics-consumer.ts";
+import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
+import { fullName } from "../options/topic-selection.ts";
+import { asListener, type LeftoverTaker, type MessageTaker } from "../receiving/message-taker.ts";
+import { RetryTopicSearch } from "./retry-topic-search.ts";
+
+/** Another instance may create a retry topic at any time, and be rolled back while this one runs. */
+const CHECK_INTERVAL_MS = 60_000;
+
+/** The broker logs each request that it refuses. */
+const REFUSED_INTERVAL_MS = 3_600_000;
+
+interface LeftoverParts<T> {
+  /** The handler's consumer and its options. */
+  readonly consumer: Consumer<T>;
+  readonly options: ResolvedConsumerOptions<T>;
+  readonly context: ConsumerContext;
+  readonly taker: MessageTaker;
+  readonly leftovers: LeftoverTaker;
+  /** Subscribes to `options.topic` only. */
+  readonly subscribe: (options: ResolvedConsumerOptions<T>, signal: AbortSignal) => Promise<TopicsConsumer<T>>;
+}
+
+/**
+ * Consumes the retry topics that a handler's subscription has from other options, such as those of an earlier deploy.
+ * Each gets a consumer of its own in the background, so that it cannot delay the start or change the handler's state.
+ */
+export class LeftoverRetries<T> {
+  readonly #parts: LeftoverParts<T>;
+  readonly #checks: PeriodicCheck;
+  // These are by retry topic.
+  readonly #consumers: Map<string, Consumer<T>> = new Map();
+  readonly #refusedUntilMs: Map<string, number> = new Map();
+  readonly #warned: Set<string> = new Set();
+
+  constructor(parts: LeftoverParts<T>) {
+    const { clock, logger } = parts.context;
+    this.#parts = parts;
+    this.#checks = new PeriodicCheck({
+      clock,
+      intervalMs: CHECK_INTERVAL_MS,
+      check: (signal) => this.#check(signal),
+      onError: (error) => logger.debug("failed to look for retry topics", { error }),
+    });
+    this.#checks.start({ immediately: true });
+  }
+
+  /** Never rejects. */
+  async close(): Promise<void> {
+    const closeAll = (): Promise<unknown> => Promise.all([...this.#consumers.values()].map((each) => each.close()));
+    // A subscribe may succeed just as the check is stopped.
+    await Promise.all([closeAll(), this.#checks.stop().then(closeAll)]);
+  }
+
+  async #check(signal: AbortSignal): Promise<void> {
+    const { context, options } = this.#parts;
+    const search = new RetryTopicSearch(context, signal, options.selection.kind === "pattern");
+    for (const [topic, origin] of this.#candidates()) {
+      const nowMs = context.clock.monotonicNow();
+      if (this.#consumers.has(topic) || nowMs < (this.#refusedUntilMs.get(topic) ?? nowMs)) continue;
+      try {
+        if (await search.mayExist(topic)) await this.#onFound(topic, origin, signal);
+      } catch (error) {
+        // A role without a grant is refused whether or not the topic exists, and usually it does not.
+        if (hasCode(error, "AUTHORIZATION")) this.#refusedUntilMs.set(topic, nowMs + REFUSED_INTERVAL_MS);
+        if (!signal.aborted) context.logger.debug("failed to look for a retry topic", { topic, error });
+      }
+      if (signal.aborted) return;
+    }
+  }
+
+  /** Maps the retry topics that the handler's consumer does not read to the topics that they are named after. */
+  #candidates(): Map<string, string> {
+    const { topics, subscription } = this.#parts.consumer;
+    const candidates = new Map<string, string>();
+    for (const origin of topics.keys()) {
+      if (isNonPersistent(origin) || isRetryTopic(origin, subscription)) continue;
+      for (const topic of [retryTopicOf(origin, subscription), javaRetryTopicOf(origin, subscription)]) {
+        if (!topics.has(topic)) candidates.set(topic, origin);
+      }
+    }
+    return candidates;
+  }
+
+  async #onFound(topic: string, origin: string, signal: AbortSignal): Promise<void> {
+    try {
+      // An old retry could overwrite a newer update, or run while another instance has its key.
+      if (this.#parts.taker.keepsOrder) await this.#count(topic, signal);
+      else await this.#consume(topic, origin, signal);
+    } catch (error) {
+      if (signal.aborted || !PulsarError.isPulsarError(error) || error.retryable) throw error;
+      // Without the subscription no message waits, and a busy one has another consumer.
+      if (["TOPIC_NOT_FOUND", "SUBSCRIPTION_NOT_FOUND", "CONSUMER_BUSY"].includes(error.code)) return;
+      this.#warn(topic, `cannot read the retry topic ${topic}, where messages may be waiting: ${reasonOf(error)}`);
+    }
+  }
+
+  async #consume(topic: string, origin: string, signal: AbortSignal): Promise<void> {
+    const { options, taker, leftovers, subscribe } = this.#parts;
+    const { deadLetterPolicy: policy, subscription, selection } = options;
+    const first = selection.kind === "topics" ? selection.topics[0] : undefined;
+    const messageListener = asListener({
+      keepsOrder: taker.keepsOrder,
+      mayUseTransactions: taker.mayUseTransactions,
+      growsQueue: taker.growsQueue,
+      start: (incoming, consumer) => leftovers.add(incoming, consumer),
+      // The handler's consumer waits for the running calls before it closes this one.
+      stop: () => Promise.resolve(),
+      onRevoked: (source, cause) => taker.onRevoked(source, cause),
+      onQueued: (entry) => taker.onQueued?.(entry),
+    } satisfies Required<Omit<MessageTaker, "leftovers">>);
+    const deadLetterPolicy = policy && {
+      ...policy,
+      deadLetterTopic: policy.deadLetterTopic ?? sharedDeadLetterTopicOf(origin, subscription),
+      // New retries go to the handler's own retry topic, so that this one empties.
+      retryLetterTopic: retryTopicOf(fullName(first ?? origin), subscription),
+    };
+    const consumer = await subscribe({ ...this.#optionsFor(topic), messageListener, deadLetterPolicy }, signal);
+    this.#consumers.set(topic, consumer);
+    this.#warned.delete(topic);
+    // It fails when the topic is deleted. The next check reports any other cause.
+    void consumer.ended.then(() => this.#consumers.delete(topic));
+  }
+
+  /** Only a consumer can ask for the backlog without an admin role. */
+  async #count(topic: string, signal: AbortSignal): Promise<void> {
+    const options: ResolvedConsumerOptions<T> = {
+      ...this.#optionsFor(topic),
+      subscriptionType: "Shared",
+      keySharedPolicy: undefined,
+      readCompacted: false,
+      startPaused: true,
+      messageListener: undefined,
+    };
+    const consumer = await this.#parts.subscribe(options, signal);
+    let count = 0;
+    try {
+      for (const { msgBacklog } of await consumer.getBrokerConsumerStats({ signal })) count += msgBacklog;
+    } finally {
+      await consumer.close();
+    }
+    if (count === 0) return void this.#warned.delete(topic);
+    const problem = `leaves a backlog of ${count} on the retry topic ${topic}, because handling it would break the order`;
+    const remedy = `run a worker on that topic with the subscription "${options.subscription}" and retry.mode "inline", or clear the backlog`;
+    this.#warn(topic, `${problem}: ${remedy}`);
+  }
+
+  #optionsFor(topic: string): ResolvedConsumerOptions<T> {
+    const { options } = this.#parts;
+    return {
+      ...options,
+      topic,
+      selection: { kind: "topic", topic },
+      readsLeftovers: true,
+      forceTopicCreation: false,
+      // If the subscription was deleted, the retained messages are not waiting for it.
+      subscriptionInitialPosition: "Latest",
+      receiverQueueSize: Math.max(1, options.receiverQueueSize),
+      startPaused: false,
+    };
+  }
+
+  #warn(topic: string, text: string): void {
+    if (!this.#warned.has(topic)) this.#parts.leftovers.onStranded(text);
+    this.#warned.add(topic);
+  }
+}

@@ -1,0 +1,63 @@
+// biome-ignore-all assist/source/organizeImports: the timers and sockets must be replaced first
+import { remoteClock, runOnVirtualTime } from "../../src/simulation/virtual-time.ts";
+import { scenario } from "./service.ts";
+import { resetNetwork } from "../../src/simulation/memory-network.ts";
+import { equal, ok } from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { EmbeddedBroker } from "@pulsewire/broker";
+import { PulsarClient, Schema } from "@pulsewire/client";
+
+const range = (length: number): string[] => Array.from({ length }, (_, index) => String(index));
+
+await scenario("finishes the retries of an instance that started later and was rolled back", async (service) => {
+  await service.start({ retry: { mode: "nack" }, work: () => sleep(100) });
+  await sleep(1000);
+  const canary = await service.start({
+    retry: { mode: "retryTopic", minDelayMs: 20_000 },
+    work: () => Promise.reject(new Error("a bad release")),
+  });
+  await service.send(range(20));
+  await sleep(5000);
+  await canary.close();
+  ok(service.saved.length < 20);
+  await sleep(60_000);
+  service.expectSaved(range(20));
+});
+
+/** One instance's queues grow on quick jobs. The jobs then become slow, and three more instances start. */
+async function scaleUp(partitions: number): Promise<void> {
+  const broker = await EmbeddedBroker.start({ clock: remoteClock });
+  broker.createPartitionedTopic("jobs", partitions);
+  const connect = (): PulsarClient => new PulsarClient({ serviceUrl: broker.serviceUrl });
+  const jobs = { topic: "jobs", schema: Schema.string };
+  const ranOn: number[] = [];
+  const start = (instance: number): Promise<unknown> =>
+    connect().createWorker({
+      ...jobs,
+      subscription: "s",
+      concurrency: 16,
+      handler: async (value) => value === "slow" && ranOn.push(await sleep(1500, instance)),
+    });
+  await start(0);
+  const producer = await connect().createProducer({ ...jobs, batchingEnabled: false });
+  const send = (value: string): Promise<unknown> => Promise.all(range(256).map((key) => producer.send({ key, value })));
+  for (let round = 0; round < 5; round++) await send("quick");
+  await sleep(50);
+  await send("slow");
+  await sleep(1000);
+  await Promise.all([1, 2, 3].map(start));
+  await sleep(30_000);
+  equal(ranOn.length, 256);
+  const share = ranOn.filter((instance) => instance === 0).length;
+  ok(share <= 100, `the first instance ran ${share} of 256 jobs on ${partitions} partitions`);
+}
+
+for (const partitions of [16, 64]) {
+  resetNetwork(Math.random);
+  await runOnVirtualTime(
+    () => scaleUp(partitions),
+    () => {},
+  );
+}
+
+process.stderr.write("all scenarios ran\n");
