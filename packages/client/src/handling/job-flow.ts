@@ -3,6 +3,7 @@ import type { Incoming } from "../consumer/receiving/incoming.ts";
 import { inRootContext, newScope } from "../util/root-context.ts";
 import { MessageBatches } from "./calls/message-batches.ts";
 import { DUPLICATE, type Failure, isFinal, type Outcome } from "./calls/outcome.ts";
+import { asPublished } from "./jobs/as-published.ts";
 import type { HeldEntry } from "./jobs/held-entry.ts";
 import { isWaiting, type Job, type Jobs, receivedEntryOf } from "./jobs/job.ts";
 import type { HandlingPlan } from "./plan/handling-plan.ts";
@@ -101,7 +102,7 @@ export class JobFlow {
   }
 
   #screen(job: Job): void {
-    job.message = job.received;
+    job.message = asPublished(job.received);
     const interception = this.#workload.source?.incoming.interception;
     if (interception !== undefined) intercept(job, interception);
     const outcome = this.#rules.screen(job) ?? this.#services.dispatch.screen(job.message);
@@ -290,7 +291,7 @@ export class JobFlow {
 
 function intercept(job: Job, interception: NonNullable<Incoming<unknown>["interception"]>): void {
   inRootContext(() => {
-    job.message = interception.beforeConsume(job.received);
+    job.message = interception.beforeConsume(job.message);
     job.scope = newScope();
   });
 }

@@ -16,6 +16,7 @@ import { Intake } from "./intake.ts";
 import { JobFlow } from "./job-flow.ts";
 import { type Call, isWaiting, type Jobs, remove } from "./jobs/job.ts";
 import { attemptsOf } from "./jobs/job-attempt.ts";
+import { leftoverTakerOf } from "./leftover-taker.ts";
 import { type HandlingPlan, mayGrowQueue } from "./plan/handling-plan.ts";
 import { addLocalWorker } from "./reports/local-worker.ts";
 import { traceCall } from "./reports/trace-call.ts";
@@ -36,6 +37,7 @@ export class Scheduler implements MessageTaker {
   readonly keepsOrder: boolean;
   readonly mayUseTransactions: boolean;
   readonly growsQueue: boolean;
+  readonly leftovers: MessageTaker["leftovers"];
   readonly #plan: HandlingPlan;
   readonly #services: Services;
   readonly #clock: Clock;
@@ -60,6 +62,7 @@ export class Scheduler implements MessageTaker {
     this.#intake = new Intake(plan, this.#workload, this.#rules, this.#advance);
     this.#flow = new JobFlow(plan, services, this.#settlement, this.#workload, this.#rules, this.#advance);
     this.#pacing = new Pacing(services.clock, services.rate, this.#afterWait);
+    this.leftovers = leftoverTakerOf(plan, services, this.#workload, this.#advance);
   }
 
   get hasConsumer(): boolean {

@@ -127,7 +127,7 @@ export class Settlement {
 
   /** Resolves with false, and leaves the job unsettled, if dead-lettering is disabled or fails. */
   async deadLetter(job: Job, reason: string): Promise<boolean> {
-    const { options, deadLetterTopic } = this.#plan;
+    const { options, deadLetterTopic = job.entry.partition.incoming.deadLetterTopic } = this.#plan;
     const { reports, statistics } = this.#services;
     const { received, entry } = job;
     if (options.deadLetter === false || !this.#claim(job)) return job.isSettled;
