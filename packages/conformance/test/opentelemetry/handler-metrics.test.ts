@@ -16,7 +16,9 @@ import { recordSpans } from "../../src/suite/recorded-spans.ts";
 
 type Kind = "worker" | "nestjs";
 type Handler = (value: unknown) => unknown;
-type Options = Pick<WorkerOptions<string>, "retry" | "circuitBreaker"> & { readonly batch?: BatchOptions };
+type Options = Pick<WorkerOptions<string>, "retry" | "circuitBreaker" | "maxCrashes"> & {
+  readonly batch?: BatchOptions;
+};
 
 const topic = "orders";
 const schema = Schema.string;
@@ -120,6 +122,13 @@ function failIfBad(value: unknown): void {
 }
 
 describe.each(["worker", "nestjs"] as const)("%s telemetry", (kind) => {
+  it("leaves out the records of maxCrashes", async () => {
+    const { send, expectBoth, takeSpans } = await start(kind, { maxCrashes: 3 }, failIfBad);
+    await send("good");
+    await expectBoth({ handled: 1 });
+    expect(takeSpans().filter(({ name }) => !name.includes(topic))).toEqual([]);
+  });
+
   it.each(["inline", "nack", "retryTopic"] as const)("counts attempts from zero in the %s mode", async (mode) => {
     const { send, expectBoth } = await start(kind, { retry: { mode, maxAttempts: 2, minDelayMs: 1 } }, failIfBad);
     await expectBoth({ handled: 0, retried: 0, dead: 0, failed: 0, active: 0 });
