@@ -111,8 +111,10 @@ onEachBroker("schema changes", (behaviour) => {
       await expect(client.createProducer({ topic, schema: after })).rejects.toThrow(reason);
 
       await admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD");
-      await expect.poll(() => client.createProducer({ topic, schema: after }), { timeout: 20_000 }).toBeDefined();
-      for (const schema of [before, after]) await client.createProducer({ topic, schema });
+      // A loaded topic applies the strategy later. If that happens between two forms that a producer tries, it registers
+      // the second, and the next producer adds the first as a third version.
+      await admin.topics.unload(topic);
+      for (const schema of [after, before, after]) await client.createProducer({ topic, schema });
       expect(await admin.schemas.getAllSchemas(topic)).toHaveLength(2);
       await expect(client.subscribe({ topic, subscription: "old", schema: before })).rejects.toThrow(reason);
 
