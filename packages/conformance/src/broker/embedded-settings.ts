@@ -28,6 +28,7 @@ const renamed: Readonly<Record<string, keyof BrokerConfig>> = {
 const apacheOnly: ReadonlySet<string> = new Set([
   "metadataStoreSessionTimeoutMillis",
   "delayedDeliveryTickTimeMillis",
+  "retentionCheckIntervalInSeconds",
   "webSocketServiceEnabled",
 ]);
 

@@ -5,6 +5,20 @@ import type { OwnBrokerOptions } from "../broker/broker-adapter.ts";
 export const profiles = {
   defaults: { config: defaultSettings },
   transactions: { config: { ...defaultSettings, transactionCoordinatorEnabled: true } },
+  /** Creates topics with partitions, and within seconds deletes the topics and entries that nothing retains. */
+  production: {
+    config: {
+      ...defaultSettings,
+      allowAutoTopicCreationType: "partitioned",
+      defaultNumPartitions: 3,
+      brokerDeleteInactiveTopicsFrequencySeconds: 1,
+      brokerDeleteInactiveTopicsMaxInactiveDurationSeconds: 3,
+      // There is no retention by default, but a broker only deletes closed ledgers.
+      managedLedgerMaxEntriesPerLedger: 10,
+      managedLedgerMinLedgerRolloverTimeMinutes: 0,
+      retentionCheckIntervalInSeconds: 1,
+    },
+  },
   secured: {
     tls: { authenticate: true },
     authorization: true,

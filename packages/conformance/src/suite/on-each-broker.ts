@@ -38,6 +38,11 @@ export interface GroupOptions {
   readonly minVersion?: string | undefined;
 }
 
+interface OwnGroupOptions extends GroupOptions {
+  /** For settings that the other broker lacks. */
+  readonly only?: BrokerName;
+}
+
 interface SharedGroupOptions extends GroupOptions {
   readonly skipReason?: string | undefined;
   readonly tags?: (broker: BrokerName) => readonly string[];
@@ -63,7 +68,7 @@ export function onEachBroker(
 /** Declares tests that run on a broker with a profile's settings. */
 export function onProfile(title: string, profile: Profile, declare: DeclareGroup): void {
   // The gate has no time to start a JVM for every profile.
-  const tags = profile === "transactions" ? (["long-on-pulsar"] as const) : [];
+  const tags = profile === "transactions" || profile === "production" ? (["long-on-pulsar"] as const) : [];
   forEachAdapter(title, undefined, (adapter) =>
     brokerGroup(title, adapter, [...tags], () => adapter.borrow(profile), declare),
   );
@@ -72,11 +77,12 @@ export function onProfile(title: string, profile: Profile, declare: DeclareGroup
 /** Declares tests whose settings fit no profile. They need another JVM, so they are long tests on Apache Pulsar. */
 export function onOwnBroker(
   title: string,
-  { minVersion, ...options }: OwnBrokerOptions & GroupOptions,
+  { minVersion, only, ...options }: OwnBrokerOptions & OwnGroupOptions,
   declare: DeclareGroup,
 ): void {
   forEachAdapter(title, minVersion, (adapter) => {
-    brokerGroup(title, adapter, ["long-on-pulsar"], () => adapter.startOwn(options), declare);
+    if (only !== undefined && only !== adapter.name) it.skip(`${title} (skipped: needs ${only})`, () => {});
+    else brokerGroup(title, adapter, ["long-on-pulsar"], () => adapter.startOwn(options), declare);
   });
 }
 
