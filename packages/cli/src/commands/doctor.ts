@@ -9,6 +9,7 @@ import { anySignal, isScalable, silentLogger, untilAborted } from "@pulsewire/pr
 import type { Context } from "../context.ts";
 import { codeOf, EXIT, exitCodeOf, messageOf, Stopped } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
+import { checkDeletion } from "../policies/deletion-check.ts";
 import { lookupTopicOf } from "../same-cluster.ts";
 import { clientOptionsFor, SET_ADMIN_URL } from "../settings.ts";
 
@@ -68,7 +69,7 @@ class Checks {
         allowMissingTopics: true,
       });
       if (await this.#advertisedAddress(health, topic)) await this.#permission(client, topic);
-      await this.#adminApi(topic);
+      if (await this.#adminApi(topic)) await this.#policies(topic);
     } finally {
       await client.close();
     }
@@ -197,14 +198,14 @@ class Checks {
     return this.#print("warn", "permission", `${detail}; missing partitions: ${names}`, MISSING_ADVICE);
   }
 
-  /** A missing admin API is only a warning, because messaging works without it. */
-  async #adminApi(topic: string | undefined): Promise<void> {
+  /** Returns whether the admin API is usable. A missing one is only a warning, because messaging works without it. */
+  async #adminApi(topic: string | undefined): Promise<boolean> {
     try {
       await this.#context.confirmUrl("adminUrl");
     } catch (error) {
       this.#context.signal.throwIfAborted();
       await this.#print("warn", "admin API", messageOf(error), "Administration and dead-letters need it.");
-      return;
+      return false;
     }
     const { settings } = this.#context;
     const signal = anySignal(this.#context.signal, AbortSignal.timeout(this.#timeoutMs));
@@ -217,15 +218,23 @@ class Checks {
       if (code !== "NOT_FOUND" && code !== "AUTHORIZATION") {
         const problem = settings.adminUrl === undefined ? "its URL is not set" : messageOf(error);
         await this.#print("warn", "admin API", problem, code === "AUTHENTICATION" ? CREDENTIALS : advice);
-        return;
+        return false;
       }
     }
     const comparison = await this.#context.compareUrls();
     const mismatch = this.#context.describeMismatch(comparison);
     const correction = "Give both URLs of one cluster.";
-    if (mismatch === undefined) await this.#print("ok", "admin API", `${settings.adminUrl} responds`);
-    else if (comparison === "different") await this.#fail("admin API", mismatch, correction, EXIT.usage);
-    else await this.#print("warn", "admin API", mismatch, correction);
+    if (mismatch === undefined) return this.#print("ok", "admin API", `${settings.adminUrl} responds`);
+    if (comparison === "different") return this.#fail("admin API", mismatch, correction, EXIT.usage);
+    return this.#print("warn", "admin API", mismatch, correction);
+  }
+
+  async #policies(topic: string | undefined): Promise<void> {
+    const { admin, signal } = this.#context;
+    const newCall = () => ({ signal: anySignal(signal, AbortSignal.timeout(this.#timeoutMs)) });
+    const findings = await checkDeletion(admin, lookupTopicOf({ topic }), newCall);
+    signal.throwIfAborted();
+    for (const { status, detail, advice } of findings) await this.#print(status, "policies", detail, advice);
   }
 
   async #fail(check: string, problem: string, advice: string, exitCode: number = EXIT.unreachable): Promise<false> {

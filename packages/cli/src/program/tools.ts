@@ -11,7 +11,12 @@ With a topic, it briefly attaches a consumer and a producer, and reports whether
 the role may produce, consume or both. One of the two is enough to pass. It also
 reports missing partitions, and fails if the two URLs name different clusters.
 It publishes nothing, and creates no persistent topic, partition or durable
-subscription.`,
+subscription.
+
+It warns of policies that delete waiting messages, retries or dead letters. It
+reads those of the topic, of its retry and dead letter topics with default names,
+and of its namespace (without a topic, public/default). That needs a tenant
+admin, and some of the broker's defaults need a superuser.`,
   });
 
   const perf = group(program, "perf", "measure throughput and latency");

@@ -215,6 +215,8 @@ onProfile("protections on a production cluster", "production", (declare) => {
           ] as const) {
             const refusal = { code: reason, message: expect.stringContaining(missing) };
             await expect(start(context, settings, () => {})).rejects.toMatchObject(refusal);
+            if ("maxCrashes" in settings)
+              await expect(start(context, settings, () => {})).rejects.toThrow("maxCrashes");
           }
           await untilIdleTopicsAreDeleted(context);
           const settings = { circuitBreaker: true, maxCrashes: 2, shareWork: true };

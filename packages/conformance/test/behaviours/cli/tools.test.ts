@@ -76,6 +76,7 @@ onEachBroker("pulsewire doctor", (behaviour) => {
       "advertised address": "ok",
       permission: "ok",
       "admin API": "ok",
+      policies: "ok",
     });
     const missing = context.newTopic();
     expect(await cliJson(context, "doctor", missing)).toContainEqual(

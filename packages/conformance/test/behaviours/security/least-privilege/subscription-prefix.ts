@@ -87,10 +87,11 @@ export function subscriptionPrefix(behaviour: DeclareBehaviour<OwnBroker>): void
       // URLs from two sources must be compared, and the role has no grant in public/default.
       const flags = ["--service-url", context.broker.serviceUrl, "--token", context.broker.token(scene.role)];
       const { code, stdout } = await runCli(context, ["doctor", topic, ...flags], { env: { PULSAR_SERVICE_URL: "" } });
-      expect([code, ...jsonLines(stdout).slice(-2)]).toEqual([
+      expect([code, ...jsonLines(stdout).slice(-3)]).toEqual([
         0,
         { check: "permission", status: "ok", detail: `may ${action} on ${topic}, but not ${other}` },
         expect.objectContaining({ check: "admin API", status: "ok" }),
+        expect.objectContaining({ check: "policies", status: "skip" }),
       ]);
     });
   }

@@ -1,0 +1,111 @@
+// The step of `doctor` that reports policies that delete work.
+import type { PulsarAdmin } from "@pulsewire/admin";
+import { mapLimited, policyClientOf, policyInEffect, type Setting, unlessMissing } from "@pulsewire/admin/internal";
+import type { CallOptions } from "@pulsewire/client";
+import { TopicName } from "@pulsewire/protocol";
+import { DEAD_LETTER_SUFFIX, parentTopicOf, RETRY_SUFFIX, withDomain } from "@pulsewire/protocol/internal";
+import { codeOf, EXIT, exitCodeOf, messageOf } from "../errors.ts";
+import { type BrokerConfiguration, DELETING_POLICIES, type DeletingPolicy, deletesWork } from "./deleting-policies.ts";
+import { parseTarget, type Target } from "./target.ts";
+import { formatValue } from "./value-text.ts";
+
+export interface Finding {
+  readonly status: "ok" | "skip" | "warn";
+  readonly detail: string;
+  readonly advice?: string;
+}
+
+/** Returns the options for one read, so that each has its own timeout. */
+type NewCall = () => CallOptions;
+type TargetSetting = Setting & { readonly target: Target };
+
+/** Checks a classic topic, its retry and dead letter topics, and its namespace. The topic need not exist. Never rejects. */
+export async function checkDeletion(admin: PulsarAdmin, topic: string, newCall: NewCall): Promise<Finding[]> {
+  const { namespace } = parseTarget(topic);
+  const findings: Finding[] = [];
+  const unknown: string[] = [];
+  try {
+    const topics = relatedTopics(await admin.topics.getList(namespace, newCall()), topic);
+    const targets = [...topics, namespace].map(parseTarget);
+    // Only a superuser may read this, and a hosted cluster may block the route.
+    const broker = await admin
+      .request<BrokerConfiguration>("GET", "/admin/v2/brokers/configuration/runtime", newCall())
+      .catch(() => undefined);
+    for (const deleting of DELETING_POLICIES) {
+      const settings = await settingsOf(admin, deleting, targets, broker, newCall);
+      findings.push(...warningsOf(deleting, settings));
+      if (settings.some(({ value }) => value === undefined)) unknown.push(deleting.policy.name);
+    }
+  } catch (error) {
+    return [...findings, describeFailure(error, namespace)];
+  }
+  if (unknown.length > 0) {
+    const detail = `cannot read the broker's default for ${unknown.join(", ")}`;
+    findings.push({ status: "skip", detail, advice: "Run this as a superuser, or set each on the namespace." });
+  }
+  return findings.length > 0
+    ? findings
+    : [{ status: "ok", detail: `no policy of ${namespace} deletes waiting messages` }];
+}
+
+/** Matches by name, because the subscription that a dead letter topic is named after may have expired. */
+function relatedTopics(names: readonly string[], topic: string): string[] {
+  const source = withDomain("persistent", parentTopicOf(topic));
+  const isCopy = (name: string): boolean =>
+    name.startsWith(`${source}-`) && [RETRY_SUFFIX, DEAD_LETTER_SUFFIX].some((suffix) => name.endsWith(`-${suffix}`));
+  return [...new Set(names.map(parentTopicOf))].filter((name) => name === source || isCopy(name)).sort();
+}
+
+async function settingsOf(
+  admin: PulsarAdmin,
+  { policy, defaultIn }: DeletingPolicy,
+  targets: readonly Target[],
+  broker: BrokerConfiguration | undefined,
+  newCall: NewCall,
+): Promise<TargetSetting[]> {
+  const read = async (target: Target): Promise<TargetSetting[]> => {
+    const isTopic = target.level === "topic";
+    const client = policyClientOf(isTopic ? admin.topicPolicies : admin.namespaces);
+    const request = policyInEffect(client, policy, target.name, newCall());
+    // The broker may have deleted the topic since it was listed.
+    const setting = await (isTopic ? unlessMissing(request) : request);
+    return setting === undefined ? [] : [{ ...setting, target }];
+  };
+  const settings = (await mapLimited(targets, read)).flat();
+  // A topic shows some of the broker's defaults to a tenant admin too.
+  const shown = settings.find(({ source, value }) => source === "broker" && value !== undefined);
+  const fallback = shown?.value ?? (broker && defaultIn(broker));
+  return settings.map((setting) => ({ ...setting, value: setting.value ?? fallback }));
+}
+
+/** Returns one warning for each topic with its own value, and one for all that inherit theirs. */
+function warningsOf(deleting: DeletingPolicy, settings: readonly TargetSetting[]): Finding[] {
+  const { policy, effect, safeValue } = deleting;
+  const harmful = settings.filter(({ value }) => deletesWork(deleting, value));
+  const inheriting = harmful.filter(
+    ({ target, source }) => target.level === "topic" && (source === "namespace" || source === "broker"),
+  );
+  const names = inheriting.map(({ target }) => TopicName.parse(target.name).localName).join(", ");
+  return harmful
+    .filter((setting) => !inheriting.includes(setting))
+    .map(({ target: { level, name }, source, value }) => {
+      const origin = source === "broker" ? "by the broker's default" : `on ${level} ${name}`;
+      const scope = level === "topic" ? "" : `, for ${names && `${names} and `}new topics`;
+      return {
+        status: "warn",
+        detail: `${policy.name} is ${formatValue(policy, value)} ${origin}${scope}: ${effect}`,
+        advice: `To keep them, run "pulsewire policies set ${name} ${policy.name} ${safeValue}".`,
+      };
+    });
+}
+
+function describeFailure(error: unknown, namespace: string): Finding {
+  if (codeOf(error) === "NOT_FOUND") return { status: "skip", detail: `cannot find the policies of ${namespace}` };
+  if (exitCodeOf(error) !== EXIT.denied) return { status: "warn", detail: `cannot be read: ${messageOf(error)}` };
+  return {
+    status: "skip",
+    detail: `this role may not read the policies of ${namespace}`,
+    advice:
+      "Ask an administrator to run this. A message TTL, subscription expiry or backlog quota can delete dead letters.",
+  };
+}
