@@ -181,9 +181,9 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     if (ReceivedMessage.isReceived(message)) this.#deliveries.untrack(message);
   }
 
-  handOver(message: Message<T>): boolean {
+  handOver(message: Message<T>, onTimeout?: () => void): boolean {
     if (this.#queue.closedWith !== undefined || this.#partition.isStale(message)) return false;
-    if (ReceivedMessage.isReceived(message)) this.#deliveries.track(message);
+    if (ReceivedMessage.isReceived(message)) this.#deliveries.track(message, onTimeout);
     return true;
   }
 

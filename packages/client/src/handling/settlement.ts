@@ -80,7 +80,8 @@ export class Settlement {
   }
 
   #requestRedelivery(job: Job, delayMs: number): void {
-    if (!job.entry.isRevoked) job.entry.partition.consumer.negativeAcknowledge(job.received, { delayMs });
+    const { entry, received, isRequested } = job;
+    if (!entry.isRevoked && !isRequested) entry.partition.consumer.negativeAcknowledge(received, { delayMs });
     this.abandon(job);
   }
 

@@ -144,8 +144,8 @@ export class Deliveries<T> {
   }
 
   /** Applies the ack timeout and the dead letter policy to a message that the application receives. */
-  track(message: ReceivedMessage<T>): void {
-    this.#unacked?.add(ReceivedMessage.entryOf(message), ReceivedMessage.batchIndexOf(message));
+  track(message: ReceivedMessage<T>, onTimeout?: () => void): void {
+    this.#unacked?.add(ReceivedMessage.entryOf(message), ReceivedMessage.batchIndexOf(message), onTimeout);
     this.deadLetters?.onTaken(message);
   }
 

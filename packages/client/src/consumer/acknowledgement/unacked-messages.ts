@@ -6,6 +6,11 @@ import { entriesOf, type ReceivedEntry } from "../receiving/received-message.ts"
 
 type TrackedEntry = Pick<ReceivedEntry<unknown>, "ledger" | "entry" | "redeliveryCount" | "chunks">;
 
+interface Deadline {
+  readonly atMs: number;
+  readonly onTimeout: (() => void) | undefined;
+}
+
 /**
  * Tracks the ack timeout, which starts when the application receives a message, not when it is prefetched. A single
  * timer runs while any message is tracked.
@@ -14,7 +19,7 @@ export class UnackedMessages {
   readonly #partition: PartitionContext<unknown>;
   readonly #redeliver: (entries: readonly EntryPosition[]) => void;
   /** The deadline of each message. */
-  readonly #entries: MessageMap<TrackedEntry, number> = new MessageMap();
+  readonly #entries: MessageMap<TrackedEntry, Deadline> = new MessageMap();
   #timer: Timer | undefined;
 
   constructor(partition: PartitionContext<unknown>, redeliver: (entries: readonly EntryPosition[]) => void) {
@@ -32,12 +37,13 @@ export class UnackedMessages {
   }
 
   /** @param batchIndex -1 if the entry is not a batch */
-  add({ ledger, entry, redeliveryCount, chunks }: TrackedEntry, batchIndex: number): void {
+  add({ ledger, entry, redeliveryCount, chunks }: TrackedEntry, batchIndex: number, onTimeout?: () => void): void {
     const { clock } = this.#partition;
     const { ackTimeoutMs, ackTimeoutRedeliveryBackoff: backoff } = this.#partition.options;
     const delayMs = backoff === undefined ? ackTimeoutMs : redeliveryDelayMs(backoff, redeliveryCount);
+    const deadline = { atMs: clock.monotonicNow() + delayMs, onTimeout };
     // A copy, because the received entry would keep its payload alive.
-    this.#entries.setMessage({ ledger, entry, redeliveryCount, chunks }, batchIndex, clock.monotonicNow() + delayMs);
+    this.#entries.setMessage({ ledger, entry, redeliveryCount, chunks }, batchIndex, deadline);
     this.#arm();
   }
 
@@ -71,6 +77,7 @@ export class UnackedMessages {
     const expired: EntryPosition[] = [];
     this.#entries.deleteWhere(({ entry, values }) => {
       if (!isAnyDue(values, now)) return false;
+      for (const { onTimeout } of values.values()) onTimeout?.();
       expired.push(...entriesOf(entry));
       return true;
     });
@@ -79,7 +86,7 @@ export class UnackedMessages {
   }
 }
 
-function isAnyDue(due: ReadonlyMap<number, number>, now: number): boolean {
-  for (const time of due.values()) if (time <= now) return true;
+function isAnyDue(due: ReadonlyMap<number, Deadline>, now: number): boolean {
+  for (const { atMs } of due.values()) if (atMs <= now) return true;
   return false;
 }

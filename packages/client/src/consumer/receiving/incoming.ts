@@ -12,8 +12,12 @@ export interface IncomingPartition<T> {
   prefetchMore(): void;
   /** Exempts a message that has left the queue from the ack timeout and the dead letter policy until {@link handOver}. */
   setAside(message: Message<T>): void;
-  /** Returns false if the message must no longer be delivered. */
-  handOver(message: Message<T>): boolean;
+  /**
+   * Returns false if the message must no longer be delivered.
+   *
+   * @param onTimeout called when the ack timeout requests the message's redelivery
+   */
+  handOver(message: Message<T>, onTimeout?: () => void): boolean;
   /** Requests the redelivery of negatively acknowledged messages now. */
   skipNegativeAckDelays?(): void;
   /** Whether the broker is known to redeliver only the unacknowledged messages of this batch. Never rejects. */

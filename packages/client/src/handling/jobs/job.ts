@@ -59,6 +59,8 @@ export class Job {
   isForOthers = false;
   /** Whether the broker was asked to redeliver the message during its call. The redelivery then serves as the retry. */
   isOverdue = false;
+  /** Whether the ack timeout has sent its request, which can be a tick late. A second one would use up another attempt. */
+  isRequested = false;
 
   constructor(entry: HeldEntry, message: ReceivedMessage<unknown>, lane: unknown) {
     this.entry = entry;

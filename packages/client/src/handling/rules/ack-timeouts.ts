@@ -58,7 +58,12 @@ export class AckTimeouts implements Rule {
     this.#timeoutMs;
 
   #start(job: Job): void {
-    job.entry.partition.incoming.handOver(job.received);
+    const onTimeout = (): void => {
+      job.isRequested = true;
+    };
+    job.isRequested = false;
+    // A handler may never settle a job that has left its call, and the callback would keep that job in memory.
+    job.entry.partition.incoming.handOver(job.received, job.state === "running" ? onTimeout : undefined);
     const { history } = this.#context.workload;
     if (!history.isCountedByBroker(job)) history.remember(job, job.attempt + 1);
   }
