@@ -224,6 +224,8 @@ export class CircuitBreaker implements Rule {
   #onFailure({ jobs, running }: Call, failure: Failure): void {
     for (const { received, attempt } of jobs) {
       const id = identityOf(received);
+      // A refund that the last outage did not need must not undo this failure.
+      if (this.#outage === undefined) this.#refunds.delete(id);
       if (this.#outage === undefined) this.#unconfirmed.add(id, attempt, running.startedAtMs);
       if (!this.#failed.add(id, attempt >= this.#context.plan.options.retry.maxAttempts) || this.#outage) continue;
       // One bad message can fail a handler's whole batch, so the messages that share a failure count once.
