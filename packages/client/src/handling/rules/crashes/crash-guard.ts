@@ -12,6 +12,7 @@ import { CrashLog, type CrashLogMember } from "./crash-log.ts";
 import type { Mark } from "./crash-records.ts";
 import { followsException, watchProcessEnd } from "./process-end.ts";
 import { RecordedEntries, type RecordedEntry } from "./recorded-entries.ts";
+import { resolvesWithin } from "./resolves-within.ts";
 
 /**
  * Finds a message that ends its process. A process stores a mark before risky work and withdraws it afterwards, so a
@@ -30,7 +31,7 @@ export class CrashGuard implements Rule, CrashLogMember {
   /** Jobs whose next or running call is marked. */
   readonly #marked: Map<Job, Mark> = new Map();
   /** The marks of calls that have timed out, and so may still be running. */
-  readonly #overruns: Set<{ readonly mark: Mark }> = new Set();
+  readonly #overruns: Set<{ readonly mark: Mark; readonly closed: Deferred<void> }> = new Set();
   /** A batch returns whole if a neighbour crashes too, which must not repeat a dead letter. */
   readonly #deadLetters: Map<Mark, HeldEntry> = new Map();
   /** The jobs that must run alone, each with the end of that run. */
@@ -59,6 +60,7 @@ export class CrashGuard implements Rule, CrashLogMember {
 
   close(): Promise<void> {
     watchProcessEnd(this.#context.workload, false);
+    for (const { closed } of this.#overruns) closed.resolve();
     return this.#log.leave(this);
   }
 
@@ -204,9 +206,9 @@ export class CrashGuard implements Rule, CrashLogMember {
   }
 
   async #keepDuringOverrun(mark: Mark): Promise<void> {
-    const overrun = { mark };
+    const overrun = { mark, closed: new Deferred<void>() };
     this.#overruns.add(overrun);
-    await new Promise<void>((resolve) => this.#context.services.clock.setTimeout(resolve, OVERRUN_MS));
+    if (await resolvesWithin(overrun.closed.promise, OVERRUN_MS, this.#context.services.clock)) return;
     this.#overruns.delete(overrun);
     this.#log.storeLater();
   }
