@@ -26,6 +26,9 @@ export type WorkerPromise =
 /** A reconnect, a Failover switch and a tick of the broker's delayed delivery all fit into this time. */
 export const QUIET_MS = 4000;
 
+/** The default of `expireTimeOfIncompleteChunkedMessageMs`. */
+const CHUNK_EXPIRY_MS = 60_000;
+
 export interface Update {
   readonly n: number;
   readonly spec: UpdateSpec;
@@ -74,6 +77,10 @@ export class Store {
   readonly violations: Map<WorkerPromise, string> = new Map();
   readonly #pendingChecks: Promise<void>[] = [];
   downUntilMs = 0;
+  /** When an instance last subscribed, which moves keys. */
+  joinedAtMs = 0;
+  /** The latest delivery of each entry. */
+  readonly deliveries: Map<string, { readonly instance: object; readonly atMs: number }> = new Map();
   readonly #program: Deployment;
   readonly #toleranceMs: number;
   readonly #log: (event: string) => void;
@@ -208,6 +215,7 @@ export class Store {
       const lane = type === "Key_Shared" ? this.updates.filter(hasSameKey) : this.#laneOf(update);
       const { n, calls } = update;
       if (isBusy(update) || lane.some(isBusy)) continue;
+      if (type === "Key_Shared" && lane.some((other) => this.#hasMovedBetweenChunks(other))) continue;
       if (calls.some(isFinal)) this.check("storage", false, `the dead letter of #${n} is not stored`);
       else this.check("isolation", false, `#${n} waits although nothing of its key or partition is running or failing`);
     }
@@ -263,6 +271,16 @@ export class Store {
   /** How long the news of a loss may take to reach an instance. */
   get #noticeMs(): number {
     return Math.min(this.#toleranceMs, 500);
+  }
+
+  /** The broker withholds a moved key from its new owner until the previous one gives up its incomplete message. */
+  #hasMovedBetweenChunks({ position }: Update): boolean {
+    if (position?.firstChunkMessageId === undefined) return false;
+    const first = this.deliveries.get(entryOf(position.firstChunkMessageId));
+    const last = this.deliveries.get(entryOf(position));
+    if (first === undefined || (last?.instance === first.instance && last.atMs >= first.atMs)) return false;
+    const mayHaveMoved = this.joinedAtMs > first.atMs - this.#toleranceMs;
+    return mayHaveMoved && performance.now() - first.atMs < CHUNK_EXPIRY_MS + QUIET_MS;
   }
 
   #waitMs({ endMs, attempt }: Call): number {

@@ -325,7 +325,9 @@ export class WorkerInstance {
     if (this.#temporary.has(consumer)) return pass;
     const entries = this.#delivered.get(consumer) ?? new Map<string, number>();
     this.#delivered.set(consumer, entries);
+    if (command.type === "SUBSCRIBE") store.joinedAtMs = performance.now();
     if (command.type === "MESSAGE") {
+      store.deliveries.set(entryOf(command.body.messageId), { instance: this, atMs: performance.now() });
       entries.set(entryOf(command.body.messageId), bytes.length);
       this.#lostEntries.delete(entryOf(command.body.messageId));
       this.#lastMessageMs = performance.now();
