@@ -62,10 +62,8 @@ export async function simulate(
   };
   await runOnVirtualTime(
     () => run(program, random, simulation),
-    () => {
-      simulation.onIdle();
-      checkWorkers(simulation);
-    },
+    () => simulation.onIdle(),
+    () => checkWorkers(simulation),
   );
 }
 

@@ -108,8 +108,9 @@ export function suspend(ms: number): void {
  * Starts the time afresh, and fires timers until `work` settles.
  *
  * @param onIdle called whenever the event loop would wait
+ * @param onStep called after each timer or network segment, and the promises that it has resolved
  */
-export function runOnVirtualTime(work: () => Promise<void>, onIdle: () => void): Promise<void> {
+export function runOnVirtualTime(work: () => Promise<void>, onIdle: () => void, onStep: () => void): Promise<void> {
   timers = [];
   monotonicMs = 0;
   suspendedMs = 0;
@@ -119,6 +120,7 @@ export function runOnVirtualTime(work: () => Promise<void>, onIdle: () => void):
     const fireNext = (): void => {
       if (isDone) return;
       if (++fired % TIMERS_PER_REAL_TURN === 0) queueTurn();
+      onStep();
       if ((timers.at(-1)?.dueMs ?? 0) > monotonicMs + 2 * TURN_MS) onIdle();
       const timer = timers.pop();
       if (timer === undefined || fired > MAX_TIMERS_PER_RUN) {
