@@ -32,6 +32,7 @@ export const MAX_REDELIVERIES = 2;
 export const BATCH_MESSAGES = 3;
 export const NACK_DELAY_MS = 100;
 export const ACK_TIMEOUT_MS = 1000;
+export const MAX_BLOCKED_MS = 90_000;
 
 const { publicKey, privateKey } = createRsaKeyPair();
 const keys = new MemoryCryptoKeyReader({
@@ -121,6 +122,8 @@ export function workerOptions(context: Context): WorkerSettings<unknown> {
     concurrency,
     handlerTimeoutMs,
     maxMessagesPerSecond,
+    circuitBreaker: circuitBreakerOf(program.protections?.failureThreshold),
+    maxCrashes: program.consumer.topics === "polledPattern" ? false : program.protections?.maxCrashes,
     ordering: isOrdered ? (isShared(program) ? "key" : "topic") : "none",
     retry: {
       mode: retryMode,
@@ -131,9 +134,14 @@ export function workerOptions(context: Context): WorkerSettings<unknown> {
     deadLetter: { topic: `${topic}-dead` },
     consumer: {
       ...deliveryOptions(context),
+      ...(program.protections?.hasAckTimeout && { ackTimeoutMs: ACK_TIMEOUT_MS }),
       ...(queueSize < 1000 ? { receiverQueueSize: queueSize } : { properties: {} }),
     },
   };
+}
+
+export function circuitBreakerOf(failureThreshold: number | undefined): WorkerSettings<unknown>["circuitBreaker"] {
+  return failureThreshold !== undefined && { failureThreshold, maxBlockedMs: MAX_BLOCKED_MS };
 }
 
 function subscriptionOptions(context: Context) {

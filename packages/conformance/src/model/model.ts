@@ -71,8 +71,8 @@ export interface Tracked {
 /** Says what must arrive, what may arrive and in which order. Its methods throw when a guarantee is broken. */
 export class Model {
   readonly messages: Tracked[] = [];
-  /** The entries that the broker has sent to a consumer or reader. */
-  readonly deliveredEntries: Set<string> = new Set();
+  /** The entries that the broker has sent to a consumer or reader, each with the key that it is routed by. */
+  readonly deliveredEntries: Map<string, string | undefined> = new Map();
   readonly failures: Failures;
   readonly #program: Program;
   /** By `mostBits:leastBits`. */
@@ -475,6 +475,12 @@ export class Model {
     return m;
   }
 
+  /** Key_Shared routes a default batch by its first key, so two messages with one key can go to different consumers. */
+  areRoutedTogether(a: MessageId, b: MessageId): boolean {
+    const key = this.deliveredEntries.get(entryOf(a));
+    return isSameEntry(a, b) || (key !== undefined && key === this.deliveredEntries.get(entryOf(b)));
+  }
+
   /** Whether the broker may have delivered the message, and may not have its acknowledgement yet. */
   #isInFlight(m: Tracked): boolean {
     const { broker, consumer } = this.#program;
@@ -564,10 +570,10 @@ export class Model {
     if (!mayShare) return hasSameKey || a.producer.batching !== "KeyBased";
     // Apache Pulsar can reorder a key when one of several consumers leaves during a read.
     if (program.broker === "apache-pulsar" && count > 1 && this.#hadFault) return false;
-    // Key_Shared routes a default batch by its first key, except in a segment. It does not wait for delayed messages.
-    const isRoutedByKey =
-      hasSameKey && a.spec.key !== null && (a.producer.batching !== "Default" || !!program.segments);
-    return type !== "Shared" && isRoutedByKey && a.deliverAt === undefined;
+    // Key_Shared does not wait for delayed messages.
+    if (type === "Shared" || !hasSameKey || a.spec.key === null || a.deliverAt !== undefined) return false;
+    if (a.producer.batching !== "Default" || program.segments) return true;
+    return a.id !== undefined && b.id !== undefined && this.areRoutedTogether(a.id, b.id);
   }
 }
 

@@ -8,7 +8,7 @@ import type { ProxiedConnection } from "../fault-proxy/proxied-connection.ts";
 import type { Context } from "./context.ts";
 import { FrameChecks } from "./frame-checks.ts";
 import type { StepOf } from "./program.ts";
-import { entryOf } from "./wire.ts";
+import { entryOf, metadataOf } from "./wire.ts";
 
 const LOGS_FRAMES = process.env["PULSEWIRE_MODEL_FRAMES"] === "1";
 const DIRECTIONS = ["toBroker", "toClient"] as const;
@@ -114,7 +114,7 @@ export class Network {
       return { kind: "cut", bytes: 0 };
     }
     logFrame(frame, this.#context.log);
-    if (command.type === "MESSAGE") model.deliveredEntries.add(entryOf(command.body.messageId));
+    if (command.type === "MESSAGE") model.deliveredEntries.set(entryOf(command.body.messageId), metadataOf(frame).partitionKey);
     if (command.type === "PRODUCER") this.#fencedProducers.delete(`${connection.id}/${command.body.producerId}`);
     const isDeadLetter = command.type === "PRODUCER" && command.body.topic.endsWith("-dead");
     for (const trigger of this.#triggers) {

@@ -18,6 +18,7 @@ export type Program = Omit<Generated<typeof anyProgram>, "steps"> & {
   readonly segments?: number;
   /** Only the simulation varies them. By default, both are on. */
   readonly brokerSettings?: BrokerSettings;
+  readonly protections?: Generated<typeof protections>;
 };
 export type BrokerSettings = Generated<typeof brokerSettings>;
 export type Layout = Pick<Program, "segments"> & { readonly partitions: number };
@@ -38,11 +39,23 @@ export const pick = fc.constantFrom;
 export const flag = pick(false, true);
 export const seldom = pick(false, false, false, true);
 export const weighted = <T>(weight: number, arbitrary: fc.Arbitrary<T>) => ({ weight, arbitrary });
+export const rarely = <T>(usual: T, odds: number, ...others: T[]): fc.Arbitrary<T> =>
+  fc.oneof({ withCrossShrink: true }, weighted(odds, fc.constant(usual)), weighted(1, pick(...others)));
 const around = (bytes: number) => fc.integer({ min: bytes - 200, max: bytes + 20 });
 
 export const brokerSettings = fc.record({
   batchIndexAckEnabled: pick(true, false),
   transactionCoordinatorEnabled: pick(true, false),
+});
+
+/** Only simulated workers have these options, because they cause long waits and their checks need exact times. */
+export const protections = fc.record({
+  /** Turns the circuit breaker on. */
+  failureThreshold: rarely<number | undefined>(undefined, 3, 2, 5, 1),
+  maxCrashes: rarely<number | undefined>(undefined, 3, 2, 3),
+  hasAckTimeout: seldom,
+  /** The delay that a failing handler asks for. */
+  chosenDelayMs: rarely<number | undefined>(undefined, 2, 5000, 300, 0),
 });
 
 const message = fc.record({

@@ -12,6 +12,7 @@ import {
   misbehaves,
   NO_TIMEOUT_MS,
   type Program,
+  protections,
   type Step,
   withoutTransactions,
 } from "./program.ts";
@@ -26,7 +27,7 @@ export function programs(broker: Program["broker"]): fc.Arbitrary<Program> {
 
 /** Each simulated program has its own broker, so the broker's settings vary too. */
 export function simulatedPrograms(drafts: fc.Arbitrary<Generated<typeof anyProgram>>): fc.Arbitrary<Program> {
-  return fc.tuple(drafts, brokerSettings).map(([draft, settings]) => {
+  return fc.tuple(drafts, brokerSettings, protections).map(([draft, settings, options]) => {
     const { steps, consumer } = draft;
     const acksInTransactions = consumer.ack === "transaction" || consumer.onFailure === "abort";
     const hasTransactions = acksInTransactions || steps.some(({ op }) => op === "sendInTransaction");
@@ -36,6 +37,7 @@ export function simulatedPrograms(drafts: fc.Arbitrary<Generated<typeof anyProgr
     return finish({
       ...draft,
       broker: "simulated",
+      ...(consumer.receiving === "worker" && { protections: options }),
       brokerSettings: {
         batchIndexAckEnabled: settings.batchIndexAckEnabled || (acksInTransactions && mayMissCommits),
         transactionCoordinatorEnabled: settings.transactionCoordinatorEnabled || hasTransactions,
@@ -99,7 +101,9 @@ function withValidWorker(program: Program): Program {
   if (worker.retryMode === "retryTopic" && consumer.topics !== "one") worker.retryMode = "nack";
   const canNack = isShared(program) && consumer.topics !== "polledPattern";
   if (worker.isOrdered || (worker.retryMode === "nack" && !canNack)) worker.retryMode = "inline";
-  return { ...program, consumer, worker, steps: program.steps.filter(({ op }) => op !== "seek") };
+  // A breaker needs healthy traffic to get past a message that always fails, and only deployments send that.
+  const withoutBreaker = consumer.onFailure === "deadLetter" && program.protections && { protections: { ...program.protections, failureThreshold: undefined } };
+  return { ...program, ...withoutBreaker, consumer, worker, steps: program.steps.filter(({ op }) => op !== "seek") };
 }
 
 /** Replaces settings that the API rejects, or with which the application itself would discard messages. */

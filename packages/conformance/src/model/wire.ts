@@ -1,8 +1,20 @@
 import type { MessageId } from "@pulsewire/client";
-import { AckType, type CommandAck, type MessageIdData } from "@pulsewire/protocol";
+import { AckType, type CommandAck, decodeMessageMetadata, type MessageIdData, type MessageMetadata, readPayloadPart } from "@pulsewire/protocol";
+import type { ProxiedFrame } from "../fault-proxy/frame-hook.ts";
 
 /** Names an entry. A ledger belongs to one topic, so the name is unique on a broker. */
 export const entryOf = ({ ledgerId, entryId }: MessageId | MessageIdData): string => `${ledgerId}:${entryId}`;
+
+/** Returns the metadata of the entry in a SEND or MESSAGE frame. */
+export function metadataOf({ bytes, payloadStart }: ProxiedFrame): MessageMetadata {
+  const { metadataStart, metadataEnd } = readPayloadPart(bytes, payloadStart, bytes.length);
+  return decodeMessageMetadata(bytes, metadataStart, metadataEnd);
+}
+
+export function propertiesOf(frame: ProxiedFrame): Record<string, string> {
+  const { properties = [] } = metadataOf(frame);
+  return Object.fromEntries(properties.map(({ key, value }) => [key, value]));
+}
 
 /** Whether the command acknowledges the message. A cumulative one is only followed back to the start of its ledger. */
 export function covers({ ackType, messageId = [] }: CommandAck, id: MessageId): boolean {

@@ -1,9 +1,9 @@
 import { ok } from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Message, MessageId, Worker, WorkerContext } from "@pulsewire/client";
+import { type Message, type MessageId, RetryLaterError, type Worker, type WorkerContext } from "@pulsewire/client";
 import { type Application, RESULT } from "./application.ts";
-import { MAX_ATTEMPTS, workerOptions } from "./client-options.ts";
+import { ACK_TIMEOUT_MS, MAX_ATTEMPTS, workerOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { codeOf } from "./failures.ts";
 import type { Tracked } from "./model.ts";
@@ -147,12 +147,18 @@ export class WorkerApplication implements Application {
     };
     this.#running.add(signal);
     signal.addEventListener("abort", onFailed);
+    const onOverdue = (): void => {
+      for (const { messageId } of messages) model.lateRedeliveryRequested(messageId);
+    };
+    const canBeOverdue = program.protections?.hasAckTimeout && !program.worker.isOrdered;
+    const timer = canBeOverdue ? setTimeout(onOverdue, ACK_TIMEOUT_MS - 1) : undefined;
     try {
       await this.#work(messages, tracked);
     } catch (error) {
       onFailed();
-      throw error;
-    }
+      const delayMs = program.protections?.chosenDelayMs;
+      throw delayMs === undefined ? error : new RetryLaterError(String(error), delayMs);
+    } finally { clearTimeout(timer); }
     if (!this.#running.delete(signal)) return;
     // The worker asks for a message again if the receipt of its acknowledgement times out.
     const mayLoseReceipt = program.consumer.ackReceipt && program.steps.some(isDisruptive);
@@ -199,7 +205,7 @@ export class WorkerApplication implements Application {
         log(`a worker got #${message.properties["n"]} as ${message.messageId.toString()}, attempt ${attempt}`);
         const blocker = this.#unfinished.get(this.#orderOf(message)) ?? message;
         // After a reconnect, the broker starts again with its oldest message.
-        const isNext = !message.messageId.isAfter(blocker.messageId) || !this.#blocksLaterMessages(blocker);
+        const isNext = !message.messageId.isAfter(blocker.messageId) || !this.#blocks(blocker, message);
         ok(isNext, `#${message.properties["n"]} overtakes the unfinished #${blocker.properties["n"]}`);
         if (isOrdered && (message.key !== undefined || !isByKey)) this.#unfinished.set(this.#orderOf(message), message);
         const m = this.#delivered.get(message) ?? model.received(message);
@@ -213,11 +219,11 @@ export class WorkerApplication implements Application {
     }
   }
 
-  #blocksLaterMessages(message: Message<unknown>): boolean {
+  #blocks(message: Message<unknown>, later: Message<unknown>): boolean {
+ const { program, model } = this.#context;
     const m = this.#delivered.get(message);
     if (m?.state !== "received") return false;
-    // Key_Shared routes a default batch by its first key, so one message can move to another worker without the next.
-    const mayMoveAlone = this.#context.program.consumer.type === "Key_Shared" && m.producer.batching === "Default";
+    const mayMoveAlone = program.consumer.type === "Key_Shared" && !model.areRoutedTogether(message.messageId, later.messageId);
     return !mayMoveAlone || latestWorkers.get(m) === this;
   }
 

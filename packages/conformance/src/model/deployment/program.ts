@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { brokerSettings, flag, type Generated, pick, seldom, weighted } from "../program.ts";
+import { brokerSettings, flag, type Generated, pick, protections, rarely, seldom, weighted } from "../program.ts";
 
 export const CLOSE_TIMEOUT_MS = 60_000;
 export const HANDLER_TIMEOUT_MS = 2000;
@@ -11,19 +11,19 @@ const SLOW_WORK_MS = 7000;
 const LONG_DELAY_MS = 70_000;
 /** These wait behind one slow update of their key. */
 const HOT_UPDATES = 120;
+const SHARED_RETRY_TOPIC = { ordering: "none", type: "Shared", retryMode: "retryTopic" } as const;
 
 /** A program in which instances of one worker join, leave and crash while they apply updates to a store. */
 export type Deployment = Omit<Generated<typeof anyDeployment>, "steps"> & {
   readonly steps: readonly Step[];
+  readonly worker: Partial<Generated<typeof protections>>;
   /** Set for a scalable topic: its initial segments. */
   readonly segments?: number;
 };
-export type Step = Generated<typeof step> | Generated<typeof layoutStep> | Generated<typeof flood>;
+export type Step = Generated<typeof step> | Generated<typeof layoutStep> | Generated<typeof flood> | Generated<typeof refusal>;
 export type UpdateSpec = Generated<typeof update>;
 export type InstanceSpec = Generated<typeof instance>;
 
-const rarely = <T>(usual: T, odds: number, ...others: T[]): fc.Arbitrary<T> =>
-  fc.oneof({ withCrossShrink: true }, weighted(odds, fc.constant(usual)), weighted(1, pick(...others)));
 const index = fc.nat(5);
 
 const update = fc.record({
@@ -63,7 +63,7 @@ const gracefulStep = fc.oneof(
     fc.record({ op: pick("leave", "restart", "restart", "deploy"), how: pick("worker", "client"), index, instance }),
   ),
   weighted(1, fc.record({ op: pick("settle") })),
-  weighted(1, fc.record({ op: pick("storeOutage"), ms: pick(300, 3000) })),
+  weighted(1, fc.record({ op: pick("storeOutage"), ms: pick<number[]>(300, 3000) })),
 );
 
 const step = fc.oneof(
@@ -82,6 +82,8 @@ const interruption = fc.oneof(
   fc.record({ op: pick("join"), instance }),
 );
 
+const crash = fc.record({ op: pick("restart"), how: pick("crash"), index, instance });
+
 const layoutStep = fc.record({ op: pick("split", "merge"), index });
 
 /** Publishes several times as many bytes as an instance may hold, while the store is down. */
@@ -92,6 +94,9 @@ const flood = fc.record({
   /** Small updates make the receiver queue grow first. */
   startsSmall: seldom,
 });
+
+/** The broker refuses the next retries, shared jobs and dead letters, while the consumers stay connected. */
+const refusal = fc.record({ op: pick("refuseCopies"), count: pick(1, 2, 5) });
 
 const stepsOf = (one: fc.Arbitrary<Step>, maxLength = 12): fc.Arbitrary<Step[]> =>
   fc.array(one, { maxLength, size: "max" });
@@ -122,15 +127,19 @@ const anyDeployment = fc.record({
     ackGroupMs: pick(undefined, undefined, 0, 100),
     ackReceipt: flag,
     shareWork: flag,
-    countsCrashes: seldom,
+    maxCrashes: pick<(number | undefined)[]>(undefined, undefined, undefined, 3),
   }),
 });
 
+const simulated = fc
+  .tuple(anyDeployment, protections)
+  .map(([program, options]): Deployment => ({ ...program, worker: { ...program.worker, ...options } }));
+
 export function deployments(): fc.Arbitrary<Deployment> {
   const flooded = fc
-    .tuple(anyDeployment, flood, stepsOf(pause, 1))
+    .tuple(simulated, flood, stepsOf(pause, 1))
     .map(([program, first, rest]) => ({ ...program, steps: [first, ...rest] }));
-  const hotKey = fc.tuple(anyDeployment, update).map(([program, spec]): Deployment => {
+  const hotKey = fc.tuple(simulated, update).map(([program, spec]): Deployment => {
     const queued = { ...spec, bytes: 10, workMs: 0, failures: 0 } as const;
     const updates = [
       { ...queued, workMs: SLOW_WORK_MS } as const,
@@ -139,7 +148,7 @@ export function deployments(): fc.Arbitrary<Deployment> {
     return { ...program, steps: [{ op: "publish", updates, gapMs: 0 }, ...program.steps.slice(0, 3)] };
   });
   // An instance loses a producer's batch halfway, on a broker that cannot store its progress.
-  const interrupted = fc.tuple(anyDeployment, fc.array(update, { minLength: 4, maxLength: 8 }), interruption).map(
+  const interrupted = fc.tuple(simulated, fc.array(update, { minLength: 4, maxLength: 8 }), interruption).map(
     ([program, specs, fault]): Deployment => ({
       ...program,
       instances: program.instances.slice(0, 1),
@@ -157,7 +166,7 @@ export function deployments(): fc.Arbitrary<Deployment> {
     }),
   );
   // Quick updates make the prefetch grow, and slow ones make an instance return it.
-  const slowdown = fc.tuple(anyDeployment, update, instance).map(([program, spec, joining]): Deployment => {
+  const slowdown = fc.tuple(simulated, update, instance).map(([program, spec, joining]): Deployment => {
     const updates = Array.from(
       { length: 100 },
       (_, n): UpdateSpec => ({ ...spec, bytes: 10, failures: n === 60 ? spec.failures : 0, workMs: n < 56 ? 0 : 200 }),
@@ -168,10 +177,56 @@ export function deployments(): fc.Arbitrary<Deployment> {
       steps: [{ op: "publish", updates, gapMs: 0 }, { op: "join", instance: joining }, ...program.steps.slice(0, 5)],
     };
   });
+  const refused = fc.tuple(simulated, refusal, update, flag).map(
+    ([program, first, spec, usesRetryTopic]): Deployment => ({
+      ...program,
+      worker: { ...program.worker, ...(usesRetryTopic && SHARED_RETRY_TOPIC) },
+      steps: [first, { op: "publish", updates: [{ ...spec, failures: "all" }], gapMs: 0 }, ...program.steps.slice(0, 3)],
+    }),
+  );
+  // The longer outage makes an open breaker return its messages.
+  const storeDown = fc.tuple(simulated, publish, pick(3000, 45_000), pick(2, 5, 1)).map(
+    ([program, first, ms, failureThreshold]): Deployment => ({
+      ...program,
+      worker: { ...program.worker, failureThreshold },
+      steps: [first, { op: "sleep", ms: 100 }, { op: "storeOutage", ms }, ...program.steps.slice(0, 5)],
+    }),
+  );
+  // A slow update is interrupted several times, but not always by a crash.
+  const crashLoop = fc
+    .tuple(simulated, update, pick(2, 3), fc.array(fc.oneof(crash, interruption), { minLength: 2, maxLength: 5 }))
+    .map(
+      ([program, spec, maxCrashes, faults]): Deployment => ({
+        ...program,
+        worker: { ...program.worker, maxCrashes },
+        steps: [
+          { op: "publish", updates: [{ ...spec, workMs: SLOW_WORK_MS }], gapMs: 0 },
+          ...program.steps.slice(0, 1),
+          ...faults.flatMap((fault): Step[] => [{ op: "sleep", ms: 1200 }, fault]),
+        ],
+      }),
+    );
+  // A producer's batch of slow jobs is worth sharing.
+  const slowBatch = fc.tuple(simulated, fc.array(update, { minLength: 8, maxLength: 12 }), stepsOf(refusal, 1)).map(
+    ([program, specs, refusals]): Deployment => ({
+      ...program,
+      producer: { ...program.producer, batching: "Default" },
+      worker: { ...program.worker, ...SHARED_RETRY_TOPIC, shareWork: true },
+      steps: [
+        ...refusals,
+        { op: "publish", updates: specs.map((spec) => ({ ...spec, workMs: 200 })), gapMs: 0 },
+        ...program.steps.slice(1, 6),
+      ],
+    }),
+  );
   return fc
     .oneof(
-      weighted(22, anyDeployment),
-      weighted(2, slowdown),
+      weighted(18, simulated),
+      weighted(3, refused),
+      weighted(4, storeDown),
+      weighted(4, crashLoop),
+      weighted(2, slowBatch),
+      weighted(3, slowdown),
       weighted(5, interrupted),
       weighted(3, flooded),
       weighted(1, hotKey),
@@ -224,7 +279,7 @@ function withValidOptions(program: Deployment): Deployment {
   }
   worker.shareWork &&= worker.type === "Shared" && worker.retryMode === "retryTopic";
   if (isFlooded(program)) {
-    worker.countsCrashes = false;
+    worker.maxCrashes = undefined;
     // The held bytes are measured on the wire, which needs whole messages and prompt acknowledgements.
     producer.chunks = false;
     worker.ackGroupMs = undefined;

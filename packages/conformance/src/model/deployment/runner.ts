@@ -24,6 +24,10 @@ const MAX_EVENTS = 3000;
 const MAX_INSTANCES = 3;
 const MAX_CALLS_PER_UPDATE = 60;
 const FLOOD_MESSAGES = 70;
+const MAX_HEALTHY_ROUNDS = 200;
+const HEALTHY_UPDATES = (["a", "b", "c", "d", "e"] as const).map(
+  (key): UpdateSpec => ({ key, usesSecondTopic: false, workMs: 0, failures: 0, bytes: 10 }),
+);
 
 /** Runs a deployment on new topics. Rejects with the broken promises, the broker's state and a log of events. */
 export async function runDeployment(program: Deployment, environment: Environment): Promise<void> {
@@ -167,6 +171,9 @@ class Runner implements Shared {
       case "storeOutage":
         store.downUntilMs = performance.now() + step.ms;
         return;
+      case "refuseCopies":
+        store.refusals = step.count;
+        return;
       case "join":
         return this.#instances.length < MAX_INSTANCES && (await this.#join(step.instance));
       case "leave":
@@ -253,6 +260,9 @@ class Runner implements Shared {
     for (let round = 1; ; round++) {
       await sleep(Math.min(50 * round ** 2, environment.simulation ? 20_000 : 300));
       if (store.unfinished.length === 0 && (await this.#isBacklogEmpty())) return await store.settled();
+      // Only a success can tell a breaker that the failing updates are bad ones.
+      const needsSuccess = this.#instances.some(({ breaker }) => breaker.isOpen) && performance.now() > store.downUntilMs;
+      if (needsSuccess && round > 5 && round < MAX_HEALTHY_ROUNDS) await this.#publish(HEALTHY_UPDATES);
       const isStuck = performance.now() - this.#activeAtMs > environment.stuckAfterMs + retryDelayMs(program, Infinity);
       store.check("restart", !isStuck, store.unfinished.length > 0 ? "an update is stranded" : "a backlog is stranded");
       if (isStuck || store.updates.some(({ calls }) => calls.length > MAX_CALLS_PER_UPDATE))

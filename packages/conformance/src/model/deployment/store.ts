@@ -6,7 +6,7 @@ import { covers, entryOf } from "../wire.ts";
 import { CLOSE_TIMEOUT_MS, type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, type UpdateSpec } from "./program.ts";
 import { schemaOf, toValue } from "./values.ts";
 
-/** The seven promises of docs/workers.md. */
+/** The seven promises of docs/workers.md, and two of docs/protections.md. */
 export type WorkerPromise =
   /** No update overtakes another, or continues after its instance has lost the key. */
   | "order"
@@ -21,7 +21,11 @@ export type WorkerPromise =
   /** While slots are free, an update waits only for its own key or partition. */
   | "isolation"
   /** Concurrency, batch size, rate and held bytes stay within their limits. */
-  | "limits";
+  | "limits"
+  /** The circuit breaker opens at its threshold, runs one probe at a time, and closes after a success. */
+  | "breaker"
+  /** `maxCrashes` counts only processes that ended while they held the update. */
+  | "crashes";
 
 /** A reconnect, a Failover switch and a tick of the broker's delayed delivery all fit into this time. */
 export const QUIET_MS = 4000;
@@ -38,8 +42,14 @@ export interface Update {
   /** Its first `context.id`. */
   id?: string | undefined;
   position?: MessageId;
-  /** The instances whose `shareWork` has sent a copy of it. */
-  sharedBy?: readonly object[];
+  /** The entries of its copies on the retry topic. */
+  readonly copies: Set<string>;
+  /** The instances that have sent such a copy. */
+  readonly copiedBy: Set<object>;
+  /** When the broker last refused a copy or dead letter of it. */
+  refusedAtMs?: number;
+  /** An instance has sent a dead letter that blames it for crashes. */
+  isBlamed?: boolean;
   deadLetters: number;
   /** An instance lost it before it was safe, and the backlog has not been zero since. */
   mayRepeat: boolean;
@@ -50,11 +60,23 @@ export interface Update {
 /** One update's part in a handler call. */
 export interface Call {
   readonly update: Update;
-  readonly instance: { readonly lostAtMs: readonly number[] };
+  readonly instance: { readonly lostAtMs: readonly number[]; readonly isCallingHandler: boolean };
   readonly attempt: number;
+  /** The entry that was delivered: the original or a copy. */
+  readonly entry: string;
+  /** The failed attempts that the entry itself records. */
+  readonly storedAttempts: number;
   readonly startMs: number;
   /** "exhausted" is a failure that must end in a dead letter. */
   result: "running" | "applied" | "failed" | "exhausted" | "aborted";
+  /** It failed alone on its last attempt. With a breaker, only a dead letter shows that the failure has counted. */
+  isLast?: boolean;
+  /** Whether the failure is part of an outage, and so uses up no attempt. */
+  excuse?: "certain" | "possible";
+  /** The delay that the handler asked for. */
+  chosenDelayMs?: number | undefined;
+  /** It has outlasted the ack timeout. */
+  isOverdue?: boolean;
   /** A handler can outlast its signal. */
   hasReturned?: boolean;
   endMs: number;
@@ -66,6 +88,8 @@ const isFinal = ({ result }: Call): boolean => result === "applied" || result ==
 const isApplied = ({ result }: Call): boolean => result === "applied";
 const isRunning = ({ result }: Call): boolean => result === "running";
 const isFailure = ({ result }: Call): boolean => result === "failed" || result === "exhausted";
+const isFinished = ({ calls, isBlamed }: Update): boolean => isBlamed === true || calls.some(isFinal);
+const entriesOf = ({ position, copies }: Update): string[] => [...(position ? [entryOf(position)] : []), ...copies];
 const lastWriteOf = ({ calls }: Update): Call | undefined =>
   calls.filter(isApplied).sort((a, b) => b.endIndex - a.endIndex)[0];
 export const failuresOf = ({ calls }: Update): number => calls.filter(isFailure).length;
@@ -77,6 +101,10 @@ export class Store {
   readonly violations: Map<WorkerPromise, string> = new Map();
   readonly #pendingChecks: Promise<void>[] = [];
   downUntilMs = 0;
+  /** How many more copies and dead letters the broker refuses. */
+  refusals = 0;
+  /** For each process that ended without a proper close, the entries that it held. */
+  readonly crashes: ReadonlySet<string>[] = [];
   /** When an instance last subscribed, which moves keys. */
   joinedAtMs = 0;
   /** The latest delivery of each entry. */
@@ -112,7 +140,7 @@ export class Store {
   add(spec: UpdateSpec, topic: string): Update {
     const n = this.updates.length;
     const text = `${n},`.padEnd(spec.bytes, "x");
-    const update = { n, spec, topic, text, calls: [], deadLetters: 0, mayRepeat: false, mayLoseCount: false };
+    const update: Update = { n, spec, topic, text, calls: [], copies: new Set(), copiedBy: new Set(), deadLetters: 0, mayRepeat: false, mayLoseCount: false };
     this.updates.push(update);
     return update;
   }
@@ -128,15 +156,15 @@ export class Store {
     return update;
   }
 
-  begin(update: Update, instance: Call["instance"], attempt: number): Call {
+  begin(update: Update, instance: Call["instance"], attempt: number, message: Message<unknown>): Call {
     const startMs = performance.now();
-    const call: Call = { update, instance, attempt, startMs, result: "running", endMs: Infinity, endIndex: Infinity };
+    const call: Call = { update, instance, attempt, entry: entryOf(message.messageId), storedAttempts: Number(message.properties["RECONSUMETIMES"] ?? 0), startMs, result: "running", endMs: Infinity, endIndex: Infinity };
     const isRepeat = update.calls.some((other) => isFinal(other) || isRunning(other));
     if (isRepeat) this.#needsLoss(update, "restart", `#${update.n} runs again without a reason`);
     this.#checkAttempt(call);
     const timeoutMs = this.#program.worker.hasTimeout ? HANDLER_TIMEOUT_MS : Infinity;
     for (const other of this.#laneOf(update)) {
-      const isOvertaken = this.#precedes(other, update) && !other.calls.some(isFinal);
+      const isOvertaken = this.#precedes(other, update) && !isFinished(other);
       this.check("order", !isOvertaken, `#${update.n} overtakes #${other.n}`);
       // Only a timeout frees the lane of a handler that has not returned.
       const overlaps = other.calls.some(
@@ -154,13 +182,32 @@ export class Store {
     call.endIndex = this.#endedCalls++;
   }
 
+  /** An instance sends a dead letter. */
+  deadLetterSent(update: Update, instance: Call["instance"], isForCrashes: boolean): void {
+    if (isForCrashes) {
+      const count = this.crashes.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
+      const { maxCrashes = Infinity } = this.#program.worker;
+      this.check("crashes", count >= maxCrashes, `#${update.n} is a dead letter after ${count} of ${maxCrashes} crashes`);
+      update.isBlamed = true;
+      return;
+    }
+    const last = update.calls.findLast((call) => call.instance === instance && call.isLast && call.excuse !== "certain");
+    if (last !== undefined) last.result = "exhausted";
+  }
+
+  /** An instance has cause to ask for an entry again. That repeats its whole batch, and on Failover its partition. */
+  mayRedeliver(entry: string): void {
+    const isAffected = (update: Update): boolean => this.#program.worker.type === "Failover" || entriesOf(update).includes(entry);
+    for (const update of this.updates.filter(isAffected)) update.mayRepeat = update.mayLoseCount = true;
+  }
+
   deadLettered(message: Message<unknown>, id: string): void {
     const update = this.identify(message, id);
     const { n, calls, text, spec } = update;
     this.#log(`dead letter #${n}`);
-    const isExhausted = calls.some(({ result }) => result === "exhausted");
+    const isExhausted = update.isBlamed || calls.some(({ result }) => result === "exhausted");
     this.check("attempts", isExhausted, `#${n} is a dead letter after ${failuresOf(update)} failed calls`);
-    const exhausted = calls.filter(({ result }) => result === "exhausted").length;
+    const exhausted = calls.filter(({ result }) => result === "exhausted").length + (update.isBlamed ? 1 : 0);
     this.check("attempts", ++update.deadLetters <= exhausted || update.mayRepeat, `#${n} has a dead letter too many`);
     const sent = schemaOf(this.#program, "same").encode(toValue(this.#program, text));
     this.check("storage", message.data.equals(sent) && message.key === spec.key, `the dead letter of #${n} is altered`);
@@ -170,7 +217,7 @@ export class Store {
   acknowledged(command: CommandAck): void {
     for (const update of this.updates) {
       if (update.position === undefined || !covers(command, update.position)) continue;
-      const isDone = update.calls.some(isFinal) || this.#mayHaveCopy(update);
+      const isDone = isFinished(update) || this.#mayHaveCopy(update);
       this.check("restart", isDone, `#${update.n} is acknowledged before it is finished`);
     }
   }
@@ -204,8 +251,11 @@ export class Store {
 
   /** Call when every instance has had a free slot for {@link QUIET_MS}. Only a failure's own lane may still wait. */
   checkQuiet(): void {
-    const isBusy = ({ calls }: Update): boolean =>
-      calls.some((call) => isRunning(call) || (call.result === "failed" && this.#waitMs(call) > -QUIET_MS));
+    const isWaiting = (call: Call): boolean =>
+      this.#waitMs(call) > -QUIET_MS || (call.isLast === true && call.instance.isCallingHandler);
+    const isBusy = ({ calls, refusedAtMs = -Infinity }: Update): boolean =>
+      calls.some((call) => isRunning(call) || (call.result === "failed" && isWaiting(call))) ||
+      performance.now() - refusedAtMs < retryDelayMs(this.#program, Infinity) + (this.#program.worker.chosenDelayMs ?? 0) + QUIET_MS;
     const { ordering, retryMode, type } = this.#program.worker;
     // Without ordering, an inline retry keeps its slot.
     if (ordering === "none" && retryMode === "inline" && this.updates.some(isBusy)) return;
@@ -240,24 +290,35 @@ export class Store {
     }
   }
 
-  #checkAttempt({ update, attempt, instance }: Call): void {
+  #checkAttempt({ update, attempt, instance, entry, storedAttempts }: Call): void {
     const { n, calls } = update;
     const { retryMode, maxAttempts, type } = this.#program.worker;
-    const failures = failuresOf(update);
-    this.check("attempts", attempt <= failures + 1, `#${n} has attempt ${attempt} after ${failures} failed calls`);
+    const counted = calls.filter((call) => call.isOverdue || (isFailure(call) && call.excuse !== "certain")).length;
+    this.check("attempts", attempt <= counted + 1, `#${n} has attempt ${attempt} after ${counted} counted failures`);
     this.check("storage", attempt <= maxAttempts || update.mayRepeat, `#${n} is retried after its last attempt`);
-    const previous = calls.findLast(isFailure);
-    if (previous === undefined || maxAttempts === 1 || calls.some(isFinal) || update.mayLoseCount) return;
+    // The breaker may give back the attempts of the failures that opened it.
+    const refunds = calls.filter(({ excuse }) => excuse === "possible").length;
+    this.check("attempts", attempt + refunds > storedAttempts, `#${n} has attempt ${attempt}, but its copy records ${storedAttempts}`);
+    if (maxAttempts === 1 || calls.some((call) => isFinal(call) || call.isLast) || update.mayLoseCount) return;
     const hasMoved = calls.some((call) => call.instance !== instance);
-    // After a lost connection, another instance can share a message without knowing of its failure.
-    if (update.mayRepeat && update.sharedBy?.some((other) => other !== instance)) return;
-    if (hasMoved && (update.mayRepeat || retryMode !== "retryTopic")) return;
-    const isNext = attempt === previous.attempt + 1;
+    // After a lost connection, another instance can share a message without knowing of its failure. That starts a second
+    // chain, so a copy continues from the failure that it records.
+    const mayHaveForked = update.mayRepeat && [...update.copiedBy].some((other) => other !== instance);
+    const failures = calls.filter(isFailure);
+    const previous = mayHaveForked
+      ? (failures.findLast((call) => call.entry === entry) ?? failures.find((call) => call.attempt === storedAttempts))
+      : failures.at(-1);
+    if (previous === undefined) return this.check("attempts", attempt === 1, `#${n} begins with attempt ${attempt}`);
+    if (hasMoved && (update.mayRepeat || retryMode !== "retryTopic" || previous.excuse !== undefined)) return;
+    const next = previous.attempt + (previous.excuse === "certain" ? 0 : 1);
+    const isNext = attempt <= next && attempt >= next - refunds;
     const problem = `#${n} has attempt ${attempt} after attempt ${previous.attempt}`;
     if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem);
     else this.check("attempts", isNext, problem);
     // A broker ignores delays on Failover, and a closing instance hands a short one over to the broker.
     if (retryMode === "retryTopic" && (type === "Failover" || hasMoved)) return;
+    // In an outage, the breaker's backoff replaces that of the retries.
+    if (previous.excuse !== undefined && previous.chosenDelayMs === undefined) return;
     const earlyMs = this.#waitMs(previous);
     this.check("attempts", earlyMs <= this.#toleranceMs, `#${n} is retried ${earlyMs} ms early`);
   }
@@ -283,12 +344,12 @@ export class Store {
     return mayHaveMoved && performance.now() - first.atMs < CHUNK_EXPIRY_MS + QUIET_MS;
   }
 
-  #waitMs({ endMs, attempt }: Call): number {
-    return endMs + retryDelayMs(this.#program, attempt) - performance.now();
+  #waitMs({ endMs, attempt, chosenDelayMs }: Call): number {
+    return endMs + (chosenDelayMs ?? retryDelayMs(this.#program, attempt)) - performance.now();
   }
 
   #mayHaveCopy(update: Update): boolean {
-    return this.#program.worker.retryMode === "retryTopic" && (update.sharedBy !== undefined || failuresOf(update) > 0);
+    return this.#program.worker.retryMode === "retryTopic" && (update.copiedBy.size > 0 || failuresOf(update) > 0);
   }
 
   /** Whether its acknowledgement must have arrived. That can wait for its entry, and with ordering for earlier ones. */

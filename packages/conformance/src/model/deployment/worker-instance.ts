@@ -1,21 +1,24 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   type ClientOptions,
+  type Logger,
   type Message,
   type Producer,
   PulsarClient,
+  RetryLaterError,
   type Worker,
   type WorkerContext,
   type WorkerSettings,
 } from "@pulsewire/client";
-import { decodeMessageMetadata, readPayloadPart } from "@pulsewire/protocol";
+import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import { type FaultProxy, startFaultProxy } from "../../fault-proxy/fault-proxy.ts";
 import { type FrameAction, type ProxiedFrame, pass } from "../../fault-proxy/frame-hook.ts";
-import { SUBSCRIPTION } from "../client-options.ts";
+import { ACK_TIMEOUT_MS, circuitBreakerOf, SUBSCRIPTION } from "../client-options.ts";
 import type { Environment } from "../environment.ts";
 import { codeOf } from "../failures.ts";
 import { logFrame } from "../network.ts";
-import { entryOf } from "../wire.ts";
+import { entryOf, propertiesOf } from "../wire.ts";
+import { Breaker } from "./breaker.ts";
 import {
   CLOSE_TIMEOUT_MS,
   type Deployment,
@@ -40,10 +43,18 @@ export interface Shared {
   readonly onActivity: () => void;
 }
 
+/** A reconnect takes at most this long. Until then, an instance cannot tell others that it is alive. */
+const RECONNECT_MS = 1000;
+/** The reasons of the dead letters that a handler causes. Any other one blames its update for crashes. */
+const HANDLER_FAILURE = /the update|waiting for the handler/;
+
 class NonRetriableError extends Error {}
 
-export function connect({ environment, log }: Shared, options: ClientOptions): PulsarClient {
-  const report = (text: string): void => void (text.includes("failed attempt") || log(`logged: ${text}`));
+export function connect({ environment, log }: Shared, options: ClientOptions, breaker?: Breaker): PulsarClient {
+  const report: Logger["warn"] = (text, fields) => {
+    if (!text.includes("failed attempt")) log(`logged: ${text}`);
+    breaker?.onWarning(fields?.["code"]);
+  };
   const logger = { debug: () => {}, info: () => {}, warn: report, error: report };
   const backoff = { initialMs: 20, maxMs: 500, unreachableMaxMs: 500 };
   return new PulsarClient({ ...options, logger, backoff }, { random: environment.random });
@@ -54,6 +65,7 @@ export class WorkerInstance {
   readonly name: string;
   /** The times at which it lost a connection or a partition. */
   readonly lostAtMs: number[] = [];
+  readonly breaker: Breaker;
   worker: Worker | undefined;
   /** The next frame of this type ends the connection. */
   cutsAt: string | undefined;
@@ -65,12 +77,16 @@ export class WorkerInstance {
   readonly #startTimes: number[] = [];
   /** For each consumer on the wire, the entries that it got, with the bytes that it still holds. */
   readonly #delivered = new Map<string, Map<string, number>>();
-  /** The consumers of temporary subscriptions. They own no entries, and their acknowledgements remove none. */
+  /** The consumers of temporary subscriptions and of the crash topic. They own no entries, and their acknowledgements remove none. */
   readonly #temporary = new Set<string>();
   /** When each entry was lost, unless it has been delivered again. */
   readonly #lostEntries = new Map<string, number>();
+  /** The entries with an overdue call or a refused copy, until their redelivery is requested. */
+  readonly #requestable = new Set<string>();
   #audit: Producer<Uint8Array> | undefined;
   #outages = 0;
+  /** The latest period in which it could not reach the broker. */
+  #offline = { fromMs: 0, untilMs: 0 };
   #lastMessageMs = 0;
   #lastSendMs = Number.NEGATIVE_INFINITY;
   #state: "running" | "closing" | "closed" | "crashed" = "running";
@@ -80,10 +96,11 @@ export class WorkerInstance {
     this.#shared = shared;
     this.#spec = spec;
     this.#proxy = proxy;
+    this.breaker = new Breaker(shared.store, shared.program.worker.failureThreshold);
     this.#client = connect(shared, {
       serviceUrl: proxy.serviceUrl,
       ...(isFlooded(shared.program) && { memoryLimitBytes: 1.5 * LARGE_BYTES }),
-    });
+    }, this.breaker);
     proxy.onFrame((frame) => this.#onFrame(frame));
     proxy.onConnection(({ id, closed }) => void closed.then(() => this.#state === "running" && this.#lose(`${id}/`)));
   }
@@ -92,14 +109,27 @@ export class WorkerInstance {
     return new WorkerInstance(shared, spec, name, await startFaultProxy({ target: shared.environment.serviceUrl }));
   }
 
+  get isCallingHandler(): boolean {
+    return this.#running.size > 0;
+  }
+
   /** Whether it has a reason to leave messages waiting. */
   get isBusy(): boolean {
     if (this.#state !== "running") return this.#state === "closing";
     return (
       this.#outages > 0 ||
+      this.breaker.isOpen ||
+      this.#mayRunAlone ||
       this.worker?.isPaused !== false ||
       this.#running.size >= this.#shared.program.worker.concurrency
     );
+  }
+
+  /** After a crash, a suspect runs alone. It also waits for a handler that has timed out, and so may still be running. */
+  get #mayRunAlone(): boolean {
+    const { program, store } = this.#shared;
+    const { maxCrashes, hasTimeout } = program.worker;
+    return maxCrashes !== undefined && store.crashes.length > 0 && (this.isCallingHandler || hasTimeout);
   }
 
   async start(): Promise<void> {
@@ -133,6 +163,7 @@ export class WorkerInstance {
 
   async outage(ms: number): Promise<void> {
     this.#proxy.refuse(++this.#outages > 0);
+    this.#goOffline(ms);
     this.cut();
     await sleep(ms);
     this.#proxy.refuse(--this.#outages > 0);
@@ -145,6 +176,7 @@ export class WorkerInstance {
     this.#log(`stops (${how})`);
     const startMs = performance.now();
     this.#state = how === "crash" ? "crashed" : "closing";
+    if (how === "crash" || how === "force" || startMs < this.#offline.untilMs) this.#noteCrash();
     if (how === "crash") {
       this.#proxy.refuse(true);
       this.cut();
@@ -162,7 +194,7 @@ export class WorkerInstance {
       if (direction === "toClient" && entries !== undefined) store.lost(entries, program.worker.retryMode === "nack");
       closed.set(consumer, this.#delivered.get(consumer));
       const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
-      const cannotFinish = this.worker?.isPaused === true || store.hasRetryBeyondClose(this);
+      const cannotFinish = this.worker?.isPaused === true || this.breaker.isOpen || store.hasRetryBeyondClose(this);
       const isLate = performance.now() - startMs > CLOSE_TIMEOUT_MS / 2;
       if (isLate || (cannotFinish && needsWholeEntries && program.producer.batching !== "off")) this.#lose(consumer);
       this.#delivered.delete(consumer);
@@ -175,6 +207,20 @@ export class WorkerInstance {
     this.#log("has stopped");
     onActivity();
     await this.#proxy.close();
+  }
+
+  #goOffline(ms: number): void {
+    const nowMs = performance.now();
+    const { fromMs, untilMs } = this.#offline;
+    this.#offline = { fromMs: nowMs < untilMs ? fromMs : nowMs, untilMs: Math.max(untilMs, nowMs + ms + RECONNECT_MS) };
+  }
+
+  /** The process ends without a chance to tell the broker. */
+  #noteCrash(): void {
+    const held = new Set([...this.#delivered.values()].flatMap((entries) => [...entries.keys()]));
+    const { fromMs, untilMs } = this.#offline;
+    for (const [entry, lostAtMs] of performance.now() < untilMs ? this.#lostEntries : []) if (lostAtMs >= fromMs) held.add(entry);
+    this.#shared.store.crashes.push(held);
   }
 
   #options(): WorkerSettings<unknown> {
@@ -195,8 +241,8 @@ export class WorkerInstance {
       maxMessagesPerSecond: worker.maxMessagesPerSecond,
       handlerTimeoutMs: worker.hasTimeout ? HANDLER_TIMEOUT_MS : 0,
       shareWork: worker.shareWork,
-      // No program has this many, since no update is the cause of a crash.
-      maxCrashes: worker.countsCrashes && 20,
+      maxCrashes: worker.maxCrashes,
+      circuitBreaker: circuitBreakerOf(worker.failureThreshold),
       nonRetriable: [NonRetriableError],
       retry: {
         mode: worker.retryMode,
@@ -207,6 +253,7 @@ export class WorkerInstance {
       consumer: {
         consumerName: this.name,
         ackReceiptEnabled: worker.ackReceipt,
+        ...(worker.hasAckTimeout && { ackTimeoutMs: ACK_TIMEOUT_MS }),
         ...(worker.ackGroupMs !== undefined && { acknowledgmentGroupTimeMs: worker.ackGroupMs }),
         ...(worker.queueSize !== undefined && { receiverQueueSize: worker.queueSize }),
         ...(isFlooded(program) && { receiverQueueSizeBytes: QUEUE_BYTES }),
@@ -221,22 +268,26 @@ export class WorkerInstance {
     ids: readonly string[],
     { attempt, signal }: Pick<WorkerContext<unknown>, "attempt" | "signal">,
   ): Promise<void> {
-    const { store, onActivity } = this.#shared;
+    const { store, program, onActivity } = this.#shared;
     if (this.#state === "crashed") return;
     onActivity();
     const calls = messages.map((message, index) => {
       const update = store.identify(message, ids[index]);
       this.#log(`runs #${update.n} (${message.key}, ${message.messageId.toString()}), attempt ${attempt}`);
       store.check("attempts", takeText(values[index]) === update.text, `#${update.n} has an altered value`);
-      return store.begin(update, this, attempt);
+      return store.begin(update, this, attempt, message);
     });
     this.#running.add(calls);
     this.#checkStart(calls);
+    this.breaker.onCallStarted(calls);
     const onAbort = (): void => this.#end(calls, codeOf(signal.reason) === "TIMEOUT" ? "failed" : "aborted");
     if (signal.aborted) onAbort();
     signal.addEventListener("abort", onAbort);
     const updates = calls.map(({ update }) => update);
     const workMs = Math.max(...updates.map(({ spec }) => spec.workMs)) + (this.#spec.isSlow ? 150 : 0);
+    // With ordering, a call has no ack timeout.
+    if (program.worker.hasAckTimeout && program.worker.ordering === "none" && workMs >= ACK_TIMEOUT_MS)
+      setTimeout(() => this.#onAckTimeout(calls), ACK_TIMEOUT_MS - 1);
     if (workMs > 0) await sleep(workMs, undefined, { signal }).catch(() => {});
     if (signal.aborted && this.#spec.cleanupMs > 0) await sleep(this.#spec.cleanupMs);
     for (const call of calls) call.hasReturned = true;
@@ -249,20 +300,34 @@ export class WorkerInstance {
       performance.now() < store.downUntilMs ||
       updates.some((update) => typeof update.spec.failures === "string" || failuresOf(update) < update.spec.failures);
     this.#end(calls, fails ? "failed" : "applied");
-    if (fails) throw new Error("the store refused the update");
+    if (!fails) return;
+    const delayMs = updates.some(({ n }) => n % 2 === 0) ? program.worker.chosenDelayMs : undefined;
+    for (const call of calls) call.chosenDelayMs = delayMs;
+    const reason = "the store refused the update";
+    throw delayMs === undefined ? new Error(reason) : new RetryLaterError(reason, delayMs);
+  }
+
+  #onAckTimeout(calls: readonly Call[]): void {
+    for (const call of this.#running.has(calls) ? calls : []) {
+      call.isOverdue = true;
+      this.#requestable.add(call.entry);
+      this.#shared.store.mayRedeliver(call.entry);
+    }
   }
 
   #end(calls: readonly Call[], result: Call["result"]): void {
     if (!this.#running.delete(calls)) return;
-    this.#shared.onActivity();
+    const { store, program, onActivity } = this.#shared;
+    const { maxAttempts, failureThreshold } = program.worker;
+    onActivity();
     for (const call of calls) {
       // Only a message that has failed alone may become a dead letter.
-      const isLast =
-        result === "failed" && calls.length === 1 && call.attempt >= this.#shared.program.worker.maxAttempts;
-      this.#shared.store.end(call, isLast ? "exhausted" : result);
+      call.isLast = result === "failed" && calls.length === 1 && call.attempt >= maxAttempts;
+      store.end(call, call.isLast && failureThreshold === undefined ? "exhausted" : result);
       this.#log(`${call.result} #${call.update.n}`);
       this.#checkOwner(call, "still ran");
     }
+    this.breaker.onCallEnded(calls, result);
   }
 
   #checkStart(calls: readonly Call[]): void {
@@ -312,7 +377,12 @@ export class WorkerInstance {
     if (["PRODUCER", "SEND", "SEND_RECEIPT"].includes(command.type)) this.#lastSendMs = performance.now();
     // A retry or dead letter is pending now.
     if (command.type === "SEND") void this.#sendAudit();
-    if (command.type === "SEND" && program.worker.shareWork) this.#noteSharedCopy(Buffer.from(bytes));
+    if (command.type === "SEND" && !this.#acceptsCopy(propertiesOf(frame))) {
+      const { producerId, sequenceId } = command.body;
+      const body = { producerId, sequenceId, error: ServerError.NotAllowedError, message: "refused by the program" };
+      connection.inject("toClient", encodeCommand("SEND_ERROR", body));
+      return { kind: "drop" };
+    }
     if (command.type === this.cutsAt) {
       this.cutsAt = undefined;
       this.#log(`is disconnected in ${command.type}`);
@@ -321,12 +391,14 @@ export class WorkerInstance {
     }
     if (!("consumerId" in command.body)) return pass;
     const consumer = `${connection.id}/${command.body.consumerId}/`;
-    if (command.type === "SUBSCRIBE" && command.body.durable === false) this.#temporary.add(consumer);
+    if (command.type === "SUBSCRIBE" && (command.body.durable === false || command.body.topic.includes("pulsewire-crashes"))) this.#temporary.add(consumer);
     if (this.#temporary.has(consumer)) return pass;
     const entries = this.#delivered.get(consumer) ?? new Map<string, number>();
     this.#delivered.set(consumer, entries);
     if (command.type === "SUBSCRIBE") store.joinedAtMs = performance.now();
     if (command.type === "MESSAGE") {
+      const { n, RECONSUMETIMES } = program.worker.retryMode === "retryTopic" ? propertiesOf(frame) : {};
+      if (RECONSUMETIMES !== undefined) store.updates[Number(n)]?.copies.add(entryOf(command.body.messageId));
       store.deliveries.set(entryOf(command.body.messageId), { instance: this, atMs: performance.now() });
       entries.set(entryOf(command.body.messageId), bytes.length);
       this.#lostEntries.delete(entryOf(command.body.messageId));
@@ -341,20 +413,46 @@ export class WorkerInstance {
       store.acknowledged(command.body);
       for (const id of command.body.messageId ?? []) entries.set(entryOf(id), 0);
     } else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES") {
-      for (const entry of command.body.messageIds?.map(entryOf) ?? entries.keys()) entries.set(entry, 0);
+      for (const entry of command.body.messageIds?.map(entryOf) ?? entries.keys()) {
+entries.set(entry, 0);
+if (this.#requestable.delete(entry)) store.mayRedeliver(entry);
+}
     } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);
+    else if (command.type === "CLOSE_CONSUMER" && this.#state === "running") this.#onReturned(consumer, entries);
     else if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive) this.#lose(consumer);
     // The broker has taken the partition and given it back, but a closing instance takes no redeliveries.
     else if (command.type === "ACTIVE_CONSUMER_CHANGE" && this.#state === "closing") store.lost(entries, false);
     return pass;
   }
 
-  #noteSharedCopy(frame: Buffer): void {
-    const { metadataStart, metadataEnd } = readPayloadPart(frame, 8 + frame.readUInt32BE(4), frame.length);
-    const { properties = [] } = decodeMessageMetadata(frame, metadataStart, metadataEnd);
-    const numberIn = (name: string): number => Number(properties.find(({ key }) => key === name)?.value);
-    const update = this.#shared.store.updates[numberIn("n")];
-    if (update !== undefined && numberIn("RECONSUMETIMES") === 0) update.sharedBy = [...(update.sharedBy ?? []), this];
+  /** The instance returns its prefetch. That is no loss, so it excuses no repeat. */
+  #onReturned(consumer: string, entries: ReadonlyMap<string, number>): void {
+    this.#log("returns its prefetch");
+    const started = [...this.#running].flat().find(({ entry }) => entries.get(entry));
+    this.#shared.store.check("restart", started === undefined, `#${started?.update.n} is returned while it runs`);
+    this.#delivered.delete(consumer);
+  }
+
+  /** Notes a retry, shared job or dead letter. Returns false if the broker is to refuse it. */
+  #acceptsCopy({ n, "pw-reason": reason }: Record<string, string>): boolean {
+    const { store, onActivity } = this.#shared;
+    const update = store.updates[Number(n)];
+    if (update === undefined) return true;
+    if (reason !== undefined) store.deadLetterSent(update, this, !HANDLER_FAILURE.test(reason));
+    if (store.refusals === 0) {
+      if (reason === undefined) update.copiedBy.add(this);
+      return true;
+    }
+    this.#log(`cannot copy #${n}`);
+    store.refusals -= 1;
+    update.refusedAtMs = performance.now();
+    onActivity();
+    const failed = update.calls.findLast(({ instance }) => instance === this);
+    if (failed !== undefined) {
+      this.#requestable.add(failed.entry);
+      store.mayRedeliver(failed.entry);
+    }
+    return false;
   }
 
   #checkHeldBytes(consumers: readonly ReadonlyMap<string, number>[]): void {
@@ -373,6 +471,7 @@ export class WorkerInstance {
 
   /** @param prefix selects all consumers, those of a connection, or one */
   #lose(prefix: string): void {
+    this.#goOffline(0);
     const { store, program, onActivity } = this.#shared;
     const nowMs = performance.now();
     const { retryMode } = program.worker;

@@ -1,0 +1,64 @@
+import { MAX_BLOCKED_MS } from "../client-options.ts";
+import { type Call, failuresOf, type Store } from "./store.ts";
+
+/** Follows one instance's circuit breaker through its log, checks it, and marks the failures that it excuses. */
+export class Breaker {
+  readonly #store: Store;
+  readonly #threshold: number;
+  /** The handler calls that have failed since the last success. */
+  #streak: (readonly Call[])[] = [];
+  /** The calls of the streak whose updates had never failed before. These certainly count towards the threshold. */
+  #newFailures = 0;
+  #openedAtMs: number | undefined;
+  #probe: Call | undefined;
+
+  /** @param threshold undefined without a breaker */
+  constructor(store: Store, threshold: number = Infinity) {
+    this.#store = store;
+    this.#threshold = threshold;
+  }
+
+  get isOpen(): boolean {
+    return this.#openedAtMs !== undefined;
+  }
+
+  onWarning(code: unknown): void {
+    if (code === "PULSEWIRE_CIRCUIT_OPEN") this.#open();
+    if (code !== "PULSEWIRE_CIRCUIT_CLOSED") return;
+    this.#openedAtMs = this.#probe = undefined;
+    this.#newFailures = 0;
+  }
+
+  onCallStarted([call]: readonly Call[]): void {
+    if (this.isOpen) {
+      this.#store.check("breaker", this.#probe?.result !== "running", "two probes run at once");
+      this.#store.check("breaker", this.#probe?.result !== "applied", "it stays open after a successful probe");
+      this.#probe = call;
+    } else {
+      // The worker hears of a failure a few microtasks after the store.
+      const isLate = this.#newFailures >= this.#threshold && this.#streak.at(-1)?.[0]?.endMs !== call?.startMs;
+      this.#store.check("breaker", !isLate, `it stays closed after ${this.#newFailures} updates failed in a row`);
+    }
+  }
+
+  onCallEnded(calls: readonly Call[], result: Call["result"]): void {
+    if (result === "applied") {
+      this.#streak = [];
+      this.#newFailures = 0;
+    } else if (result === "failed" && this.#openedAtMs !== undefined) {
+      const excuse = performance.now() - this.#openedAtMs < MAX_BLOCKED_MS ? "certain" : "possible";
+      for (const call of calls) call.excuse = excuse;
+    } else if (result === "failed") {
+      this.#streak.push(calls);
+      if (calls.every(({ update }) => failuresOf(update) === 1)) this.#newFailures += 1;
+    }
+  }
+
+  #open(): void {
+    const calls = this.#streak.flat();
+    const count = Math.min(this.#streak.length, new Set(calls.map(({ update }) => update)).size);
+    this.#store.check("breaker", count >= this.#threshold, `it opens after ${count} updates failed in a row`);
+    this.#openedAtMs = performance.now();
+    for (const call of calls) call.excuse = "possible";
+  }
+}
