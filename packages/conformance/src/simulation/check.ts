@@ -1,10 +1,11 @@
 // Checks generated programs in the simulation. It needs a process of its own, because it replaces timers and sockets.
 // biome-ignore-all assist/source/organizeImports: the timers must be replaced first
 import { simulate } from "./simulate.ts";
-import { equal } from "node:assert/strict";
+import { equal, match } from "node:assert/strict";
 import { checkPrograms } from "../model/check-programs.ts";
 import type { Program } from "../model/program.ts";
 import type { Deployment } from "../model/deployment/program.ts";
+import { EXAMPLES } from "../model/deployment/examples.ts";
 import { programsOf } from "./kinds.ts";
 
 const FIXED_SEEDS = 540;
@@ -18,7 +19,18 @@ async function run(program: Program | Deployment, seed: number): Promise<void> {
   equal(logs[1]?.join("\n"), logs[0]?.join("\n"));
 }
 
+async function runExamples(): Promise<void> {
+  for (const [name, { program, reaches }] of Object.entries(EXAMPLES)) {
+    const log: string[] = [];
+    await simulate(program, 1, (event) => log.push(event)).catch((error: Error) => {
+      throw new Error(`the example "${name}" failed: ${error.message}`);
+    });
+    match(log.join("\n"), reaches, `the example "${name}" no longer reaches ${reaches}:\n${log.join("\n")}`);
+  }
+}
+
 try {
+  if (process.env["PULSEWIRE_MODEL_SEEDS"] === undefined) await runExamples();
   await checkPrograms({
     name: "the simulation",
     programs: programsOf,

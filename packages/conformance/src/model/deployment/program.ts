@@ -29,7 +29,7 @@ const index = fc.nat(5);
 const update = fc.record({
   key: pick("a", "b", "c", "d", "e"),
   usesSecondTopic: seldom,
-  workMs: fc.oneof({ withCrossShrink: true }, weighted(60, pick(0, 5, 30, 30, 200)), weighted(1, pick(SLOW_WORK_MS))),
+  workMs: fc.oneof({ withCrossShrink: true }, weighted(60, pick<number[]>(0, 5, 30, 30, 200)), weighted(1, pick(SLOW_WORK_MS))),
   /** The number of calls that throw. */
   failures: rarely<number | "all" | "nonRetriable">(0, 6, 1, 1, 2, "all", "nonRetriable"),
   bytes: rarely(10, 30, LARGE_BYTES),
@@ -169,7 +169,7 @@ export function deployments(): fc.Arbitrary<Deployment> {
   const slowdown = fc.tuple(simulated, update, instance).map(([program, spec, joining]): Deployment => {
     const updates = Array.from(
       { length: 100 },
-      (_, n): UpdateSpec => ({ ...spec, bytes: 10, failures: n === 60 ? spec.failures : 0, workMs: n < 56 ? 0 : 200 }),
+      (_, n): UpdateSpec => ({ ...spec, bytes: 10, failures: n === 60 ? spec.failures : 0, workMs: n < 56 ? 0 : 600 + 100 * (n % 4) }),
     );
     return {
       ...program,

@@ -24,9 +24,8 @@ const MAX_EVENTS = 3000;
 const MAX_INSTANCES = 3;
 const MAX_CALLS_PER_UPDATE = 60;
 const FLOOD_MESSAGES = 70;
-const MAX_HEALTHY_ROUNDS = 200;
-const HEALTHY_UPDATES = (["a", "b", "c", "d", "e"] as const).map(
-  (key): UpdateSpec => ({ key, usesSecondTopic: false, workMs: 0, failures: 0, bytes: 10 }),
+const MAX_HEALTHY_ROUNDS = 80;
+const HEALTHY_UPDATES = (["a", "b", "c", "d", "e"] as const).flatMap((key) => [false, true].map((usesSecondTopic): UpdateSpec => ({ key, usesSecondTopic, workMs: 0, failures: 0, bytes: 10 })),
 );
 
 /** Runs a deployment on new topics. Rejects with the broken promises, the broker's state and a log of events. */

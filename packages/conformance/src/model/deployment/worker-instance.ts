@@ -83,6 +83,7 @@ export class WorkerInstance {
   readonly #lostEntries = new Map<string, number>();
   /** The entries with an overdue call or a refused copy, until their redelivery is requested. */
   readonly #requestable = new Set<string>();
+  readonly #hasRequested = new Set<string>();
   #audit: Producer<Uint8Array> | undefined;
   #outages = 0;
   /** The latest period in which it could not reach the broker. */
@@ -312,7 +313,17 @@ export class WorkerInstance {
       call.isOverdue = true;
       this.#requestable.add(call.entry);
       this.#shared.store.mayRedeliver(call.entry);
+      setTimeout(() => this.#checkRequested(call), ACK_TIMEOUT_MS + this.#shared.environment.toleranceMs);
     }
+  }
+
+  /** Call one tick after a call's ack timeout. */
+  #checkRequested({ entry, result, update }: Call): void {
+    const { store, program } = this.#shared;
+    // A probe has no ack timeout, and a lost entry needs none.
+    if (program.worker.failureThreshold !== undefined || this.lostAtMs.length > 0) return;
+    const isIgnored = result === "running" && this.#state === "running" && !this.#hasRequested.has(entry);
+    store.check("limits", !isIgnored, `#${update.n} outlasts its ack timeout, but is not redelivered`);
   }
 
   #end(calls: readonly Call[], result: Call["result"]): void {
@@ -415,6 +426,7 @@ export class WorkerInstance {
     } else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES") {
       for (const entry of command.body.messageIds?.map(entryOf) ?? entries.keys()) {
 entries.set(entry, 0);
+this.#hasRequested.add(entry);
 if (this.#requestable.delete(entry)) store.mayRedeliver(entry);
 }
     } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);

@@ -1,0 +1,73 @@
+import { type Deployment, type InstanceSpec, LARGE_BYTES, type Step, type UpdateSpec } from "./program.ts";
+
+/** A deployment that is written by hand, so that it reaches its rare situation whatever the generators do. */
+export interface Example {
+  readonly program: Deployment;
+  /** Matches the log of a run that has reached the situation. */
+  readonly reaches: RegExp;
+}
+
+const instance: InstanceSpec = { name: "m", fields: "same", isSlow: false, cleanupMs: 0 };
+const join: Step = { op: "join", instance };
+const wait: Step = { op: "sleep", ms: 1200 };
+const cut: Step = { op: "cut", at: "now", index: 0 };
+const crash: Step = { op: "restart", how: "crash", index: 0, instance };
+
+function publish(count: number, specOf: (n: number) => Partial<UpdateSpec> = () => ({})): Step {
+  const usual: UpdateSpec = { key: "a", usesSecondTopic: false, workMs: 0, failures: 0, bytes: 10 };
+  return { op: "publish", updates: Array.from({ length: count }, (_, n) => ({ ...usual, ...specOf(n) })), gapMs: 0 };
+}
+
+function deployment(worker: Partial<Deployment["worker"]>, steps: Step[], producer: Partial<Deployment["producer"]> = {}): Deployment {
+  return {
+    steps,
+    instances: [instance],
+    topics: "one",
+    partitions: 0,
+    schema: "bytes",
+    hasOldTopics: false,
+    brokerSettings: { batchIndexAckEnabled: false, transactionCoordinatorEnabled: false },
+    producer: { batching: "off", chunks: false, suppliesIds: false, ...producer },
+    worker: {
+      ordering: "none", type: "Shared", concurrency: 2, batchSize: undefined, retryMode: "retryTopic", maxAttempts: 3, retryDelayMs: 100, hasTimeout: false,
+      maxMessagesPerSecond: undefined, queueSize: undefined, ackGroupMs: undefined, ackReceipt: false, shareWork: false, maxCrashes: undefined, ...worker,
+    },
+  };
+}
+
+const slowUpdate = publish(1, () => ({ workMs: 7000 }));
+
+export const EXAMPLES: Readonly<Record<string, Example>> = {
+  "a handler that slows down returns its prefetch, but no started entry": {
+    program: deployment({}, [publish(60), wait, publish(30, (n) => ({ workMs: 900 + 300 * (n % 2) })), wait, join]),
+    reaches: /returns its prefetch/,
+  },
+  "an open breaker keeps a batch that is partly finished": {
+    program: deployment({ retryMode: "nack", failureThreshold: 2 }, [publish(8, () => ({ workMs: 900 })), wait, { op: "storeOutage", ms: 45_000 }, join], { batching: "Default" }),
+    reaches: /applied #0.*opened its circuit breaker/s,
+  },
+  "a message is retried although its copy is refused": {
+    program: deployment({}, [{ op: "refuseCopies", count: 1 }, publish(1, () => ({ failures: 1 }))]),
+    reaches: /cannot copy #0/,
+  },
+  "a job runs although it cannot be shared": {
+    program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], { batching: "Default" }),
+    reaches: /cannot copy/,
+  },
+  "two crashes make a dead letter": {
+    program: deployment({ maxCrashes: 2 }, [slowUpdate, wait, crash, wait, crash, wait, crash]),
+    reaches: /dead letter #0/,
+  },
+  "a lost connection is no crash": {
+    program: deployment({ maxCrashes: 2 }, [slowUpdate, wait, crash, wait, join, cut, wait, { ...cut, index: 1 }, wait, cut]),
+    reaches: /m2 runs #0/,
+  },
+  "a key waits for a minute after it has moved between two chunks": {
+    program: deployment(
+      { ordering: "key", type: "Key_Shared", retryMode: "inline", queueSize: 2 },
+      [publish(1), wait, { op: "pause", index: 0 }, publish(1, () => ({ key: "c" })), publish(1, () => ({ key: "c", bytes: LARGE_BYTES })), wait, join],
+      { chunks: true },
+    ),
+    reaches: /dropped an incomplete chunked message/,
+  },
+};
