@@ -20,7 +20,8 @@ export function brokenInvariantOf(workload: Workload): string | undefined {
   for (const call of calls) {
     for (const job of call.jobs) {
       if (job.state !== "running") return `a job of a running call is ${job.state}`;
-      if (job.lane !== undefined && lanes.get(job.lane)?.[0] !== job) return "a running job is not the first of its lane";
+      if (job.lane !== undefined && lanes.get(job.lane)?.[0] !== job)
+        return "a running job is not the first of its lane";
     }
   }
   // The last jobs of a closed partition still count, but its entries are no longer listed.
@@ -35,7 +36,9 @@ function problemOf(job: Job, { calls }: Workload): string | undefined {
     case "released":
       return "a released job is still held";
     case "running":
-      return calls.filter(({ jobs }) => jobs.includes(job)).length === 1 ? undefined : "a running job has no call, or several";
+      return calls.filter(({ jobs }) => jobs.includes(job)).length === 1
+        ? undefined
+        : "a running job has no call, or several";
     case "settling":
       return undefined;
     case "waiting":

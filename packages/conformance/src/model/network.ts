@@ -114,7 +114,8 @@ export class Network {
       return { kind: "cut", bytes: 0 };
     }
     logFrame(frame, this.#context.log);
-    if (command.type === "MESSAGE") model.deliveredEntries.set(entryOf(command.body.messageId), metadataOf(frame).partitionKey);
+    if (command.type === "MESSAGE")
+      model.deliveredEntries.set(entryOf(command.body.messageId), metadataOf(frame).partitionKey);
     if (command.type === "PRODUCER") this.#fencedProducers.delete(`${connection.id}/${command.body.producerId}`);
     const isDeadLetter = command.type === "PRODUCER" && command.body.topic.endsWith("-dead");
     for (const trigger of this.#triggers) {

@@ -102,7 +102,8 @@ function withValidWorker(program: Program): Program {
   const canNack = isShared(program) && consumer.topics !== "polledPattern";
   if (worker.isOrdered || (worker.retryMode === "nack" && !canNack)) worker.retryMode = "inline";
   // A breaker needs healthy traffic to get past a message that always fails, and only deployments send that.
-  const withoutBreaker = consumer.onFailure === "deadLetter" && program.protections && { protections: { ...program.protections, failureThreshold: undefined } };
+  const withoutBreaker = consumer.onFailure === "deadLetter" &&
+    program.protections && { protections: { ...program.protections, failureThreshold: undefined } };
   return { ...program, ...withoutBreaker, consumer, worker, steps: program.steps.filter(({ op }) => op !== "seek") };
 }
 

@@ -1,5 +1,12 @@
 import type { MessageId } from "@pulsewire/client";
-import { AckType, type CommandAck, decodeMessageMetadata, type MessageIdData, type MessageMetadata, readPayloadPart } from "@pulsewire/protocol";
+import {
+  AckType,
+  type CommandAck,
+  decodeMessageMetadata,
+  type MessageIdData,
+  type MessageMetadata,
+  readPayloadPart,
+} from "@pulsewire/protocol";
 import type { ProxiedFrame } from "../fault-proxy/frame-hook.ts";
 
 /** Names an entry. A ledger belongs to one topic, so the name is unique on a broker. */

@@ -158,7 +158,9 @@ export class WorkerApplication implements Application {
       onFailed();
       const delayMs = program.protections?.chosenDelayMs;
       throw delayMs === undefined ? error : new RetryLaterError(String(error), delayMs);
-    } finally { clearTimeout(timer); }
+    } finally {
+      clearTimeout(timer);
+    }
     if (!this.#running.delete(signal)) return;
     // The worker asks for a message again if the receipt of its acknowledgement times out.
     const mayLoseReceipt = program.consumer.ackReceipt && program.steps.some(isDisruptive);
@@ -220,10 +222,11 @@ export class WorkerApplication implements Application {
   }
 
   #blocks(message: Message<unknown>, later: Message<unknown>): boolean {
- const { program, model } = this.#context;
+    const { program, model } = this.#context;
     const m = this.#delivered.get(message);
     if (m?.state !== "received") return false;
-    const mayMoveAlone = program.consumer.type === "Key_Shared" && !model.areRoutedTogether(message.messageId, later.messageId);
+    const mayMoveAlone =
+      program.consumer.type === "Key_Shared" && !model.areRoutedTogether(message.messageId, later.messageId);
     return !mayMoveAlone || latestWorkers.get(m) === this;
   }
 

@@ -110,7 +110,11 @@ export function suspend(ms: number): void {
  * @param onIdle called whenever the event loop would wait
  * @param onStep called after each timer or network segment, and the promises that it has resolved
  */
-export function runOnVirtualTime(work: () => Promise<void>, onIdle: () => void, onStep: () => void): Promise<void> {
+export function runOnVirtualTime(
+  work: () => Promise<void>,
+  onIdle: () => void,
+  onStep = (): void => {},
+): Promise<void> {
   timers = [];
   monotonicMs = 0;
   suspendedMs = 0;

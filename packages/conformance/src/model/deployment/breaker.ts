@@ -1,10 +1,13 @@
 import { MAX_BLOCKED_MS } from "../client-options.ts";
+import type { Deployment } from "./program.ts";
 import { type Call, failuresOf, type Store } from "./store.ts";
 
 /** Follows one instance's circuit breaker through its log, checks it, and marks the failures that it excuses. */
 export class Breaker {
   readonly #store: Store;
   readonly #threshold: number;
+  readonly #instance: Call["instance"];
+  readonly #mayBeStandby: boolean;
   /** The handler calls that have failed since the last success. */
   #streak: (readonly Call[])[] = [];
   /** The calls of the streak whose updates had never failed before. These certainly count towards the threshold. */
@@ -12,10 +15,11 @@ export class Breaker {
   #openedAtMs: number | undefined;
   #probe: Call | undefined;
 
-  /** @param threshold undefined without a breaker */
-  constructor(store: Store, threshold: number = Infinity) {
+  constructor(store: Store, { worker }: Deployment, instance: Call["instance"]) {
     this.#store = store;
-    this.#threshold = threshold;
+    this.#instance = instance;
+    this.#threshold = worker.failureThreshold ?? Infinity;
+    this.#mayBeStandby = worker.type === "Failover" && worker.retryMode === "retryTopic";
   }
 
   get isOpen(): boolean {
@@ -57,8 +61,18 @@ export class Breaker {
   #open(): void {
     const calls = this.#streak.flat();
     const count = Math.min(this.#streak.length, new Set(calls.map(({ update }) => update)).size);
-    this.#store.check("breaker", count >= this.#threshold, `it opens after ${count} updates failed in a row`);
+    // An instance that gets only retries may see too few failures, so it also opens when the others stall.
+    const maySeeStall = this.#mayBeStandby && calls.some(({ isLast }) => isLast);
+    this.#store.check(
+      "breaker",
+      count >= this.#threshold || maySeeStall,
+      `it opens after ${count} updates failed in a row`,
+    );
     this.#openedAtMs = performance.now();
-    for (const call of calls) call.excuse = "possible";
+    this.#store.mayRefund(this.#instance);
+    for (const call of calls) {
+      call.excuse ??= "possible";
+      call.hasOpenedBreaker ||= call.update.calls.every((other) => calls.includes(other));
+    }
   }
 }

@@ -18,7 +18,11 @@ function publish(count: number, specOf: (n: number) => Partial<UpdateSpec> = () 
   return { op: "publish", updates: Array.from({ length: count }, (_, n) => ({ ...usual, ...specOf(n) })), gapMs: 0 };
 }
 
-function deployment(worker: Partial<Deployment["worker"]>, steps: Step[], producer: Partial<Deployment["producer"]> = {}): Deployment {
+function deployment(
+  worker: Partial<Deployment["worker"]>,
+  steps: Step[],
+  producer: Partial<Deployment["producer"]> = {},
+): Deployment {
   return {
     steps,
     instances: [instance],
@@ -29,8 +33,21 @@ function deployment(worker: Partial<Deployment["worker"]>, steps: Step[], produc
     brokerSettings: { batchIndexAckEnabled: false, transactionCoordinatorEnabled: false },
     producer: { batching: "off", chunks: false, suppliesIds: false, ...producer },
     worker: {
-      ordering: "none", type: "Shared", concurrency: 2, batchSize: undefined, retryMode: "retryTopic", maxAttempts: 3, retryDelayMs: 100, hasTimeout: false,
-      maxMessagesPerSecond: undefined, queueSize: undefined, ackGroupMs: undefined, ackReceipt: false, shareWork: false, maxCrashes: undefined, ...worker,
+      ordering: "none",
+      type: "Shared",
+      concurrency: 2,
+      batchSize: undefined,
+      retryMode: "retryTopic",
+      maxAttempts: 3,
+      retryDelayMs: 100,
+      hasTimeout: false,
+      maxMessagesPerSecond: undefined,
+      queueSize: undefined,
+      ackGroupMs: undefined,
+      ackReceipt: false,
+      shareWork: false,
+      maxCrashes: undefined,
+      ...worker,
     },
   };
 }
@@ -43,7 +60,11 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     reaches: /returns its prefetch/,
   },
   "an open breaker keeps a batch that is partly finished": {
-    program: deployment({ retryMode: "nack", failureThreshold: 2 }, [publish(8, () => ({ workMs: 900 })), wait, { op: "storeOutage", ms: 45_000 }, join], { batching: "Default" }),
+    program: deployment(
+      { retryMode: "nack", failureThreshold: 2 },
+      [publish(8, () => ({ workMs: 900 })), wait, { op: "storeOutage", ms: 45_000 }, join],
+      { batching: "Default" },
+    ),
     reaches: /applied #0.*opened its circuit breaker/s,
   },
   "a message is retried although its copy is refused": {
@@ -51,21 +72,58 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     reaches: /cannot copy #0/,
   },
   "a job runs although it cannot be shared": {
-    program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], { batching: "Default" }),
+    program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {
+      batching: "Default",
+    }),
     reaches: /cannot copy/,
+  },
+  "a call that outlasts its ack timeout and fails uses one attempt": {
+    program: deployment(
+      { retryMode: "nack", hasAckTimeout: true, hasTimeout: true, concurrency: 1, maxAttempts: 4, retryDelayMs: 1500 },
+      [slowUpdate],
+    ),
+    reaches: /attempt 2.*attempt 3.*attempt 4/s,
+  },
+  "a delay that the handler chooses in an outage outlasts a reconnect": {
+    program: deployment({ retryMode: "inline", failureThreshold: 1, chosenDelayMs: 5000 }, [
+      publish(1, () => ({ failures: 1 })),
+      wait,
+      cut,
+    ]),
+    reaches: /opened its circuit breaker.*is disconnected/s,
   },
   "two crashes make a dead letter": {
     program: deployment({ maxCrashes: 2 }, [slowUpdate, wait, crash, wait, crash, wait, crash]),
     reaches: /dead letter #0/,
   },
   "a lost connection is no crash": {
-    program: deployment({ maxCrashes: 2 }, [slowUpdate, wait, crash, wait, join, cut, wait, { ...cut, index: 1 }, wait, cut]),
+    program: deployment({ maxCrashes: 2 }, [
+      slowUpdate,
+      wait,
+      crash,
+      wait,
+      join,
+      cut,
+      wait,
+      { ...cut, index: 1 },
+      wait,
+      cut,
+    ]),
     reaches: /m2 runs #0/,
   },
   "a key waits for a minute after it has moved between two chunks": {
     program: deployment(
       { ordering: "key", type: "Key_Shared", retryMode: "inline", queueSize: 2 },
-      [publish(1), wait, { op: "pause", index: 0 }, publish(1, () => ({ key: "c" })), publish(1, () => ({ key: "c", bytes: LARGE_BYTES })), wait, join],
+      [
+        publish(1),
+        wait,
+        { op: "pause", index: 0 },
+        publish(1),
+        publish(1, () => ({ key: "b", bytes: LARGE_BYTES })),
+        wait,
+        { op: "join", instance: { ...instance, name: "a" } },
+        wait,
+      ],
       { chunks: true },
     ),
     reaches: /dropped an incomplete chunked message/,

@@ -20,16 +20,24 @@ export type Deployment = Omit<Generated<typeof anyDeployment>, "steps"> & {
   /** Set for a scalable topic: its initial segments. */
   readonly segments?: number;
 };
-export type Step = Generated<typeof step> | Generated<typeof layoutStep> | Generated<typeof flood> | Generated<typeof refusal>;
+export type Step =
+  | Generated<typeof step>
+  | Generated<typeof layoutStep>
+  | Generated<typeof flood>
+  | Generated<typeof refusal>;
 export type UpdateSpec = Generated<typeof update>;
 export type InstanceSpec = Generated<typeof instance>;
 
 const index = fc.nat(5);
 
 const update = fc.record({
-  key: pick("a", "b", "c", "d", "e"),
+  key: pick<string[]>("a", "b", "c", "d", "e"),
   usesSecondTopic: seldom,
-  workMs: fc.oneof({ withCrossShrink: true }, weighted(60, pick<number[]>(0, 5, 30, 30, 200)), weighted(1, pick(SLOW_WORK_MS))),
+  workMs: fc.oneof(
+    { withCrossShrink: true },
+    weighted(60, pick<number[]>(0, 5, 30, 30, 200)),
+    weighted(1, pick(SLOW_WORK_MS)),
+  ),
   /** The number of calls that throw. */
   failures: rarely<number | "all" | "nonRetriable">(0, 6, 1, 1, 2, "all", "nonRetriable"),
   bytes: rarely(10, 30, LARGE_BYTES),
@@ -169,7 +177,12 @@ export function deployments(): fc.Arbitrary<Deployment> {
   const slowdown = fc.tuple(simulated, update, instance).map(([program, spec, joining]): Deployment => {
     const updates = Array.from(
       { length: 100 },
-      (_, n): UpdateSpec => ({ ...spec, bytes: 10, failures: n === 60 ? spec.failures : 0, workMs: n < 56 ? 0 : 600 + 100 * (n % 4) }),
+      (_, n): UpdateSpec => ({
+        ...spec,
+        bytes: 10,
+        failures: n === 60 ? spec.failures : 0,
+        workMs: n < 56 ? 0 : 600 + 100 * (n % 4),
+      }),
     );
     return {
       ...program,
@@ -181,7 +194,11 @@ export function deployments(): fc.Arbitrary<Deployment> {
     ([program, first, spec, usesRetryTopic]): Deployment => ({
       ...program,
       worker: { ...program.worker, ...(usesRetryTopic && SHARED_RETRY_TOPIC) },
-      steps: [first, { op: "publish", updates: [{ ...spec, failures: "all" }], gapMs: 0 }, ...program.steps.slice(0, 3)],
+      steps: [
+        first,
+        { op: "publish", updates: [{ ...spec, failures: "all" }], gapMs: 0 },
+        ...program.steps.slice(0, 3),
+      ],
     }),
   );
   // The longer outage makes an open breaker return its messages.

@@ -24,9 +24,19 @@ const MAX_EVENTS = 3000;
 const MAX_INSTANCES = 3;
 const MAX_CALLS_PER_UPDATE = 60;
 const FLOOD_MESSAGES = 70;
+/** Before it blames an update, an instance waits this long for a sign that the crashed process is alive. */
+const CRASH_CHECK_MS = 3500;
 const MAX_HEALTHY_ROUNDS = 80;
-const HEALTHY_UPDATES = (["a", "b", "c", "d", "e"] as const).flatMap((key) => [false, true].map((usesSecondTopic): UpdateSpec => ({ key, usesSecondTopic, workMs: 0, failures: 0, bytes: 10 })),
-);
+
+/** The keys change with each round, so that every instance and partition gets some. */
+const healthyUpdates = (round: number): UpdateSpec[] =>
+  Array.from({ length: 8 }, (_, n) => ({
+    key: `${round}.${n}`,
+    usesSecondTopic: n % 2 === 1,
+    workMs: 0,
+    failures: 0,
+    bytes: 10,
+  }));
 
 /** Runs a deployment on new topics. Rejects with the broken promises, the broker's state and a log of events. */
 export async function runDeployment(program: Deployment, environment: Environment): Promise<void> {
@@ -78,9 +88,13 @@ class Runner implements Shared {
     // On real time, a loaded machine is also quiet. A flood is meant to reach the limits.
     if (this.environment.simulation === undefined || isFlooded(this.program)) return;
     clearTimeout(this.#quietTimer);
-    this.#quietTimer = setTimeout(() => {
-      if (this.#instances.length > 0 && !this.#started.some(({ isBusy }) => isBusy)) this.store.checkQuiet();
-    }, QUIET_MS);
+    const isAfterCrash = this.program.worker.maxCrashes !== undefined && this.store.crashes.length > 0;
+    this.#quietTimer = setTimeout(
+      () => {
+        if (this.#instances.length > 0 && !this.#started.some(({ isBusy }) => isBusy)) this.store.checkQuiet();
+      },
+      QUIET_MS + (isAfterCrash ? CRASH_CHECK_MS : 0),
+    );
   };
 
   async run(): Promise<void> {
@@ -260,8 +274,9 @@ class Runner implements Shared {
       await sleep(Math.min(50 * round ** 2, environment.simulation ? 20_000 : 300));
       if (store.unfinished.length === 0 && (await this.#isBacklogEmpty())) return await store.settled();
       // Only a success can tell a breaker that the failing updates are bad ones.
-      const needsSuccess = this.#instances.some(({ breaker }) => breaker.isOpen) && performance.now() > store.downUntilMs;
-      if (needsSuccess && round > 5 && round < MAX_HEALTHY_ROUNDS) await this.#publish(HEALTHY_UPDATES);
+      const needsSuccess =
+        this.#instances.some(({ breaker }) => breaker.isOpen) && performance.now() > store.downUntilMs;
+      if (needsSuccess && round > 5 && round < MAX_HEALTHY_ROUNDS) await this.#publish(healthyUpdates(round));
       const isStuck = performance.now() - this.#activeAtMs > environment.stuckAfterMs + retryDelayMs(program, Infinity);
       store.check("restart", !isStuck, store.unfinished.length > 0 ? "an update is stranded" : "a backlog is stranded");
       if (isStuck || store.updates.some(({ calls }) => calls.length > MAX_CALLS_PER_UPDATE))

@@ -73,6 +73,8 @@ export interface Call {
   isLast?: boolean;
   /** Whether the failure is part of an outage, and so uses up no attempt. */
   excuse?: "certain" | "possible";
+  /** It and all earlier failures of its update are among those that opened its instance's breaker. */
+  hasOpenedBreaker?: boolean;
   /** The delay that the handler asked for. */
   chosenDelayMs?: number | undefined;
   /** It has outlasted the ack timeout. */
@@ -140,7 +142,18 @@ export class Store {
   add(spec: UpdateSpec, topic: string): Update {
     const n = this.updates.length;
     const text = `${n},`.padEnd(spec.bytes, "x");
-    const update: Update = { n, spec, topic, text, calls: [], copies: new Set(), copiedBy: new Set(), deadLetters: 0, mayRepeat: false, mayLoseCount: false };
+    const update: Update = {
+      n,
+      spec,
+      topic,
+      text,
+      calls: [],
+      copies: new Set(),
+      copiedBy: new Set(),
+      deadLetters: 0,
+      mayRepeat: false,
+      mayLoseCount: false,
+    };
     this.updates.push(update);
     return update;
   }
@@ -158,7 +171,17 @@ export class Store {
 
   begin(update: Update, instance: Call["instance"], attempt: number, message: Message<unknown>): Call {
     const startMs = performance.now();
-    const call: Call = { update, instance, attempt, entry: entryOf(message.messageId), storedAttempts: Number(message.properties["RECONSUMETIMES"] ?? 0), startMs, result: "running", endMs: Infinity, endIndex: Infinity };
+    const call: Call = {
+      update,
+      instance,
+      attempt,
+      entry: entryOf(message.messageId),
+      storedAttempts: Number(message.properties["RECONSUMETIMES"] ?? 0),
+      startMs,
+      result: "running",
+      endMs: Infinity,
+      endIndex: Infinity,
+    };
     const isRepeat = update.calls.some((other) => isFinal(other) || isRunning(other));
     if (isRepeat) this.#needsLoss(update, "restart", `#${update.n} runs again without a reason`);
     this.#checkAttempt(call);
@@ -187,17 +210,32 @@ export class Store {
     if (isForCrashes) {
       const count = this.crashes.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
       const { maxCrashes = Infinity } = this.#program.worker;
-      this.check("crashes", count >= maxCrashes, `#${update.n} is a dead letter after ${count} of ${maxCrashes} crashes`);
+      this.check(
+        "crashes",
+        count >= maxCrashes,
+        `#${update.n} is a dead letter after ${count} of ${maxCrashes} crashes`,
+      );
       update.isBlamed = true;
       return;
     }
-    const last = update.calls.findLast((call) => call.instance === instance && call.isLast && call.excuse !== "certain");
+    const last = update.calls.findLast(
+      (call) => call.instance === instance && call.isLast && call.excuse !== "certain",
+    );
     if (last !== undefined) last.result = "exhausted";
+  }
+
+  /** An open breaker may give back the attempts of the updates that its instance got last, wherever they failed. */
+  mayRefund(instance: Call["instance"]): void {
+    for (const update of this.updates) {
+      if (!entriesOf(update).some((entry) => this.deliveries.get(entry)?.instance === instance)) continue;
+      for (const call of update.calls.filter(isFailure)) call.excuse ??= "possible";
+    }
   }
 
   /** An instance has cause to ask for an entry again. That repeats its whole batch, and on Failover its partition. */
   mayRedeliver(entry: string): void {
-    const isAffected = (update: Update): boolean => this.#program.worker.type === "Failover" || entriesOf(update).includes(entry);
+    const isAffected = (update: Update): boolean =>
+      this.#program.worker.type === "Failover" || entriesOf(update).includes(entry);
     for (const update of this.updates.filter(isAffected)) update.mayRepeat = update.mayLoseCount = true;
   }
 
@@ -255,7 +293,8 @@ export class Store {
       this.#waitMs(call) > -QUIET_MS || (call.isLast === true && call.instance.isCallingHandler);
     const isBusy = ({ calls, refusedAtMs = -Infinity }: Update): boolean =>
       calls.some((call) => isRunning(call) || (call.result === "failed" && isWaiting(call))) ||
-      performance.now() - refusedAtMs < retryDelayMs(this.#program, Infinity) + (this.#program.worker.chosenDelayMs ?? 0) + QUIET_MS;
+      performance.now() - refusedAtMs <
+        retryDelayMs(this.#program, Infinity) + (this.#program.worker.chosenDelayMs ?? 0) + QUIET_MS;
     const { ordering, retryMode, type } = this.#program.worker;
     // Without ordering, an inline retry keeps its slot.
     if (ordering === "none" && retryMode === "inline" && this.updates.some(isBusy)) return;
@@ -298,7 +337,11 @@ export class Store {
     this.check("storage", attempt <= maxAttempts || update.mayRepeat, `#${n} is retried after its last attempt`);
     // The breaker may give back the attempts of the failures that opened it.
     const refunds = calls.filter(({ excuse }) => excuse === "possible").length;
-    this.check("attempts", attempt + refunds > storedAttempts, `#${n} has attempt ${attempt}, but its copy records ${storedAttempts}`);
+    this.check(
+      "attempts",
+      attempt + refunds > storedAttempts,
+      `#${n} has attempt ${attempt}, but its copy records ${storedAttempts}`,
+    );
     if (maxAttempts === 1 || calls.some((call) => isFinal(call) || call.isLast) || update.mayLoseCount) return;
     const hasMoved = calls.some((call) => call.instance !== instance);
     // After a lost connection, another instance can share a message without knowing of its failure. That starts a second
@@ -308,8 +351,15 @@ export class Store {
     const previous = mayHaveForked
       ? (failures.findLast((call) => call.entry === entry) ?? failures.find((call) => call.attempt === storedAttempts))
       : failures.at(-1);
-    if (previous === undefined) return this.check("attempts", attempt === 1, `#${n} begins with attempt ${attempt}`);
+    this.check("attempts", previous !== undefined || attempt === 1, `#${n} begins with attempt ${attempt}`);
+    if (previous === undefined) return;
     if (hasMoved && (update.mayRepeat || retryMode !== "retryTopic" || previous.excuse !== undefined)) return;
+    const isAllOutage = failures.every((call) => call.hasOpenedBreaker || call.excuse === "certain");
+    this.check(
+      "attempts",
+      !isAllOutage || hasMoved || attempt === 1,
+      `#${n} has attempt ${attempt}, but only failed in an outage`,
+    );
     const next = previous.attempt + (previous.excuse === "certain" ? 0 : 1);
     const isNext = attempt <= next && attempt >= next - refunds;
     const problem = `#${n} has attempt ${attempt} after attempt ${previous.attempt}`;

@@ -97,11 +97,15 @@ export class WorkerInstance {
     this.#shared = shared;
     this.#spec = spec;
     this.#proxy = proxy;
-    this.breaker = new Breaker(shared.store, shared.program.worker.failureThreshold);
-    this.#client = connect(shared, {
-      serviceUrl: proxy.serviceUrl,
-      ...(isFlooded(shared.program) && { memoryLimitBytes: 1.5 * LARGE_BYTES }),
-    }, this.breaker);
+    this.breaker = new Breaker(shared.store, shared.program, this);
+    this.#client = connect(
+      shared,
+      {
+        serviceUrl: proxy.serviceUrl,
+        ...(isFlooded(shared.program) && { memoryLimitBytes: 1.5 * LARGE_BYTES }),
+      },
+      this.breaker,
+    );
     proxy.onFrame((frame) => this.#onFrame(frame));
     proxy.onConnection(({ id, closed }) => void closed.then(() => this.#state === "running" && this.#lose(`${id}/`)));
   }
@@ -220,7 +224,8 @@ export class WorkerInstance {
   #noteCrash(): void {
     const held = new Set([...this.#delivered.values()].flatMap((entries) => [...entries.keys()]));
     const { fromMs, untilMs } = this.#offline;
-    for (const [entry, lostAtMs] of performance.now() < untilMs ? this.#lostEntries : []) if (lostAtMs >= fromMs) held.add(entry);
+    for (const [entry, lostAtMs] of performance.now() < untilMs ? this.#lostEntries : [])
+      if (lostAtMs >= fromMs) held.add(entry);
     this.#shared.store.crashes.push(held);
   }
 
@@ -402,7 +407,11 @@ export class WorkerInstance {
     }
     if (!("consumerId" in command.body)) return pass;
     const consumer = `${connection.id}/${command.body.consumerId}/`;
-    if (command.type === "SUBSCRIBE" && (command.body.durable === false || command.body.topic.includes("pulsewire-crashes"))) this.#temporary.add(consumer);
+    if (
+      command.type === "SUBSCRIBE" &&
+      (command.body.durable === false || command.body.topic.includes("pulsewire-crashes"))
+    )
+      this.#temporary.add(consumer);
     if (this.#temporary.has(consumer)) return pass;
     const entries = this.#delivered.get(consumer) ?? new Map<string, number>();
     this.#delivered.set(consumer, entries);
@@ -414,6 +423,7 @@ export class WorkerInstance {
       entries.set(entryOf(command.body.messageId), bytes.length);
       this.#lostEntries.delete(entryOf(command.body.messageId));
       this.#lastMessageMs = performance.now();
+      if (this.breaker.isOpen) store.mayRefund(this);
       const check = (): void => this.#checkHeldBytes([...this.#delivered.values()]);
       if (first?.op === "flood" && !first.startsSmall) setTimeout(check, store.acknowledgementMs);
     } else if (command.type === "FLOW") {
@@ -424,11 +434,12 @@ export class WorkerInstance {
       store.acknowledged(command.body);
       for (const id of command.body.messageId ?? []) entries.set(entryOf(id), 0);
     } else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES") {
-      for (const entry of command.body.messageIds?.map(entryOf) ?? entries.keys()) {
-entries.set(entry, 0);
-this.#hasRequested.add(entry);
-if (this.#requestable.delete(entry)) store.mayRedeliver(entry);
-}
+      const { messageIds = [] } = command.body;
+      for (const entry of messageIds.length > 0 ? messageIds.map(entryOf) : entries.keys()) {
+        entries.set(entry, 0);
+        this.#hasRequested.add(entry);
+        if (this.#requestable.delete(entry)) store.mayRedeliver(entry);
+      }
     } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);
     else if (command.type === "CLOSE_CONSUMER" && this.#state === "running") this.#onReturned(consumer, entries);
     else if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive) this.#lose(consumer);
