@@ -12,6 +12,7 @@ export class Breaker {
   #streak: (readonly Call[])[] = [];
   /** The calls of the streak whose updates had never failed before. These certainly count towards the threshold. */
   #newFailures = 0;
+  #successMs = 0;
   #openedAtMs: number | undefined;
   #probe: Call | undefined;
 
@@ -47,7 +48,9 @@ export class Breaker {
 
   onCallEnded(calls: readonly Call[], result: Call["result"]): void {
     if (result === "applied") {
-      this.#streak = [];
+      this.#successMs = performance.now();
+      // The worker may hear of calls that end together in another order.
+      this.#streak = this.#streak.filter(([call]) => call?.endMs === this.#successMs);
       this.#newFailures = 0;
     } else if (result === "failed" && this.#openedAtMs !== undefined) {
       const excuse = performance.now() - this.#openedAtMs < MAX_BLOCKED_MS ? "certain" : "possible";
@@ -72,7 +75,9 @@ export class Breaker {
     this.#store.mayRefund(this.#instance);
     for (const call of calls) {
       call.excuse ??= "possible";
-      call.hasOpenedBreaker ||= call.update.calls.every((other) => calls.includes(other));
+      call.hasOpenedBreaker ||= call.update.calls.every(
+        (other) => calls.includes(other) && other.endMs > this.#successMs,
+      );
     }
   }
 }

@@ -10,6 +10,7 @@ export interface Example {
 const instance: InstanceSpec = { name: "m", fields: "same", isSlow: false, cleanupMs: 0 };
 const join: Step = { op: "join", instance };
 const wait: Step = { op: "sleep", ms: 1200 };
+const longWait: Step = { op: "sleep", ms: 6000 };
 const cut: Step = { op: "cut", at: "now", index: 0 };
 const crash: Step = { op: "restart", how: "crash", index: 0, instance };
 
@@ -78,11 +79,8 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     reaches: /cannot copy/,
   },
   "a call that outlasts its ack timeout and fails uses one attempt": {
-    program: deployment(
-      { retryMode: "nack", hasAckTimeout: true, hasTimeout: true, concurrency: 1, maxAttempts: 4, retryDelayMs: 1500 },
-      [slowUpdate],
-    ),
-    reaches: /attempt 2.*attempt 3.*attempt 4/s,
+    program: deployment({ retryMode: "nack", hasAckTimeout: true, hasTimeout: true }, [join, slowUpdate]),
+    reaches: /m0 runs #0.*m1 runs #0|m1 runs #0.*m0 runs #0/s,
   },
   "a delay that the handler chooses in an outage outlasts a reconnect": {
     program: deployment({ retryMode: "inline", failureThreshold: 1, chosenDelayMs: 5000 }, [
@@ -92,21 +90,35 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ]),
     reaches: /opened its circuit breaker.*is disconnected/s,
   },
+  "a failure after an outage uses an attempt": {
+    program: deployment({ retryMode: "inline", failureThreshold: 2 }, [
+      publish(2, (n) => ({ failures: n === 1 ? "all" : 1 })),
+    ]),
+    reaches: /closed its circuit breaker.*dead letter #1/s,
+  },
   "two crashes make a dead letter": {
-    program: deployment({ maxCrashes: 2 }, [slowUpdate, wait, crash, wait, crash, wait, crash]),
+    program: deployment({ maxCrashes: 2 }, [
+      publish(1, () => ({ workMs: 40_000 })),
+      longWait,
+      crash,
+      longWait,
+      crash,
+      longWait,
+      crash,
+    ]),
     reaches: /dead letter #0/,
   },
   "a lost connection is no crash": {
     program: deployment({ maxCrashes: 2 }, [
-      slowUpdate,
-      wait,
+      publish(1, () => ({ workMs: 40_000 })),
+      longWait,
       crash,
-      wait,
+      longWait,
       join,
       cut,
-      wait,
+      longWait,
       { ...cut, index: 1 },
-      wait,
+      longWait,
       cut,
     ]),
     reaches: /m2 runs #0/,

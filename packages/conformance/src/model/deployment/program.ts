@@ -211,15 +211,21 @@ export function deployments(): fc.Arbitrary<Deployment> {
   );
   // A slow update is interrupted several times, but not always by a crash.
   const crashLoop = fc
-    .tuple(simulated, update, pick(2, 3), fc.array(fc.oneof(crash, interruption), { minLength: 2, maxLength: 5 }))
+    .tuple(
+      simulated,
+      update,
+      pick(2, 3),
+      pick(6000, 1200),
+      fc.array(fc.oneof(crash, interruption), { minLength: 2, maxLength: 5 }),
+    )
     .map(
-      ([program, spec, maxCrashes, faults]): Deployment => ({
+      ([program, spec, maxCrashes, ms, faults]): Deployment => ({
         ...program,
         worker: { ...program.worker, maxCrashes },
         steps: [
           { op: "publish", updates: [{ ...spec, workMs: SLOW_WORK_MS }], gapMs: 0 },
           ...program.steps.slice(0, 1),
-          ...faults.flatMap((fault): Step[] => [{ op: "sleep", ms: 1200 }, fault]),
+          ...faults.flatMap((fault): Step[] => [{ op: "sleep", ms }, fault]),
         ],
       }),
     );

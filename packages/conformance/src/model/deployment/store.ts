@@ -51,6 +51,8 @@ export interface Update {
   /** An instance has sent a dead letter that blames it for crashes. */
   isBlamed?: boolean;
   deadLetters: number;
+  /** When its latest dead letter was sent. A breaker can delay that. */
+  deadLetterSentAtMs?: number;
   /** An instance lost it before it was safe, and the backlog has not been zero since. */
   mayRepeat: boolean;
   /** Its attempt count was on the broker, or on its way there, during a fault. */
@@ -207,6 +209,7 @@ export class Store {
 
   /** An instance sends a dead letter. */
   deadLetterSent(update: Update, instance: Call["instance"], isForCrashes: boolean): void {
+    update.deadLetterSentAtMs = performance.now();
     if (isForCrashes) {
       const count = this.crashes.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
       const { maxCrashes = Infinity } = this.#program.worker;
@@ -361,7 +364,7 @@ export class Store {
       `#${n} has attempt ${attempt}, but only failed in an outage`,
     );
     const next = previous.attempt + (previous.excuse === "certain" ? 0 : 1);
-    const isNext = attempt <= next && attempt >= next - refunds;
+    const isNext = attempt <= next && attempt >= next - (hasMoved || previous.excuse !== undefined ? refunds : 0);
     const problem = `#${n} has attempt ${attempt} after attempt ${previous.attempt}`;
     if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem);
     else this.check("attempts", isNext, problem);
@@ -413,10 +416,13 @@ export class Store {
       if (entryOf(other.position) === entryOf(position)) return isOrdered || !brokerSettings.batchIndexAckEnabled;
       return isOrdered && this.#sharesPartition(other, update) && other.position.isBefore(position);
     });
-    return awaited.every(({ calls, mayRepeat, deadLetters }) => {
+    return awaited.every(({ calls, mayRepeat, deadLetters, deadLetterSentAtMs = 0 }) => {
       const last = calls.at(-1);
       if (last === undefined || mayRepeat || !(isApplied(last) || deadLetters > 0)) return false;
-      return performance.now() - last.endMs > this.acknowledgementMs * (isApplied(last) ? 1 : 3);
+      return (
+        performance.now() - Math.max(last.endMs, deadLetterSentAtMs) >
+        this.acknowledgementMs * (isApplied(last) ? 1 : 3)
+      );
     });
   }
 
