@@ -45,6 +45,8 @@ export interface Shared {
 
 /** A reconnect takes at most this long. Until then, an instance cannot tell others that it is alive. */
 const RECONNECT_MS = 1000;
+/** A timeout cannot stop a handler, so `maxCrashes` assumes that it runs this much longer. */
+const OVERRUN_MS = 21_000;
 /** The reasons of the dead letters that a handler causes. Any other one blames its update for crashes. */
 const HANDLER_FAILURE = /the update|waiting for the handler/;
 
@@ -226,6 +228,10 @@ export class WorkerInstance {
     const { fromMs, untilMs } = this.#offline;
     for (const [entry, lostAtMs] of performance.now() < untilMs ? this.#lostEntries : [])
       if (lostAtMs >= fromMs) held.add(entry);
+    for (const { instance, entry, startMs, endMs } of this.#shared.store.updates.flatMap(({ calls }) => calls)) {
+      const hasTimedOut = this.#shared.program.worker.hasTimeout && endMs - startMs >= HANDLER_TIMEOUT_MS - 1;
+      if (instance === this && hasTimedOut && performance.now() - endMs < OVERRUN_MS) held.add(entry);
+    }
     this.#shared.store.crashes.push(held);
   }
 
