@@ -456,6 +456,8 @@ export class WorkerInstance {
 
   /** The instance returns its prefetch. That is no loss, so it excuses no repeat. */
   #onReturned(consumer: string, entries: ReadonlyMap<string, number>): void {
+    // On a scalable topic, a consumer also closes when its segment moves.
+    if (this.#shared.program.segments !== undefined) return;
     this.#log("returns its prefetch");
     const started = [...this.#running].flat().find(({ entry }) => entries.get(entry));
     this.#shared.store.check("restart", started === undefined, `#${started?.update.n} is returned while it runs`);
