@@ -123,6 +123,10 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ]),
     reaches: /m2 runs #0/,
   },
+  "a reconnect during a write to the crash topic holds up no call": {
+    program: deployment({ maxCrashes: 2 }, [wait, { op: "cut", at: "SEND", index: 0 }, publish(1)]),
+    reaches: /is disconnected in SEND.*runs #0/s,
+  },
   "a key waits for a minute after it has moved between two chunks": {
     program: deployment(
       { ordering: "key", type: "Key_Shared", retryMode: "inline", queueSize: 2 },

@@ -133,6 +133,8 @@ export class CrashTopic {
     // The reader's position means nothing on another cluster, so a new one starts where the subscription stands.
     this.#reader?.close().catch(() => {});
     this.#reader = undefined;
+    // A pending write waits to read its own record, and holds up the next write that would open the reader.
+    this.#connect().catch((error: unknown) => this.#listener.onError(error));
     this.#listener.onReconnected();
   }
 
