@@ -126,7 +126,7 @@ function originOf(
 }
 
 /** Returns one name for all partitions or segments, before and after a migration to a scalable topic. */
-function wholeTopicOf(topic: string): string {
+export function wholeTopicOf(topic: string): string {
   return classicNameOf(parentTopicOf(topic));
 }
 

@@ -39,7 +39,8 @@ export class Intake {
     for (let left = leftovers.length; left >= 0; left--) {
       this.#turn = (this.#turn + 1) % (leftovers.length + 1);
       const source = this.#turn === 0 ? main : leftovers[this.#turn - 1];
-      const message = source?.incoming.queue.tryTake(accepts);
+      const mayTake = source?.mayTake;
+      const message = source?.incoming.queue.tryTake(mayTake ? (next) => mayTake(next) && accepts(next) : accepts);
       if (source !== undefined && message !== undefined) return held.add(message, source.incoming, source.consumer);
     }
     return undefined;

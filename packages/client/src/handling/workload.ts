@@ -1,6 +1,7 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { Incoming } from "../consumer/receiving/incoming.ts";
+import type { Message } from "../message.ts";
 import { RingQueue } from "../util/ring-queue.ts";
 import { CallTimes } from "./calls/call-times.ts";
 import type { Drain } from "./drain.ts";
@@ -16,6 +17,8 @@ import type { Settlement } from "./settlement.ts";
 export interface Source {
   readonly incoming: Incoming<unknown>;
   readonly consumer: Consumer<unknown>;
+  /** Set if some of the messages may be for another handler. */
+  readonly mayTake?: (next: Message<unknown>) => boolean;
 }
 
 /** The facts that a scheduler's parts and rules share, so that they need not call each other. */

@@ -1,4 +1,5 @@
 // @module-tag long-on-pulsar
+import { setTimeout as sleep } from "node:timers/promises";
 import { Controller } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";
 import { PulsarEvent } from "@pulsewire/nestjs";
@@ -47,6 +48,44 @@ onEachBroker("a retry topic that a handler's options no longer name", (behaviour
       await eventually(async () => expect(seen).toEqual(Array(2).fill([topic, 2])));
       expect(await admin.topics.getList(context.namespace)).not.toContain(`${topic}-b-s-RETRY`);
       expect(logger.warn).not.toHaveBeenCalled();
+    });
+  }
+
+  behaviour("is counted and consumed if its empty partitions were deleted", async ({ admin, connect, topic }) => {
+    const retryTopic = `${topic}-s-RETRY`;
+    const [warn, handler] = [vi.fn(), vi.fn()];
+    const client = connect({ logger: { ...silentLogger, warn } });
+    await admin.topics.createPartitionedTopic(retryTopic, 2);
+    await admin.topics.createSubscription(retryTopic, "s", "earliest");
+    const producer = await client.createProducer({ topic: `${retryTopic}-partition-1` });
+    await producer.send({ value: Buffer.from("1"), properties: { REAL_TOPIC: topic } });
+    await admin.topics.delete(`${retryTopic}-partition-0`);
+    const ordered = await client.createWorker({ topic, subscription: "s", ordering: "key", handler });
+    await eventually(async () => expect(warn.mock.calls[0]?.[0]).toContain("a backlog of 1"));
+    await ordered.close();
+    await client.createWorker({ ...CHANGES["the nack mode"](topic), subscription: "s", handler });
+    await eventually(async () => expect(handler).toHaveBeenCalledOnce());
+  });
+
+  for (const [kind, properties] of Object.entries({
+    "another topic's copy": { REAL_TOPIC: "persistent://public/default/refunds" },
+    "a message that is no copy": {},
+  })) {
+    behaviour(`is left to another consumer if it holds ${kind}`, async (context) => {
+      const { admin, topic } = context;
+      const { retryTopic, leave } = await useRetryTopic(context);
+      const [warn, handler] = [vi.fn(), vi.fn(() => sleep(50))];
+      const client = context.connect({ logger: { ...silentLogger, warn } });
+      await leave();
+      await (await client.createProducer({ topic: retryTopic })).send({ value: Buffer.from("other"), properties });
+      await client.createWorker({ ...CHANGES["the nack mode"](topic), subscription: "s", concurrency: 2, handler });
+      await eventually(async () => {
+        expect(warn.mock.calls[0]?.[1]).toMatchObject({ code: "PULSEWIRE_RETRIES_STRANDED" });
+        expect((await admin.topics.getStats(retryTopic)).subscriptions["s"]?.consumers).toEqual([]);
+      });
+      const other = await client.subscribe({ topic: retryTopic, subscription: "s", subscriptionType: "Shared" });
+      const { data, redeliveryCount } = await other.receive();
+      expect([String(data), redeliveryCount, handler.mock.calls.length]).toEqual(["other", 0, 1]);
     });
   }
 

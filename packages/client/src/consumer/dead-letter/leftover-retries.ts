@@ -1,13 +1,18 @@
 import {
   isNonPersistent,
   isRetryTopic,
+  isScalable,
   javaRetryTopicOf,
+  parentTopicOf,
   reasonOf,
   retryTopicOf,
   sharedDeadLetterTopicOf,
 } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../../errors.ts";
+import type { Message } from "../../message.ts";
+import { wholeTopicOf } from "../../message-identity.ts";
 import { PeriodicCheck } from "../../session/periodic-check.ts";
+import { findPartitions, parseTopic } from "../../topics/topic-partitions.ts";
 import { hasCode } from "../../util/has-code.ts";
 import type { Consumer } from "../consumer.ts";
 import type { ConsumerContext } from "../consumer-context.ts";
@@ -15,12 +20,14 @@ import type { TopicsConsumer } from "../multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { fullName } from "../options/topic-selection.ts";
 import { asListener, type LeftoverTaker, type MessageTaker } from "../receiving/message-taker.ts";
+import { DEAD_LETTER_PROPERTIES } from "./dead-letter-message.ts";
+import { publicationOf } from "./publication.ts";
 import { RetryTopicSearch } from "./retry-topic-search.ts";
 
 /** Another instance may create a retry topic at any time, and be rolled back while this one runs. */
 const CHECK_INTERVAL_MS = 60_000;
 
-/** The broker logs each request that it refuses. */
+/** The broker logs each request that it refuses, and a visit to another handler's topic delays its messages. */
 const REFUSED_INTERVAL_MS = 3_600_000;
 
 interface LeftoverParts<T> {
@@ -41,8 +48,9 @@ interface LeftoverParts<T> {
 export class LeftoverRetries<T> {
   readonly #parts: LeftoverParts<T>;
   readonly #checks: PeriodicCheck;
-  // These are by retry topic.
+  /** By retry topic, or by partition if the topic lacks some. */
   readonly #consumers: Map<string, Consumer<T>> = new Map();
+  // These are by retry topic.
   readonly #refusedUntilMs: Map<string, number> = new Map();
   readonly #warned: Set<string> = new Set();
 
@@ -98,14 +106,31 @@ export class LeftoverRetries<T> {
   async #onFound(topic: string, origin: string, signal: AbortSignal): Promise<void> {
     try {
       // An old retry could overwrite a newer update, or run while another instance has its key.
-      if (this.#parts.taker.keepsOrder) await this.#count(topic, signal);
-      else await this.#consume(topic, origin, signal);
+      if (this.#parts.taker.keepsOrder) await this.#reportBacklog(topic, signal);
+      else await this.#forExisting(topic, signal, (name) => this.#consume(name, origin, signal));
     } catch (error) {
       if (signal.aborted || !PulsarError.isPulsarError(error) || error.retryable) throw error;
       // Without the subscription no message waits, and a busy one has another consumer.
       if (["TOPIC_NOT_FOUND", "SUBSCRIPTION_NOT_FOUND", "CONSUMER_BUSY"].includes(error.code)) return;
       this.#warn(topic, `cannot read the retry topic ${topic}, where messages may be waiting: ${reasonOf(error)}`);
     }
+  }
+
+  /** Uses the whole topic, or else its remaining partitions, because a broker deletes inactive ones separately. */
+  async #forExisting(topic: string, signal: AbortSignal, use: (name: string) => Promise<unknown>): Promise<void> {
+    const tryUse = async (name: string): Promise<boolean> => {
+      try {
+        if (!this.#consumers.has(name)) await use(name);
+        return true;
+      } catch (error) {
+        if (hasCode(error, "TOPIC_NOT_FOUND")) return false;
+        throw error;
+      }
+    };
+    const isPartlyRead = [...this.#consumers.keys()].some((name) => parentTopicOf(name) === topic);
+    if ((!isPartlyRead && (await tryUse(topic))) || isScalable(topic)) return;
+    const found = await findPartitions(parseTopic(topic), this.#parts.context, { signal, autoCreate: false });
+    if (found.count > 0) for (const partition of found.partitions) await tryUse(partition.topic);
   }
 
   async #consume(topic: string, origin: string, signal: AbortSignal): Promise<void> {
@@ -116,7 +141,7 @@ export class LeftoverRetries<T> {
       keepsOrder: taker.keepsOrder,
       mayUseTransactions: taker.mayUseTransactions,
       growsQueue: taker.growsQueue,
-      start: (incoming, consumer) => leftovers.add(incoming, consumer),
+      start: (incoming, consumer) => leftovers.add(incoming, consumer, this.#isOwn, () => this.#leave(topic, consumer)),
       // The handler's consumer waits for the running calls before it closes this one.
       stop: () => Promise.resolve(),
       onRevoked: (source, cause) => taker.onRevoked(source, cause),
@@ -135,8 +160,25 @@ export class LeftoverRetries<T> {
     void consumer.ended.then(() => this.#consumers.delete(topic));
   }
 
+  /** A list's retry topic holds copies from all its topics, and an application may publish there for another handler. */
+  readonly #isOwn = (copy: Message<unknown>): boolean => {
+    const origin = publicationOf(copy)?.topic;
+    if (origin === undefined) return DEAD_LETTER_PROPERTIES.realTopic in copy.properties;
+    const { topics } = this.#parts.consumer;
+    const whole = wholeTopicOf(origin);
+    return topics.has(whole) || [...topics.keys()].some((topic) => wholeTopicOf(topic) === whole);
+  };
+
+  #leave(name: string, consumer: Consumer<unknown>): void {
+    const topic = parentTopicOf(name);
+    this.#refusedUntilMs.set(topic, this.#parts.context.clock.monotonicNow() + REFUSED_INTERVAL_MS);
+    void consumer.close();
+    const problem = `leaves the retry topic ${topic}, which holds a message that is not from the handler's topics`;
+    this.#warn(topic, `${problem}. Unless another consumer reads it, ${this.#remedy}`);
+  }
+
   /** Only a consumer can ask for the backlog without an admin role. */
-  async #count(topic: string, signal: AbortSignal): Promise<void> {
+  async #count(topic: string, signal: AbortSignal): Promise<number> {
     const options: ResolvedConsumerOptions<T> = {
       ...this.#optionsFor(topic),
       subscriptionType: "Shared",
@@ -152,10 +194,21 @@ export class LeftoverRetries<T> {
     } finally {
       await consumer.close();
     }
+    return count;
+  }
+
+  async #reportBacklog(topic: string, signal: AbortSignal): Promise<void> {
+    let count = 0;
+    await this.#forExisting(topic, signal, async (name) => {
+      count += await this.#count(name, signal);
+    });
     if (count === 0) return void this.#warned.delete(topic);
     const problem = `leaves a backlog of ${count} on the retry topic ${topic}, because handling it would break the order`;
-    const remedy = `run a worker on that topic with the subscription "${options.subscription}" and retry.mode "inline", or clear the backlog`;
-    this.#warn(topic, `${problem}: ${remedy}`);
+    this.#warn(topic, `${problem}: ${this.#remedy}`);
+  }
+
+  get #remedy(): string {
+    return `run a worker on that topic with the subscription "${this.#parts.options.subscription}" and retry.mode "inline", or clear the backlog`;
   }
 
   #optionsFor(topic: string): ResolvedConsumerOptions<T> {

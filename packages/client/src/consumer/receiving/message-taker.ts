@@ -1,3 +1,4 @@
+import type { Message } from "../../message.ts";
 import type { Consumer } from "../consumer.ts";
 import type { Incoming } from "./incoming.ts";
 import type { MessageListener } from "./message-listener.ts";
@@ -30,8 +31,17 @@ export interface MessageTaker {
 
 /** Takes the messages that a subscription has on retry topics from other options. */
 export interface LeftoverTaker {
-  /** Takes this consumer's messages too, until it ends. */
-  add(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void;
+  /**
+   * Takes this consumer's messages too, until it ends.
+   *
+   * @param leave called after `isOwn` has refused a message, once the taken ones are finished
+   */
+  add(
+    incoming: Incoming<unknown>,
+    consumer: Consumer<unknown>,
+    isOwn: (next: Message<unknown>) => boolean,
+    leave: () => void,
+  ): void;
   /** Reports messages that stay on such a topic. */
   onStranded(text: string): void;
 }
