@@ -24,6 +24,20 @@ await scenario("finishes the retries of an instance that started later and was r
   service.expectSaved(range(20));
 });
 
+await scenario("dead-letters the bad messages that a standby gets from a leftover retry topic", async (service) => {
+  const bad = range(20).map((index) => `bad${index}`);
+  const work = async (value: string): Promise<void> => ok(!bad.includes(value));
+  service.broker.createPartitionedTopic("jobs-service-RETRY", 2);
+  const old = await service.start({ retry: { mode: "retryTopic", minDelayMs: 20_000 }, work });
+  await service.send(bad);
+  await sleep(3000);
+  await old.close();
+  const options = { subscriptionType: "Failover", concurrency: 8, circuitBreaker: true } as const;
+  for (const _ of range(2)) await service.start({ ...options, work });
+  for (const value of range(200)) await Promise.all([service.send([value]), sleep(20_000)]);
+  service.expectSaved(range(200), { deadLetters: bad });
+});
+
 /** One instance's queues grow on quick jobs. The jobs then become slow, and three more instances start. */
 async function scaleUp(partitions: number): Promise<void> {
   const broker = await EmbeddedBroker.start({ clock: remoteClock });

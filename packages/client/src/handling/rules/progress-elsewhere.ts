@@ -55,10 +55,11 @@ export async function isStalledElsewhere(context: RuleContext, confirmation: Pro
 /** Returns the cursors of the consumed topics, if this instance holds only retries and the broker answers. */
 async function cursorsElsewhere({
   plan: { options },
-  workload: { held, source },
+  workload: { held, source, leftovers },
 }: RuleContext): Promise<PartitionCursor[]> {
   const isRetry = ({ topic }: { readonly topic: string }): boolean => isRetryTopic(topic, options.subscription);
-  if (options.retry.mode !== "retryTopic" || !held.entries.every(({ partition }) => isRetry(partition))) return [];
+  const readsRetries = options.retry.mode === "retryTopic" || leftovers.length > 0;
+  if (!readsRetries || !held.entries.every(({ partition }) => isRetry(partition))) return [];
   const consumer = source?.consumer as Partial<Pick<CursorReader<unknown>, "getCursors">> | undefined;
   const cursors = await consumer?.getCursors?.().catch(() => undefined);
   return cursors?.filter((cursor) => !isRetry(cursor)) ?? [];
