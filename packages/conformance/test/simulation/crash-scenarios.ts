@@ -142,6 +142,18 @@ await scenario("finds a message that crashes only in its second attempt", async 
   service.expectSaved([], { deadLetters: ["bad"] });
 });
 
+await scenario("handles other messages while a suspect keeps timing out behind an open breaker", async (service) => {
+  let calls = 0;
+  const work: Handler["work"] = async (value, crash) => (calls++ === 0 ? crash() : sleep(value === "hangs" ? 1e7 : 1));
+  const circuitBreaker = { failureThreshold: 1 };
+  await service.send(["hangs"]);
+  await service.superviseFleet(1, { maxCrashes: 2, ordering: "key", handlerTimeoutMs: 2000, circuitBreaker, work });
+  await sleep(15_000);
+  await service.send(["good"]);
+  await sleep(30_000);
+  deepEqual(service.saved, ["good"]);
+});
+
 await scenario("counts a close that follows an uncaught exception", async (service) => {
   await service.send(["bad"]);
   for (let count = 0; count < 4; count++) {

@@ -36,6 +36,8 @@ export class CrashGuard implements Rule, CrashLogMember {
   readonly #deadLetters: Map<Mark, HeldEntry> = new Map();
   /** The jobs that must run alone, each with the end of that run. */
   readonly #soloRunEnds: Map<Job, Deferred<void>> = new Map();
+  /** The highest attempt that each job has made alone. */
+  readonly #survivedAttempts: WeakMap<Job, number> = new WeakMap();
   /** Jobs whose dead letter is being stored. */
   readonly #exhausted: Set<Job> = new Set();
   #writes = 0;
@@ -125,6 +127,8 @@ export class CrashGuard implements Rule, CrashLogMember {
   keeps(job: Job): boolean {
     const suspect = this.#suspectOf(job);
     if (suspect === undefined || this.#pastOf(job, suspect).crashes < Math.min(2, this.#maxCrashes - 1)) return false;
+    // A circuit breaker repeats an attempt without limit, which would hold up the messages that can close it.
+    if (job.attempt <= (this.#survivedAttempts.get(job) ?? 0)) return false;
     const ended = this.#soloRunEnds.get(job) ?? new Deferred<void>();
     this.#soloRunEnds.set(job, ended);
     job.skipsBatching = true;
@@ -154,6 +158,7 @@ export class CrashGuard implements Rule, CrashLogMember {
     for (const job of jobs) {
       const recorded = this.#entries.of(job);
       if (recorded === undefined) continue;
+      if (this.#soloRunEnds.has(job)) this.#survivedAttempts.set(job, job.attempt);
       const mark = this.#marked.get(job) ?? `${recorded.key}|held`;
       const cleared = [`running ${indexOf(job)}`, `alone ${indexOf(job)}`] as const;
       if (isHarmless) for (const process of recorded.crashed) this.#log.forget(process, recorded.key, cleared);
