@@ -12,6 +12,8 @@ interface Progress {
   dueAtMs?: number | undefined;
   /** Whether `attempt` replaces the broker's count, which includes failures in an outage. */
   readonly isRefunded?: boolean;
+  /** Without this, a handler's batch that fails its last attempt and is redelivered would never be split. */
+  readonly skipsBatching?: boolean;
   /** The epoch in which a redelivery needs no call. In a later epoch, an administrator may have asked for the repeat. */
   readonly finishedIn?: object;
 }
@@ -32,6 +34,7 @@ export class AttemptHistory {
     const known = this.#recordOf(job);
     job.attempt = known?.isRefunded ? known.attempt : Math.max(this.storedAttemptOf(job), known?.attempt ?? 1);
     job.retry = known?.dueAtMs === undefined ? undefined : { dueAtMs: known.dueAtMs, via: "process" };
+    job.skipsBatching ||= known?.skipsBatching === true;
     return known?.finishedIn !== job.entry.partition.epoch;
   }
 
@@ -61,9 +64,9 @@ export class AttemptHistory {
 
   /** Keeps the attempt number and delay of a message that the broker will redeliver. */
   remember(job: Job, attempt: number = job.attempt): void {
-    if (attempt <= 1 && job.retries === 0) return;
+    if (attempt <= 1 && job.retries === 0 && !job.skipsBatching) return;
     const isRefunded = this.#recordOf(job)?.isRefunded === true;
-    this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs, isRefunded });
+    this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs, isRefunded, skipsBatching: job.skipsBatching });
   }
 
   /** Records that a message needs no more attempts, if it may be redelivered. Otherwise forgets it. */

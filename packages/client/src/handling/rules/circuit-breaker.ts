@@ -14,6 +14,9 @@ import { UnconfirmedFailures } from "./unconfirmed-failures.ts";
 /** The probes of a round double up to this number, to get past a run of bad messages. */
 const MAX_PROBES = 32;
 
+/** A refund is left behind whenever its retry goes to another instance. */
+const MAX_EARLIER_REFUNDS = 1000;
+
 /** After this time, a probe that hangs no longer holds up the next one. */
 const HUNG_PROBE_MS = 60_000;
 
@@ -135,9 +138,9 @@ export class CircuitBreaker implements Rule {
 
   /** Gives back the attempts that an outage used before the breaker opened, here or in another instance. */
   #refund(job: Job): void {
-    if (job.attempt <= 1 || (this.#outage === undefined && this.#refunds.size === 0)) return;
+    if (job.attempt === 0 || (this.#outage === undefined && this.#refunds.size === 0)) return;
     const id = identityOf(job.received);
-    const startsOver = this.#excusesFailures && !this.#isOldCopy(job) && this.#failed.startOver(id);
+    const startsOver = job.attempt > 1 && this.#excusesFailures && !this.#isOldCopy(job) && this.#failed.startOver(id);
     const attempt = startsOver ? 1 : (this.#refunds.get(id) ?? job.attempt);
     this.#refunds.delete(id);
     if (attempt < job.attempt) this.#context.workload.history.refund(job, attempt);
@@ -265,7 +268,8 @@ export class CircuitBreaker implements Rule {
     const elsewhere = new ProgressElsewhere(this.#context, this.#options.failureThreshold);
     this.#outage = { sinceMs: clock.monotonicNow(), elsewhere, kept: [], rounds: 0, probesLeft: 0 };
     this.#context.workload.outageSinceMs = this.#outage.sinceMs;
-    this.#refunds = this.#unconfirmed.takeAll();
+    // A retry from an earlier outage may still be on its way.
+    this.#refunds = new Map([...[...this.#refunds].slice(-MAX_EARLIER_REFUNDS), ...this.#unconfirmed.takeAll()]);
     this.#counted.clear();
     for (const job of this.#context.workload.held.jobs)
       if (job.state === "waiting" || job.state === "delayed") this.#refund(job);

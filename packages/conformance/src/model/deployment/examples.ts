@@ -96,6 +96,12 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ]),
     reaches: /closed its circuit breaker.*dead letter #1/s,
   },
+  "a handler's batch that outlasts its ack timeout and fails its last attempt is split": {
+    program: deployment({ type: "Failover", retryMode: "inline", batchSize: 6, maxAttempts: 1, hasAckTimeout: true }, [
+      publish(2, (n) => (n === 0 ? { failures: "all" } : { workMs: 7000 })),
+    ]),
+    reaches: /failed #1.*dead letter #0/s,
+  },
   "two crashes make a dead letter": {
     program: deployment({ maxCrashes: 2 }, [
       publish(1, () => ({ workMs: 40_000 })),

@@ -272,7 +272,8 @@ class Runner implements Shared {
     this.onActivity();
     for (let round = 1; ; round++) {
       await sleep(Math.min(50 * round ** 2, environment.simulation ? 20_000 : 300));
-      if (store.unfinished.length === 0 && (await this.#isBacklogEmpty())) return await store.settled();
+      if (store.unfinished.length === 0 && (await this.#isBacklogEmpty()))
+        return await store.settled(this.#instances.some(({ holdsMessages }) => holdsMessages));
       // Only a success can tell a breaker that the failing updates are bad ones.
       const needsSuccess =
         this.#instances.some(({ breaker }) => breaker.isOpen) && performance.now() > store.downUntilMs;

@@ -186,6 +186,7 @@ export class Store {
     };
     const isRepeat = update.calls.some((other) => isFinal(other) || isRunning(other));
     if (isRepeat) this.#needsLoss(update, "restart", `#${update.n} runs again without a reason`);
+    this.#allowLateRefund(call);
     this.#checkAttempt(call);
     const timeoutMs = this.#program.worker.hasTimeout ? HANDLER_TIMEOUT_MS : Infinity;
     for (const other of this.#laneOf(update)) {
@@ -290,6 +291,14 @@ export class Store {
     });
   }
 
+  /** With a breaker, a close leaves a failed last attempt to the next instance, unless a later success has confirmed it. */
+  hasUnconfirmedLastAttempt(instance: Call["instance"]): boolean {
+    return this.updates.some(({ calls }) => {
+      const last = calls.at(-1);
+      return last?.instance === instance && last.isLast === true && last.result === "failed";
+    });
+  }
+
   /** Call when every instance has had a free slot for {@link QUIET_MS}. Only a failure's own lane may still wait. */
   checkQuiet(): void {
     const isWaiting = (call: Call): boolean =>
@@ -314,11 +323,11 @@ export class Store {
   }
 
   /** Call when everything is finished and the backlog is zero. */
-  async settled(): Promise<void> {
+  async settled(holdsRepeats: boolean): Promise<void> {
     await Promise.all(this.#pendingChecks);
     for (const update of this.updates) {
-      // An instance that is retrying a repeat cannot know that the first instance has since acknowledged it.
-      update.mayRepeat &&= update.calls.at(-1)?.result === "failed";
+      // An instance that holds or retries a repeat cannot know that the first instance has since acknowledged it.
+      update.mayRepeat &&= holdsRepeats || update.calls.at(-1)?.result === "failed";
       const write = lastWriteOf(update);
       for (const newer of write === undefined ? [] : this.#laneOf(update)) {
         // A dead letter has left the order.
@@ -330,6 +339,13 @@ export class Store {
         this.check("order", isRace, `the store ends with #${update.n} in place of the newer #${newer.n}`);
       }
     }
+  }
+
+  /** A refund that an instance still owes also covers the failures that other instances have had in between. */
+  #allowLateRefund({ update: { calls }, instance }: Call): void {
+    const own = calls.findLastIndex((call) => call.instance === instance);
+    if (calls[own]?.excuse !== "possible") return;
+    for (const call of calls.slice(own + 1).filter(isFailure)) call.excuse ??= "possible";
   }
 
   #checkAttempt({ update, attempt, instance, entry, storedAttempts }: Call): void {

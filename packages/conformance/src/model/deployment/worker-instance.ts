@@ -11,6 +11,7 @@ import {
   type WorkerSettings,
 } from "@pulsewire/client";
 import { encodeCommand, ServerError } from "@pulsewire/protocol";
+import { localWorkers } from "@pulsewire/protocol/internal";
 import { type FaultProxy, startFaultProxy } from "../../fault-proxy/fault-proxy.ts";
 import { type FrameAction, type ProxiedFrame, pass } from "../../fault-proxy/frame-hook.ts";
 import { ACK_TIMEOUT_MS, circuitBreakerOf, SUBSCRIPTION } from "../client-options.ts";
@@ -116,6 +117,10 @@ export class WorkerInstance {
     return new WorkerInstance(shared, spec, name, await startFaultProxy({ target: shared.environment.serviceUrl }));
   }
 
+  get holdsMessages(): boolean {
+    return [...localWorkers()].some((each) => each.consumerName === this.name && each.pendingMessages() > 0);
+  }
+
   get isCallingHandler(): boolean {
     return this.#running.size > 0;
   }
@@ -201,7 +206,8 @@ export class WorkerInstance {
       if (direction === "toClient" && entries !== undefined) store.lost(entries, program.worker.retryMode === "nack");
       closed.set(consumer, this.#delivered.get(consumer));
       const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
-      const cannotFinish = this.worker?.isPaused === true || this.breaker.isOpen || store.hasRetryBeyondClose(this);
+      const mayBeOutage = this.breaker.isOpen || store.hasUnconfirmedLastAttempt(this);
+      const cannotFinish = this.worker?.isPaused === true || mayBeOutage || store.hasRetryBeyondClose(this);
       const isLate = performance.now() - startMs > CLOSE_TIMEOUT_MS / 2;
       if (isLate || (cannotFinish && needsWholeEntries && program.producer.batching !== "off")) this.#lose(consumer);
       this.#delivered.delete(consumer);
