@@ -7,7 +7,8 @@ import { monotonicNow } from "@pulsewire/protocol/internal";
 
 const CHECK_MS = 10;
 
-const byApplication: WeakMap<ModulesContainer, HttpRequests> = new WeakMap();
+/** Global, because only the first copy of this package in a process watches the applications. */
+const REQUESTS: unique symbol = Symbol.for("pulsewire.nestjs.httpRequests");
 
 /** The running HTTP requests of a hybrid application. Nest destroys their providers before it waits for them. */
 export class HttpRequests {
@@ -15,10 +16,9 @@ export class HttpRequests {
   readonly #pipelining: WeakSet<Socket> = new WeakSet();
   #isLeaving = false;
 
-  static of(modules: ModulesContainer): HttpRequests {
-    const requests = byApplication.get(modules) ?? new HttpRequests();
-    byApplication.set(modules, requests);
-    return requests;
+  static of(modules: ModulesContainer & { [REQUESTS]?: HttpRequests }): HttpRequests {
+    modules[REQUESTS] ??= new HttpRequests();
+    return modules[REQUESTS];
   }
 
   watch(server: Partial<EventEmitter> | undefined): void {
