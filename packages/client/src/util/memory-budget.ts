@@ -83,11 +83,6 @@ function maxFixedBytes(): number {
   return Math.max(maxDecodedBytes(), heapBytes - YOUNG_HEAP_BYTES - maxDecodedBytes());
 }
 
-function markOpen(holder: Holder): void {
-  if (holder.isOpening) HeapGuard.shared.addOpening(-holder.fixedBytes);
-  holder.isOpening = false;
-}
-
 /** Takes a delay that the server caused off the holder's time without progress. */
 function discountDelay(holder: Holder, delayMs: number, nowMs: number): void {
   holder.progressAtMs = Math.min(nowMs, holder.progressAtMs + delayMs);
@@ -102,6 +97,57 @@ async function waitFor(holder: Holder, work: Promise<unknown>): Promise<void> {
   discountDelay(holder, nowMs - startMs, nowMs);
 }
 
+/** What a budget does for its accounts. */
+interface Ledger {
+  readonly shareOf: (holder: Holder) => number;
+  readonly add: (holder: Holder, bytes: number, isProgress: boolean) => void;
+  readonly reserve: (holder: Holder, bytes: number, isOneOfMany: boolean) => Promise<void> | undefined;
+  readonly addFixed: (holder: Holder, bytes: number) => void;
+  readonly close: (holder: Holder) => void;
+}
+
+/** A class, because an object of closures would add a kilobyte to each session. */
+class Account implements MemoryAccount {
+  readonly #ledger: Ledger;
+  readonly #holder: Holder;
+  readonly #maxShareBytes: number;
+
+  constructor(ledger: Ledger, holder: Holder, maxShareBytes: number) {
+    this.#ledger = ledger;
+    this.#holder = holder;
+    this.#maxShareBytes = maxShareBytes;
+  }
+
+  get shareBytes(): number {
+    return Math.min(this.#maxShareBytes, this.#ledger.shareOf(this.#holder));
+  }
+
+  add(bytes: number, isProgress: boolean = bytes <= 0): void {
+    if (bytes !== 0 || isProgress) this.#ledger.add(this.#holder, bytes, isProgress);
+  }
+
+  reserve(bytes: number, isOneOfMany = false): Promise<void> | undefined {
+    return this.#ledger.reserve(this.#holder, bytes, isOneOfMany);
+  }
+
+  addFixed(bytes: number): void {
+    this.#ledger.addFixed(this.#holder, bytes);
+  }
+
+  markOpen(): void {
+    if (this.#holder.isOpening) HeapGuard.shared.addOpening(-this.#holder.fixedBytes);
+    this.#holder.isOpening = false;
+  }
+
+  waitsFor(work: Promise<unknown>): void {
+    void waitFor(this.#holder, work);
+  }
+
+  close(): void {
+    this.#ledger.close(this.#holder);
+  }
+}
+
 /**
  * Bounds the memory that a server holds for all its callers. Backpressure alone cannot, because permits cannot be taken
  * back and a caller may never read. So at the limit it evicts, of the accounts above their share, the one that has made
@@ -112,6 +158,13 @@ export class MemoryBudget {
   readonly #holders: Set<Holder> = new Set();
   readonly #waiting: Set<Reservation> = new Set();
   readonly #busy: Set<Holder> = new Set();
+  readonly #ledger: Ledger = {
+    shareOf: (holder) => this.#shareOf(holder),
+    add: (holder, bytes, isProgress) => this.#add(holder, bytes, isProgress),
+    reserve: (holder, bytes, isOneOfMany) => this.#reserve(holder, bytes, isOneOfMany),
+    addFixed: (holder, bytes) => this.#addFixed(holder, bytes),
+    close: (holder) => this.#close(holder),
+  };
   #periodEndMs = 0;
   #usedBytes = 0;
   #admission: NodeJS.Immediate | undefined;
@@ -133,19 +186,8 @@ export class MemoryBudget {
    */
   open(onEvicted: () => void, maxShareBytes: number = Number.POSITIVE_INFINITY): MemoryAccount {
     const holder = { bytes: 0, fixedBytes: 0, isOpening: true, recentBytes: 0, progressAtMs: 0, jobs: 0, onEvicted };
-    const share = (): number => Math.min(maxShareBytes, this.#shareOf(holder));
     this.#holders.add(holder);
-    return {
-      get shareBytes() {
-        return share();
-      },
-      add: (bytes, isProgress = bytes <= 0) => this.#add(holder, bytes, isProgress),
-      reserve: (bytes, isOneOfMany = false) => this.#reserve(holder, bytes, isOneOfMany),
-      addFixed: (bytes) => this.#addFixed(holder, bytes),
-      markOpen: () => markOpen(holder),
-      waitsFor: (work) => void waitFor(holder, work),
-      close: () => this.#close(holder),
-    };
+    return new Account(this.#ledger, holder, maxShareBytes);
   }
 
   get #shareBytes(): number {

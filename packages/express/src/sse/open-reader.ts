@@ -77,14 +77,17 @@ export async function openReader(start: StreamStart, options: OpenReaderOptions)
   const limits = {
     maxDecompressedSizeBytes: Math.min(MAX_EVENT_BYTES, 256 * 1024 * 1024),
     [MEMORY_ACCOUNT]: {
-      ...account,
+      add: (bytes, isProgress) => account.add(bytes, isProgress),
+      reserve: (bytes, isOneOfMany) => account.reserve(bytes, isOneOfMany),
+      waitsFor: (work) => account.waitsFor?.(work),
+      close: () => account.close(),
       // One client's share would slow down all the clients of a shared reader.
       get shareBytes() {
         return isShared ? options.receiverQueueSizeBytes : account.shareBytes;
       },
       // The partitions are counted in advance.
       addFixed() {},
-    },
+    } satisfies MemoryAccount,
   };
   try {
     holdPartitions(account, partitionsByTopic.flat().length, logger);

@@ -3,18 +3,27 @@ import { constants, createInflateRaw, type InflateRaw } from "node:zlib";
 /** RFC 7692 has the sender remove this from each message. */
 const TRAILER = Buffer.from([0, 0, 0xff, 0xff]);
 const EMPTY = Buffer.alloc(0);
+/** All sessions inflate into this buffer, and copy the result. */
+const output = Buffer.allocUnsafeSlow(32 * 1024);
 
-/** The private members with which `inflateRawSync` runs a stream. */
+/**
+ * The private members with which `inflateRawSync` runs a stream. Node has no public call that keeps the stream open.
+ * `inflateRawSync` with a dictionary would leave 32 KiB per message to the garbage collector.
+ */
 interface SyncStream extends InflateRaw {
-  _handle: { close: () => void };
-  _processChunk(input: Buffer, flush: number): Buffer;
+  readonly _handle: {
+    writeSync(flush: number, input: Buffer, start: number, length: number, out: Buffer, at: number, room: number): void;
+  };
+  /** The unused bytes of the output and of the input after a write. */
+  readonly _writeState: { readonly 0: number; readonly 1: number };
 }
 
 /** Decompresses a client's permessage-deflate messages synchronously, so that the work counts in the session's turn. */
 export class Inflater {
   readonly #maxBytes: number;
   readonly #fragments: Uint8Array[] = [];
-  #stream: SyncStream | undefined;
+  /** An error is read from `errored`. */
+  readonly #stream = createInflateRaw({ chunkSize: constants.Z_MIN_CHUNK }).on("error", () => {}) as SyncStream;
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
@@ -32,31 +41,28 @@ export class Inflater {
       return EMPTY;
     }
     const input = Buffer.concat([...this.#fragments.splice(0), frame, TRAILER]);
-    this.#stream ??= createInflateRaw({ maxOutputLength: this.#maxBytes, chunkSize: 4096 }) as SyncStream;
-    const message = inflateAndKeepOpen(this.#stream, input);
+    const stream = this.#stream;
+    const { _handle: handle, _writeState: unused } = stream;
+    const chunks: Buffer[] = [];
+    let start = 0;
+    let bytes = 0;
+    do {
+      handle.writeSync(constants.Z_SYNC_FLUSH, input, start, input.length - start, output, 0, output.length);
+      if (stream.errored) throw stream.errored;
+      start = input.length - unused[1];
+      const length = output.length - unused[0];
+      bytes += length;
+      if (bytes > this.#maxBytes) throw new RangeError(`the message exceeds ${this.#maxBytes} bytes`);
+      const chunk = Buffer.allocUnsafe(length);
+      output.copy(chunk, 0, 0, length);
+      chunks.push(chunk);
+    } while (unused[0] === 0);
     // A message with a final block ends the stream before the trailer.
-    if (this.#stream.bytesWritten < input.length) this.#stream.reset();
-    return message;
+    if (start < input.length) stream.reset();
+    return chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks);
   }
 
   close(): void {
-    this.#stream?.close();
-  }
-}
-
-/**
- * Node has no public call for this. `inflateRawSync` with a dictionary would leave 32 KiB per message to the garbage
- * collector, which adds up to hundreds of megabytes.
- */
-function inflateAndKeepOpen(stream: SyncStream, input: Buffer): Buffer {
-  const { _handle: handle } = stream;
-  const { close } = handle;
-  handle.close = () => {};
-  try {
-    // Each call adds an error listener, and reuses the output buffer.
-    return Buffer.from(stream.removeAllListeners("error")._processChunk(input, constants.Z_SYNC_FLUSH));
-  } finally {
-    handle.close = close;
-    stream._handle = handle;
+    this.#stream.close();
   }
 }

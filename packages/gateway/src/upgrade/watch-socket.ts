@@ -1,6 +1,14 @@
 import type { Duplex } from "node:stream";
 import { type Logger, onAbort, warnOnce } from "@pulsewire/protocol/internal";
 
+/** Shared and never deleted. Otherwise V8 turns each socket into a dictionary, which is larger and slower. */
+const NEVER_ZERO: PropertyDescriptor = {
+  configurable: true,
+  get(this: Duplex): unknown {
+    return Reflect.get(Object.getPrototypeOf(this), "bytesWritten", this) || 1;
+  },
+};
+
 /** Holds a socket during the upgrade, and detects a client that disconnects. */
 export interface SocketWatch {
   /** Aborted when the socket ends. */
@@ -25,12 +33,7 @@ export function watchSocket(socket: Duplex, ending: AbortSignal, logger: Logger)
   };
   // socket.io ends an upgrade for another path if this is still 0 after a second. No byte can be sent before the status
   // is known, and hiding the request from other listeners would bypass those that guard the server.
-  const isMarked =
-    !Object.hasOwn(socket, "bytesWritten") &&
-    Reflect.defineProperty(socket, "bytesWritten", {
-      configurable: true,
-      get: () => Reflect.get(Object.getPrototypeOf(socket), "bytesWritten", socket) || 1,
-    });
+  if (!Object.hasOwn(socket, "bytesWritten")) Reflect.defineProperty(socket, "bytesWritten", NEVER_ZERO);
   socket.on("finish", onFinish);
   socket.on("end", onEnd);
   socket.on("close", onEnd);
@@ -40,7 +43,6 @@ export function watchSocket(socket: Duplex, ending: AbortSignal, logger: Logger)
   return {
     signal: controller.signal,
     stop: () => {
-      if (isMarked) Reflect.deleteProperty(socket, "bytesWritten");
       socket.off("finish", onFinish);
       socket.off("end", onEnd);
       socket.off("close", onEnd);
