@@ -1,19 +1,13 @@
 // @module-tag each-node
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import type { Socket } from "node:net";
 import { constants, deflateRawSync } from "node:zlib";
 import { MessageId } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
-import type { WebSocket } from "ws";
-import { allClosed, ended, PATHS, serveGateway, WAIT_OPTIONS } from "./served-gateway.ts";
+import { allClosed, ended, PATHS, serveGateway, socketOf, WAIT_OPTIONS } from "./served-gateway.ts";
 
 const PUBLISH = '{"payload":"eA=="}';
-
-function socketOf(webSocket: WebSocket): Socket {
-  return (webSocket as unknown as { _socket: Socket })._socket;
-}
 
 /** Returns compressed frames of a publish of 50 kB, for one write. */
 function publishes(count: number): Buffer {

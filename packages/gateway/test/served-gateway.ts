@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, Socket } from "node:net";
 import { onTestFinished, vi } from "vitest";
 import { type ClientOptions, WebSocket } from "ws";
 import { WebSocketGateway } from "../src/gateway.ts";
@@ -51,6 +51,10 @@ export async function serveGateway(options: Partial<GatewayOptions> = {}): Promi
     return webSocket;
   };
   return { gateway, fake, port, connect };
+}
+
+export function socketOf(webSocket: WebSocket): Socket {
+  return (webSocket as unknown as { _socket: Socket })._socket;
 }
 
 export async function nextJson(webSocket: WebSocket): Promise<unknown> {

@@ -2,8 +2,9 @@ import type { Logger } from "@pulsewire/client";
 import { warnOnce } from "@pulsewire/protocol/internal";
 import type { WebSocket } from "ws";
 
-/** `ws` parses nothing more until the callback is called, which must not be synchronous. */
-type Decompress = (data: Buffer, isLast: boolean, callback: (error: null, data: Buffer) => void) => void;
+/** `ws` parses nothing more until this is called, which must not be synchronous. */
+export type OnInflated = (error: null, data: Buffer) => void;
+type Decompress = (data: Buffer, isLast: boolean, onInflated: OnInflated) => void;
 
 /** The private fields that the gateway uses. A session works without them, but its memory is less tightly bounded. */
 interface Internals {
