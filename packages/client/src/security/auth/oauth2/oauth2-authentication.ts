@@ -48,7 +48,7 @@ export interface OAuth2AuthenticationOptions {
   readonly trustClientCa?: boolean | undefined;
   /**
    * Timeout for connecting to the issuer. Default 10,000, minimum 1. The client's `connectionTimeoutMs` limits how
-   * long a connection waits for a token.
+   * long a connection waits for a token. A token that arrives later is kept for the next attempt.
    */
   readonly connectTimeoutMs?: number | undefined;
   /** Timeout for the issuer's response. Default 30,000, minimum 1. */

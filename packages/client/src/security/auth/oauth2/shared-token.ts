@@ -1,4 +1,4 @@
-import { Backoff, type Clock, DEFAULT_BACKOFF, untilAborted } from "@pulsewire/protocol/internal";
+import { Backoff, type Clock, DEFAULT_BACKOFF, onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import { sleep } from "../../../util/sleep.ts";
 import type { AuthenticationRequest } from "../authentication.ts";
 import type { AccessToken } from "./access-token.ts";
@@ -117,9 +117,14 @@ export class SharedToken {
     const delayMs = this.#msUntil(this.#failure?.retryAtMs);
     if (delayMs > 0) await sleep(delayMs, this.#clock, signal);
     const startedAtMs = this.#clock.monotonicNow();
+    const replaced = this.#newest;
     try {
-      this.#store(await untilAborted(signal, () => this.#fetch(request)));
+      // An issuer that is slower than the callers' timeout would otherwise never deliver, so a late token is stored too.
+      await untilAborted(signal, async () =>
+        this.#store(await this.#fetch({ ...request, signal: exceptTimeout(signal) })),
+      );
     } catch (error) {
+      if (this.#newest !== replaced) return;
       const askedMs = error instanceof IssuerError ? Math.min(error.retryAfterMs, MAX_RETRY_AFTER_MS) : 0;
       const retryAtMs = Math.max(startedAtMs + this.#failures.next(), this.#clock.monotonicNow() + askedMs);
       this.#failure = signal.aborted ? { retryAtMs } : { retryAtMs, error };
@@ -136,11 +141,22 @@ export class SharedToken {
     this.#newest = { text, issuedAtMs, renewAtMs, expiresAtMs: issuedAtMs + lifetimeMs, wasRefused: false };
     this.#failure = undefined;
     this.#failures.reset();
+    // After a late token, a newer request may be running.
+    this.#request?.end();
   }
 
   #msUntil(timeMs: number | undefined): number {
     return timeMs === undefined ? 0 : timeMs - this.#clock.monotonicNow();
   }
+}
+
+/** Returns a signal that follows the given one, unless its reason is the client's or `AbortSignal.timeout()`'s timeout. */
+function exceptTimeout(signal: AbortSignal): AbortSignal {
+  const abort = new AbortController();
+  onAbort(signal, () => {
+    if (Reflect.get(Object(signal.reason), "name") !== "TimeoutError") abort.abort(signal.reason);
+  });
+  return abort.signal;
 }
 
 /** The first retry is immediate, so that a single fault costs no time. Then the delay doubles from one second. */

@@ -14,10 +14,7 @@ export class TokenRequest {
   constructor(run: (signal: AbortSignal) => Promise<void>, clock: Clock) {
     this.#clock = clock;
     this.#startedAtMs = clock.monotonicNow();
-    const end = (): void => {
-      this.#isRunning = false;
-      for (const waiter of this.#waiters) waiter.resolve();
-    };
+    const end = (): void => this.end();
     run(this.#abort.signal).then(end, end);
   }
 
@@ -25,9 +22,16 @@ export class TokenRequest {
     return this.#isRunning;
   }
 
+  /** Releases the callers, and aborts the request's signal. */
+  end(reason?: unknown): void {
+    this.#isRunning = false;
+    for (const waiter of this.#waiters) waiter.resolve();
+    this.#abort.abort(reason);
+  }
+
   /**
-   * Resolves when the request ends or has run for `maxAgeMs`. Rejects with the signal's reason, and cancels the request if
-   * all its callers have aborted.
+   * Resolves when the request ends or has run for `maxAgeMs`. Rejects with the signal's reason, and ends the request with
+   * that reason if all its callers have aborted.
    */
   async wait(signal: AbortSignal, maxAgeMs: number = MAX_TIMER_MS): Promise<void> {
     if (!this.#isRunning) return;
@@ -41,10 +45,7 @@ export class TokenRequest {
     } finally {
       this.#clock.clearTimeout(timer);
       this.#waiters.delete(waiter);
-      if (this.#waiters.size === 0 && !this.#isInBackground) {
-        this.#isRunning = false;
-        this.#abort.abort();
-      }
+      if (this.#waiters.size === 0 && !this.#isInBackground) this.end(signal.reason);
     }
   }
 }

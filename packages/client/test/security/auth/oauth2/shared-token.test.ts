@@ -1,5 +1,6 @@
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import { beforeEach, describe, expect, it } from "vitest";
+import { TimeoutError } from "../../../../src/errors.ts";
 import type { AuthenticationRequest } from "../../../../src/security/auth/authentication.ts";
 import { SharedToken } from "../../../../src/security/auth/oauth2/shared-token.ts";
 import { ManualClock, reactions } from "../../../util/manual-clock.ts";
@@ -15,9 +16,9 @@ beforeEach(() => {
   requests = [];
   respond = succeed;
   const startMs = clock.monotonicNow();
-  tokens = new SharedToken(async () => {
+  tokens = new SharedToken(async ({ signal }) => {
     const text = String(requests.push((clock.monotonicNow() - startMs) / 1000));
-    await respond();
+    await untilAborted(signal, respond);
     return { text, lifetimeMs: 3_600_000 };
   }, clock);
 });
@@ -133,6 +134,32 @@ describe("while the issuer hangs", () => {
     await clock.advance(5000);
     response.resolve();
     expect(await token).toBe("2");
+  });
+
+  async function timeOut(): Promise<void> {
+    const abort = new AbortController();
+    const token = tokens.get(caller(abort.signal));
+    await clock.advance(10_000);
+    abort.abort(new TimeoutError("no time"));
+    await expect(token).rejects.toThrow("no time");
+  }
+
+  it("gives a token that arrives after its caller timed out to the next caller", async () => {
+    const late = hang();
+    await timeOut();
+    hang();
+    const token = get();
+    await clock.advance(2000);
+    late.resolve();
+    await reactions();
+    expect([await Promise.race([token, Promise.resolve("waiting")]), clock.pendingTimers]).toEqual(["1", 0]);
+  });
+
+  it("does not make the next caller wait for a request that timed out", async () => {
+    hang();
+    await timeOut();
+    respond = succeed;
+    expect(await get()).toBe("2");
   });
 
   it("backs off even if every caller gives up first", async () => {
