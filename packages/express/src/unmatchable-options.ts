@@ -7,11 +7,14 @@ import type { RouteTopic } from "./broker/route-topic.ts";
 /** A token of RFC 9110 without `*`, or an HTTP/2 pseudo-header. */
 const HEADER_NAME = /^:?[\w!#$%&'+.^`|~-]+$/;
 
+/** A glob, a regular expression, or a prefix such as `ce-`. */
+const HEADER_PATTERN = /[*^|]|[-+$]$/;
+
 /** These senders also sign a timestamp or the URL. */
-const SIGNS_MORE_THAN_BODY = /^(stripe|svix|paddle|x-slack|x-twilio)-signature$/i;
+const SIGNS_MORE_THAN_BODY = /^(stripe|svix|paddle|x-slack|x-twilio|x-zm)-signature$/i;
 
 export function checkHeaderName(option: string, name: string, logger: Logger): void {
-  if (name.includes("*")) {
+  if (HEADER_PATTERN.test(name)) {
     const remedy =
       option === "propagate" ? 'list each header, or copy them in a "properties" function' : "use the full name";
     warn(logger, option, name, `is not a pattern: ${remedy}`);

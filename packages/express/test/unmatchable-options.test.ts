@@ -17,6 +17,8 @@ const topic = "orders";
 
 it.each<[string, Setup]>([
   ["list each header", (pulsar) => pulsar.publish({ topic, propagate: ["ce-*"] })],
+  ['"ce-" is not a pattern', (pulsar) => pulsar.publish({ topic, propagate: ["ce-"] })],
+  ['"^ce-.+" is not a pattern', (pulsar) => pulsar.publish({ topic, propagate: ["^ce-.+"] })],
   ["write one name", (pulsar) => pulsar.publish({ topic, propagate: ["traceparent, tracestate"] })],
   ['idempotency.header "Key:"', (pulsar) => pulsar.publish({ topic, idempotency: { header: "Key:" } })],
   ['write "x-signature"', () => hmac({ header: "HTTP_X_SIGNATURE", secret: "s" })],

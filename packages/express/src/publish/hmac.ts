@@ -9,7 +9,7 @@ import { signatureReader } from "./signature-header.ts";
 export interface HmacOptions {
   /** Signature header, e.g. `X-Hub-Signature-256`. */
   readonly header: string;
-  /** The shared secret. Pass an array during rotation, unless the sender signs each request with both secrets. */
+  /** The shared secret. Pass an array during rotation. */
   readonly secret: string | Uint8Array | readonly (string | Uint8Array)[];
   /** A hash algorithm supported by Node. Default `sha256`. */
   readonly algorithm?: string | undefined;
@@ -20,8 +20,8 @@ export interface HmacOptions {
 }
 
 const SIGNED_TWICE =
-  "hmac() rejected a request that is signed with several of its secrets, because each signature could be replayed " +
-  'separately: set "secret" to the newest one only';
+  "hmac() accepted a request that is signed with several of its secrets, so it can be replayed once with each " +
+  'signature: if you detect replays by their signature, set "secret" to the newest one only';
 
 const headers = new WeakMap<object, string>();
 
@@ -58,7 +58,6 @@ export function hmac(options: HmacOptions): (request: Request, rawBody: Buffer) 
     if (valid === undefined) return false;
     if (others.some((other) => !timingSafeEqual(other, valid))) {
       warnOnce(silentLogger, "PULSEWIRE_SEVERAL_SIGNATURES", SIGNED_TWICE);
-      return false;
     }
     // A mock of a request may have nothing but `get`.
     Reflect.set(Object(request.headers), header.toLowerCase(), `${prefix}${valid.toString(encoding)}`);

@@ -56,12 +56,13 @@ it.each(["HMAC ", "v1,", "0x", "$(v1)[", "id=1; mac="])("accepts the prefix %j",
   expect(accepts(prefix + hex, { prefix })).toBe(true);
 });
 
-it("rejects a list with two valid signatures, and names the remedy", () => {
+it("accepts a list with two valid signatures, and warns of replays", () => {
   const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   addCleanup(() => warning.mockRestore());
   const both = `v1=${hex},v1=${sign("old").toString("hex")}`;
   expect(accepts(both, { secret: ["new", "new"] })).toBe(true);
-  expect(accepts(both, { secret: ["new", "old"] })).toBe(false);
+  expect(warning).not.toHaveBeenCalled();
+  expect(accepts(both, { secret: ["new", "old"] })).toBe(true);
   expect(warning.mock.lastCall?.[0]).toContain("the newest one only");
 });
 
