@@ -40,6 +40,7 @@ export function rawBody(request: Request, isSigned?: (request: Request, bytes: B
   if (known !== undefined) return known;
   const text = typeof kept === "string" ? kept : (texts.get(request) ?? body);
   if (typeof text !== "string") throw new Error(`the raw body is required, but the parser did not keep it. ${REMEDY}`);
+  // Only UTF-8 is tried. With another encoding, the signed bytes could say something other than the parsed body.
   const bytes =
     bytesOf(text, request, isKept) ??
     (isSigned && [Buffer.from(text), Buffer.from(`\uFEFF${text}`)].find((each) => isSigned(request, each) === true));
@@ -57,7 +58,9 @@ function bytesOf(text: string, request: Request, isKept: boolean): Buffer | unde
   const charset = otherCharset(request.headers["content-type"]);
   const length = declaredLength(request);
   const utf8 = Buffer.from(text);
-  if (utf8.length === length && (isKept || charset === undefined || isAscii(utf8))) return utf8;
+  // `buffer.toString(charset)` also decodes UTF-16, which can have the same length as UTF-8 by chance.
+  const isReadAsUtf8 = charset === undefined || (isKept && !/^(utf-?16|ucs-?2)/.test(charset));
+  if (utf8.length === length && (isReadAsUtf8 || isAscii(utf8))) return utf8;
   const latin1 = /[\u0100-\uFFFF]/.test(text) ? undefined : Buffer.from(text, "latin1");
   if (length !== undefined) {
     const mayBeLatin1 = charset === undefined || ["iso-8859-1", "latin1", "windows-1252"].includes(charset);

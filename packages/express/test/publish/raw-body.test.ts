@@ -12,6 +12,8 @@ const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const JSON_TEXT = '{ "name": "Zoë" }\r\n';
 const WITH_MARK = Buffer.from(`\uFEFF${JSON_TEXT}`);
 const LATIN1 = Buffer.from(JSON_TEXT, "latin1");
+/** Has the same length in UTF-8. */
+const UTF16 = Buffer.from('["中中中中"]', "utf16le");
 
 interface Sent {
   readonly bytes?: Buffer;
@@ -27,6 +29,7 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
     framework.json({ verify: (request, _response, bytes) => Object.assign(request, { rawBody: convert(bytes) }) });
   const asString = keeping(String);
   const asLatin1 = keeping((bytes) => bytes.toString("latin1"));
+  const asUtf16 = keeping((bytes) => bytes.toString("utf16le"));
   const asText = framework.text({ type: "*/*" });
   const withoutParser: RequestHandler = async (request, _response, next) => {
     Object.assign(request, { rawBody: await text(request) });
@@ -69,6 +72,7 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
     ["invalid UTF-8 of the same length", asString, { bytes: Buffer.from('["\xf0\x9f\x98"]', "latin1") }],
     ["JSON that was written again", keeping((bytes) => JSON.stringify(JSON.parse(String(bytes)))), {}],
     ["a chunked Latin-1 string", asLatin1, { transfer: "chunked" }],
+    ["a UTF-16 string", asUtf16, { bytes: UTF16, charset: "utf-16le" }],
     ["a dropped byte order mark", asText, { bytes: WITH_MARK, transfer: "chunked" }],
     ["another charset", asText, { bytes: Buffer.of(0x82), charset: "cp437" }],
   ])("asks for a Buffer after %s", async (_, parser, sent) => {
