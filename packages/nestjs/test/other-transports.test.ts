@@ -241,6 +241,20 @@ describe("options", () => {
     expectWarnings("client.serviceUrl", "deduplication", '"queue": set "subscription"');
   });
 
+  it("warns about options beside the strategy, unless they belong to another transport", async () => {
+    @Controller()
+    class Orders {}
+    const options = { queue: "q", prefetchCount: 1 };
+    const useFactory = () => ({ strategy: newServer(), options });
+    toClose.push(await NestFactory.createMicroservice(moduleOf(Orders), { inject: [], useFactory, logger }));
+    const app = await NestFactory.create(moduleOf(Orders), { logger });
+    toClose.push(app);
+    app.connectMicroservice(useFactory());
+    app.connectMicroservice({ strategy: newServer(), options: {} });
+    app.connectMicroservice({ transport: Transport.TCP, options: { port: 0 } });
+    expectWarnings("beside a strategy (queue, prefetchCount)", "beside a strategy (queue, prefetchCount)");
+  });
+
   it("warns about a listener that would never be called", async (test) => {
     const server = await serve(["event", "a", () => {}]);
     for (const event of ["failed", "disconnect"]) server.on(event, () => {});

@@ -65,6 +65,13 @@ export function nestedOptionProblems(options: Partial<Record<"client" | "produce
   );
 }
 
+/** @param options the object beside a microservice's `strategy` */
+export function ignoredOptionsAdvice(options: object | undefined): string | undefined {
+  const names = Object.keys(options ?? {});
+  if (names.length === 0) return undefined;
+  return `Nest ignores the options beside a strategy (${names.join(", ")}); pass them to PulsarServer, which names their replacements`;
+}
+
 function remedyOf(remedies: Remedies, name: string): string | undefined {
   return remedies.find(([names]) => names.split(" ").includes(name))?.[1];
 }

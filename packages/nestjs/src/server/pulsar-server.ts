@@ -16,6 +16,7 @@ import { unknownTransportOption } from "../migration/options.ts";
 import { wrapExceptionFilters } from "../nest-patches/exception-filters.ts";
 import { watchApplications } from "../nest-patches/watch-applications.ts";
 import { watchControllers } from "../nest-patches/watch-controllers.ts";
+import { watchMicroservices } from "../nest-patches/watch-microservices.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
@@ -60,6 +61,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     // A constructor is too late: `app.connectMicroservice` is looked up before its argument is created.
     watchApplications();
     watchControllers();
+    watchMicroservices();
   }
 
   /** Pauses, resumes and starts this server's handlers. */
