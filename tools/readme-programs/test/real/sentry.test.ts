@@ -22,7 +22,7 @@ Sentry.init({ dsn: "https://key@sentry.invalid/1", spotlight: false, transport: 
 
 /** A failing service around the recipe. It is plain JavaScript, so decorators are called as functions. */
 const serviceWith = (recipe: string): string => `
-import { Controller, Module } from "@nestjs/common";
+import { Controller, Module, UseFilters } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { PulsarContext, PulsarEvent, PulsarServer } from "@pulsewire/nestjs";
 class Billing {
@@ -38,6 +38,7 @@ Module({ controllers: [Billing] })(AppModule);
 const strategy = new PulsarServer({ client: { serviceUrl: process.env.PULSAR_SERVICE_URL }, subscription: "billing" });
 const app = await NestFactory.createMicroservice(AppModule, { strategy });
 ${recipe}
+UseFilters(sentryFilter)(Billing);
 await app.listen();
 `;
 
@@ -54,7 +55,7 @@ it("gives each message its own Sentry scope with the recipe of the NestJS guide"
     { kind: "prints", text: "attempt 2 of 5 failed" },
     { kind: "stop" },
   ];
-  const source = `${init}${serviceWith(recipe)}`;
+  const source = `${init}${serviceWith(recipe.replace(": unknown", ""))}`;
   const program = {
     document,
     title: "Sentry",
