@@ -40,6 +40,8 @@ export function parseJson(text: string, bigints: JsonBigints = "lossy"): unknown
 function mayHaveLong(text: string): boolean {
   for (let at = MIN_UNSAFE_DIGITS - 1; at < text.length; at += MIN_UNSAFE_DIGITS) {
     if (!isDigit(text.charCodeAt(at))) continue;
+    // Such a run reaches half its length to one side. Most numbers are shorter.
+    if (!isDigit(text.charCodeAt(at - 8)) && !(at + 8 < text.length && isDigit(text.charCodeAt(at + 8)))) continue;
     let start = at;
     while (start > 0 && isDigit(text.charCodeAt(start - 1))) start--;
     while (at < text.length && isDigit(text.charCodeAt(at))) at++;
