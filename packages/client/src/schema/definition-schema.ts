@@ -3,6 +3,8 @@ import {
   type DefinitionParts,
   isDefinition,
   partsOf,
+  planOf,
+  unregisteredSchema,
   withoutDefinitions,
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
@@ -26,7 +28,7 @@ export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
     const definition = avroDefinition ?? (describerOf(validator) === undefined ? false : undefined);
     schema =
       definition === false
-        ? parts.schema
+        ? unregisteredSchema(validator, planOf)
         : jsonSchema({ validator, definition: definition as JsonSchemaOptions["definition"] });
     schemas.set(parts, schema);
   }

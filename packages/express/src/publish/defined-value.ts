@@ -1,6 +1,13 @@
 import { isDate } from "node:util/types";
 import type { Schema } from "@pulsewire/client";
-import { type DefinitionParts, parseJson, partsOf, validatingParser } from "@pulsewire/protocol/internal";
+import {
+  type DefinitionParts,
+  parseJson,
+  partsOf,
+  planOf,
+  unregisteredSchema,
+  validatingParser,
+} from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { isJsonSchema } from "../broker/route-topic.ts";
 import { toJsonText } from "../http/json-text.ts";
@@ -26,15 +33,19 @@ export interface DefinedValue {
  * @throws HttpProblem 422 for an invalid value, or 400 for bytes that should be JSON.
  */
 export function definedValue(topic: TopicDefinition, given: unknown): DefinedValue {
-  const parts = partsOf(topic);
-  const { schema, encodeWithKey } = parts;
+  const { validator, encodeWithKey, schema: ownSchema } = partsOf(topic);
+  const schema = validator === undefined ? ownSchema : unregisteredSchema(validator, planOf);
   if (!isJsonSchema(schema)) {
     const payload = encodeValue(given, schema);
     return { value: given, payload, source: payload };
   }
   try {
     const source = given instanceof Uint8Array ? given : Buffer.from(toJsonText(given) ?? "");
-    const value = decodeBody(given === source ? source : (encodeUnlessJson(given, schema) ?? source), parts);
+    const value = decodeBody(
+      given === source ? source : (encodeUnlessJson(given, schema) ?? source),
+      schema,
+      validator,
+    );
     return { value, source, payload: encodeWithKey?.(schema, value).payload ?? schema.encode(value) };
   } catch (cause) {
     throw cause instanceof SyntaxError && given instanceof Uint8Array ? invalidJson(cause) : schemaMismatch(cause);
@@ -42,10 +53,11 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
 }
 
 /** Unlike a consumer, this does not take null for a missing field. In a body, it may have been NaN. */
-function decodeBody(body: Uint8Array, { schema, validator }: DefinitionParts): unknown {
+function decodeBody(body: Uint8Array, schema: Schema<unknown>, validator: DefinitionParts["validator"]): unknown {
   if (validator === undefined) return schema.decode(body);
   const json = decoder.decode(body);
-  const value = validatingParser(validator, "unsafe")(json);
+  const value = validatingParser(validator, "unsafe", undefined, planOf)(json);
+  if (planOf(validator).isPure) return value;
   // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
   const dated = withDroppedDates(parseJson(json, "unsafe"), value);
   if (dated !== value) encodeIfValid(dated, schema);

@@ -1,8 +1,7 @@
 import { formatProblem, invalidOption, unknownOption } from "../internal/option-problems.ts";
 import { isText } from "../internal/option-reader.ts";
 import type { Schema } from "../schema-info/schema.ts";
-import { type ValidatingEncode, validatingEncode } from "../validation/json-codec.ts";
-import { parseWithOptionalNulls } from "../validation/optional-nulls.ts";
+import type { ValidatingEncode } from "../validation/json-codec.ts";
 import { type InputOf, isValidator, type OutputOf, type StandardValidator } from "../validation/standard-schema.ts";
 import type {
   DefinitionOptions,
@@ -13,6 +12,7 @@ import type {
   TopicDefinition,
 } from "./definition.ts";
 import { type AnyDefinition, DEFINITION_PARTS, type DefinitionParts, type KeyedEncode } from "./definition-parts.ts";
+import { unregisteredSchema } from "./unregistered-schema.ts";
 
 type KeyOf = NonNullable<DefinitionOptions<unknown>["key"]>;
 
@@ -88,12 +88,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
 
 function jsonSchema(option: string, validator: StandardValidator | undefined): Schema<unknown> {
   check(option, validator, validator !== undefined && isValidator(validator), "a Standard Schema validator");
-  const parse = (json: string): unknown => parseWithOptionalNulls(validator, json);
-  return {
-    info: undefined,
-    encode: validatingEncode(validator, parse, (json) => encoder.encode(json)),
-    decode: (data) => parse(decoder.decode(data)),
-  };
+  return unregisteredSchema(validator);
 }
 
 function keyedEncode(keyOf: KeyOf): KeyedEncode {

@@ -3,6 +3,7 @@
 export * from "../avro/index.ts";
 export * from "../definitions/definition-options.ts";
 export * from "../definitions/definition-parts.ts";
+export { unregisteredSchema } from "../definitions/unregistered-schema.ts";
 export * from "../topic/naming.ts";
 export * from "../topic/scalable-names.ts";
 export { isContainer } from "../validation/fields.ts";
@@ -10,6 +11,7 @@ export * from "../validation/invalid-value.ts";
 export * from "../validation/json-codec.ts";
 export { toDate } from "../validation/revive-values.ts";
 export * from "../validation/standard-schema.ts";
+export { planOf } from "../validation/zod-plan.ts";
 export * from "./any-signal.ts";
 export * from "./backoff.ts";
 export * from "./call-options.ts";

@@ -1,6 +1,7 @@
 // The JSON form of validated values, for every client.
 import { type JsonBigints, parseJson } from "../internal/json.ts";
 import type { ValueIssue } from "./invalid-value.ts";
+import { OPAQUE, type Planner } from "./json-plan.ts";
 import { reviveValues } from "./revive-values.ts";
 import { type StandardValidator, toIssue, type ValidationIssue, validate } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
@@ -23,10 +24,13 @@ export function validatingParser(
   validator: StandardValidator,
   integers: JsonBigints,
   repairFields?: FieldRepair,
+  planOf?: Planner,
 ): (json: string) => unknown {
   return (json) => {
     const repairs: (readonly ValidationIssue[])[] = [];
-    return validate(validator, parseJson(json, integers), (issues) => {
+    // The issues reveal the dates and bigints that the plan does not know.
+    const { restore = (value: unknown) => value } = planOf?.(validator) ?? OPAQUE;
+    return validate(validator, restore(parseJson(json, integers)), (issues) => {
       if (repairs.push(issues) > MAX_REPAIRS) return undefined;
       // Starts again, because each run may have transformed the value in place.
       const root = { value: parseJson(json, integers) };
@@ -35,19 +39,23 @@ export function validatingParser(
         const isRepaired = repairFields?.(root.value, Array.from(found, toIssue)) === true;
         hasChanged = reviveValues(root, found) || isRepaired;
       }
-      return hasChanged ? root.value : undefined;
+      return hasChanged ? restore(root.value) : undefined;
     });
   };
 }
 
-/** @param parse reads JSON as a consumer does */
+/**
+ * @param parse reads JSON as a consumer does
+ * @param planOf requires that `parse` keeps the digits of large integers
+ */
 export function validatingEncode(
   validator: StandardValidator,
   parse: (json: string) => unknown,
   toBytes: (json: string) => Uint8Array,
+  planOf?: Planner,
 ): ValidatingEncode {
   const withOutput: ValidatingEncode["withOutput"] = (value) => {
-    const { json, output } = validatedJson(validator, value, parse);
+    const { json, output } = validatedJson(validator, value, parse, planOf?.(validator) ?? OPAQUE);
     return { payload: toBytes(json), output };
   };
   return Object.assign((value: unknown) => withOutput(value).payload, { withOutput });

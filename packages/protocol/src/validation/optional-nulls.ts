@@ -1,13 +1,14 @@
 import { type Fields, valueAt } from "./fields.ts";
 import type { ValueIssue } from "./invalid-value.ts";
 import { type FieldRepair, validatingParser } from "./json-codec.ts";
+import type { Planner } from "./json-plan.ts";
 import type { StandardValidator } from "./standard-schema.ts";
 
 /**
  * Parses and validates a message without an Avro definition. As with one, null in an optional field counts as missing,
  * because other clients write it that way.
  */
-export function parseWithOptionalNulls(validator: StandardValidator, json: string): unknown {
+export function parseWithOptionalNulls(validator: StandardValidator, json: string, planOf?: Planner): unknown {
   const removed: ValueIssue["path"][] = [];
   const removeNulls: FieldRepair = (root, issues) => {
     const count = removed.length;
@@ -20,7 +21,7 @@ export function parseWithOptionalNulls(validator: StandardValidator, json: strin
     return removed.length > count;
   };
   try {
-    const value = validatingParser(validator, "unsafe", removeNulls)(json);
+    const value = validatingParser(validator, "unsafe", removeNulls, planOf)(json);
     // A default must not replace a null.
     if (removed.every((path) => valueAt(value, path) === undefined)) return value;
   } catch (error) {

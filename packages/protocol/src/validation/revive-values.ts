@@ -72,7 +72,9 @@ function revive(value: unknown, expected: string): unknown {
 /** Returns undefined unless the text is an ISO 8601 time with seconds and a zone. */
 export function toDate(text: string): Date | undefined {
   if (!DATE_TIME.test(text)) return undefined;
-  // Date would turn February 30 into March 2.
+  const date = new Date(text);
+  // Date would turn February 30 into March 2. In UTC, the day of the month shows that without a second parse.
+  if (text.endsWith("Z") && date.getUTCDate() === Number(text.slice(8, 10)) && text[10] === "T") return date;
   const day = text.slice(0, text.indexOf("T"));
-  return new Date(`${day}T00:00:00Z`).toJSON()?.startsWith(day) ? new Date(text) : undefined;
+  return new Date(`${day}T00:00:00Z`).toJSON()?.startsWith(day) ? date : undefined;
 }

@@ -1,7 +1,16 @@
 import { formatJson } from "../internal/json.ts";
 import { isContainer } from "./fields.ts";
 import { InvalidValueError } from "./invalid-value.ts";
+import { type JsonPlan, survives } from "./json-plan.ts";
 import { type StandardValidator, validate } from "./standard-schema.ts";
+
+/** A consumer may refuse longer JSON for its size, which only reading it back shows. */
+const MAX_UNPROVEN_LENGTH = 1_000_000;
+
+interface ValidatedJson {
+  readonly json: string;
+  readonly output: unknown;
+}
 
 /**
  * Validates a value and returns the JSON of the validator's output. The input is never sent instead: consumers without
@@ -14,12 +23,30 @@ export function validatedJson(
   validator: StandardValidator,
   value: unknown,
   read: (json: string) => unknown,
-): { readonly json: string; readonly output: unknown } {
+  plan: JsonPlan,
+): ValidatedJson {
+  if (!plan.isPure) return provenJson(validator, value, read);
+  const result = toJson(validator, value);
+  const isCertain = result.json.length <= MAX_UNPROVEN_LENGTH && survives(plan, result.output, value);
+  return isCertain ? result : provenJson(validator, value, read, result);
+}
+
+function toJson(validator: StandardValidator, value: unknown): ValidatedJson {
+  const output = validate(validator, value);
+  return { json: formatJson(output), output };
+}
+
+/** Proves that a consumer reads the same value. @param known the result, if the value is already validated */
+function provenJson(
+  validator: StandardValidator,
+  value: unknown,
+  read: (json: string) => unknown,
+  known?: ValidatedJson,
+): ValidatedJson {
   // Taken first, because a transform may change its argument.
   const input = tryJson(() => value);
   const isPlain = input !== undefined && isPlainJson(value);
-  const output = validate(validator, value);
-  const json = formatJson(output);
+  const { json, output } = known ?? toJson(validator, value);
   // A consumer parses what was just validated.
   if (isPlain && json === input) return { json, output };
   const received = formatJson(readBack(json, read));

@@ -4,6 +4,7 @@ import {
   isValidator,
   parseJson,
   parseLenientJson,
+  planOf,
   type StandardValidator,
   showValue,
   silentLogger,
@@ -101,7 +102,8 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
     defaults?.fill(value);
     return value;
   };
-  const read = validator === undefined ? fill : validatingParser(validator, integers, defaults?.repair.bind(defaults));
+  const repair = defaults?.repair.bind(defaults);
+  const read = validator === undefined ? fill : validatingParser(validator, integers, repair, planOf);
   const toBytes = (json: string): Uint8Array => {
     // Checks what consumers will see: serialising turns a Date into a string and NaN into null.
     if (isChecked && schema !== undefined) checkValue(schema, parseJson(json, "unsafe"), "json");
@@ -115,7 +117,9 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
     // Apache Pulsar never responds to a producer with such a definition.
     ...(info !== undefined && invalidType === "record" ? { load: async () => parseOwnDefinition(info) } : {}),
     encode:
-      validator === undefined ? (value) => toBytes(formatJson(value)) : validatingEncode(validator, read, toBytes),
+      validator === undefined
+        ? (value) => toBytes(formatJson(value))
+        : validatingEncode(validator, read, toBytes, bigints ? planOf : undefined),
     decode: (data) => {
       try {
         return read(textOf(data)) as T;

@@ -1,0 +1,119 @@
+// Compares Zod validators, whose structure the codec reads, with the same validators when it is hidden.
+import { formatJson, partsOf, planOf, type StandardValidator } from "@pulsewire/protocol/internal";
+import { defineTopic } from "@pulsewire/protocol/topics";
+import fc from "fast-check";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { z } from "zod";
+import { Schema } from "../../src/index.ts";
+import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
+import { type Generated, generatedSchemas, withFaults } from "./generated-zod.ts";
+
+interface Codec {
+  encode(value: unknown): Uint8Array;
+  decode(data: Uint8Array): unknown;
+}
+
+const seed = Number(process.env["PULSEWIRE_FUZZ_SEED"] ?? 1);
+
+/** Each codec repairs a payload in its own way. */
+const CODECS: Readonly<Record<string, (validator: StandardValidator) => Codec>> = {
+  "a derived definition": (validator) => Schema.json({ validator }),
+  "no definition": (validator) => Schema.json({ validator, definition: false }),
+  "rounded integers": (validator) => Schema.json({ validator, definition: false, bigints: false }),
+  "a topic definition": (validator) =>
+    schemaOfDefinition(partsOf(defineTopic({ name: "orders", validator, avroDefinition: false }))),
+};
+
+function hidden(validator: StandardValidator): StandardValidator {
+  return { "~standard": validator["~standard"] };
+}
+
+function outcome<T>(run: () => T): { value?: T; error?: string; issues?: unknown } {
+  try {
+    return { value: run() };
+  } catch (error) {
+    return { error: String(error), issues: Object(error).issues };
+  }
+}
+
+function compare(create: (validator: StandardValidator) => Codec, { schema, values }: Generated, seed: number): void {
+  const planned = outcome(() => create(schema)).value;
+  // Avro cannot describe every validator.
+  if (planned === undefined) return;
+  const proven = create(hidden(schema));
+  for (const value of fc.sample(fc.oneof(values, withFaults(values)), { seed, numRuns: 12 })) {
+    const sent = outcome(() => Buffer.from(proven.encode(value)).toString());
+    expect(outcome(() => Buffer.from(planned.encode(value)).toString())).toStrictEqual(sent);
+    // Another producer may write the value without validating it.
+    for (const json of [sent.value, outcome(() => formatJson(value)).value]) {
+      const data = Buffer.from(json ?? "");
+      expect(outcome(() => planned.decode(data))).toStrictEqual(outcome(() => proven.decode(data)));
+    }
+  }
+}
+
+describe("a validator with a known structure", () => {
+  it.each(Object.entries(CODECS))("gives the results and errors of an opaque one, with %s", (_, create) => {
+    const property = fc.property(generatedSchemas, fc.integer(), (generated, seed) => compare(create, generated, seed));
+    fc.assert(property, { seed, numRuns: 100, endOnFailure: true });
+  });
+
+  it.each(Object.entries(CODECS).filter(([name]) => name !== "rounded integers"))(
+    "runs once for each send and receive, with %s",
+    (_, create) => {
+      const validator = z.object({
+        id: z.uuid().default(() => crypto.randomUUID()),
+        cents: z.int().positive(),
+        events: z.array(z.discriminatedUnion("type", [z.object({ type: z.literal("paid"), at: z.date() })])),
+        totals: z.record(z.string(), z.bigint()).nullish(),
+      });
+      const codec = create(validator);
+      const validate = vi.spyOn(validator["~standard"], "validate");
+      const order = { cents: 1, events: [{ type: "paid", at: new Date() }], totals: { net: 1n } };
+      expect(codec.decode(codec.encode(order))).toEqual({ ...order, id: expect.any(String) });
+      expect(validate).toHaveBeenCalledTimes(2);
+    },
+  );
+
+  it("rejects a default that becomes invalid", () => {
+    const defaults = [1, -1];
+    const validator = z.object({
+      cents: z
+        .int()
+        .positive()
+        .default(() => defaults.shift() ?? 1),
+    });
+    const schema: Codec = Schema.json({ validator, definition: false });
+    schema.encode({});
+    expect(() => schema.encode({})).toThrow("a consumer could not read it from JSON (cents:");
+  });
+
+  it("rejects a bigint once the application writes bigints as strings", () => {
+    const schema = Schema.json({ validator: z.object({ id: z.bigint() }) });
+    schema.encode({ id: 1n });
+    onTestFinished(() => void Reflect.deleteProperty(BigInt.prototype, "toJSON"));
+    Object.assign(BigInt.prototype, { toJSON: () => "1" });
+    expect(() => schema.encode({ id: 1n })).toThrow("a consumer could not read it from JSON (id:");
+  });
+
+  it("rejects a date if the application writes dates as numbers", () => {
+    const toJSON = vi.spyOn(Date.prototype, "toJSON").mockReturnValue("1");
+    onTestFinished(() => toJSON.mockRestore());
+    const schema = Schema.json({ validator: z.object({ at: z.date() }) });
+    expect(() => schema.encode({ at: new Date() })).toThrow("a consumer could not read it from JSON (at:");
+  });
+
+  it("treats a recursive schema as opaque, and reads no getter before the first message", () => {
+    const tree: z.ZodType = z.object({
+      at: z.date(),
+      get children() {
+        return children;
+      },
+    });
+    const schema = Schema.json({ validator: tree, definition: false });
+    const children = z.array(tree);
+    const value = { at: new Date(1), children: [{ at: new Date(2), children: [] }] };
+    expect(schema.decode(schema.encode(value))).toEqual(value);
+    expect(planOf(tree).isPure).toBe(false);
+  });
+});

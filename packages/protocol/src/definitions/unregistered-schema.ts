@@ -1,0 +1,18 @@
+import type { Schema } from "../schema-info/schema.ts";
+import { validatingEncode } from "../validation/json-codec.ts";
+import type { Planner } from "../validation/json-plan.ts";
+import { parseWithOptionalNulls } from "../validation/optional-nulls.ts";
+import type { StandardValidator } from "../validation/standard-schema.ts";
+
+const encoder = new TextEncoder();
+const decoder = new TextDecoder();
+
+/** Returns a JSON schema that validates, but registers nothing with the broker. */
+export function unregisteredSchema(validator: StandardValidator, planOf?: Planner): Schema<unknown> {
+  const parse = (json: string): unknown => parseWithOptionalNulls(validator, json, planOf);
+  return {
+    info: undefined,
+    encode: validatingEncode(validator, parse, (json) => encoder.encode(json), planOf),
+    decode: (data) => parse(decoder.decode(data)),
+  };
+}

@@ -1,0 +1,119 @@
+// What a validator's structure says about its JSON. It is worked out once, so that each message needs one validation.
+import { formatJson } from "../internal/json.ts";
+import { type Fields, isContainer } from "./fields.ts";
+import { toDate } from "./revive-values.ts";
+import { type StandardValidator, validate } from "./standard-schema.ts";
+
+export interface JsonPlan {
+  /** Whether the validator runs no user code but defaults, and accepts its own output unchanged. */
+  readonly isPure: boolean;
+  /** Restores the known dates and bigints in parsed JSON, in place. Undefined if there are none. */
+  readonly restore?: ((value: unknown) => unknown) | undefined;
+  /** Whether one output of a pure validator survives JSON. Undefined if all do. */
+  readonly check?: ((output: unknown, input: unknown) => boolean) | undefined;
+}
+
+/** The codec takes this as an argument, so that pages do not bundle it. It changes only the speed. */
+export type Planner = (validator: StandardValidator) => JsonPlan;
+
+/** A validator whose structure is unknown. */
+export const OPAQUE: JsonPlan = { isPure: false };
+
+/** A string, a finite number, a boolean or null. */
+export const PRIMITIVE: JsonPlan = { isPure: true };
+
+export const BIGINT: JsonPlan = {
+  isPure: true,
+  restore: (value) => (Number.isSafeInteger(value) ? BigInt(value as number) : value),
+  // Applications add this method to get past JSON.stringify.
+  check: () => !("toJSON" in BigInt.prototype),
+};
+
+export function datePlan(): JsonPlan {
+  // An application or a subclass may write dates in another format.
+  const toJSON: unknown = Reflect.get(Date.prototype, "toJSON");
+  return {
+    isPure: new Date(1).toJSON() === "1970-01-01T00:00:00.001Z",
+    restore: (value) => (typeof value === "string" && toDate(value)) || value,
+    check: (date) => !isContainer(date) || (date.constructor === Date && date["toJSON"] === toJSON),
+  };
+}
+
+/** Whether a consumer certainly reads the output of a pure validator back from its JSON. */
+export function survives({ check }: JsonPlan, output: unknown, input: unknown): boolean {
+  return check === undefined || check(output, input);
+}
+
+/** An object with fixed fields. */
+export function fieldsPlan(fields: readonly (readonly [string, JsonPlan])[]): JsonPlan {
+  const restored = fields.filter(([, plan]) => plan.restore);
+  const checked = fields.filter(([, plan]) => plan.check);
+  return containerPlan(
+    fields.map(([, plan]) => plan),
+    (value) => {
+      if (!Array.isArray(value)) for (const [key, plan] of restored) restoreAt(value, key, plan);
+    },
+    (output, input) => checked.every(([key, plan]) => survives(plan, output[key], input[key])),
+  );
+}
+
+/** An array, or a record with any keys. */
+export function itemsPlan(item: JsonPlan, isArray: boolean): JsonPlan {
+  const keysOf = (value: Fields): (string | number)[] =>
+    Array.isArray(value) ? [...value.keys()] : Object.keys(value);
+  return containerPlan(
+    [item],
+    (value) => {
+      if (Array.isArray(value) === isArray) for (const key of keysOf(value)) restoreAt(value, key, item);
+    },
+    (output, input) => keysOf(output).every((key) => survives(item, output[key], input[key])),
+  );
+}
+
+/** A union of objects, in which the value of one field selects the branch. */
+export function branchesPlan(key: string, branches: ReadonlyMap<unknown, JsonPlan>): JsonPlan {
+  return containerPlan(
+    [...branches.values()],
+    (value) => branches.get(value[key])?.restore?.(value),
+    (output, input) => survives(branches.get(output[key]) ?? PRIMITIVE, output, input),
+  );
+}
+
+/** A value with a default. The default is not validated on send, and may differ each time, so each use is checked. */
+export function defaultPlan(plan: JsonPlan, validator: StandardValidator): JsonPlan {
+  const isAccepted = (value: unknown): boolean => {
+    try {
+      const output = validate(validator, value);
+      const isSame = output === value ? value !== undefined : formatJson(output) === formatJson(value);
+      return isSame && survives(plan, output, value);
+    } catch {
+      return false;
+    }
+  };
+  return {
+    ...plan,
+    check: (output, input) => (input === undefined ? isAccepted(output) : survives(plan, output, input)),
+  };
+}
+
+/** Visits a container only if one of its parts needs it. */
+function containerPlan(
+  parts: readonly JsonPlan[],
+  restoreParts: (value: Fields) => void,
+  checkParts: (output: Fields, input: Fields) => boolean,
+): JsonPlan {
+  const restore: JsonPlan["restore"] = (value) => {
+    if (isContainer(value)) restoreParts(value);
+    return value;
+  };
+  const check: JsonPlan["check"] = (output, input) => !isContainer(output) || checkParts(output, Object(input));
+  return {
+    isPure: parts.every((part) => part.isPure),
+    restore: parts.some((part) => part.restore) ? restore : undefined,
+    check: parts.some((part) => part.check) ? check : undefined,
+  };
+}
+
+function restoreAt(parent: Fields, key: string | number, { restore }: JsonPlan): void {
+  if (parent[key] !== undefined) parent[key] = restore?.(parent[key]);
+}

@@ -1,0 +1,166 @@
+// Reads the definitions that Zod 4 exposes to libraries. Its JSON Schema would hide transforms, such as trim().
+import {
+  BIGINT,
+  branchesPlan,
+  datePlan,
+  defaultPlan,
+  fieldsPlan,
+  itemsPlan,
+  type JsonPlan,
+  OPAQUE,
+  PRIMITIVE,
+} from "./json-plan.ts";
+import type { StandardValidator } from "./standard-schema.ts";
+
+interface ZodSchema extends StandardValidator {
+  readonly _zod: {
+    readonly def: Definition;
+    readonly version: { readonly major: number };
+    /** The values of an enum or a literal. */
+    readonly values: ReadonlySet<unknown>;
+  };
+}
+
+interface Check {
+  readonly check?: string;
+  readonly format?: string;
+  readonly fn?: unknown;
+  readonly when?: unknown;
+}
+
+/** A format such as `z.email()` is both a schema and a check. Each type has only some of these fields. */
+interface Definition extends Check {
+  readonly type: string;
+  readonly checks?: readonly { readonly _zod: { readonly def: Check } }[];
+  readonly coerce?: boolean;
+  readonly innerType: ZodSchema;
+  readonly element: ZodSchema;
+  readonly shape: Readonly<Record<string, ZodSchema>>;
+  readonly catchall?: ZodSchema;
+  readonly keyType: ZodSchema;
+  readonly valueType: ZodSchema;
+  readonly mode?: string;
+  readonly options: readonly ZodSchema[];
+  readonly discriminator?: string;
+  readonly unionFallback?: boolean;
+}
+
+/** @param isField whether JSON omits an undefined value here, instead of writing null */
+type Visit = (schema: ZodSchema, isField?: boolean) => JsonPlan;
+
+/** Ends the walk of a recursive schema. */
+const MAX_SCHEMAS = 1000;
+const PURE_CHECK = /^(?:(?:less|greater)_than|multiple_of|(?:min|max)_length|length_equals|\w+_format)$/;
+
+const plans = new WeakMap<StandardValidator, JsonPlan>();
+
+/**
+ * Returns a validator's plan, which is opaque for any library but Zod 4. Call it no earlier than the first message,
+ * because a getter in the schema may refer to a later declaration.
+ */
+export function planOf(validator: StandardValidator): JsonPlan {
+  let plan = plans.get(validator);
+  if (plan === undefined) {
+    plan = readPlan(validator as ZodSchema);
+    plans.set(validator, plan);
+  }
+  return plan;
+}
+
+function readPlan(root: ZodSchema): JsonPlan {
+  let count = 0;
+  const visit: Visit = (schema, isField = false) => {
+    if (++count > MAX_SCHEMAS) throw new RangeError();
+    const { def } = schema._zod;
+    const checks = [def, ...(def.checks ?? []).map((check) => check._zod.def)];
+    // Such a refinement also sees values that are not yet restored.
+    if (checks.some(({ check, when }) => check === "custom" && when)) return OPAQUE;
+    const plan = planOfType(schema, isField, visit);
+    return {
+      ...plan,
+      isPure: plan.isPure && checks.every(isPureCheck),
+      restore: def.coerce ? undefined : plan.restore,
+    };
+  };
+  try {
+    // Prototype.js gives arrays a toJSON method.
+    return root._zod?.version.major === 4 && !("toJSON" in []) ? visit(root) : OPAQUE;
+  } catch {
+    return OPAQUE;
+  }
+}
+
+/** The URL format rewrites its value. */
+function isPureCheck({ check, format, fn }: Check): boolean {
+  return check === undefined || (PURE_CHECK.test(check) && format !== "url" && !fn);
+}
+
+function planOfType({ _zod: { def, values } }: ZodSchema, isField: boolean, visit: Visit): JsonPlan {
+  switch (def.type) {
+    case "string":
+    case "number":
+    case "boolean":
+    case "null":
+      return PRIMITIVE;
+    case "enum":
+    case "literal":
+      return [...values].every(isJsonLiteral) ? PRIMITIVE : OPAQUE;
+    case "date":
+      return datePlan();
+    case "bigint":
+      return BIGINT;
+    case "optional":
+      return pureIf(isField, visit(def.innerType, isField));
+    case "nullable":
+    case "readonly":
+      return visit(def.innerType, isField);
+    case "default":
+      return defaultPlan(visit(def.innerType, isField), def.innerType);
+    case "array":
+      return itemsPlan(visit(def.element), true);
+    case "record":
+      if (def.mode === "loose") return OPAQUE;
+      return pureIf(
+        typeOf(def.keyType) === "string" && visit(def.keyType).isPure,
+        itemsPlan(visit(def.valueType), false),
+      );
+    case "object":
+      return objectPlan(def, visit);
+    case "union":
+      return unionPlan(def, visit);
+    default:
+      return OPAQUE;
+  }
+}
+
+function objectPlan({ shape, catchall }: Definition, visit: Visit): JsonPlan {
+  // JSON drops a symbol, and a missing field such as "constructor" is read from the prototype.
+  if (Reflect.ownKeys(shape).some((key) => typeof key === "symbol" || key in {})) return OPAQUE;
+  const plan = fieldsPlan(Object.entries(shape).map(([key, field]) => [key, visit(field, true)]));
+  return pureIf(catchall === undefined || typeOf(catchall) === "never", plan);
+}
+
+/** Without a discriminator, another branch may accept the JSON form of a value. */
+function unionPlan({ options, discriminator, unionFallback }: Definition, visit: Visit): JsonPlan {
+  if (discriminator === undefined || unionFallback) return OPAQUE;
+  const branches = new Map<unknown, JsonPlan>();
+  for (const option of options) {
+    const tag = option._zod.def.shape?.[discriminator];
+    if (tag === undefined || !["literal", "enum"].includes(typeOf(tag))) return OPAQUE;
+    const plan = visit(option);
+    for (const value of tag._zod.values) branches.set(value, plan);
+  }
+  return branchesPlan(discriminator, branches);
+}
+
+function isJsonLiteral(value: unknown): boolean {
+  return value === null || typeof value === "string" || typeof value === "boolean" || Number.isSafeInteger(value);
+}
+
+function pureIf(condition: boolean, plan: JsonPlan): JsonPlan {
+  return { ...plan, isPure: condition && plan.isPure };
+}
+
+function typeOf(schema: ZodSchema): string {
+  return schema._zod.def.type;
+}
