@@ -1,9 +1,10 @@
 import type { Logger, PulsarClient } from "@pulsewire/client";
+import { SharedFeeds } from "@pulsewire/client/internal";
 import { topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import { knownTopics, topicsChooser } from "../broker/chosen-topic.ts";
-import { type RouteTopic, schemaOf } from "../broker/route-topic.ts";
+import { type RouteTopic, schemaOf, sharingKeyOf } from "../broker/route-topic.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -17,10 +18,13 @@ import { Followers } from "./followers.ts";
 import { openReader, type StreamStart } from "./open-reader.ts";
 import { holdStream } from "./partition-limit.ts";
 import { respondRetryLater, shouldRetryLater } from "./retry-later.ts";
-import { SharedFeeds } from "./shared-feeds.ts";
+import { SharedStream } from "./shared-stream.ts";
 import { isStart, type ResolvedSseOptions } from "./sse-options.ts";
 import { ReaderFeed, type StreamFeed } from "./stream-feed.ts";
 import { SwitchingFeed } from "./switching-feed.ts";
+
+/** How long an unused shared reader stays open for reconnecting clients. */
+const LINGER_MS = 10_000;
 
 export interface SseParts {
   readonly client: PulsarClient;
@@ -53,7 +57,7 @@ class SseRoute {
   readonly #parts: SseParts;
   readonly #chooseTopics: (request: Request) => Promise<readonly RouteTopic[]>;
   readonly #ended: EndedStreams;
-  readonly #shared: SharedFeeds | undefined;
+  readonly #shared: SharedFeeds<SharedStream> | undefined;
   #connections = 0;
 
   constructor(options: ResolvedSseOptions, parts: SseParts) {
@@ -63,12 +67,8 @@ class SseRoute {
     // Refuses a mix of definitions before the first request.
     schemaOf(knownTopics(options));
     this.#ended = new EndedStreams(60_000 + 2 * options.retryMs);
-    const { history } = options;
-    if (history === undefined) return;
-    const forever = new AbortController().signal;
-    const feeds = new SharedFeeds(history, (topics) =>
-      this.#read(topics, { kind: "from", from: "latest" }, forever, true),
-    );
+    if (options.history === undefined) return;
+    const feeds = new SharedFeeds<SharedStream>(LINGER_MS);
     parts.lifecycle.add({ end: () => feeds.close() });
     this.#shared = feeds;
   }
@@ -119,11 +119,23 @@ class SseRoute {
   #open(topics: readonly RouteTopic[], start: StreamStart, signal: AbortSignal): Promise<StreamFeed> {
     const feeds = this.#shared;
     const read = (from: StreamStart): Promise<ReaderFeed> => this.#read(topics, from, signal);
-    if (feeds === undefined) return read(start);
+    const { history } = this.#options;
+    if (feeds === undefined || history === undefined) return read(start);
+    const key = topics.map(sharingKeyOf).join(" ");
+    const open = async (): Promise<SharedStream> =>
+      new SharedStream(
+        await this.#read(topics, { kind: "from", from: "latest" }, new AbortController().signal, true),
+        history,
+      );
     // One deadline covers both the shared reader and the client's own.
     return this.#parts.availability.attach(
       async () =>
-        SwitchingFeed.open(start, { topics: topics.map(topicNameOf), shared: await feeds.lease(topics), read, signal }),
+        SwitchingFeed.open(start, {
+          topics: topics.map(topicNameOf),
+          shared: await feeds.lease(key, open),
+          read,
+          signal,
+        }),
       signal,
     );
   }

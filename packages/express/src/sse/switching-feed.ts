@@ -1,13 +1,13 @@
+import type { SharedLease } from "@pulsewire/client/internal";
 import { isPersistent } from "../broker/topic-name.ts";
 import { Gap } from "./gaps.ts";
 import type { StreamStart } from "./open-reader.ts";
-import { FELL_BEHIND } from "./shared-feed.ts";
-import type { SharedLease } from "./shared-feeds.ts";
+import { FELL_BEHIND, type SharedStream } from "./shared-stream.ts";
 import { type FeedItem, ReaderFeed, type StreamFeed } from "./stream-feed.ts";
 
 export interface SwitchingFeedParts {
   readonly topics: readonly string[];
-  readonly shared: SharedLease;
+  readonly shared: SharedLease<SharedStream>;
   /** Opens a dedicated reader. */
   readonly read: (start: StreamStart) => Promise<ReaderFeed>;
   readonly signal: AbortSignal;
@@ -65,7 +65,7 @@ export class SwitchingFeed implements StreamFeed {
   readonly #tryJoin = async (own: ReaderFeed): Promise<boolean> => {
     const { topics, shared, signal } = this.#parts;
     // Non-persistent messages have no ids by which to match the two readers.
-    if (shared.feed.hasEnded || !topics.every(isPersistent)) return false;
+    if (!shared.feed.acceptsClients || !topics.every(isPersistent)) return false;
     this.#source = (await shared.feed.takeOver(own, signal)) ?? own;
     return this.#source !== own;
   };
@@ -74,7 +74,7 @@ export class SwitchingFeed implements StreamFeed {
 async function openSource(start: StreamStart, parts: SwitchingFeedParts): Promise<StreamFeed> {
   const { topics, shared, read, signal } = parts;
   signal.throwIfAborted();
-  if (shared.feed.hasEnded) return read(start);
+  if (!shared.feed.acceptsClients) return read(start);
   const isLatest = (start.kind === "from" && start.from === "latest") || !topics.some(isPersistent);
   if (isLatest) return shared.feed.joinLatest(signal);
   return (start.kind === "resume" ? shared.feed.joinAfter(start.id, signal) : undefined) ?? read(start);

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { Gap } from "../../src/sse/gaps.ts";
 import { PartitionKeys } from "../../src/sse/partition-keys.ts";
 import { Positions } from "../../src/sse/positions.ts";
-import { SharedFeed } from "../../src/sse/shared-feed.ts";
+import { SharedStream } from "../../src/sse/shared-stream.ts";
 import type { ReaderFeed } from "../../src/sse/stream-feed.ts";
 
 const topic = "persistent://public/default/t";
@@ -29,7 +29,7 @@ it("takes over a reader at any position in the history without gaps or duplicate
     close: () => Promise.resolve(),
   };
   // Evicts the first message of each partition.
-  const shared = new SharedFeed(source, { maxMessages: 4, maxBytes: 1 });
+  const shared = new SharedStream(source, { maxMessages: 4, maxBytes: 1 });
   await setImmediate();
   for (const counts of [0, 1, 2, 3].flatMap((one) => [0, 1, 2, 3].map((other) => [one, other]))) {
     const seen = messages.filter(({ messageId }) => messageId.entryId < (counts[Number(messageId.ledgerId)] ?? 0));
@@ -56,7 +56,7 @@ it.each([
     next: () => Promise.resolve(unread.shift()),
     close: () => Promise.resolve(),
   };
-  const shared = new SharedFeed(source, { maxMessages: 4, maxBytes: 1 });
+  const shared = new SharedStream(source, { maxMessages: 4, maxBytes: 1 });
   await setImmediate();
   const own = { positions: Positions.parse(id, keys), id } as ReaderFeed;
   expect(await (await shared.takeOver(own, new AbortController().signal))?.next()).toEqual(expected);
