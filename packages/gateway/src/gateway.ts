@@ -4,7 +4,7 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Logger } from "@pulsewire/client";
 import { MemoryBudget } from "@pulsewire/client/internal";
-import { anySignal, warnOnce } from "@pulsewire/protocol/internal";
+import { warnOnce } from "@pulsewire/protocol/internal";
 import {
   MISSING_UPGRADE,
   parseEndpointPath,
@@ -19,9 +19,11 @@ import type { SessionHandler } from "./handlers/session-handler.ts";
 import type { GatewayOptions } from "./options/gateway-options.ts";
 import { type ResolvedGatewayOptions, resolveGatewayOptions } from "./options/resolve-gateway-options.ts";
 import { closeWebSocket } from "./peer/close-web-socket.ts";
+import { Interruptions } from "./peer/interruptions.ts";
 import { openSessionMemory, type SessionMemory } from "./peer/session-memory.ts";
 import { WebSocketSession } from "./peer/web-socket-session.ts";
 import { checkInternals } from "./peer/ws-internals.ts";
+import { ReaderFeeds } from "./readers/reader-feeds.ts";
 import { StatisticsRequests } from "./statistics/statistics-requests.ts";
 import { TopicSessions } from "./statistics/topic-sessions.ts";
 import { requireAuthorized, runCallback } from "./upgrade/callbacks.ts";
@@ -52,8 +54,11 @@ export class WebSocketGateway implements AsyncDisposable {
   readonly #logger: Logger;
   readonly #clients: ClientPool;
   readonly #budget: MemoryBudget;
+  readonly #feeds: ReaderFeeds;
   readonly #server: WebSocketServer;
   readonly #sessions: Set<WebSocketSession> = new Set();
+  /** One for each session, from before its handler opens until after that has closed. */
+  readonly #interruptions: Set<Interruptions> = new Set();
   readonly #sessionsById: Map<string, WebSocketSession> = new Map();
   readonly #topics: TopicSessions = new TopicSessions();
   readonly #statistics: StatisticsRequests | undefined;
@@ -73,8 +78,9 @@ export class WebSocketGateway implements AsyncDisposable {
     setMaxListeners(0, this.#ending.signal);
     this.#logger = logger;
     this.#clients = typeof client === "function" ? new PerCredentialClientPool(client) : singleClientPool(client);
-    const { maxTotalBufferedBytes } = this.#options;
+    const { maxTotalBufferedBytes, maxBufferedBytes } = this.#options;
     this.#budget = maxTotalBufferedBytes === undefined ? MemoryBudget.shared : new MemoryBudget(maxTotalBufferedBytes);
+    this.#feeds = new ReaderFeeds({ budget: this.#budget, maxBufferedBytes, forceClose: this.#forceClose.signal });
     this.#server = new WebSocketServer({
       noServer: true,
       clientTracking: false,
@@ -185,25 +191,27 @@ export class WebSocketGateway implements AsyncDisposable {
     const names = given ?? parseSessionNames(endpoint, query);
     await requireAuthorized({ request, credentials, endpoint, names }, this.#options, signal);
     await replaced;
-    const expired = new AbortController();
-    const lease = (until: AbortSignal): Promise<ClientLease> =>
-      this.#clients.lease(credentials, () => expired.abort(), until);
+    const interruptions = new Interruptions();
+    const { onRefused, onEvicted } = callbacksOf(interruptions, this.#logger);
+    const lease = (until: AbortSignal): Promise<ClientLease> => this.#clients.lease(credentials, onRefused, until);
     const { client, release } = await runCallback("the client factory", lease, this.#options, signal);
-    const memory = openSessionMemory(this.#budget, maxBufferedBytes);
+    const memory = openSessionMemory(this.#budget, maxBufferedBytes, onEvicted);
     try {
+      this.#interruptions.add(interruptions);
       memory.account.addFixed(SESSION_BYTES);
-      const forceClose = anySignal(this.#forceClose.signal, expired.signal, memory.evicted);
       const options = {
         client,
         query,
         memory,
+        feeds: this.#feeds,
         cryptoKeyReader,
         signal,
-        forceClose,
+        forceClose: interruptions.forceClose,
         logger: this.#logger,
       };
-      return { handler: await openHandler(endpoint.kind, names, options), memory, release, expired: expired.signal };
+      return { handler: await openHandler(endpoint.kind, names, options), memory, release, interruptions };
     } catch (error) {
+      this.#interruptions.delete(interruptions);
       memory.account.close();
       release({ linger: false });
       throw error;
@@ -211,7 +219,7 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 
   #start(
-    { handler, memory, release, expired }: OpenedHandler,
+    { handler, memory, release, interruptions }: OpenedHandler,
     request: IncomingMessage,
     socket: Duplex,
     head: Buffer,
@@ -231,10 +239,7 @@ export class WebSocketGateway implements AsyncDisposable {
         memory.account.markOpen?.();
         checkInternals(webSocket, this.#logger);
         this.#topics.add(handler, `/${remoteAddress}:${remotePort}`);
-        const onExpired = (): void => session?.end(1008, "the credentials are no longer valid");
-        expired.addEventListener("abort", onExpired);
-        // The credentials may have expired during the upgrade.
-        if (expired.aborted) onExpired();
+        interruptions.onOpened(session);
       });
     } finally {
       // There is no session if the client disconnected just before the handshake, or another server took the socket.
@@ -243,6 +248,7 @@ export class WebSocketGateway implements AsyncDisposable {
         if (session !== undefined) this.#sessions.delete(session);
         if (live !== undefined && this.#sessionsById.get(live.id) === session) this.#sessionsById.delete(live.id);
         this.#topics.delete(handler);
+        this.#interruptions.delete(interruptions);
         memory.account.close();
         release({ linger: true });
       });
@@ -252,11 +258,12 @@ export class WebSocketGateway implements AsyncDisposable {
   async #close(timeoutMs: number): Promise<void> {
     const timer = setTimeout(() => {
       this.#forceClose.abort(new Error("the service is shutting down"));
-      for (const session of this.#sessions) session.terminate();
+      for (const each of this.#interruptions) each.interrupt((session) => session.terminate());
     }, timeoutMs);
     this.#ending.abort(refused(503, "the service is shutting down"));
     await Promise.all(this.#opening);
     await Promise.all([...this.#sessions].map((session) => session.drain("the service is shutting down")));
+    await this.#feeds.close();
     await this.#clients.close(this.#forceClose.signal);
     clearTimeout(timer);
   }
@@ -277,8 +284,15 @@ interface OpenedHandler {
   readonly handler: SessionHandler;
   readonly memory: SessionMemory;
   readonly release: ClientLease["release"];
-  /** Aborted when the broker rejects the session's credentials. */
-  readonly expired: AbortSignal;
+  readonly interruptions: Interruptions;
+}
+
+/** Created here, so that they do not keep the upgrade's other variables alive. */
+function callbacksOf(interruptions: Interruptions, logger: Logger): Record<"onRefused" | "onEvicted", () => void> {
+  return {
+    onRefused: () => interruptions.interrupt((session) => session.end(1008, "the credentials are no longer valid")),
+    onEvicted: () => interruptions.interrupt((session) => session.evict(logger)),
+  };
 }
 
 function refused(status: number, reason: string): RefusedError {

@@ -390,6 +390,11 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   }
 
   /** Not part of the public API. */
+  get hasReadChunks(): boolean {
+    return this.#receiverQueue.hasReadChunks;
+  }
+
+  /** Not part of the public API. */
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
     return publicCall(call?.signal, async () =>
       this.#partition.isPersistent ? [await this.#position.getCursor()] : [],

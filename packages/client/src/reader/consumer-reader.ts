@@ -12,6 +12,7 @@ import type { Reader, ReaderEvents, ReaderState } from "./reader.ts";
 
 export interface ReadingConsumer<T> extends Consumer<T> {
   readonly ended: Promise<void>;
+  readonly hasReadChunks: boolean;
   callOptions<O extends object>(call: `${string}()`, given: O | undefined): Partial<O>;
   hasMessageAvailable(call?: CallOptions): Promise<boolean>;
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]>;
@@ -93,6 +94,11 @@ export class ConsumerReader<T> implements Reader<T> {
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
     return this.#consumer.getLastMessageIds(call);
+  }
+
+  /** Not part of the public API. */
+  get hasReadChunks(): boolean {
+    return this.#consumer.hasReadChunks;
   }
 
   /** Not part of the public API. */

@@ -4,6 +4,8 @@ import type { Reader } from "./reader.ts";
 
 /** A reader that can ask the broker about each of its persistent partitions. Not a public API. */
 export interface CursorReader<T> extends Reader<T> {
+  /** Whether any chunk has arrived. Undefined for a reader from an older copy of the package. */
+  readonly hasReadChunks?: boolean;
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]>;
 }
 

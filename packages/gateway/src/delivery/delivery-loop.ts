@@ -9,19 +9,15 @@ export interface DeliveryLoopOptions {
   readonly window: DeliveryWindow;
   readonly receive: () => Promise<Message<Uint8Array>>;
   readonly hasQueued?: (() => boolean) | undefined;
-  /** Emptied into the next message. */
-  readonly skippedIds?: string[] | undefined;
   /** Whether the client asked for `isNull`. */
   readonly reportsNull: boolean;
-  /** Called when delivery continues after waiting for the window or the socket. */
-  readonly onResumed?: (() => void) | undefined;
   /** Called with each message before it is sent. */
   readonly onMessage?: ((message: Message<Uint8Array>, id: string) => void) | undefined;
   /** Called when receiving fails permanently. */
   readonly onFailed: (error: PulsarError) => void;
 }
 
-/** Sends messages to a client, respecting its delivery window and socket backpressure. */
+/** Sends a consumer's messages to a client, respecting its delivery window and socket backpressure. */
 export class DeliveryLoop {
   readonly #options: DeliveryLoopOptions;
   /** The partitions whose latest delivery was not the last of its batch. */
@@ -48,7 +44,6 @@ export class DeliveryLoop {
   run(): void {
     if (this.#isRunning || !this.#options.window.isOpen) return;
     this.#isRunning = true;
-    this.#options.onResumed?.();
     // `#isRunning` stays true after an error, so a failed loop never restarts.
     this.#deliver().catch((error: unknown) => this.#onError(error));
   }
@@ -69,7 +64,7 @@ export class DeliveryLoop {
   }
 
   readonly #send = (message: Message<Uint8Array>): Promise<void> | undefined => {
-    const { peer, window, onMessage, onResumed, skippedIds, reportsNull } = this.#options;
+    const { peer, window, onMessage, reportsNull } = this.#options;
     const { messageId, topic } = message;
     const id = messageId.toBase64();
     onMessage?.(message, id);
@@ -77,9 +72,8 @@ export class DeliveryLoop {
     if (messageId.batchIndex + 1 < messageId.batchSize) this.#openBatches.add(topic);
     else this.#openBatches.delete(topic);
     this.#delivered += 1;
-    const skipped = skippedIds?.length ? skippedIds.splice(0) : undefined;
     const isNull = (reportsNull && message.isNull) || undefined;
-    return peer.deliver(encodeDelivery(message, id, { skipped, isNull }))?.then(onResumed);
+    return peer.deliver(encodeDelivery(message, id, { isNull }));
   };
 
   #onError(error: unknown): void {

@@ -2,6 +2,7 @@ import type { CryptoKeyReader, Logger } from "@pulsewire/client";
 import type { SessionNames, WebSocketEndpoint } from "@pulsewire/protocol/websocket";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import type { SessionMemory } from "../peer/session-memory.ts";
+import type { ReaderFeeds } from "../readers/reader-feeds.ts";
 import { openConsumer, openMultiTopicConsumer } from "./open-consumer.ts";
 import { openProducer } from "./open-producer.ts";
 import { openReader } from "./open-reader.ts";
@@ -11,6 +12,7 @@ export interface OpenHandlerOptions {
   readonly client: GatewayClient;
   readonly query: URLSearchParams;
   readonly memory: SessionMemory;
+  readonly feeds: ReaderFeeds;
   /** Encrypts and decrypts on behalf of WebSocket clients. */
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
   /** Aborted when the WebSocket client disconnects, to cancel opening. */

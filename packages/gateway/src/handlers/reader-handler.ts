@@ -1,103 +1,79 @@
-import type { Reader } from "@pulsewire/client";
+import { PulsarError } from "@pulsewire/client";
+import type { ReaderReport, ReaderReportJson } from "@pulsewire/protocol/internal";
 import {
   formatEndOfTopic,
   formatReaderStart,
   parseBoundedJson,
   parseReaderCommand,
 } from "@pulsewire/protocol/websocket";
-import { DeliveryLoop } from "../delivery/delivery-loop.ts";
-import type { GapReporter } from "../delivery/gap-reporter.ts";
-import { ReaderWindow } from "../delivery/reader-window.ts";
+import { ReaderDelivery } from "../delivery/reader-delivery.ts";
 import type { Peer } from "../peer/peer.ts";
+import type { OwnReader, ReaderSettings } from "../readers/own-reader.ts";
+import type { ReaderFeeds } from "../readers/reader-feeds.ts";
+import type { RequestedStart } from "../readers/reader-positions.ts";
+import { type SessionListener, SessionReader } from "../readers/session-reader.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 import { closeCodeOf } from "./close-code.ts";
 import { javaExceptionText } from "./java-exception.ts";
 import { parseStartAfter } from "./reader-start.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
-export interface ReaderHandlerOptions {
-  readonly reader: Reader<Uint8Array>;
-  /** Set if the client asked for gaps. */
-  readonly gaps: GapReporter | undefined;
-  /** Whether the client asked for `isNull`. */
-  readonly reportsNull: boolean;
-  /** Collects the ids of unreadable entries until the next message reports them. */
-  readonly skippedIds: string[];
-  readonly subscription: string;
-  /** Maximum number of unconfirmed messages. */
-  readonly receiverQueueSize: number;
-  /** The start position to report to the client, if it asked for one. */
-  readonly startAfter: readonly string[] | undefined;
-  /** Aborted to close without waiting for the broker. */
-  readonly forceClose: AbortSignal;
-}
-
-/** Delivers a reader's messages. Every client command except `isEndOfTopic` confirms one message. */
-export class ReaderHandler implements SessionHandler {
+/** Delivers a reader's messages. Every client command except `isEndOfTopic` confirms messages. */
+export class ReaderHandler implements SessionHandler, SessionListener {
   readonly kind = "reader";
-  readonly #reader: Reader<Uint8Array>;
-  readonly #gaps: GapReporter | undefined;
-  readonly #reportsNull: boolean;
-  readonly #subscription: string;
-  readonly #startAfter: readonly string[] | undefined;
-  readonly #skippedIds: string[];
-  readonly #window: ReaderWindow;
-  readonly #forceClose: AbortSignal;
+  readonly #reader: SessionReader;
+  readonly #windowSize: number;
+  /** Reports from before the upgrade. */
+  readonly #unsent: string[] = [];
+  #topic = "";
   #peer: Peer | undefined;
-  #loop: DeliveryLoop | undefined;
+  #delivery: ReaderDelivery | undefined;
 
-  constructor({
-    reader,
-    gaps,
-    reportsNull,
-    skippedIds,
-    subscription,
-    receiverQueueSize,
-    startAfter,
-    forceClose,
-  }: ReaderHandlerOptions) {
-    this.#startAfter = startAfter;
-    this.#forceClose = forceClose;
-    this.#skippedIds = skippedIds;
-    this.#reader = reader;
-    this.#gaps = gaps;
-    this.#reportsNull = reportsNull;
-    this.#subscription = subscription;
-    this.#window = new ReaderWindow(receiverQueueSize);
+  constructor(settings: ReaderSettings, feeds: ReaderFeeds) {
+    this.#reader = new SessionReader(settings, feeds, this);
+    this.#windowSize = settings.receiverQueueSize;
   }
 
   get topic(): string {
-    return this.#reader.topic;
+    return this.#topic;
+  }
+
+  /** Opens the reader. Call {@link close} if this rejects. @param isComplete false if more positions follow */
+  async start(start: RequestedStart, isComplete: boolean, signal: AbortSignal): Promise<OwnReader> {
+    const own = await this.#reader.open(start, isComplete, signal);
+    this.#topic = own.reader.topic;
+    return own;
+  }
+
+  /** For a client that asked for its start position, but not for gaps. */
+  reportStart(startAfter: readonly string[]): void {
+    this.#send(formatReaderStart(startAfter));
   }
 
   open(peer: Peer): void {
     this.#peer = peer;
-    if (this.#startAfter !== undefined) peer.send(formatReaderStart(this.#startAfter));
-    this.#gaps?.open(peer);
-    if (this.#gaps?.needsPositions !== true) this.#deliverTo(peer);
+    for (const text of this.#unsent.splice(0)) peer.send(text);
+    if (this.#reader.own?.gaps?.needsPositions !== true) this.#deliverTo(peer);
   }
 
-  async #resume(peer: Peer, text: string): Promise<void> {
-    try {
-      const { startAfter } = parseBoundedJson(text) as { readonly startAfter?: unknown };
-      await this.#gaps?.resumeAt(parseStartAfter(String(startAfter)));
-      this.#deliverTo(peer);
-    } catch {
-      peer.end(1011, "failed to resume the reader from startAfter");
-    }
+  onReport(report: ReaderReport): void {
+    const json: ReaderReportJson = {
+      report: report.start === undefined ? report : { ...report, countsConfirms: true },
+    };
+    this.#send(JSON.stringify(json));
   }
 
-  #deliverTo(peer: Peer): void {
-    this.#loop = new DeliveryLoop({
-      peer,
-      window: this.#window,
-      skippedIds: this.#skippedIds,
-      reportsNull: this.#reportsNull,
-      receive: () => this.#gaps?.next() ?? this.#reader.readNext(),
-      onResumed: () => this.#gaps?.onResumed(),
-      onFailed: (error) => peer.end(1011, javaExceptionText(error)),
-    });
-    this.#loop.run();
+  onFailed(): void {
+    this.#peer?.end(1011, "failed to resume the reader");
+  }
+
+  onAvailable(): void {
+    this.#delivery?.run();
+  }
+
+  onReadFailed(error: unknown): void {
+    if (!PulsarError.isPulsarError(error)) this.#peer?.end(1011, "internal error");
+    else if (error.code !== "ALREADY_CLOSED") this.#peer?.end(1011, javaExceptionText(error));
   }
 
   onText(text: string): void {
@@ -107,9 +83,9 @@ export class ReaderHandler implements SessionHandler {
         this.#peer?.send(formatEndOfTopic(this.#reader.hasReachedEndOfTopic));
         return;
       case "confirm":
-        if (this.#peer !== undefined && this.#gaps?.needsPositions === true) void this.#resume(this.#peer, text);
-        this.#window.onConfirmed();
-        this.#loop?.run();
+        if (this.#peer !== undefined && this.#reader.own?.gaps?.needsPositions === true)
+          void this.#resume(this.#peer, text);
+        this.#delivery?.onConfirmed(command.count ?? 1);
         return;
       case "refused":
         this.#peer?.end(closeCodeOf(command), command.reason);
@@ -128,14 +104,34 @@ export class ReaderHandler implements SessionHandler {
 
   statistics(): SessionStatistics {
     return {
-      subscriptionName: this.#subscription,
+      subscriptionName: this.#reader.subscription,
       subscriptionType: "Exclusive",
-      numberOfMsgDelivered: this.#loop?.delivered ?? 0,
+      numberOfMsgDelivered: this.#delivery?.delivered ?? 0,
     };
   }
 
-  async close(): Promise<void> {
-    this.#gaps?.close();
-    await this.#reader.close({ signal: this.#forceClose }).catch(() => {});
+  close(): Promise<void> {
+    return this.#reader.close();
+  }
+
+  #send(text: string): void {
+    if (this.#peer === undefined) this.#unsent.push(text);
+    else this.#peer.send(text);
+  }
+
+  async #resume(peer: Peer, text: string): Promise<void> {
+    try {
+      const { startAfter } = parseBoundedJson(text) as { readonly startAfter?: unknown };
+      await this.#reader.own?.gaps?.resumeAt(parseStartAfter(String(startAfter)));
+      this.#deliverTo(peer);
+    } catch {
+      peer.end(1011, "failed to resume the reader from startAfter");
+    }
+  }
+
+  #deliverTo(peer: Peer): void {
+    this.#delivery = new ReaderDelivery(peer, this.#reader, this.#windowSize);
+    this.#delivery.run();
+    this.#reader.allowSharing();
   }
 }

@@ -13,7 +13,7 @@ const withCompressor: Set<WebSocket> = new Set();
 let period = { startMs: 0, length: 0 };
 
 /** Bounds the memory and time that the process spends on compression, which is optional for each message. */
-export function shouldCompress(webSocket: WebSocket, { length }: string): boolean {
+export function shouldCompress(webSocket: WebSocket, { length }: string | Buffer): boolean {
   if (length < MIN_LENGTH || webSocket.extensions === "") return false;
   const nowMs = performance.now();
   if (nowMs - period.startMs >= PERIOD_MS) period = { startMs: nowMs, length: 0 };

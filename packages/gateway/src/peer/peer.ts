@@ -1,3 +1,5 @@
+import type { SharedFrame } from "./shared-frame.ts";
+
 /** A handler's view of the remote WebSocket client. */
 export interface Peer {
   /** False once either side has begun to close. */
@@ -6,6 +8,8 @@ export interface Peer {
   send(text: string): void;
   /** Sends a message from the topic. Returns a promise if the next one has to wait for the client to read. */
   deliver(message: string | Fragments): Promise<void> | undefined;
+  /** Like {@link deliver}. @param hasMore whether another message follows, so that both can share a system call */
+  deliverShared(frame: SharedFrame, hasMore: boolean): Promise<void> | undefined;
   /** Stops reading until {@link resume}, which applies TCP backpressure to the client. */
   pause(): void;
   resume(): void;

@@ -6,15 +6,17 @@ const MAX_DECOMPRESSED_BYTES = 64 * 1024 * 1024;
 /** A session's part of the gateway's memory. */
 export interface SessionMemory {
   readonly account: MemoryAccount;
-  /** Aborted when the session must give its memory back. */
-  readonly evicted: AbortSignal;
   /** Options for the session's consumer or reader. */
   readonly limits: { readonly maxDecompressedSizeBytes: number };
 }
 
-export function openSessionMemory(budget: MemoryBudget, maxBufferedBytes: number): SessionMemory {
-  const eviction = new AbortController();
-  const account = budget.open(() => eviction.abort(), maxBufferedBytes);
+/** @param onEvicted called when the session must give its memory back */
+export function openSessionMemory(
+  budget: MemoryBudget,
+  maxBufferedBytes: number,
+  onEvicted: () => void,
+): SessionMemory {
+  const account = budget.open(onEvicted, maxBufferedBytes);
   const limits = { maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES, [MEMORY_ACCOUNT]: account };
-  return { account, evicted: eviction.signal, limits };
+  return { account, limits };
 }

@@ -13,6 +13,7 @@ import { watchPings } from "./ping-watch.ts";
 import { ReceiveQueue } from "./receive-queue.ts";
 import { SendQueue } from "./send-queue.ts";
 import type { SessionMemory } from "./session-memory.ts";
+import type { SharedFrame } from "./shared-frame.ts";
 
 export interface SessionSettings {
   readonly logger: Logger;
@@ -76,8 +77,6 @@ export class WebSocketSession implements Peer {
     }
     if (settings.maxSessionAgeMs > 0) timerStops.push(limitAge(this, handler, settings.maxSessionAgeMs));
     handler.open(this);
-    if (memory.evicted.aborted) this.#evict(settings.logger);
-    else memory.evicted.addEventListener("abort", () => this.#evict(settings.logger));
   }
 
   get isOpen(): boolean {
@@ -90,6 +89,10 @@ export class WebSocketSession implements Peer {
 
   deliver(message: string | Fragments): Promise<void> | undefined {
     return this.isOpen ? this.#outgoing.deliver(message) : undefined;
+  }
+
+  deliverShared(frame: SharedFrame, hasMore: boolean): Promise<void> | undefined {
+    return this.isOpen ? this.#outgoing.deliverShared(frame, hasMore) : undefined;
   }
 
   pause(): void {
@@ -131,7 +134,8 @@ export class WebSocketSession implements Peer {
     this.#webSocket.terminate();
   }
 
-  #evict(logger: Logger): void {
+  /** Gives the session's memory back. */
+  evict(logger: Logger): void {
     warnOnce(logger, "PULSEWIRE_SESSION_EVICTED", "closing slow WebSocket sessions: maxTotalBufferedBytes is reached");
     this.#incoming.discard();
     this.end(1013, "the service is out of buffer memory: reconnect");

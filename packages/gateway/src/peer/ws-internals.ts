@@ -9,6 +9,7 @@ type Decompress = (data: Buffer, isLast: boolean, onInflated: OnInflated) => voi
 /** The private fields that the gateway uses. A session works without them, but its memory is less tightly bounded. */
 interface Internals {
   readonly _extensions?: { readonly "permessage-deflate"?: { decompress: Decompress } };
+  readonly _socket?: unknown;
   readonly _receiver?: { readonly _numFragments?: number };
 }
 
@@ -30,6 +31,11 @@ export function checkInternals(webSocket: WebSocket, logger: Logger): void {
 export function replaceDecompress(webSocket: WebSocket, decompress: Decompress): void {
   const extension = (webSocket as Internals)._extensions?.["permessage-deflate"];
   if (extension !== undefined) extension.decompress = decompress;
+}
+
+/** False for a runtime's replacement for `ws` that does not write its frames to the upgrade's socket. */
+export function writesTo(webSocket: WebSocket, socket: unknown): boolean {
+  return (webSocket as Internals)._socket === socket;
 }
 
 /** Returns the number of frames in the unfinished message. */

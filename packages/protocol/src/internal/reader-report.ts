@@ -11,6 +11,8 @@ export interface ReaderReport {
   /** New positions in some partitions. */
   readonly moved?: readonly string[];
   readonly gap?: "EXPIRED" | "UNKNOWN_POSITION" | "UNREADABLE" | "FELL_BEHIND";
+  /** Comes with `start`. The client may confirm several messages at once, with `{"type":"confirm","count":N}`. */
+  readonly countsConfirms?: true;
   /** Answers `morePositions=true`. Delivery waits until the client sends all its ids as `{"startAfter":"ID,ID"}`. */
   readonly needsPositions?: true;
 }

@@ -49,8 +49,10 @@ export type ConsumerCommand =
   | { readonly kind: "is-end-of-topic" }
   | { readonly kind: "unsubscribe" };
 
-/** A command sent by a reader. Anything except `isEndOfTopic` confirms one message. */
-export type ReaderCommand = { readonly kind: "confirm" } | { readonly kind: "is-end-of-topic" };
+/** A command sent by a reader. Anything except `isEndOfTopic` confirms one message, or `count` of them. */
+export type ReaderCommand =
+  | { readonly kind: "confirm"; readonly count?: number | undefined }
+  | { readonly kind: "is-end-of-topic" };
 
 /** An invalid command. The service drops the connection (1006) or closes it with 1011. */
 export interface CommandRefusal {
@@ -97,8 +99,10 @@ export function parseConsumerCommand(text: string): ConsumerCommand | CommandRef
 export function parseReaderCommand(text: string): ReaderCommand | CommandRefusal {
   const json = parseJsonObject(text);
   if (json === undefined) return notAnObject(text);
-  const { type, permitMessages = 0 } = json as Readonly<Record<string, unknown>>;
+  const { type, count, permitMessages = 0 } = json as Readonly<Record<string, unknown>>;
   if (type === "isEndOfTopic") return { kind: "is-end-of-topic" };
+  if (type === "confirm" && typeof count === "number" && count >= 1)
+    return { kind: "confirm", count: Math.trunc(count) };
   const permit = permitOf(permitMessages);
   return permit.kind === "refused" ? permit : { kind: "confirm" };
 }

@@ -334,6 +334,11 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   /** Not part of the public API. */
+  get hasReadChunks(): boolean {
+    return this.#set.all.some((partition) => partition.hasReadChunks);
+  }
+
+  /** Not part of the public API. */
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
     return publicCall(call?.signal, async () =>
       (await Promise.all(this.#set.all.map((partition) => partition.getCursors()))).flat(),

@@ -56,6 +56,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   #lastTaken: { readonly messageId: MessageId } | undefined;
   /** The last decoded entry. All its messages have been queued or dropped. */
   #lastDecoded: MessageIdData | undefined;
+  hasReadChunks = false;
 
   constructor(
     partition: PartitionContext<T>,
@@ -340,6 +341,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   }
 
   onChunk(): void {
+    this.hasReadChunks = true;
     this.#permits.onChunk();
   }
 

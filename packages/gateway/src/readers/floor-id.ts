@@ -10,7 +10,11 @@ export function toFloor({ ledger, entry, partitionIndex }: MessageId): MessageId
   return new MessageId(ledger, entry, partitionIndex, -1, FLOOR_BATCH_SIZE);
 }
 
+export function isFloor({ batchSize }: MessageId): boolean {
+  return batchSize === FLOOR_BATCH_SIZE;
+}
+
 /** Returns where a reader starts for a client's position. */
 export function withoutFloor<Start>(start: Start): Start | MessageId {
-  return MessageId.isMessageId(start) && start.batchSize === FLOOR_BATCH_SIZE ? MessageId.earliest : start;
+  return MessageId.isMessageId(start) && isFloor(start) ? MessageId.earliest : start;
 }

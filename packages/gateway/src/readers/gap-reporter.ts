@@ -1,12 +1,18 @@
 import type { Message, MessageId } from "@pulsewire/client";
 import type { SkippedEntries } from "@pulsewire/client/internal";
-import { isNonPersistent, type ReaderReport, type ReaderReportJson } from "@pulsewire/protocol/internal";
-import type { Peer } from "../peer/peer.ts";
+import { isNonPersistent, type ReaderReport } from "@pulsewire/protocol/internal";
 import { ReaderPositions, type ReaderPositionsOptions, type RequestedStart } from "./reader-positions.ts";
+
+export interface ReportSink {
+  onReport(report: ReaderReport): void;
+  /** Called if the reader cannot continue after a lost position. */
+  onFailed(): void;
+}
 
 export interface GapReporterOptions extends ReaderPositionsOptions {
   readonly skipped: SkippedEntries;
   readonly receiverQueueSize: number;
+  readonly sink: ReportSink;
 }
 
 /** Reads for a client with `reportGaps`, and sends it positions and gaps in order with the messages. */
@@ -15,9 +21,6 @@ export class GapReporter {
   /** Undefined for a non-persistent topic. */
   readonly #positions: ReaderPositions | undefined;
   readonly #closed: AbortController = new AbortController();
-  /** Reports from before the upgrade. */
-  readonly #unsent: string[] = [];
-  #peer: Peer | undefined;
   #needsPositions = false;
   /** Only for a non-persistent topic. */
   #isBehind = false;
@@ -39,7 +42,8 @@ export class GapReporter {
     }
     const positions = new ReaderPositions(options, (report) => this.#send(report));
     positions.watch.onLost = (lost) => {
-      positions.replace(lost, this.#closed.signal).catch(() => this.#peer?.end(1011, "failed to resume the reader"));
+      const { signal } = this.#closed;
+      positions.replace(lost, signal).catch(() => signal.aborted || options.sink.onFailed());
     };
     this.#positions = positions;
   }
@@ -65,11 +69,6 @@ export class GapReporter {
     this.#needsPositions = false;
     await this.#positions?.seek(ids, signal);
     await this.start(ids, signal);
-  }
-
-  open(peer: Peer): void {
-    this.#peer = peer;
-    for (const text of this.#unsent.splice(0)) peer.send(text);
   }
 
   /** Returns the next message, after reporting any gap before it. */
@@ -118,8 +117,7 @@ export class GapReporter {
   }
 
   #send(report: ReaderReport): void {
-    const text = JSON.stringify({ report } satisfies ReaderReportJson);
-    if (this.#peer === undefined) this.#unsent.push(text);
-    else this.#peer.send(text);
+    // The session may already have continued without this reader.
+    if (!this.#closed.signal.aborted) this.#options.sink.onReport(report);
   }
 }
