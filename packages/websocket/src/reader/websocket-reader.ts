@@ -19,6 +19,9 @@ import { ReadPosition } from "./read-position.ts";
 import type { Reader, ReaderEvents } from "./reader.ts";
 import { formatReaderPath, type ResolvedReaderOptions } from "./reader-options.ts";
 
+/** Each confirmation costs the gateway more than a delivery. Fewer would leave too little of the window open. */
+const CONFIRMS_PER_WINDOW = 8;
+
 /** Rejects with the last attempt's error or the abort reason. */
 export async function openReader<T>(
   options: ResolvedReaderOptions<T>,
@@ -47,6 +50,8 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
   #epoch = 0;
   /** Whether this session's service finds gaps and never repeats a message. */
   #hasReports = false;
+  /** The messages read and not yet confirmed. Undefined if this session's service needs a confirmation for each. */
+  #unconfirmed: number | undefined;
 
   constructor(options: ResolvedReaderOptions<T>, environment: SessionEnvironment) {
     this.#options = options;
@@ -127,6 +132,7 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
     if (text.startsWith('{"report"')) {
       const { report } = JSON.parse(text) as ReaderReportJson;
       this.#hasReports = true;
+      if (report.countsConfirms) this.#unconfirmed ??= 0;
       if (report.needsPositions) this.session.send(JSON.stringify({ startAfter: this.#position.lastIds }));
       else this.#report(report);
       return;
@@ -155,6 +161,7 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
   onDisconnected(): void {
     this.#epoch += 1;
     this.#hasReports = false;
+    this.#unconfirmed = undefined;
     if (!this.#isPersistent) return;
     // Queued messages are redelivered. If nothing has been read yet, the first one anchors the resume position and
     // stays queued across sessions until it is read.
@@ -191,6 +198,11 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
   /** Acknowledges for flow control only. The read position is unaffected. */
   #releaseSlot({ arrival }: ReceivedMessage<T>): void {
     if (arrival.epoch !== this.#epoch) return;
-    this.session.send(formatConsumerCommand({ kind: "acknowledge", messageId: arrival.delivery.messageId }));
+    if (this.#unconfirmed === undefined) {
+      this.session.send(formatConsumerCommand({ kind: "acknowledge", messageId: arrival.delivery.messageId }));
+    } else if (++this.#unconfirmed >= this.#options.receiverQueueSize / CONFIRMS_PER_WINDOW) {
+      this.session.send(`{"type":"confirm","count":${this.#unconfirmed}}`);
+      this.#unconfirmed = 0;
+    }
   }
 }

@@ -53,6 +53,18 @@ it("acknowledges each message on read for flow control", async () => {
   expect(session.received).toEqual([{ messageId: idOf(1).toBase64() }]);
 });
 
+it("confirms several messages at once, but only to a gateway that counts them", async () => {
+  const { service, session, reader } = await start();
+  await session.deliver({ report: { start: [], countsConfirms: true } });
+  for (const entry of [1, 2, 3]) await session.deliver(delivery(idOf(entry)));
+  expect(await readAll(reader)).toHaveLength(3);
+  expect(session.received).toEqual([{ type: "confirm", count: 2 }]);
+  const next = await service.reconnect();
+  await next.deliver(delivery(idOf(4)));
+  await reader.readNext();
+  expect(next.received).toEqual([{ messageId: idOf(4).toBase64() }]);
+});
+
 it("resumes after the last message read", async () => {
   const { service, session, reader } = await start();
   for (const entry of [1, 2, 3]) await session.deliver(delivery(idOf(entry)));
