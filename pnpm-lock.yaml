@@ -600,6 +600,9 @@ importers:
       '@pulsewire/websocket':
         specifier: workspace:*
         version: link:../../packages/websocket
+      socket.io:
+        specifier: 4.8.4
+        version: 4.8.4(supports-color@8.1.1)
       tsx:
         specifier: 4.23.15
         version: 4.23.15
