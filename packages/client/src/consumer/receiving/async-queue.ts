@@ -6,6 +6,8 @@ import { type TakeOptions, Waiters } from "./waiters.ts";
 
 export type MessageQueue<M> = Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
 
+export type MessageStore<M> = Pick<RingQueue<M>, "length" | "push" | "peek" | "shift" | "at" | "clear">;
+
 /**
  * Matches messages with pending receives in FIFO order. At most one of the two is non-empty. A cancelled receive is
  * removed synchronously, so it never consumes a message.
@@ -16,7 +18,7 @@ export class AsyncQueue<M> {
   readonly #onTaken: (message: M) => void;
   readonly #onWaiting: () => void;
   readonly #onQueued: (() => void) | undefined;
-  readonly #messages: RingQueue<M> = new RingQueue();
+  readonly #messages: MessageStore<M>;
   readonly #waiters: Waiters<M>;
   readonly #watchers: Waiters<void>;
   #closedWith: PulsarError | undefined;
@@ -26,7 +28,14 @@ export class AsyncQueue<M> {
    * @param onWaiting called when a receive starts waiting
    * @param onQueued called when a message is queued because no receive is pending
    */
-  constructor(clock: Clock, onTaken: (message: M) => void, onWaiting: () => void = () => {}, onQueued?: () => void) {
+  constructor(
+    clock: Clock,
+    onTaken: (message: M) => void,
+    onWaiting: () => void = () => {},
+    onQueued?: () => void,
+    messages: MessageStore<M> = new RingQueue(),
+  ) {
+    this.#messages = messages;
     this.#waiters = new Waiters(clock);
     this.#watchers = new Waiters(clock);
     this.#onTaken = onTaken;

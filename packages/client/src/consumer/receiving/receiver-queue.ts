@@ -15,6 +15,7 @@ import { EntryDecoder, type EntrySink } from "./entry-decoder.ts";
 import { evicted, type ParkedFrame, ParkedFrames, permitsOfFrame } from "./parked-frames.ts";
 import { Permits, permitsOfRawEntry } from "./permits.ts";
 import { QueueMemory } from "./queue-memory.ts";
+import { QueuedMessages } from "./queued-messages.ts";
 import { entriesOf, ReceivedMessage } from "./received-message.ts";
 import { RewindCheck } from "./rewind-check.ts";
 import type { UnreadableEntry } from "./unreadable-entry.ts";
@@ -87,6 +88,8 @@ export class ReceiverQueue<T> implements EntrySink<T> {
       (message) => this.#onTaken(message),
       () => this.onWaiting(),
       onAvailable,
+      // A worker yields to the event loop, so its queue fills even if its handler is fast.
+      partition.taker && new QueuedMessages(),
     );
     const negativeAcks = autoAcknowledge ? undefined : deliveries.negativeAcks;
     this.chunks = new ChunkCollector(partition, discard, negativeAcks, {
