@@ -14,6 +14,8 @@ export async function startBroker(): Promise<Standalone> {
       defaultRetentionSizeInMB: -1,
       backlogQuotaDefaultLimitGB: -1,
       brokerDeduplicationEnabled: false,
+      // A topic definition derives another schema than the Java client, which fills the topic.
+      schemaCompatibilityStrategy: "ALWAYS_COMPATIBLE",
       // Frees the storage of deleted topics within seconds, so that a run fits on a RAM disk.
       gcWaitTime: 500,
       flushInterval: 1000,

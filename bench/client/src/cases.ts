@@ -3,7 +3,7 @@ import type { Job } from "./job.ts";
 export interface Case
   extends Pick<
     Job,
-    "kind" | "format" | "compression" | "batched" | "openSends" | "listSize" | "ordering" | "perSecond"
+    "kind" | "format" | "definition" | "compression" | "batched" | "openSends" | "listSize" | "ordering" | "perSecond"
   > {
   readonly name: string;
   /** The size of a text. The formats other than `bytes` send orders. */
@@ -26,6 +26,8 @@ export const CASES: readonly Case[] = [
   { ...produce, name: "produce-json" },
   { ...produce, name: "produce-json-send-many", listSize: 250 },
   { ...produce, name: "produce-json-16-partitions", partitions: 16 },
+  { ...produce, name: "produce-json-16-partitions-zod", partitions: 16, definition: "keyed" },
+  { ...produce, name: "produce-json-16-partitions-zod-mixed", partitions: 16, definition: "mixed" },
   { ...produce, name: "produce-avro", format: "avro" },
   { ...produce, name: "produce-protobuf", format: "protobuf" },
   { ...produce, ...texts, name: "produce-lz4", compression: "LZ4" },
@@ -35,6 +37,7 @@ export const CASES: readonly Case[] = [
   { ...produce, name: "await-1-caller", kind: "await", openSends: 1 },
   { ...produce, name: "await-32-callers", kind: "await", openSends: 32 },
   CONSUME_JSON,
+  { ...consume, name: "consume-json-zod", definition: "keyed" },
   { ...consume, name: "consume-json-unbatched", batched: false, stored: 200_000 },
   { ...consume, name: "consume-avro", format: "avro" },
   { ...consume, name: "consume-protobuf", format: "protobuf" },
@@ -43,6 +46,7 @@ export const CASES: readonly Case[] = [
   { ...consume, ...texts, name: "consume-zstd", compression: "ZSTD" },
   { ...consume, name: "worker-json", kind: "work" },
   { ...consume, name: "worker-json-by-key", kind: "work", ordering: "key" },
+  { ...consume, name: "worker-json-by-key-zod", kind: "work", ordering: "key", definition: "keyed" },
   { ...produce, name: "latency-20000-per-second", kind: "paced", perSecond: 20_000 },
   { ...produce, ...small, name: "latency-non-persistent", kind: "latency", batched: false },
 ];

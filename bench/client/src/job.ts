@@ -20,6 +20,11 @@ export interface Job {
   readonly samplesFile: string;
   /** `bytes` sends a sample's text. The others encode its order. */
   readonly format: "bytes" | "json" | "avro" | "protobuf";
+  /**
+   * For `json`, Pulsewire uses a topic definition with Zod. With `keyed`, its batches have one key each. With `mixed`,
+   * they mix keys like those of the other clients, which ignore this field.
+   */
+  readonly definition?: "keyed" | "mixed" | undefined;
   readonly compression: "NONE" | "LZ4" | "SNAPPY" | "ZSTD";
   readonly batched: boolean;
   /** Maximum number of pending sends, which for `await` is the number of callers. */

@@ -49,6 +49,7 @@ export async function measureCase(
     subscription: "bench",
     samplesFile: writeSamples(createSamples(each.textBytes)),
     format: each.format,
+    definition: each.definition,
     compression: each.compression,
     batched: each.batched,
     openSends: each.openSends,

@@ -8,16 +8,19 @@ import { serveJobs } from "../serve-jobs.ts";
 const { PulsarClient, Schema } = (await import(process.argv[2] ?? "@pulsewire/client")) as typeof Pulsewire;
 
 await serveJobs(async (job) => {
-  const { topic, subscription, ordering } = job;
-  const schema = schemaOf(job.format, Schema);
+  const { subscription, ordering } = job;
+  // Loaded on demand, so that Zod adds nothing to the memory of the other cases.
+  const target = job.definition
+    ? { topic: (await import("../order-topic.ts")).defineOrders(job.topic, job.definition === "keyed") }
+    : { topic: job.topic, schema: schemaOf(job.format, Schema) };
   await using client = new PulsarClient({ serviceUrl: job.serviceUrl });
   const open = async () => {
     const samples = readSamples(job.samplesFile);
     const values = samples.map((sample) => toValue(sample, job.format));
     const producer = await client.createProducer({
-      topic,
-      schema,
+      ...target,
       batchingEnabled: job.batched,
+      batchingType: job.definition === "mixed" ? "Default" : undefined,
       compressionType: job.compression,
       maxPendingMessages: Math.max(job.openSends, 1000),
       blockIfQueueFull: true,
@@ -40,11 +43,10 @@ await serveJobs(async (job) => {
     },
     listen: (onValue) =>
       job.kind === "work"
-        ? client.createWorker({ topic, subscription, schema, ordering, concurrency: 100, handler: onValue })
+        ? client.createWorker({ ...target, subscription, ordering, concurrency: 100, handler: onValue })
         : client.subscribe({
-            topic,
+            ...target,
             subscription,
-            schema,
             subscriptionType: ordering && "Key_Shared",
             subscriptionInitialPosition: "Earliest",
             messageListener: (message, consumer) => {

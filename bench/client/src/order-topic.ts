@@ -1,0 +1,19 @@
+import { defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
+import { z } from "zod";
+
+export const ORDER_VALIDATOR: z.ZodType<{ customerId: string }> = z.object({
+  // The Java client omits a field that is null.
+  coupon: z.string().nullish(),
+  createdAt: z.int(),
+  currency: z.string(),
+  customerId: z.string(),
+  id: z.string(),
+  items: z.array(z.object({ priceCents: z.int(), quantity: z.int(), sku: z.string(), title: z.string() })),
+  status: z.enum(["PLACED", "PAID", "SHIPPED"]),
+  total: z.number(),
+});
+
+export function defineOrders(name: string, hasKey: boolean): TopicDefinition<unknown> {
+  const options = { name, validator: ORDER_VALIDATOR };
+  return hasKey ? defineTopic({ ...options, key: (order) => order.customerId }) : defineTopic(options);
+}
