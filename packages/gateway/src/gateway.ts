@@ -104,7 +104,7 @@ export class WebSocketGateway implements AsyncDisposable {
    * @param names authorized and used instead of the names in the URL
    */
   handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer, names?: SessionNames): void {
-    socket.on("error", () => socket.destroy());
+    socket.on("error", destroySocket);
     const opening = this.#upgrade(request, socket, head, names).catch((error: unknown) => {
       // Another WebSocket server may have taken the socket, for example.
       logFailedHandshake(this.#logger, error);
@@ -293,6 +293,11 @@ function callbacksOf(interruptions: Interruptions, logger: Logger): Record<"onRe
     onRefused: () => interruptions.interrupt((session) => session.end(1008, "the credentials are no longer valid")),
     onEvicted: () => interruptions.interrupt((session) => session.evict(logger)),
   };
+}
+
+/** A closure would keep the upgrade's variables alive for the whole session. */
+function destroySocket(this: Duplex): void {
+  this.destroy();
 }
 
 function refused(status: number, reason: string): RefusedError {

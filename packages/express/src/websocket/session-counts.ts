@@ -24,7 +24,7 @@ export class SessionCounts {
     const count = this.#counts.get(client) ?? 0;
     if (count >= this.#max) return false;
     this.#counts.set(client, count + 1);
-    request.socket.once("close", () => this.#remove(client));
+    request.socket.on("close", () => this.#remove(client));
     return true;
   }
 

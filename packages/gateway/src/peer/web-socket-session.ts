@@ -28,6 +28,8 @@ export interface SessionSettings {
 /** An evicted session with more unsent data is dropped at once, because its close frame would wait behind it. */
 const MAX_UNSENT_BYTES = 1024 * 1024;
 
+const ignore = (): void => {};
+
 /** Connects a WebSocket to its {@link SessionHandler}. Limits buffering for slow clients and detects dead ones. */
 export class WebSocketSession implements Peer {
   /** Resolves when the connection has ended and the handler is closed. */
@@ -59,7 +61,7 @@ export class WebSocketSession implements Peer {
     });
     const timerStops = [(): void => idle.stop()];
     this.closed = new Promise((resolve) => {
-      webSocket.once("close", () => {
+      webSocket.on("close", () => {
         for (const stop of timerStops) stop();
         this.#outgoing.abort();
         // A client may close right after its last publish or acknowledgement.
@@ -67,7 +69,7 @@ export class WebSocketSession implements Peer {
       });
     });
     // Handled by the `close` event that follows.
-    webSocket.on("error", () => {});
+    webSocket.on("error", ignore);
     const pings = { webSocket, socket, incoming: this.#incoming, onDead: (): void => this.terminate() };
     if (settings.pingIntervalMs > 0) timerStops.push(watchPings(pings, settings.pingIntervalMs, 1));
     if (live !== undefined) {

@@ -214,6 +214,15 @@ describe("consumer messages and commands", () => {
     expect(parseReaderCommand(text)).toMatchObject({ kind });
   });
 
+  it.each([
+    ['{"type":"confirm","count":125}', 125],
+    ['{"type":"confirm","count":-1}', undefined],
+    ['{"type":"confirm","count":"2"}', undefined],
+    ['{"messageId":"AA==","count":2}', undefined],
+  ])("confirm several messages only with a valid count: %s", (text, count) => {
+    expect(parseReaderCommand(text)).toEqual({ kind: "confirm", count });
+  });
+
   it("may have trailing content", () => {
     expect(parseConsumerCommand('{"messageId":"AA==","x":{"y":"\\"}"}} more }')).toMatchObject({ messageId: "AA==" });
     expect(parseConsumerCommand('{"type":"unsubscribe"')).toMatchObject({ kind: "refused" });
