@@ -6,7 +6,6 @@ import { compressionRegistry } from "@pulsewire/protocol";
 import { PROTOBUF_ORDER, schemaOf, toValue } from "./formats.ts";
 import { measured } from "./measured.ts";
 import { produce } from "./node-jobs.ts";
-import { ORDER_VALIDATOR } from "./order-topic.ts";
 import { median, publishResults } from "./results.ts";
 import { createSamples } from "./samples.ts";
 
@@ -42,12 +41,6 @@ measure(
   orders.map(({ order }) => order),
   (order) => Buffer.from(JSON.stringify(order)),
   (data) => JSON.parse(data.toString()),
-);
-measure(
-  "the same, and one validation with Zod",
-  orders.map(({ order }) => order),
-  (order) => Buffer.from(JSON.stringify(ORDER_VALIDATOR.parse(order))),
-  (data) => ORDER_VALIDATOR.parse(JSON.parse(data.toString())),
 );
 measure(
   "protobufjs",

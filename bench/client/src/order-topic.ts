@@ -1,7 +1,7 @@
 import { defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
 import { z } from "zod";
 
-export const ORDER_VALIDATOR: z.ZodType<{ customerId: string }> = z.object({
+const ORDER_VALIDATOR: z.ZodType<{ customerId: string }> = z.object({
   // The Java client omits a field that is null.
   coupon: z.string().nullish(),
   createdAt: z.int(),
