@@ -39,6 +39,8 @@ export class FeedCursor {
       this.#feed.onTaken(this.#next);
       if (!hasPassed(positions.get(message.messageId.partitionIndex), message.messageId)) return message;
     }
+    // The history may have been dropped before any session took its last entry.
+    this.#feed.onTaken(this.#next);
     messages.wait(this.#onChanged);
     return undefined;
   }

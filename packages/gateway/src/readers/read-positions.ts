@@ -11,20 +11,20 @@ export function hasPassed(position: MessageId | undefined, id: MessageId): boole
   // Avoids the bigints of `isBeyond`, since this runs for each page and message.
   if (position.ledger !== id.ledger) return position.ledger > id.ledger;
   if (position.entry !== id.entry) return position.entry > id.entry;
-  return indexOf(position) >= indexOf(id);
+  return coversEntry(position) || (id.batchIndex >= 0 && position.batchIndex >= id.batchIndex);
 }
 
 /**
  * Whether a feed that continues after `start` has every message that follows a session's position in that partition.
  *
- * @param reportsGaps whether the session must also learn of deleted messages, which only its own reader can tell it
+ * @param needsDeleted whether deleted messages matter, because its own reader would report them or may still hold them
  */
-export function continuesAt(start: MessageId, position: MessageId | undefined, reportsGaps: boolean): boolean {
+export function continuesAt(start: MessageId, position: MessageId | undefined, needsDeleted: boolean): boolean {
   if (!isFloor(start)) return hasPassed(position, start);
-  return !reportsGaps || (position !== undefined && !isBeyond(start, position));
+  return !needsDeleted || (position !== undefined && !isBeyond(start, position));
 }
 
 /** An id without a batch index stands for the whole entry, as does the last id of a batch. */
-function indexOf({ batchIndex, batchSize }: MessageId): number {
-  return batchIndex < 0 || batchIndex + 1 === batchSize ? Number.POSITIVE_INFINITY : batchIndex;
+function coversEntry({ batchIndex, batchSize }: MessageId): boolean {
+  return batchIndex < 0 || batchIndex + 1 === batchSize;
 }

@@ -167,8 +167,8 @@ export class SessionReader implements ReportSink, Sharer {
       this.#leaveFeed();
       return false;
     }
-    const isCovered = feed.canContinue(this.#positions, own.reader.topics.size, own.gaps !== undefined);
-    if (!isCovered || !own.isReplaceable) return false;
+    const needsDeleted = own.gaps !== undefined || own.reader.queuedMessages > 0 || this.#ownMessage !== undefined;
+    if (!feed.canContinue(this.#positions, own.reader.topics.size, needsDeleted) || !own.isReplaceable) return false;
     this.#cursor = new FeedCursor(feed, () => this.#listener.onAvailable());
     this.#subscription = feed.subscription;
     this.#closeOwn();
