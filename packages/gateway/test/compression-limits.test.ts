@@ -19,3 +19,21 @@ it("stops compressing above a rate, and for sessions beyond half the memory limi
   first.emit("close");
   expect(shouldCompress(open(), text)).toBe(true);
 });
+
+it("does not compress while the event loop is busy", async () => {
+  vi.resetModules();
+  const { shouldCompress } = await import("../src/peer/compression-limits.ts");
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers().resetModules());
+  const session = Object.assign(new EventEmitter(), { extensions: "permessage-deflate" }) as WebSocket;
+  const compressesAfterTurnsOf = async (turnMs: number): Promise<boolean> => {
+    for (let turn = 0; turn < 6; turn++) {
+      shouldCompress(session, "x".repeat(2000));
+      vi.advanceTimersByTime(turnMs);
+      await new Promise(setImmediate);
+    }
+    return shouldCompress(session, "x".repeat(2000));
+  };
+  expect(await compressesAfterTurnsOf(100)).toBe(false);
+  expect(await compressesAfterTurnsOf(1)).toBe(true);
+});
