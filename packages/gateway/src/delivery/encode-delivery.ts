@@ -25,16 +25,15 @@ export function encodeDelivery(
   extras: Extras = {},
 ): string | Fragments {
   const { data } = message;
-  if (data.length <= FRAGMENT_BYTES) return toText(message, messageId, data.toString("base64"), extras);
+  // Base64 needs no escaping, and JSON.stringify() would scan all of it.
+  const text = toText(message, messageId, extras);
+  const split = text.indexOf(PAYLOAD_START) + PAYLOAD_START.length;
+  if (data.length <= FRAGMENT_BYTES) return text.slice(0, split) + data.toString("base64") + text.slice(split);
   // A small part of a batch would keep the rest alive.
-  return toFragments(
-    toText(message, messageId, "", extras),
-    2 * data.length < data.buffer.byteLength ? Buffer.from(data) : data,
-  );
+  return toFragments(text, split, 2 * data.length < data.buffer.byteLength ? Buffer.from(data) : data);
 }
 
-function toFragments(text: string, data: Buffer): Fragments {
-  const split = text.indexOf(PAYLOAD_START) + PAYLOAD_START.length;
+function toFragments(text: string, split: number, data: Buffer): Fragments {
   const count = Math.ceil(data.length / FRAGMENT_BYTES);
   const at = (index: number): string =>
     (index === 0 ? text.slice(0, split) : "") +
@@ -43,14 +42,14 @@ function toFragments(text: string, data: Buffer): Fragments {
   return { heldBytes: data.length + 2 * text.length, count, at };
 }
 
-function toText(message: Message<Uint8Array>, messageId: string, payload: string, { skipped, isNull }: Extras): string {
+function toText(message: Message<Uint8Array>, messageId: string, { skipped, isNull }: Extras): string {
   const { properties, publishTime, redeliveryCount, eventTime, key, encryptionContext } = message;
   if (publishTime !== published.time) published = { time: publishTime, text: formatTimestamp(publishTime) };
   return formatDelivery({
     // First, where the WebSocket client looks for it.
     skipped,
     messageId,
-    payload,
+    payload: "",
     isNull,
     properties: withoutIdentity(properties),
     publishTime: published.text,

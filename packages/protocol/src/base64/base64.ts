@@ -3,6 +3,7 @@
  * because that is much faster for large payloads.
  */
 
+const MAX_ON_HEAP_BYTES = 64;
 const VALID = /^[A-Za-z0-9+/]*={0,2}$/;
 // Buffer reads only the low byte of each character, so it would decode "Ł" (U+0141) as "A".
 const WIDE_CHARACTER = /[\u0100-\uffff]/;
@@ -10,6 +11,7 @@ const WIDE_CHARACTER = /[\u0100-\uffff]/;
 interface BufferHost {
   readonly Buffer?: {
     from(bytes: ArrayBufferLike, offset: number, length: number): { toString(encoding: "base64"): string };
+    from(bytes: Uint8Array): { toString(encoding: "base64"): string };
     from(text: string, encoding: "base64"): Uint8Array;
   };
 }
@@ -19,6 +21,8 @@ const host = globalThis as unknown as BufferHost;
 /** Encodes bytes as padded base64. */
 export function toBase64(bytes: Uint8Array): string {
   if (host.Buffer !== undefined) {
+    // V8 keeps a short array on its heap, and reading `buffer` would move it off the heap.
+    if (bytes.length <= MAX_ON_HEAP_BYTES) return host.Buffer.from(bytes).toString("base64");
     return host.Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
   }
   return encodeBase64(bytes);
