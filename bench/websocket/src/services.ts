@@ -20,7 +20,7 @@ export interface Listening {
   readonly serviceUrl: string;
 }
 
-interface Started extends Listening {
+export interface Started extends Listening {
   readonly pid: number;
   readonly close: () => Promise<void>;
 }
@@ -51,7 +51,8 @@ export async function startServices(): Promise<{
   };
 }
 
-async function startProcess(file: string, ...args: readonly string[]): Promise<Started> {
+/** Starts a script of this directory, and waits until it listens. */
+export async function startProcess(file: string, ...args: readonly string[]): Promise<Started> {
   const program = fileURLToPath(new URL(file, import.meta.url));
   const child = spawn(process.execPath, ["--import", "tsx", program, ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
