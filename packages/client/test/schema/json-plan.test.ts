@@ -103,6 +103,29 @@ describe("a validator with a known structure", () => {
     expect(() => schema.encode({ at: new Date() })).toThrow("a consumer could not read it from JSON (at:");
   });
 
+  it("rejects a date once the application replaces toISOString()", () => {
+    const schema = Schema.json({ validator: z.object({ at: z.date() }) });
+    schema.encode({ at: new Date() });
+    const toISOString = vi.spyOn(Date.prototype, "toISOString").mockReturnValue("today");
+    onTestFinished(() => toISOString.mockRestore());
+    expect(() => schema.encode({ at: new Date() })).toThrow("a consumer could not read it from JSON (at:");
+  });
+
+  it("rejects a transform in a wrapper that inherits or copies a schema's definition", () => {
+    const euros = z.number();
+    const cents = euros.transform((value) => value * 100)["~standard"];
+    const inherited: StandardValidator = Object.create(euros, { "~standard": { value: cents } });
+    const copied = { _zod: euros._zod, "~standard": { ...cents, vendor: "shop" } };
+    for (const validator of [inherited, copied]) {
+      const schema: Codec = Schema.json({ validator, definition: false });
+      expect(() => schema.encode(1)).toThrow("would transform the value again on receive");
+    }
+  });
+
+  it("does not trust exactOptional(), which lets an invalid date through in Zod 4.3", () => {
+    expect(planOf(z.object({ at: z.coerce.date().exactOptional() })).isPure).toBe(false);
+  });
+
   it("treats a recursive schema as opaque, and reads no getter before the first message", () => {
     const tree: z.ZodType = z.object({
       at: z.date(),

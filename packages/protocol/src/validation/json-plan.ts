@@ -31,11 +31,13 @@ export const BIGINT: JsonPlan = {
 
 export function datePlan(): JsonPlan {
   // An application or a subclass may write dates in another format.
-  const toJSON: unknown = Reflect.get(Date.prototype, "toJSON");
+  const { toJSON, toISOString }: Fields = Object(Date.prototype);
   return {
     isPure: new Date(1).toJSON() === "1970-01-01T00:00:00.001Z",
     restore: (value) => (typeof value === "string" && toDate(value)) || value,
-    check: (date) => !isContainer(date) || (date.constructor === Date && date["toJSON"] === toJSON),
+    check: (date) =>
+      !isContainer(date) ||
+      (date.constructor === Date && date["toJSON"] === toJSON && date["toISOString"] === toISOString),
   };
 }
 

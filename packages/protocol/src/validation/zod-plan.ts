@@ -16,6 +16,7 @@ interface ZodSchema extends StandardValidator {
   readonly _zod: {
     readonly def: Definition;
     readonly version: { readonly major: number };
+    readonly traits: ReadonlySet<string>;
     /** The values of an enum or a literal. */
     readonly values: ReadonlySet<unknown>;
   };
@@ -84,10 +85,15 @@ function readPlan(root: ZodSchema): JsonPlan {
   };
   try {
     // Prototype.js gives arrays a toJSON method.
-    return root._zod?.version.major === 4 && !("toJSON" in []) ? visit(root) : OPAQUE;
+    return isZod4(root) && !("toJSON" in []) ? visit(root) : OPAQUE;
   } catch {
     return OPAQUE;
   }
+}
+
+/** A wrapper may inherit or copy a schema's definition, and still validate in its own way. */
+function isZod4(root: ZodSchema): boolean {
+  return Object.hasOwn(root, "_zod") && root._zod.version.major === 4 && root["~standard"].vendor === "zod";
 }
 
 /** The URL format rewrites its value. */
@@ -95,7 +101,7 @@ function isPureCheck({ check, format, fn }: Check): boolean {
   return check === undefined || (PURE_CHECK.test(check) && format !== "url" && !fn);
 }
 
-function planOfType({ _zod: { def, values } }: ZodSchema, isField: boolean, visit: Visit): JsonPlan {
+function planOfType({ _zod: { def, traits, values } }: ZodSchema, isField: boolean, visit: Visit): JsonPlan {
   switch (def.type) {
     case "string":
     case "number":
@@ -110,7 +116,8 @@ function planOfType({ _zod: { def, values } }: ZodSchema, isField: boolean, visi
     case "bigint":
       return BIGINT;
     case "optional":
-      return pureIf(isField, visit(def.innerType, isField));
+      // For a missing exactOptional() field, Zod 4.3 outputs what a coercion made of undefined, even an invalid date.
+      return pureIf(isField && !traits.has("$ZodExactOptional"), visit(def.innerType, isField));
     case "nullable":
     case "readonly":
       return visit(def.innerType, isField);
