@@ -76,7 +76,8 @@ export class OwnReader {
   /** Whether the reader holds nothing that the session would lose by changing to a feed. */
   get isReplaceable(): boolean {
     const { reader } = this;
-    return this.skippedIds.length === 0 && hasCursors(reader) && reader.hasReadChunks === false;
+    if (this.skippedIds.length > 0 || reader.hasReachedEndOfTopic) return false;
+    return hasCursors(reader) && reader.hasReadChunks === false;
   }
 
   /** Returns where the reader starts, for a client that is not told so. Call before the first read. */

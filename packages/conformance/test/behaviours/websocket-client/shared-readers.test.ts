@@ -22,7 +22,12 @@ const POLL = { timeout: 30_000, interval: 5 };
 const backoff = { initialMs: 5, maxMs: 20 };
 
 /** Starts a gateway, and tracks the readers that it creates. Each page's `seen` has its values and gap codes. */
-async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0, hasFactory = false) {
+async function setUp(
+  context: BehaviourContext<BrokerUnderTest>,
+  partitions = 0,
+  hasFactory = false,
+  maxTotalBufferedBytes?: number,
+) {
   const { admin, connect, namespace, topic } = context;
   await admin.namespaces.setRetention(namespace, { retentionTimeInMinutes: -1, retentionSizeInMB: -1 });
   if (partitions > 0) await admin.topics.createPartitionedTopic(topic, partitions);
@@ -43,7 +48,7 @@ async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0,
     };
     return { createReader, close: () => client.close() } as unknown as GatewayClient;
   };
-  const options: GatewayOptions = { client: hasFactory ? createClient : createClient() };
+  const options: GatewayOptions = { client: hasFactory ? createClient : createClient(), maxTotalBufferedBytes };
   const { url, close } = await serveGateway(options);
   context.onEnd(close);
   const client = connect();
@@ -64,8 +69,8 @@ async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0,
     return { reader, seen, read };
   };
   /** A client that knows only Pulsar's protocol. */
-  const openPlain = async (query = "") => {
-    const session = await JsonSession.open(url, `reader/${topic.replace("://", "/")}?${query}`);
+  const openPlain = async (query = "", name = topic) => {
+    const session = await JsonSession.open(url, `reader/${name.replace("://", "/")}?${query}`);
     const seen: string[] = [];
     const read = async (count = 1): Promise<string[]> => {
       for (let left = count; left > 0; left--) {
@@ -86,9 +91,16 @@ async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0,
   return { send, open, openPlain, expectReaders, readers, toBroker, close, failNextReader };
 }
 
+async function deleteMessages({ admin, broker, topic }: BehaviourContext<BrokerUnderTest>): Promise<void> {
+  // Apache Pulsar keeps the open ledger.
+  if (broker.name !== "embedded") await admin.topics.unload(topic);
+  const url = `${broker.adminUrl}/admin/v2/${topic.replace("://", "/")}/truncate`;
+  expect((await fetch(url, { method: "DELETE" })).ok).toBe(true);
+}
+
 onEachBroker(
   "WebSocket readers of one topic",
-  (behaviour) => {
+  (behaviour, broker) => {
     for (const kind of ["open", "openPlain"] as const) {
       const clients = kind === "open" ? "our clients" : "other clients";
 
@@ -206,13 +218,44 @@ onEachBroker(
       toBroker.refuse(true);
       toBroker.cutAll();
       await send(["lost"]);
-      // Apache Pulsar keeps the open ledger.
-      if (context.broker.name !== "embedded") await context.admin.topics.unload(context.topic);
-      const url = `${context.broker.adminUrl}/admin/v2/${context.topic.replace("://", "/")}/truncate`;
-      expect((await fetch(url, { method: "DELETE" })).ok).toBe(true);
+      await deleteMessages(context);
       await send(["kept"]);
       toBroker.refuse(false);
       for (const { read } of pages) expect(await read()).toEqual(["EXPIRED", "kept"]);
+    });
+
+    // Apache Pulsar deletes messages only after an unload, which drops the prefetched ones too.
+    if (broker.name === "embedded") {
+      behaviour("keep the messages that one has prefetched and the broker has since deleted", async (context) => {
+        const { send, openPlain, expectReaders, readers } = await setUp(context);
+        await send(numbered(30), { batchingEnabled: false });
+        const slow = await openPlain("messageId=earliest&receiverQueueSize=20");
+        await expect.poll(() => readers[0]?.queuedMessages, POLL).toBe(10);
+        await deleteMessages(context);
+        await openPlain();
+        await expect.poll(() => readers[1]?.state, POLL).toBe("closed");
+        await send(["new"]);
+        expect(await slow.read(31)).toEqual([...numbered(30), "new"]);
+        await expectReaders(1);
+      });
+    }
+
+    behaviour("serve a new one after the history of stalled ones was evicted", async (context) => {
+      const { send, openPlain, expectReaders } = await setUp(context, 0, false, 1024 * 1024);
+      const stalled = await openPlain("receiverQueueSize=1");
+      await openPlain("receiverQueueSize=1");
+      await expectReaders(1);
+      await send(["x".repeat(100_000), "y".repeat(100_000)], { batchingEnabled: false });
+      await stalled.session.receive();
+      const other = context.newTopic();
+      const { session } = await openPlain("", other);
+      await send(["z".repeat(950_000)], { topic: other });
+      await Promise.race([session.ended, session.receive().catch(() => {})]);
+      await session.close();
+      const page = await openPlain();
+      await expectReaders(1);
+      await send(["live"]);
+      expect(await page.read()).toEqual(["live"]);
     });
 
     behaviour("stay open if one falls behind while the gateway has no broker", async (context) => {
@@ -243,9 +286,10 @@ onEachBroker(
     behaviour("learn of the end of a terminated topic", async (context) => {
       const { send, open, expectReaders } = await setUp(context);
       await send(["last"]);
-      await context.admin.topics.terminateTopic(context.topic);
       const pages = [await open({ startMessageId: "earliest" }), await open({ startMessageId: "earliest" })];
       await expectReaders(1);
+      await context.admin.topics.terminateTopic(context.topic);
+      pages.push(await open({ startMessageId: "earliest" }));
       for (const { read, reader } of pages) {
         expect(await read()).toEqual(["last"]);
         await expect.poll(() => reader.isEndOfTopic(), POLL).toBe(true);
