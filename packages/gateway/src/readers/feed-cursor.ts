@@ -1,3 +1,4 @@
+import { isBeyond } from "@pulsewire/client/internal";
 import { hasPassed, type ReadPositions } from "./read-positions.ts";
 import type { ReaderFeed, SharedMessage } from "./reader-feed.ts";
 
@@ -43,6 +44,14 @@ export class FeedCursor {
     this.#feed.onTaken(this.#next);
     messages.wait(this.#onChanged);
     return undefined;
+  }
+
+  /** Moves past ledgers that the session has finished. If they have been deleted, its own reader would report a gap. */
+  skipReadLedgers(positions: ReadPositions): void {
+    const { nextLedger, messages } = this.#feed;
+    if (nextLedger === undefined || this.#next !== messages.end) return;
+    const position = positions.get(nextLedger.partitionIndex);
+    if (position !== undefined && isBeyond(nextLedger, position)) positions.set(nextLedger.partitionIndex, nextLedger);
   }
 
   /** Call once. */

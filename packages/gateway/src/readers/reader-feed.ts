@@ -1,4 +1,4 @@
-import type { Message, MessageId, SkippedEntry } from "@pulsewire/client";
+import { type Message, MessageId, type SkippedEntry } from "@pulsewire/client";
 import {
   type CursorReader,
   type FeedEntry,
@@ -48,6 +48,8 @@ const MAX_BACKLOG_MS = 1000;
 export class ReaderFeed {
   readonly messages: SharedFeed<SharedMessage>;
   readonly subscription: string;
+  /** The start of the ledger whose message ended the feed. Nothing is missing between the history and that. */
+  nextLedger: MessageId | undefined;
   readonly #reader: CursorReader<Uint8Array>;
   readonly #watch: GapWatch;
   readonly #memory: SessionMemory;
@@ -191,19 +193,24 @@ export class ReaderFeed {
     // Permits return half a queue at a time.
     if (2 * reader.queuedMessages >= MAX_RECEIVER_QUEUE_SIZE) this.#watch.onBehind();
     const gap = await this.#watch.advance(message);
-    // Another message's chunks may surround this one, and a session that resumed after it could not read that message.
-    if (gap !== undefined || this.#stopping !== undefined || reader.hasReadChunks) return undefined;
+    if (gap !== undefined || this.#stopping !== undefined) return undefined;
     const { messageId } = message;
+    // Another message's chunks may surround this one, and a session that resumed after it could not read that message.
+    if (reader.hasReadChunks) return this.#endBefore(messageId);
     const text = encodeDelivery(message, messageId.toBase64(), {
       isNull: (this.#reportsNull && message.isNull) || undefined,
     });
-    if (typeof text !== "string") return undefined;
+    if (typeof text !== "string") return this.#endBefore(messageId);
     // The broker may since have deleted a first message, so each session gets it from the broker or joins before it.
     const start = this.#starts.get(messageId.partitionIndex);
     if (start === undefined || isFloor(start)) this.#starts.set(messageId.partitionIndex, messageId);
     const frame = new SharedFrame(text);
     const bytes = frame.bytes.length + ENTRY_BYTES;
     return { messageId, frame, payloadBytes: bytes, budgetBytes: bytes };
+  }
+
+  #endBefore(id: MessageId): undefined {
+    this.nextLedger = new MessageId((id.firstChunkMessageId ?? id).ledger, -1, id.partitionIndex);
   }
 
   #startAfter(id: MessageId): void {

@@ -176,6 +176,7 @@ export class SessionReader implements ReportSink, Sharer {
   }
 
   #leaveFeed(): void {
+    this.#cursor?.skipReadLedgers(this.#positions);
     this.#cursor?.close();
     this.#cursor = undefined;
     this.#lease?.release();

@@ -224,8 +224,20 @@ onEachBroker(
       for (const { read } of pages) expect(await read()).toEqual(["EXPIRED", "kept"]);
     });
 
-    // Apache Pulsar deletes messages only after an unload, which drops the prefetched ones too.
+    // Apache Pulsar deletes messages only after an unload, which also disconnects its readers.
     if (broker.name === "embedded") {
+      behaviour("get no gap before a large message if only what they had read was deleted", async (context) => {
+        const { send, open, expectReaders } = await setUp(context);
+        const pages = [await open(), await open()];
+        await expectReaders(1);
+        await send(["one"]);
+        for (const { read } of pages) await read();
+        await deleteMessages(context);
+        await send(["x".repeat(300_000)]);
+        for (const { read } of pages)
+          expect((await read()).map((value) => value.slice(0, 9))).toEqual(["one", "xxxxxxxxx"]);
+      });
+
       behaviour("keep the messages that one has prefetched and the broker has since deleted", async (context) => {
         const { send, openPlain, expectReaders, readers } = await setUp(context);
         await send(numbered(30), { batchingEnabled: false });
