@@ -395,6 +395,11 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   }
 
   /** Not part of the public API. */
+  get knownPartitions(): number {
+    return 1;
+  }
+
+  /** Not part of the public API. */
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
     return publicCall(call?.signal, async () =>
       this.#partition.isPersistent ? [await this.#position.getCursor()] : [],

@@ -13,6 +13,7 @@ import type { Reader, ReaderEvents, ReaderState } from "./reader.ts";
 export interface ReadingConsumer<T> extends Consumer<T> {
   readonly ended: Promise<void>;
   readonly hasReadChunks: boolean;
+  readonly knownPartitions: number;
   callOptions<O extends object>(call: `${string}()`, given: O | undefined): Partial<O>;
   hasMessageAvailable(call?: CallOptions): Promise<boolean>;
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]>;
@@ -99,6 +100,11 @@ export class ConsumerReader<T> implements Reader<T> {
   /** Not part of the public API. */
   get hasReadChunks(): boolean {
     return this.#consumer.hasReadChunks;
+  }
+
+  /** Not part of the public API. */
+  get knownPartitions(): number {
+    return this.#consumer.knownPartitions;
   }
 
   /** Not part of the public API. */

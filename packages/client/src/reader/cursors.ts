@@ -4,8 +4,10 @@ import type { Reader } from "./reader.ts";
 
 /** A reader that can ask the broker about each of its persistent partitions. Not a public API. */
 export interface CursorReader<T> extends Reader<T> {
-  /** Whether any chunk has arrived. Undefined for a reader from an older copy of the package. */
+  /** Whether any chunk has arrived. A reader from an older copy of the package lacks this and the next member. */
   readonly hasReadChunks?: boolean;
+  /** How many partitions the reader has found so far. */
+  readonly knownPartitions?: number;
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]>;
 }
 

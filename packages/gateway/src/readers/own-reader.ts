@@ -73,6 +73,10 @@ export class OwnReader {
     return hasCursors(this.reader) && !isNonPersistent(this.reader.topic);
   }
 
+  get knownPartitions(): number {
+    return (hasCursors(this.reader) && this.reader.knownPartitions) || 0;
+  }
+
   /** Whether the reader holds nothing that the session would lose by changing to a feed. */
   get isReplaceable(): boolean {
     const { reader } = this;

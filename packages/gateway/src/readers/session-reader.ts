@@ -168,7 +168,7 @@ export class SessionReader implements ReportSink, Sharer {
       return false;
     }
     const needsDeleted = own.gaps !== undefined || own.reader.queuedMessages > 0 || this.#ownMessage !== undefined;
-    if (!feed.canContinue(this.#positions, own.reader.topics.size, needsDeleted) || !own.isReplaceable) return false;
+    if (!feed.canContinue(this.#positions, own.knownPartitions, needsDeleted) || !own.isReplaceable) return false;
     this.#cursor = new FeedCursor(feed, () => this.#listener.onAvailable());
     this.#subscription = feed.subscription;
     this.#closeOwn();

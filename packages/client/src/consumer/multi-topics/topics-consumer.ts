@@ -339,6 +339,11 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   /** Not part of the public API. */
+  get knownPartitions(): number {
+    return this.#set.all.length;
+  }
+
+  /** Not part of the public API. */
   getCursors(call?: CallOptions): Promise<readonly PartitionCursor[]> {
     return publicCall(call?.signal, async () =>
       (await Promise.all(this.#set.all.map((partition) => partition.getCursors()))).flat(),

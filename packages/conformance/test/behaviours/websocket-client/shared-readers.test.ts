@@ -252,6 +252,16 @@ onEachBroker(
       });
     }
 
+    behaviour("do not make a new one wait until they have found an added partition", async (context) => {
+      const { send, open, expectReaders } = await setUp(context, 2);
+      await Promise.all([open(), open()]);
+      await expectReaders(1);
+      await context.admin.topics.updatePartitionedTopic(context.topic, 3);
+      const { read } = await open();
+      await send(["added"], { topic: `${context.topic}-partition-2` });
+      expect(await read()).toEqual(["added"]);
+    });
+
     behaviour("serve a new one after the history of stalled ones was evicted", async (context) => {
       const { send, openPlain, expectReaders } = await setUp(context, 0, false, 1024 * 1024);
       const stalled = await openPlain("receiverQueueSize=1");
