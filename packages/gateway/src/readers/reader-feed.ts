@@ -48,7 +48,7 @@ const MAX_BACKLOG_MS = 1000;
 export class ReaderFeed {
   readonly messages: SharedFeed<SharedMessage>;
   readonly subscription: string;
-  /** The start of the ledger whose message ended the feed. Nothing is missing between the history and that. */
+  /** The start of the ledger whose large message ended the feed. Nothing is missing between the history and that. */
   nextLedger: MessageId | undefined;
   readonly #reader: CursorReader<Uint8Array>;
   readonly #watch: GapWatch;
@@ -196,21 +196,20 @@ export class ReaderFeed {
     if (gap !== undefined || this.#stopping !== undefined) return undefined;
     const { messageId } = message;
     // Another message's chunks may surround this one, and a session that resumed after it could not read that message.
-    if (reader.hasReadChunks) return this.#endBefore(messageId);
+    if (reader.hasReadChunks) return undefined;
     const text = encodeDelivery(message, messageId.toBase64(), {
       isNull: (this.#reportsNull && message.isNull) || undefined,
     });
-    if (typeof text !== "string") return this.#endBefore(messageId);
+    if (typeof text !== "string") {
+      this.nextLedger = new MessageId(messageId.ledger, -1, messageId.partitionIndex);
+      return undefined;
+    }
     // The broker may since have deleted a first message, so each session gets it from the broker or joins before it.
     const start = this.#starts.get(messageId.partitionIndex);
     if (start === undefined || isFloor(start)) this.#starts.set(messageId.partitionIndex, messageId);
     const frame = new SharedFrame(text);
     const bytes = frame.bytes.length + ENTRY_BYTES;
     return { messageId, frame, payloadBytes: bytes, budgetBytes: bytes };
-  }
-
-  #endBefore(id: MessageId): undefined {
-    this.nextLedger = new MessageId((id.firstChunkMessageId ?? id).ledger, -1, id.partitionIndex);
   }
 
   #startAfter(id: MessageId): void {
