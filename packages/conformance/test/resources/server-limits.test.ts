@@ -146,15 +146,17 @@ describe("idle sessions of a small gateway", () => {
     const request = { method: "PUT", body: "100", headers: { "content-type": "application/json" } };
     await fetch(`${outside.webServiceUrl}/admin/v2/${NAMESPACE}/wide/partitions`, request);
     const sockets: WebSocket[] = [];
-    const fill = async (path: string): Promise<void> => {
-      while (sockets.length < 100) sockets.push((await open(path)).socket);
+    const fill = async (pathOf: () => string): Promise<void> => {
+      while (sockets.length < 100) sockets.push((await open(pathOf())).socket);
     };
-    await expect(fill(reader("wide"))).rejects.toThrow("503");
-    await expect(fill(`v2/producer/${NAMESPACE}/wide`)).rejects.toThrow("503");
+    // Readers with one name would share their partitions.
+    const ownReader = (): string => `${reader("wide")}&readerName=r${sockets.length}`;
+    await expect(fill(ownReader)).rejects.toThrow("503");
+    await expect(fill(() => `v2/producer/${NAMESPACE}/wide`)).rejects.toThrow("503");
     expect(sockets.length).toBeGreaterThan(70);
     expect(await ask()).toBeLessThan(170);
     sockets[0]?.close();
-    await vi.waitFor(() => open(reader("wide")), WAIT);
+    await vi.waitFor(() => open(ownReader()), WAIT);
   });
 });
 
