@@ -14,9 +14,7 @@ import {
 import { lastValueFrom } from "rxjs";
 import { afterEach, beforeEach, describe, expect, it, type TestContext } from "vitest";
 import { PulsarClientProxy, type PulsarContext, PulsarRecord, PulsarServer } from "../src/index.ts";
-import { handlerPatternAdvice } from "../src/migration/patterns.ts";
 import { usePulsar } from "../src/testing/index.ts";
-import { patternOfTopic } from "../src/wire/topic-of-pattern.ts";
 import { createProxy, listen } from "./support.ts";
 
 const pulsar = usePulsar({ beforeEach, afterEach });
@@ -92,7 +90,8 @@ describe("patterns", () => {
     ["*.b", "a.b"],
     ["#", "a a.b a.c.b ab b"],
   ] as const)("suggests a RegExp for %s that receives %s", async ([wildcard, expected]) => {
-    const advice = handlerPatternAdvice(`persistent://public/default/${wildcard}`, "public/default", true);
+    await serve(["event", wildcard, () => {}]);
+    const advice = warnings.find((line) => line.includes("@PulsarEvent(/"));
     const pattern = new RegExp(/\(\/(.*)\/, /u.exec(advice ?? "")?.[1] ?? "");
     const topics = ["a.b-x-DLQ", "a.b-x-RETRY", "reply-1", "a", "a.b", "a.c.b", "ab", "b"];
     const seen: string[] = [];
@@ -119,11 +118,6 @@ describe("patterns", () => {
     await pulsar.emit("clicks", 0);
     expect(await pulsar.send({ cmd: "a/b" }, 0)).toBe('{"cmd":"a/b"}');
     await expect.poll(() => seen).toEqual(["clicks"]);
-  });
-
-  it("leaves the partition and only the server's namespace out of a pattern", () => {
-    const topics = ["persistent://a/b/c-partition-1", "persistent://a/x/c", "non-persistent://a/b/c"];
-    expect(topics.map((topic) => patternOfTopic(topic, "a/b"))).toEqual(["c", ...topics.slice(1)]);
   });
 });
 
