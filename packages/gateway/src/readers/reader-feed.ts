@@ -6,6 +6,7 @@ import {
   hasCursors,
   isBeyond,
   type MemoryBudget,
+  type PartitionProbe,
   partitionProbe,
   SharedFeed,
 } from "@pulsewire/client/internal";
@@ -48,13 +49,15 @@ const MAX_BACKLOG_MS = 1000;
 export class ReaderFeed {
   readonly messages: SharedFeed<SharedMessage>;
   readonly subscription: string;
-  /** The start of the ledger whose large message ended the feed. Nothing is missing between the history and that. */
+  /** The start of the ledger whose large or chunked message ended the feed. Nothing is missing between the history and that. */
   nextLedger: MessageId | undefined;
   readonly #reader: CursorReader<Uint8Array>;
   readonly #watch: GapWatch;
+  readonly #probe: PartitionProbe;
   readonly #memory: SessionMemory;
   readonly #reportsNull: boolean;
   readonly #forceClose: AbortSignal;
+  readonly #stopped: AbortController = new AbortController();
   /** The history has every message after these. A floor means that the partition has had no message. */
   readonly #starts: ReadPositions;
   #sessions = 0;
@@ -68,6 +71,7 @@ export class ReaderFeed {
     this.subscription = parts.subscription;
     this.#reader = parts.reader;
     this.#watch = parts.watch;
+    this.#probe = parts.probe;
     this.#memory = parts.memory;
     this.#reportsNull = parts.reportsNull;
     this.#starts = parts.starts;
@@ -107,14 +111,15 @@ export class ReaderFeed {
       const created = await createReader(source, memory, start, signal);
       // Only sessions whose readers have cursors ask for a feed.
       reader = created.reader as CursorReader<Uint8Array>;
-      const watch = new GapWatch(reader, partitionProbe(source.client, memory.limits));
+      const probe = partitionProbe(source.client, memory.limits);
+      const watch = new GapWatch(reader, probe);
       watch.onLost = end;
       const { ids, lost } = await watch.start(({ last }) => lastIds.get(last.partitionIndex), true, signal);
       const starts: ReadPositions = new Map(lastIds);
       for (const id of ids.values()) if (!starts.has(id.partitionIndex)) starts.set(id.partitionIndex, toFloor(id));
       memory.account.markOpen?.();
       const { reportsNull } = source;
-      const feed = new ReaderFeed({ ...created, reader, watch, memory, reportsNull, starts }, limits);
+      const feed = new ReaderFeed({ ...created, reader, watch, probe, memory, reportsNull, starts }, limits);
       if (lost.length > 0 || broken.signal.aborted) void feed.#stop();
       else broken.signal.addEventListener("abort", () => void feed.#stop());
       return feed;
@@ -196,7 +201,7 @@ export class ReaderFeed {
     if (gap !== undefined || this.#stopping !== undefined) return undefined;
     const { messageId } = message;
     // Another message's chunks may surround this one, and a session that resumed after it could not read that message.
-    if (reader.hasReadChunks) return undefined;
+    if (reader.hasReadChunks) return await this.#endAtChunks(message);
     const text = encodeDelivery(message, messageId.toBase64(), {
       isNull: (this.#reportsNull && message.isNull) || undefined,
     });
@@ -212,12 +217,20 @@ export class ReaderFeed {
     return { messageId, frame, payloadBytes: bytes, budgetBytes: bytes };
   }
 
+  /** An earlier ledger may hold another message's first chunk, so sessions skip only ledgers that have been deleted. */
+  async #endAtChunks({ topic, messageId }: Message<Uint8Array>): Promise<undefined> {
+    const { ledger } = messageId.firstChunkMessageId ?? messageId;
+    const { markDelete } = await this.#probe(topic, "earliest", this.#stopped.signal);
+    if (markDelete.ledger >= ledger) this.nextLedger = new MessageId(ledger, -1, messageId.partitionIndex);
+  }
+
   #startAfter(id: MessageId): void {
     this.#starts.set(id.partitionIndex, id);
   }
 
   /** Closes the reader. Sessions can still finish the history. */
   #stop(): Promise<void> {
+    this.#stopped.abort();
     this.#watch.close();
     this.#stopping ??= this.#reader
       .close({ signal: this.#forceClose })
@@ -232,6 +245,7 @@ interface FeedParts {
   readonly reader: CursorReader<Uint8Array>;
   readonly subscription: string;
   readonly watch: GapWatch;
+  readonly probe: PartitionProbe;
   readonly memory: SessionMemory;
   readonly reportsNull: boolean;
   readonly starts: ReadPositions;

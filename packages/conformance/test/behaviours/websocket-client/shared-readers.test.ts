@@ -16,6 +16,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { numbered, sendAll } from "../../../src/suite/receiving.ts";
 import { connectWebSocket } from "../../../src/suite/web-socket.ts";
 import { JsonSession } from "../../../src/websocket/json-session.ts";
+import { RecordedSession } from "../../../src/websocket/recorded-session.ts";
 import { serveGateway } from "../../../src/websocket/serve-gateway.ts";
 
 const POLL = { timeout: 30_000, interval: 5 };
@@ -88,7 +89,7 @@ async function setUp(
     new Promise((resolve) => {
       onFailed = resolve;
     });
-  return { send, open, openPlain, expectReaders, readers, toBroker, close, failNextReader };
+  return { send, open, openPlain, expectReaders, readers, toBroker, close, failNextReader, url };
 }
 
 async function deleteMessages({ admin, broker, topic }: BehaviourContext<BrokerUnderTest>): Promise<void> {
@@ -96,6 +97,12 @@ async function deleteMessages({ admin, broker, topic }: BehaviourContext<BrokerU
   if (broker.name !== "embedded") await admin.topics.unload(topic);
   const url = `${broker.adminUrl}/admin/v2/${topic.replace("://", "/")}/truncate`;
   expect((await fetch(url, { method: "DELETE" })).ok).toBe(true);
+}
+
+/** Sends one of the two chunks of the message "aa". */
+async function sendHalf({ connectRaw, topic }: BehaviourContext<BrokerUnderTest>, chunkId: number): Promise<void> {
+  const raw = await createProducer(await connectRaw(), topic);
+  await raw.send("a", { metadata: { uuid: "a", chunkId, numChunksFromMsg: 2, totalChunkMsgSize: 2 } });
 }
 
 onEachBroker(
@@ -175,9 +182,6 @@ onEachBroker(
     behaviour("each get an unreadable entry's gap, a large message and interleaved chunks", async (context) => {
       const { send, open, expectReaders } = await setUp(context);
       const cryptoKeyReader = new MemoryCryptoKeyReader({ publicKeys: { key: createCurveKeyPair().publicKey } });
-      const raw = await createProducer(await context.connectRaw(), context.topic);
-      const half = (uuid: string, chunkId: number) =>
-        raw.send(uuid, { metadata: { uuid, chunkId, numChunksFromMsg: 2, totalChunkMsgSize: 2 } });
       const sizes = [2000, 100_000, 300_000].map((size) => "x".repeat(size));
       const cases: [() => Promise<unknown>, string[]][] = [
         [() => send(["secret"], { encryptionKeys: ["key"], cryptoKeyReader }), ["UNREADABLE"]],
@@ -191,9 +195,9 @@ onEachBroker(
         ],
         [
           () =>
-            half("a", 0)
+            sendHalf(context, 0)
               .then(() => send(["between"]))
-              .then(() => half("a", 1)),
+              .then(() => sendHalf(context, 1)),
           ["between", "aa"],
         ],
       ];
@@ -210,6 +214,52 @@ onEachBroker(
         await expectReaders(0);
       }
     });
+
+    behaviour("each get a chunked message that begins in the ledger before another message", async (context) => {
+      const { send, open, expectReaders } = await setUp(context);
+      const pages = [await open(), await open()];
+      await expectReaders(1);
+      await send(["before"]);
+      await sendHalf(context, 0);
+      // Starts a new ledger.
+      await context.admin.topics.unload(context.topic);
+      await send(["between"]);
+      await sendHalf(context, 1);
+      await send(["after"]);
+      for (const { read } of pages) expect(await read(3)).toEqual(["before", "between", "aa"]);
+    });
+
+    behaviour(
+      "continue while the socket of one is full, which later gets everything",
+      async (context) => {
+        const { send, openPlain, expectReaders, readers, url } = await setUp(context);
+        const healthy = await openPlain();
+        const path = `reader/${context.topic.replace("://", "/")}`;
+        const slow = new RecordedSession(`${url.replace("http", "ws")}/ws/v2/${path}`);
+        context.onEnd(async () => slow.webSocket.terminate());
+        await slow.answer;
+        await expectReaders(1);
+        const created = readers.length;
+        slow.webSocket.pause();
+        // More than the kernel's buffers and the history hold, but fewer messages than the window.
+        const values = numbered(100);
+        const padded = values.map((value) => value.padEnd(120_000));
+        for (let at = 0; at < padded.length; at += 10) {
+          await send(padded.slice(at, at + 10), { batchingEnabled: false });
+          await healthy.read(10);
+        }
+        expect(healthy.seen.map((value) => value.trim())).toEqual(values);
+        expect(readers).toHaveLength(created);
+        slow.webSocket.resume();
+        for (const value of values) {
+          const { payload } = JSON.parse((await slow.next(20_000)) ?? "{}") as { readonly payload: string };
+          expect(Buffer.from(payload, "base64").toString().trim()).toBe(value);
+        }
+        expect(readers.length).toBeGreaterThan(created);
+      },
+      60_000,
+      ["long"],
+    );
 
     behaviour("each learn of messages that were deleted while the gateway had no broker", async (context) => {
       const { send, open, expectReaders, toBroker } = await setUp(context);
@@ -236,6 +286,34 @@ onEachBroker(
         await send(["x".repeat(300_000)]);
         for (const { read } of pages)
           expect((await read()).map((value) => value.slice(0, 9))).toEqual(["one", "xxxxxxxxx"]);
+      });
+
+      behaviour("get no gap before a chunked message if only what they had read was deleted", async (context) => {
+        const { send, open, expectReaders } = await setUp(context);
+        const pages = [await open(), await open()];
+        await expectReaders(1);
+        await send(["one"]);
+        for (const { read } of pages) await read();
+        await deleteMessages(context);
+        for (const chunkId of [0, 1]) await sendHalf(context, chunkId);
+        for (const { read } of pages) expect(await read()).toEqual(["one", "aa"]);
+      });
+
+      behaviour("each get a gap if the first chunk of a message was deleted", async (context) => {
+        const { send, open, expectReaders, readers } = await setUp(context);
+        const pages = [await open(), await open()];
+        await expectReaders(1);
+        await send(["one"]);
+        for (const { read } of pages) await read();
+        await sendHalf(context, 0);
+        const feed = readers.find(({ state }) => state !== "closed");
+        await expect.poll(() => feed, POLL).toMatchObject({ hasReadChunks: true });
+        await deleteMessages(context);
+        await send(["between"]);
+        for (const { read } of pages) await read();
+        await sendHalf(context, 1);
+        await send(["after"]);
+        for (const { read } of pages) expect(await read()).toEqual(["one", "between", "UNREADABLE", "after"]);
       });
 
       behaviour("keep the messages that one has prefetched and the broker has since deleted", async (context) => {
