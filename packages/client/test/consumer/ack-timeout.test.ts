@@ -56,15 +56,18 @@ describe("ack timeout", () => {
     expect(redelivered(broker)).toEqual([0, 1]);
   });
 
-  it("is cancelled by a negative acknowledgement", async () => {
+  it.each([
+    ["of the message", single(0, "a")],
+    ["of another message in its batch", batch(0, texts("a", 2))],
+  ])("is cancelled by a negative acknowledgement %s", async (_, entry) => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({
       subscriptionType: "Shared",
       ackTimeoutMs: 1000,
       negativeAckRedeliveryDelayMs: 5000,
     });
-    broker.connection.deliver(single(0, "a"));
-    consumer.negativeAcknowledge(await consumer.receive());
+    broker.connection.deliver(entry);
+    consumer.negativeAcknowledge(nth(await takeAll(consumer), 0));
     await broker.clock.advance(4000);
     expect(redelivered(broker)).toEqual([]);
     await broker.clock.advance(10_000);

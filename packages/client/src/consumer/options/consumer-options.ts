@@ -163,7 +163,8 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   readonly negativeAckRedeliveryBackoff?: RedeliveryBackoff | undefined;
   /**
    * Milliseconds until a received message that is neither acknowledged nor negatively acknowledged is redelivered.
-   * Default 0 (disabled), otherwise at least 1000.
+   * Default 0 (disabled), otherwise at least 1000. A batch is redelivered as one entry, so a negative acknowledgement
+   * also cancels the running timeouts of the batch's other messages. They are redelivered after its delay instead.
    */
   readonly ackTimeoutMs?: number | undefined;
   /** Granularity of the ack timeout in milliseconds. Default 1000, from 100 to `ackTimeoutMs`. */

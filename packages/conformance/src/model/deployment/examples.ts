@@ -12,7 +12,7 @@ const join: Step = { op: "join", instance };
 const wait: Step = { op: "sleep", ms: 1200 };
 const longWait: Step = { op: "sleep", ms: 6000 };
 const cut: Step = { op: "cut", at: "now", index: 0 };
-const crash: Step = { op: "restart", how: "crash", index: 0, instance };
+const crash = { op: "restart", how: "crash", index: 0, instance } satisfies Step;
 
 function publish(count: number, specOf: (n: number) => Partial<UpdateSpec> = () => ({})): Step {
   const usual: UpdateSpec = { key: "a", usesSecondTopic: false, workMs: 0, failures: 0, bytes: 10 };
@@ -72,6 +72,14 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: deployment({}, [{ op: "refuseCopies", count: 1 }, publish(1, () => ({ failures: 1 }))]),
     reaches: /cannot copy #0/,
   },
+  "the delay of a refused copy replaces the ack timeout of its batch": {
+    program: deployment(
+      { hasAckTimeout: true, retryDelayMs: 70_000 },
+      [{ op: "refuseCopies", count: 1 }, publish(2, (n) => (n === 0 ? { failures: 1 } : { workMs: 7000 }))],
+      { batching: "Default" },
+    ),
+    reaches: /runs #1.*cannot copy #0.*applied #1.*runs #0/s,
+  },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {
       batching: "Default",
@@ -113,6 +121,22 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
       crash,
     ]),
     reaches: /dead letter #0/,
+  },
+  "a close gives up a batch that waits for a suspect": {
+    program: deployment(
+      { type: "Key_Shared", retryMode: "nack", concurrency: 1, maxCrashes: 2 },
+      [
+        wait,
+        publish(4, () => ({ workMs: 200 })),
+        { op: "sleep", ms: 500 },
+        crash,
+        publish(2, (n) => ({ key: n === 0 ? "b" : "a" })),
+        { op: "sleep", ms: 400 },
+        { ...crash, how: "worker" },
+      ],
+      { batching: "Default" },
+    ),
+    reaches: /applied #4.*stops \(worker\).*runs #4/s,
   },
   "a lost connection is no crash": {
     program: deployment({ maxCrashes: 2 }, [

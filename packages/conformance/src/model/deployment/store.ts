@@ -212,7 +212,7 @@ export class Store {
   deadLetterSent(update: Update, instance: Call["instance"], isForCrashes: boolean): void {
     update.deadLetterSentAtMs = performance.now();
     if (isForCrashes) {
-      const count = this.crashes.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
+      const count = this.#crashesOf(update);
       const { maxCrashes = Infinity } = this.#program.worker;
       this.check(
         "crashes",
@@ -297,6 +297,25 @@ export class Store {
       const last = calls.at(-1);
       return last?.instance === instance && last.isLast === true && last.result === "failed";
     });
+  }
+
+  /** A close does not wait for a message to run alone. That takes two crashes, or one with `maxCrashes: 2`. */
+  hasWaitingSuspect(instance: Call["instance"]): boolean {
+    const { maxCrashes } = this.#program.worker;
+    if (maxCrashes === undefined) return false;
+    return this.updates.some(
+      (update) =>
+        !isFinished(update) &&
+        this.#crashesOf(update) >= Math.min(2, maxCrashes - 1) &&
+        entriesOf(update).some((entry) => this.deliveries.get(entry)?.instance === instance),
+    );
+  }
+
+  /** Whether the broker has refused a copy of another message of the call's entry, since the call began. */
+  hasRefusalInBatchOf({ update, entry, startMs }: Call): boolean {
+    return this.updates.some(
+      (other) => other !== update && (other.refusedAtMs ?? -Infinity) >= startMs && entriesOf(other).includes(entry),
+    );
   }
 
   /** Call when every instance has had a free slot for {@link QUIET_MS}. Only a failure's own lane may still wait. */
@@ -411,6 +430,10 @@ export class Store {
     if (first === undefined || (last?.instance === first.instance && last.atMs >= first.atMs)) return false;
     const mayHaveMoved = this.joinedAtMs > first.atMs - this.#toleranceMs;
     return mayHaveMoved && performance.now() - first.atMs < CHUNK_EXPIRY_MS + QUIET_MS;
+  }
+
+  #crashesOf(update: Update): number {
+    return this.crashes.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
   }
 
   #waitMs({ endMs, attempt, chosenDelayMs }: Call): number {

@@ -207,7 +207,8 @@ export class WorkerInstance {
       closed.set(consumer, this.#delivered.get(consumer));
       const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
       const mayBeOutage = this.breaker.isOpen || store.hasUnconfirmedLastAttempt(this);
-      const cannotFinish = this.worker?.isPaused === true || mayBeOutage || store.hasRetryBeyondClose(this);
+      const leavesMessage = store.hasRetryBeyondClose(this) || store.hasWaitingSuspect(this);
+      const cannotFinish = this.worker?.isPaused === true || mayBeOutage || leavesMessage;
       const isLate = performance.now() - startMs > CLOSE_TIMEOUT_MS / 2;
       if (isLate || (cannotFinish && needsWholeEntries && program.producer.batching !== "off")) this.#lose(consumer);
       this.#delivered.delete(consumer);
@@ -335,10 +336,13 @@ export class WorkerInstance {
   }
 
   /** Call one tick after a call's ack timeout. */
-  #checkRequested({ entry, result, update }: Call): void {
+  #checkRequested(call: Call): void {
     const { store, program } = this.#shared;
+    const { entry, result, update } = call;
     // A probe has no ack timeout, and a lost entry needs none.
     if (program.worker.failureThreshold !== undefined || this.lostAtMs.length > 0) return;
+    // A refused copy is negatively acknowledged, and that delay replaces the ack timeouts of its batch.
+    if (store.hasRefusalInBatchOf(call)) return;
     const isIgnored = result === "running" && this.#state === "running" && !this.#hasRequested.has(entry);
     store.check("limits", !isIgnored, `#${update.n} outlasts its ack timeout, but is not redelivered`);
   }
