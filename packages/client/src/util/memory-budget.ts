@@ -97,7 +97,7 @@ async function waitFor(holder: Holder, work: Promise<unknown>): Promise<void> {
   discountDelay(holder, nowMs - startMs, nowMs);
 }
 
-/** What a budget does for its accounts. */
+/** The budget's private operations, which its accounts call. */
 interface Ledger {
   readonly shareOf: (holder: Holder) => number;
   readonly add: (holder: Holder, bytes: number, isProgress: boolean) => void;

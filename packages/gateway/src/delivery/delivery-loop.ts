@@ -1,4 +1,4 @@
-import { type Message, PulsarError } from "@pulsewire/client";
+import type { Message } from "@pulsewire/client";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Peer } from "../peer/peer.ts";
 import type { DeliveryWindow } from "./delivery-window.ts";
@@ -14,7 +14,7 @@ export interface DeliveryLoopOptions {
   /** Called with each message before it is sent. */
   readonly onMessage?: ((message: Message<Uint8Array>, id: string) => void) | undefined;
   /** Called when receiving fails permanently. */
-  readonly onFailed: (error: PulsarError) => void;
+  readonly onFailed: (error: unknown) => void;
 }
 
 /** Sends a consumer's messages to a client, respecting its delivery window and socket backpressure. */
@@ -45,7 +45,7 @@ export class DeliveryLoop {
     if (this.#isRunning || !this.#options.window.isOpen) return;
     this.#isRunning = true;
     // `#isRunning` stays true after an error, so a failed loop never restarts.
-    this.#deliver().catch((error: unknown) => this.#onError(error));
+    this.#deliver().catch(this.#options.onFailed);
   }
 
   /**
@@ -75,9 +75,4 @@ export class DeliveryLoop {
     const isNull = (reportsNull && message.isNull) || undefined;
     return peer.deliver(encodeDelivery(message, id, { isNull }));
   };
-
-  #onError(error: unknown): void {
-    if (!PulsarError.isPulsarError(error)) this.#options.peer.end(1011, "internal error");
-    else if (error.code !== "ALREADY_CLOSED") this.#options.onFailed(error);
-  }
 }

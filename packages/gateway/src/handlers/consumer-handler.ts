@@ -1,4 +1,4 @@
-import type { Consumer, MessageId, PulsarError, SubscriptionMode, SubscriptionType } from "@pulsewire/client";
+import type { Consumer, MessageId, SubscriptionMode, SubscriptionType } from "@pulsewire/client";
 import type { MemoryAccount } from "@pulsewire/client/internal";
 import {
   type CommandRefusal,
@@ -14,6 +14,7 @@ import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 import { closeCodeOf } from "./close-code.ts";
 import { javaExceptionText } from "./java-exception.ts";
+import { endAfterReadFailure } from "./read-failure.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
 /**
@@ -93,7 +94,7 @@ export class ConsumerHandler implements SessionHandler {
         this.#countIds();
         if (messageId.batchSize > this.#largestBatch) this.#largestBatch = messageId.batchSize;
       },
-      onFailed: (error) => this.#onFailed(error),
+      onFailed: (error) => endAfterReadFailure(peer, error),
     });
     this.#loop.run();
   }
@@ -229,9 +230,5 @@ export class ConsumerHandler implements SessionHandler {
     }
     this.#isUnsubscribing = false;
     this.#peer?.resume();
-  }
-
-  #onFailed(error: PulsarError): void {
-    this.#peer?.end(1011, javaExceptionText(error));
   }
 }

@@ -1,4 +1,3 @@
-import { PulsarError } from "@pulsewire/client";
 import type { ReaderReport, ReaderReportJson } from "@pulsewire/protocol/internal";
 import {
   formatEndOfTopic,
@@ -14,7 +13,7 @@ import type { RequestedStart } from "../readers/reader-positions.ts";
 import { type SessionListener, SessionReader } from "../readers/session-reader.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 import { closeCodeOf } from "./close-code.ts";
-import { javaExceptionText } from "./java-exception.ts";
+import { endAfterReadFailure } from "./read-failure.ts";
 import { parseStartAfter } from "./reader-start.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
@@ -72,8 +71,7 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   }
 
   onReadFailed(error: unknown): void {
-    if (!PulsarError.isPulsarError(error)) this.#peer?.end(1011, "internal error");
-    else if (error.code !== "ALREADY_CLOSED") this.#peer?.end(1011, javaExceptionText(error));
+    endAfterReadFailure(this.#peer, error);
   }
 
   onText(text: string): void {

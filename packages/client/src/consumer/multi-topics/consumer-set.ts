@@ -46,8 +46,17 @@ export class ConsumerSet<T> {
     return Array.from(this.#members.values(), ({ consumer }) => consumer);
   }
 
+  get size(): number {
+    return this.#members.size;
+  }
+
   get isEmpty(): boolean {
     return this.#members.size === 0;
+  }
+
+  some(test: (consumer: PartitionConsumer<T>) => boolean): boolean {
+    for (const { consumer } of this.#members.values()) if (test(consumer)) return true;
+    return false;
   }
 
   get areAllReady(): boolean {

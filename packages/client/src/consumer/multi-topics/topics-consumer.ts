@@ -203,7 +203,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   get isActive(): boolean {
-    return this.#set.all.some(({ isActive }) => isActive);
+    return this.#set.some(({ isActive }) => isActive);
   }
 
   get hasReachedEndOfTopic(): boolean {
@@ -335,12 +335,12 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   /** Not part of the public API. */
   get hasReadChunks(): boolean {
-    return this.#set.all.some((partition) => partition.hasReadChunks);
+    return this.#set.some((partition) => partition.hasReadChunks);
   }
 
   /** Not part of the public API. */
   get knownPartitions(): number {
-    return this.#set.all.length;
+    return this.#set.size;
   }
 
   /** Not part of the public API. */
