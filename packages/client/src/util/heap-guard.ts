@@ -1,7 +1,9 @@
 import { type Heap, v8Heap } from "./v8-heap.ts";
 
-/** Above this part of the limit, V8 aborts once garbage collection takes most of the time. */
-const FULL_PART = 0.8;
+/** Leaves a margin to 80% of the limit, above which V8 aborts once garbage collection takes most of the time. */
+const FULL_PART = 0.77;
+/** With its pending requests, a session that is opening takes up to this many times its later size. */
+const OPENING_FACTOR = 2;
 /** Sessions may grow by this part of the limit between measurements, so a steady server pays for none. */
 const STEP_PART = 0.01;
 /** Buffers may fill the heap up to this part, so a server refuses new callers before it evicts any. */
@@ -81,7 +83,8 @@ export class HeapGuard {
   }
 
   #hasRoom(bytes: number): boolean {
-    const maxUsedBytes = this.#heap.limitBytes * FULL_PART - this.#stepBytes - this.#openingBytes - bytes;
+    const reservedBytes = this.#stepBytes + OPENING_FACTOR * this.#openingBytes + bytes;
+    const maxUsedBytes = this.#heap.limitBytes * FULL_PART - reservedBytes;
     if (this.#heap.usedBytes() <= maxUsedBytes) return true;
     const startMs = performance.now();
     if (startMs < this.#nextCollectionMs) return false;

@@ -28,11 +28,15 @@ describe("the heap guard", () => {
     expect(heap.collect).toHaveBeenCalledTimes(2);
   });
 
-  it("counts sessions that are still opening", () => {
+  it("stays 3% below the size at which V8 may abort", () => {
+    expect([740, 741].map((live) => guardOf(live).guard.take(20))).toEqual([true, false]);
+  });
+
+  it("counts sessions that are still opening at twice their size", () => {
     const { guard } = guardOf(700);
-    guard.addOpening(90);
+    guard.addOpening(21);
     expect(guard.take(20)).toBe(false);
-    guard.addOpening(-90);
+    guard.addOpening(-21);
     expect(guard.take(20)).toBe(true);
   });
 

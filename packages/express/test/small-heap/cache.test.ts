@@ -46,9 +46,9 @@ async function serve(path: string) {
 
 describe("a server with a 256 MB heap", { timeout: 120_000 }, () => {
   it.each([
-    [READER, 165],
-    [PRODUCER, 165],
-    ["/stream", 165],
+    [READER, 157],
+    [PRODUCER, 157],
+    ["/stream", 157],
     ["/shared", 215],
   ])("refuses part of a burst on %s once its cache has grown, and accepts again without it", async (path, mib) => {
     const { open, setCache } = await serve(path);
