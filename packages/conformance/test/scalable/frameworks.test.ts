@@ -1,3 +1,4 @@
+// @module-tag long-on-pulsar
 import { Controller } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";
 import { PulsarEvent, PulsarRecord } from "@pulsewire/nestjs";
