@@ -2,7 +2,8 @@ import { ok } from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import type { Message, MessageId } from "@pulsewire/client";
 import type { CommandAck } from "@pulsewire/protocol";
-import { ACK_TIMEOUT_MS, MAX_REDELIVERIES, NACK_DELAY_MS } from "./client-options.ts";
+import { isRetryTopic } from "@pulsewire/protocol/internal";
+import { ACK_TIMEOUT_MS, MAX_REDELIVERIES, NACK_DELAY_MS, SUBSCRIPTION } from "./client-options.ts";
 import { type Closing, codeOf, Failures } from "./failures.ts";
 import { createValue } from "./payload.ts";
 import {
@@ -594,6 +595,8 @@ export const hasValue = (m: Tracked, value: unknown): boolean =>
 export const eventTimeOf = ({ n }: Tracked): number | undefined => (n % 2 === 0 ? undefined : n);
 
 const mayRepeat = (m: Tracked): boolean => m.mayBeRedelivered === true || m.mayBeStoredTwice === true;
-const isRetry = (message: Message<unknown>): boolean => "RECONSUMETIMES" in message.properties;
+/** A copy whose attempts a breaker has given back has the properties of the original, so only its id shows the topic. */
+const isRetry = ({ properties, messageId }: Message<unknown>): boolean =>
+  "RECONSUMETIMES" in properties || isRetryTopic(messageId.topic ?? "", SUBSCRIPTION);
 const isSameEntry = (a: MessageId, b: MessageId): boolean => a.ledgerId === b.ledgerId && a.entryId === b.entryId;
 export const startOf = (id: MessageId): MessageId => id.firstChunkMessageId ?? id;

@@ -88,12 +88,11 @@ class Runner implements Shared {
     // On real time, a loaded machine is also quiet. A flood is meant to reach the limits.
     if (this.environment.simulation === undefined || isFlooded(this.program)) return;
     clearTimeout(this.#quietTimer);
-    const isAfterCrash = this.program.worker.maxCrashes !== undefined && this.store.crashes.length > 0;
     this.#quietTimer = setTimeout(
       () => {
         if (this.#instances.length > 0 && !this.#started.some(({ isBusy }) => isBusy)) this.store.checkQuiet();
       },
-      QUIET_MS + (isAfterCrash ? CRASH_CHECK_MS : 0),
+      QUIET_MS + (this.store.maySuspectCrash ? CRASH_CHECK_MS : 0),
     );
   };
 

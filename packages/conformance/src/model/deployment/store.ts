@@ -94,6 +94,8 @@ const isRunning = ({ result }: Call): boolean => result === "running";
 const isFailure = ({ result }: Call): boolean => result === "failed" || result === "exhausted";
 const isFinished = ({ calls, isBlamed }: Update): boolean => isBlamed === true || calls.some(isFinal);
 const entriesOf = ({ position, copies }: Update): string[] => [...(position ? [entryOf(position)] : []), ...copies];
+const countHolders = (holders: readonly ReadonlySet<string>[], update: Update): number =>
+  holders.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
 const lastWriteOf = ({ calls }: Update): Call | undefined =>
   calls.filter(isApplied).sort((a, b) => b.endIndex - a.endIndex)[0];
 export const failuresOf = ({ calls }: Update): number => calls.filter(isFailure).length;
@@ -109,6 +111,8 @@ export class Store {
   refusals = 0;
   /** For each process that ended without a proper close, the entries that it held. */
   readonly crashes: ReadonlySet<string>[] = [];
+  /** The same for each outage of an instance. It cannot answer meanwhile, so its entries may run alone. */
+  readonly outages: ReadonlySet<string>[] = [];
   /** When an instance last subscribed, which moves keys. */
   joinedAtMs = 0;
   /** The latest delivery of each entry. */
@@ -128,6 +132,11 @@ export class Store {
     return this.updates.filter(
       ({ calls, deadLetters }) => calls.some(isRunning) || (deadLetters === 0 && !calls.some(isApplied)),
     );
+  }
+
+  /** Whether `maxCrashes` may have a reason to run an update alone. */
+  get maySuspectCrash(): boolean {
+    return this.#program.worker.maxCrashes !== undefined && this.crashes.length + this.outages.length > 0;
   }
 
   /** How long an acknowledgement may take to reach the broker. */
@@ -212,7 +221,7 @@ export class Store {
   deadLetterSent(update: Update, instance: Call["instance"], isForCrashes: boolean): void {
     update.deadLetterSentAtMs = performance.now();
     if (isForCrashes) {
-      const count = this.#crashesOf(update);
+      const count = countHolders(this.crashes, update);
       const { maxCrashes = Infinity } = this.#program.worker;
       this.check(
         "crashes",
@@ -306,7 +315,7 @@ export class Store {
     return this.updates.some(
       (update) =>
         !isFinished(update) &&
-        this.#crashesOf(update) >= Math.min(2, maxCrashes - 1) &&
+        countHolders([...this.crashes, ...this.outages], update) >= Math.min(2, maxCrashes - 1) &&
         entriesOf(update).some((entry) => this.deliveries.get(entry)?.instance === instance),
     );
   }
@@ -430,10 +439,6 @@ export class Store {
     if (first === undefined || (last?.instance === first.instance && last.atMs >= first.atMs)) return false;
     const mayHaveMoved = this.joinedAtMs > first.atMs - this.#toleranceMs;
     return mayHaveMoved && performance.now() - first.atMs < CHUNK_EXPIRY_MS + QUIET_MS;
-  }
-
-  #crashesOf(update: Update): number {
-    return this.crashes.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
   }
 
   #waitMs({ endMs, attempt, chosenDelayMs }: Call): number {

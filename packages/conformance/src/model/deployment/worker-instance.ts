@@ -140,8 +140,7 @@ export class WorkerInstance {
   /** After a crash, a suspect runs alone. It also waits for a handler that has timed out, and so may still be running. */
   get #mayRunAlone(): boolean {
     const { program, store } = this.#shared;
-    const { maxCrashes, hasTimeout } = program.worker;
-    return maxCrashes !== undefined && store.crashes.length > 0 && (this.isCallingHandler || hasTimeout);
+    return store.maySuspectCrash && (this.isCallingHandler || program.worker.hasTimeout);
   }
 
   async start(): Promise<void> {
@@ -176,6 +175,7 @@ export class WorkerInstance {
   async outage(ms: number): Promise<void> {
     this.#proxy.refuse(++this.#outages > 0);
     this.#goOffline(ms);
+    this.#shared.store.outages.push(this.#heldEntries());
     this.cut();
     await sleep(ms);
     this.#proxy.refuse(--this.#outages > 0);
@@ -188,7 +188,8 @@ export class WorkerInstance {
     this.#log(`stops (${how})`);
     const startMs = performance.now();
     this.#state = how === "crash" ? "crashed" : "closing";
-    if (how === "crash" || how === "force" || startMs < this.#offline.untilMs) this.#noteCrash();
+    // The process ends without a chance to tell the broker.
+    if (how === "crash" || how === "force" || startMs < this.#offline.untilMs) store.crashes.push(this.#heldEntries());
     if (how === "crash") {
       this.#proxy.refuse(true);
       this.cut();
@@ -229,8 +230,8 @@ export class WorkerInstance {
     this.#offline = { fromMs: nowMs < untilMs ? fromMs : nowMs, untilMs: Math.max(untilMs, nowMs + ms + RECONNECT_MS) };
   }
 
-  /** The process ends without a chance to tell the broker. */
-  #noteCrash(): void {
+  /** Returns the entries that its crash record may list. */
+  #heldEntries(): Set<string> {
     const held = new Set([...this.#delivered.values()].flatMap((entries) => [...entries.keys()]));
     const { fromMs, untilMs } = this.#offline;
     for (const [entry, lostAtMs] of performance.now() < untilMs ? this.#lostEntries : [])
@@ -239,7 +240,7 @@ export class WorkerInstance {
       const hasTimedOut = this.#shared.program.worker.hasTimeout && endMs - startMs >= HANDLER_TIMEOUT_MS - 1;
       if (instance === this && hasTimedOut && performance.now() - endMs < OVERRUN_MS) held.add(entry);
     }
-    this.#shared.store.crashes.push(held);
+    return held;
   }
 
   #options(): WorkerSettings<unknown> {
