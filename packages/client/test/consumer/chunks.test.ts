@@ -242,6 +242,26 @@ describe("chunked messages", () => {
     expect(broker.connection.redeliveries).toEqual([]);
   });
 
+  it("rewind an ordered subscription if the rest of the evicting message never arrives", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ maxPendingChunkedMessages: 1 });
+    setPositions(broker, 2);
+    broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 2 }));
+    // The application has acknowledged "v" during its redelivery, so the broker leaves out its other chunks.
+    broker.connection.deliver(chunk(0, "u", 0, ["a", "b"]), chunk(1, "v", 0, PARTS), chunk(2, "u", 1, ["a", "b"]));
+    await broker.clock.advance(600_000);
+    expect([broker.connection.redeliveries.length, broker.connection.acked]).toEqual([1, []]);
+  });
+
+  it("rewind an ordered subscription if the evicting message turns out to be unreadable", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ maxPendingChunkedMessages: 1, negativeAckRedeliveryDelayMs: 100 });
+    const metadata = { encryptionKeys: [{ key: "k", value: new Uint8Array(1) }] };
+    broker.connection.deliver(chunk(0, "u", 0, PARTS), chunk(1, "v", 0, PARTS), chunk(2, "v", 1, PARTS, { metadata }));
+    await broker.clock.advance(1000);
+    expect([broker.connection.redeliveries.length, broker.connection.acked]).toEqual([1, []]);
+  });
+
   it("keep their progress when a shared subscription delivers a chunk too early", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Key_Shared" });

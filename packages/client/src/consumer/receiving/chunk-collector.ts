@@ -153,6 +153,7 @@ export class ChunkCollector {
   onUnreadable(chunk: EntryPosition, uuid: string | undefined): void {
     this.#unreadable.set(chunk.ledger, chunk.entry, uuid);
     if (uuid !== undefined) this.#skip(uuid, chunk);
+    if (this.#incomplete.size === 0) this.#redeliverEvicted();
   }
 
   #mayHaveUnreadable(uuid: string): boolean {
@@ -326,6 +327,8 @@ export class ChunkCollector {
 
   #onOverdue(message: IncompleteMessage, overdue: Overdue, acknowledged?: EntryPosition): void {
     const { uuid, progress } = message;
+    // The message may never end, for example if the application has acknowledged it during its redelivery.
+    if (overdue !== "unchecked") this.#redeliverEvicted();
     const isDelivered = overdue === "abandoned" && this.#beginsDelivered(progress.first, acknowledged);
     const action = this.#policy.onOverdue(message, isDelivered ? "delivered" : overdue);
     if (action === "wait" || (action === "acknowledge" && this.#mayHaveUnreadable(uuid))) return;
