@@ -168,8 +168,11 @@ export class Model {
     this.#checkPosition(m);
   }
 
-  /** @param closing names what was closing at the call */
-  rejected(m: Tracked, error: unknown, closing: Closing): void {
+  /**
+   * @param closing names what was closing at the call
+   * @param list the messages of its `sendMany()`
+   */
+  rejected(m: Tracked, error: unknown, closing: Closing, list?: readonly Tracked[]): void {
     const outcome = this.failures.ofSend(m, error, closing);
     ok(outcome !== "rejected" || m.id === undefined, `#${m.n} was delivered although send() rejected`);
     m.send = outcome === "rejected" ? "rejected" : "unknown";
@@ -178,7 +181,9 @@ export class Model {
       x.producer === m.producer && Date.now() - x.sentAt >= this.#program.client.sendTimeoutMs - 1;
     const isExact = this.#program.broker === "simulated" && m.transaction === undefined;
     ok(!isExact || this.messages.some(isOverdue), `#${m.n} timed out before the send timeout`);
-    for (const later of this.messages.slice(m.n + 1)) {
+    // A list reports a timeout once its other partitions have finished, so other sends may have begun after the timeout.
+    const pendingThen = list !== undefined && this.#program.partitions > 0 ? list : this.messages;
+    for (const later of pendingThen.filter(({ n }) => n > m.n)) {
       const hasSamePartition = this.#program.partitions === 0 || (m.spec.key !== null && later.spec.key === m.spec.key);
       const isBehind = later.producer === m.producer && later.transaction === m.transaction && hasSamePartition;
       // Key-based batching may have sent another key's batch first.

@@ -101,7 +101,7 @@ export class Sender {
       const id = result?.status === "fulfilled" ? result.value : undefined;
       const error: unknown = result?.status === "rejected" ? result.reason : undefined;
       log(id === undefined ? `sending #${m.n} failed: ${String(error)}` : `sent #${m.n} as ${id.toString()}`);
-      check(() => (id === undefined ? model.rejected(m, error, closing) : model.stored(m, id)));
+      check(() => (id === undefined ? model.rejected(m, error, closing, all) : model.stored(m, id)));
     }
   }
 
