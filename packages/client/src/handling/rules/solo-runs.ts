@@ -62,6 +62,8 @@ export class SoloRuns {
       mayStart: (jobs) => {
         const run = this.#run;
         if (run === undefined || run.job === jobs[0]) return true;
+        // A close may never start the job, and its crashes do not count.
+        if (run.workload.drain !== undefined) return true;
         if (!run.holdsOthers && run.workload !== context.workload) return true;
         this.#waiting.add(context);
         return false;

@@ -138,6 +138,25 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ),
     reaches: /applied #4.*stops \(worker\).*runs #4/s,
   },
+  "a close finishes a batch while a suspect from another topic waits to run alone": {
+    program: {
+      ...deployment(
+        { ordering: "topic", type: "Failover", retryMode: "inline", concurrency: 1, maxCrashes: 2 },
+        [
+          wait,
+          publish(4, () => ({ workMs: 200 })),
+          { op: "sleep", ms: 500 },
+          crash,
+          publish(2, (n) => ({ usesSecondTopic: true, workMs: n === 0 ? 7000 : 0 })),
+          longWait,
+          { ...crash, how: "client" },
+        ],
+        { batching: "Default" },
+      ),
+      topics: "list",
+    },
+    reaches: /runs #4.*stops \(client\).*applied #5.*has stopped.*runs #0/s,
+  },
   "a lost connection is no crash": {
     program: deployment({ maxCrashes: 2 }, [
       publish(1, () => ({ workMs: 40_000 })),
