@@ -146,7 +146,12 @@ export class WorkerApplication implements Application {
       for (const { messageId } of messages) model.lateRedeliveryRequested(messageId);
     };
     this.#running.add(signal);
-    signal.addEventListener("abort", onFailed);
+    signal.addEventListener("abort", () => {
+      onFailed();
+      if (codeOf(signal.reason) === "TIMEOUT") return;
+      // The broker may give a lost message to another worker.
+      for (const m of tracked) if (latestWorkers.get(m) === this) latestWorkers.delete(m);
+    });
     const onOverdue = (): void => {
       for (const { messageId } of messages) model.lateRedeliveryRequested(messageId);
     };

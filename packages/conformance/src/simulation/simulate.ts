@@ -43,6 +43,8 @@ export async function simulate(
   onEvent = (_event: string): void => {},
 ): Promise<void> {
   const random = seededRandom(seed);
+  // The worker engine uses it for the ids in crash records, and for some delays.
+  Math.random = seededRandom(seed + 1);
   const simulation: Simulation = {
     countSocketsTo: (url) => countSocketsTo(Number(url.slice(url.lastIndexOf(":") + 1))),
     countJobs: unfinishedCompressionJobs,

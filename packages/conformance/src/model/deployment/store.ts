@@ -92,6 +92,7 @@ const isFinal = ({ result }: Call): boolean => result === "applied" || result ==
 const isApplied = ({ result }: Call): boolean => result === "applied";
 const isRunning = ({ result }: Call): boolean => result === "running";
 const isFailure = ({ result }: Call): boolean => result === "failed" || result === "exhausted";
+const usesAttempt = (call: Call): boolean => isFailure(call) || call.isOverdue === true;
 const isFinished = ({ calls, isBlamed }: Update): boolean => isBlamed === true || calls.some(isFinal);
 const entriesOf = ({ position, copies }: Update): string[] => [...(position ? [entryOf(position)] : []), ...copies];
 const countHolders = (holders: readonly ReadonlySet<string>[], update: Update): number =>
@@ -241,7 +242,7 @@ export class Store {
   mayRefund(instance: Call["instance"]): void {
     for (const update of this.updates) {
       if (!entriesOf(update).some((entry) => this.deliveries.get(entry)?.instance === instance)) continue;
-      for (const call of update.calls.filter(isFailure)) call.excuse ??= "possible";
+      for (const call of update.calls.filter(usesAttempt)) call.excuse ??= "possible";
     }
   }
 
@@ -305,6 +306,14 @@ export class Store {
     return this.updates.some(({ calls }) => {
       const last = calls.at(-1);
       return last?.instance === instance && last.isLast === true && last.result === "failed";
+    });
+  }
+
+  /** A close does not retry a dead letter that the broker has refused. */
+  hasRefusedDeadLetter(instance: Call["instance"]): boolean {
+    return this.updates.some(({ calls, refusedAtMs, deadLetterSentAtMs = Infinity }) => {
+      const last = calls.at(-1);
+      return last?.instance === instance && last.result === "exhausted" && (refusedAtMs ?? 0) >= deadLetterSentAtMs;
     });
   }
 

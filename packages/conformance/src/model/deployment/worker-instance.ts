@@ -208,7 +208,8 @@ export class WorkerInstance {
       closed.set(consumer, this.#delivered.get(consumer));
       const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
       const mayBeOutage = this.breaker.isOpen || store.hasUnconfirmedLastAttempt(this);
-      const leavesMessage = store.hasRetryBeyondClose(this) || store.hasWaitingSuspect(this);
+      const leavesMessage =
+        store.hasRetryBeyondClose(this) || store.hasRefusedDeadLetter(this) || store.hasWaitingSuspect(this);
       const cannotFinish = this.worker?.isPaused === true || mayBeOutage || leavesMessage;
       const isLate = performance.now() - startMs > CLOSE_TIMEOUT_MS / 2;
       if (isLate || (cannotFinish && needsWholeEntries && program.producer.batching !== "off")) this.#lose(consumer);
