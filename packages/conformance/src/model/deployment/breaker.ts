@@ -14,6 +14,7 @@ export class Breaker {
   #newFailures = 0;
   #successMs = 0;
   #openedAtMs: number | undefined;
+  #closedAtMs = Number.NEGATIVE_INFINITY;
   #probe: Call | undefined;
 
   constructor(store: Store, { worker }: Deployment, instance: Call["instance"]) {
@@ -27,10 +28,15 @@ export class Breaker {
     return this.#openedAtMs !== undefined;
   }
 
+  wasOpenSince(ms: number): boolean {
+    return this.isOpen || this.#closedAtMs >= ms;
+  }
+
   onWarning(code: unknown): void {
     if (code === "PULSEWIRE_CIRCUIT_OPEN") this.#open();
     if (code !== "PULSEWIRE_CIRCUIT_CLOSED") return;
     this.#openedAtMs = this.#probe = undefined;
+    this.#closedAtMs = performance.now();
     this.#newFailures = 0;
   }
 

@@ -207,7 +207,7 @@ export class WorkerInstance {
       if (direction === "toClient" && entries !== undefined) store.lost(entries, program.worker.retryMode === "nack");
       closed.set(consumer, this.#delivered.get(consumer));
       const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
-      const mayBeOutage = this.breaker.isOpen || store.hasUnconfirmedLastAttempt(this);
+      const mayBeOutage = this.breaker.wasOpenSince(startMs) || store.hasUnconfirmedLastAttempt(this);
       const leavesMessage =
         store.hasRetryBeyondClose(this) || store.hasRefusedDeadLetter(this) || store.hasWaitingSuspect(this);
       const cannotFinish = this.worker?.isPaused === true || mayBeOutage || leavesMessage;
