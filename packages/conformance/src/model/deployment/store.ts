@@ -46,6 +46,7 @@ export interface Update {
   readonly copies: Set<string>;
   /** The instances that have sent such a copy. */
   readonly copiedBy: Set<object>;
+  wasLostAfterCopy?: boolean;
   /** When the broker last refused a copy or dead letter of it. */
   refusedAtMs?: number;
   /** An instance has sent a dead letter that blames it for crashes. */
@@ -283,6 +284,11 @@ export class Store {
     for (const update of affected) {
       update.mayRepeat = true;
       update.mayLoseCount ||= mayLoseCounts;
+      if (update.copiedBy.size === 0 || update.position === undefined || !entries.has(entryOf(update.position)))
+        continue;
+      // An instance remembers its copy through one loss of the batch, and then starts a second chain of retries.
+      update.mayLoseCount ||= update.wasLostAfterCopy === true;
+      update.wasLostAfterCopy = true;
     }
   }
 
