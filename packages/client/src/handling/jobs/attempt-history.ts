@@ -78,7 +78,7 @@ export class AttemptHistory {
 
   /** Call once the message has a copy on the retry or dead letter topic. */
   onCopied(job: Job): void {
-    job.entry.hasProgress = true;
+    job.entry.isStarted = job.entry.hasProgress = true;
     job.entry.copied ??= [];
     job.entry.copied.push(keyOf(job));
     this.finish(job);

@@ -56,7 +56,7 @@ export class HeldEntry {
   readonly jobs: Job[] = [];
   readonly #epoch: Epoch;
   #mayReturn = false;
-  /** Whether one of the entry's messages has had a handler call, here or in another instance. */
+  /** Whether one of the entry's messages has had a handler call or a copy, here or in another instance. */
   isStarted = false;
   /** Whether another instance began the batch. Later entries can then wait for it before it has any progress here. */
   isInherited = false;

@@ -80,6 +80,14 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ),
     reaches: /runs #1.*cannot copy #0.*applied #1.*runs #0/s,
   },
+  "a close finishes a batch of which a message was shared before any ran": {
+    program: deployment(
+      { concurrency: 1, shareWork: true, maxMessagesPerSecond: 2.5 },
+      [publish(2), { op: "sleep", ms: 400 }, publish(2), { op: "sleep", ms: 150 }, { ...crash, how: "worker" }],
+      { batching: "Default" },
+    ),
+    reaches: /stops \(worker\).*runs #2.*has stopped.*runs #3 \(a, \d+:\d+:-1\)/s,
+  },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {
       batching: "Default",
