@@ -83,7 +83,14 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   "a close finishes a batch of which a message was shared before any ran": {
     program: deployment(
       { concurrency: 1, shareWork: true, maxMessagesPerSecond: 2.5 },
-      [publish(2), { op: "sleep", ms: 400 }, publish(2), { op: "sleep", ms: 150 }, { ...crash, how: "worker" }],
+      [
+        publish(2),
+        { op: "sleep", ms: 400 },
+        publish(2),
+        { op: "sleep", ms: 100 },
+        { op: "sleep", ms: 20 },
+        { ...crash, how: "worker" },
+      ],
       { batching: "Default" },
     ),
     reaches: /stops \(worker\).*runs #2.*has stopped.*runs #3 \(a, \d+:\d+:-1\)/s,
@@ -136,7 +143,8 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
       [
         wait,
         publish(4, () => ({ workMs: 200 })),
-        { op: "sleep", ms: 500 },
+        { op: "sleep", ms: 400 },
+        { op: "sleep", ms: 100 },
         crash,
         publish(2, (n) => ({ key: n === 0 ? "b" : "a" })),
         { op: "sleep", ms: 400 },
@@ -153,7 +161,8 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
         [
           wait,
           publish(4, () => ({ workMs: 200 })),
-          { op: "sleep", ms: 500 },
+          { op: "sleep", ms: 400 },
+          { op: "sleep", ms: 100 },
           crash,
           publish(2, (n) => ({ usesSecondTopic: true, workMs: n === 0 ? 7000 : 0 })),
           longWait,
