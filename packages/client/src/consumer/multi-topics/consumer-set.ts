@@ -60,8 +60,7 @@ export class ConsumerSet<T> {
   }
 
   get areAllReady(): boolean {
-    for (const { consumer } of this.#members.values()) if (consumer.state !== "ready") return false;
-    return true;
+    return !this.some(({ state }) => state !== "ready");
   }
 
   get topics(): string[] {

@@ -136,9 +136,11 @@ export class Store {
     );
   }
 
-  /** Whether `maxCrashes` may have a reason to run an update alone. */
+  /** Whether `maxCrashes` may run an update alone: an instance held it in a crash or outage, and it can still run. */
   get maySuspectCrash(): boolean {
-    return this.#program.worker.maxCrashes !== undefined && this.crashes.length + this.outages.length > 0;
+    if (this.#program.worker.maxCrashes === undefined) return false;
+    const runnable = [...this.unfinished, ...this.updates.filter(({ mayRepeat }) => mayRepeat)];
+    return runnable.some((update) => this.#countSuspicions(update) > 0);
   }
 
   /** How long an acknowledgement may take to reach the broker. */
@@ -330,7 +332,7 @@ export class Store {
     return this.updates.some(
       (update) =>
         !isFinished(update) &&
-        countHolders([...this.crashes, ...this.outages], update) >= Math.min(2, maxCrashes - 1) &&
+        this.#countSuspicions(update) >= Math.min(2, maxCrashes - 1) &&
         entriesOf(update).some((entry) => this.deliveries.get(entry)?.instance === instance),
     );
   }
@@ -454,6 +456,10 @@ export class Store {
     if (first === undefined || (last?.instance === first.instance && last.atMs >= first.atMs)) return false;
     const mayHaveMoved = this.joinedAtMs > first.atMs - this.#toleranceMs;
     return mayHaveMoved && performance.now() - first.atMs < CHUNK_EXPIRY_MS + QUIET_MS;
+  }
+
+  #countSuspicions(update: Update): number {
+    return countHolders([...this.crashes, ...this.outages], update);
   }
 
   #waitMs({ endMs, attempt, chosenDelayMs }: Call): number {
