@@ -162,8 +162,10 @@ export class Scheduler implements MessageTaker {
       this.#advance();
     };
     // A handler that does not await the close gets a turn of the event loop to return.
-    if (this.isInHandler) this.#clock.setTimeout(excuse, 0, true);
-    return this.drain(timeoutMs);
+    const timer = this.isInHandler ? this.#clock.setTimeout(excuse, 0, true) : undefined;
+    const drained = this.drain(timeoutMs);
+    void drained.then(() => this.#clock.clearTimeout(timer));
+    return drained;
   }
 
   /** Aborts the running calls. Their messages stay in the backlog. */

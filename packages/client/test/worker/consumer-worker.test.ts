@@ -33,3 +33,12 @@ it("acknowledges the message of a handler that awaits close()", async () => {
   await started.advance(10);
   expect([started.connection.acked, started.worker.state]).toEqual([["1:0"], "closed"]);
 });
+
+it("leaves no timer if a handler begins a close that is then forced", async () => {
+  const started: { worker: Worker } & Awaited<ReturnType<typeof start>> = await start(["a"], {
+    handler: () => started.worker.close().then(() => new Promise(() => {})),
+  });
+  await started.advance(0);
+  await started.worker.close({ drain: false });
+  expect(started.broker.clock.pendingTimers).toBe(0);
+});
