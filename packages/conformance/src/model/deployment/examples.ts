@@ -72,6 +72,16 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: deployment({}, [{ op: "refuseCopies", count: 1 }, publish(1, () => ({ failures: 1 }))]),
     reaches: /cannot copy #0/,
   },
+  "a message is retried if the connection ends before its dead letter is sent": {
+    program: {
+      ...deployment({ maxAttempts: 1, retryDelayMs: 70_000 }, [
+        { op: "cut", at: "GET_SCHEMA", index: 0 },
+        publish(1, () => ({ failures: "all" })),
+      ]),
+      schema: "json",
+    },
+    reaches: /could not dead-letter.*attempt 2.*dead letter #0/s,
+  },
   "the delay of a refused copy replaces the ack timeout of its batch": {
     program: deployment(
       { hasAckTimeout: true, retryDelayMs: 70_000 },

@@ -24,7 +24,9 @@ export type Step =
   | Generated<typeof step>
   | Generated<typeof layoutStep>
   | Generated<typeof flood>
-  | Generated<typeof refusal>;
+  | Generated<typeof refusal>
+  // Only an example uses this step.
+  | { readonly op: "cut"; readonly at: "GET_SCHEMA"; readonly index: number };
 export type UpdateSpec = Generated<typeof update>;
 export type InstanceSpec = Generated<typeof instance>;
 

@@ -47,7 +47,7 @@ export interface Update {
   /** The instances that have sent such a copy. */
   readonly copiedBy: Set<object>;
   wasLostAfterCopy?: boolean;
-  /** When the broker last refused a copy or dead letter of it. */
+  /** When the broker last refused a copy or dead letter of it, or could not be reached for a dead letter. */
   refusedAtMs?: number;
   /** An instance has sent a dead letter that blames it for crashes. */
   isBlamed?: boolean;
@@ -239,6 +239,15 @@ export class Store {
       (call) => call.instance === instance && call.isLast && call.excuse !== "certain",
     );
     if (last !== undefined) last.result = "exhausted";
+  }
+
+  /** An instance lost its connection while it prepared dead letters. It retries their updates after the usual delay. */
+  deadLettersInterrupted(instance: Call["instance"]): void {
+    for (const update of this.unfinished) {
+      const last = update.calls.findLast((call) => call.instance === instance);
+      const isDue = last?.result === "exhausted" || last?.isLast === true;
+      if (isDue && (update.deadLetterSentAtMs ?? -Infinity) < last.endMs) update.refusedAtMs = performance.now();
+    }
   }
 
   /** An open breaker may give back the attempts of the updates that its instance got last, wherever they failed. */

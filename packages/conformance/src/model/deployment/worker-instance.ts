@@ -50,13 +50,14 @@ const RECONNECT_MS = 1000;
 const OVERRUN_MS = 21_000;
 /** The reasons of the dead letters that a handler causes. Any other one blames its update for crashes. */
 const HANDLER_FAILURE = /the update|waiting for the handler/;
+const CONNECTION_ERRORS: readonly unknown[] = ["CONNECT", "NOT_CONNECTED"];
 
 class NonRetriableError extends Error {}
 
-export function connect({ environment, log }: Shared, options: ClientOptions, breaker?: Breaker): PulsarClient {
+export function connect({ environment, log }: Shared, options: ClientOptions, onReport?: Logger["warn"]): PulsarClient {
   const report: Logger["warn"] = (text, fields) => {
     if (!text.includes("failed attempt")) log(`logged: ${text}`);
-    breaker?.onWarning(fields?.["code"]);
+    onReport?.(text, fields);
   };
   const logger = { debug: () => {}, info: () => {}, warn: report, error: report };
   const backoff = { initialMs: 20, maxMs: 500, unreachableMaxMs: 500 };
@@ -107,7 +108,11 @@ export class WorkerInstance {
         serviceUrl: proxy.serviceUrl,
         ...(isFlooded(shared.program) && { memoryLimitBytes: 1.5 * LARGE_BYTES }),
       },
-      this.breaker,
+      (text, fields) => {
+        this.breaker.onWarning(fields?.["code"]);
+        if (text.includes("could not dead-letter") && CONNECTION_ERRORS.includes(codeOf(fields?.["error"])))
+          shared.store.deadLettersInterrupted(this);
+      },
     );
     proxy.onFrame((frame) => this.#onFrame(frame));
     proxy.onConnection(({ id, closed }) => void closed.then(() => this.#state === "running" && this.#lose(`${id}/`)));
