@@ -421,8 +421,9 @@ export class Store {
     // chain, so a copy continues from the failure that it records.
     const mayHaveForked = update.mayRepeat && [...update.copiedBy].some((other) => other !== instance);
     const failures = calls.filter(isFailure);
+    const isRecorded = (call: Call): boolean => call.attempt === storedAttempts && call.excuse !== "certain";
     const previous = mayHaveForked
-      ? (failures.findLast((call) => call.entry === entry) ?? failures.find((call) => call.attempt === storedAttempts))
+      ? (failures.findLast((call) => call.entry === entry) ?? failures.find(isRecorded))
       : failures.at(-1);
     this.check("attempts", previous !== undefined || attempt === 1, `#${n} begins with attempt ${attempt}`);
     if (previous === undefined) return;
