@@ -91,6 +91,7 @@ export class Drain {
     // On any broker, withheld acknowledgements are only sent once the batches before them are finished.
     const isWithholding = this.#held.withheldAcks > 0 || this.#calls.some(({ jobs }) => jobs[0].entry.blockers > 0);
     if (isWithholding && entry.blocked !== undefined) return true;
+    if (entry.withheld !== undefined && entry.withheld.length > 0) return true;
     return this.#batches.repeatsWhole(entry, Math.min(MAX_ASK_MS, Math.ceil(leftMs / 10)));
   }
 

@@ -55,6 +55,19 @@ function deployment(
 
 const slowUpdate = publish(1, () => ({ workMs: 7000 }));
 
+/** Restarts while the acknowledgement of key "b" waits for an earlier batch of key "a". */
+function restartBehind(earlier: Step[]): Deployment {
+  const mixed = publish(2, (n) => ({ key: n === 0 ? "b" : "a" }));
+  return {
+    ...deployment(
+      { ordering: "key", type: "Key_Shared", retryMode: "inline", concurrency: 4 },
+      [wait, ...earlier, mixed, { op: "sleep", ms: 20 }, { ...crash, how: "worker" }],
+      { batching: "Default" },
+    ),
+    brokerSettings: { batchIndexAckEnabled: true, transactionCoordinatorEnabled: false },
+  };
+}
+
 export const EXAMPLES: Readonly<Record<string, Example>> = {
   "a handler that slows down returns its prefetch, but no started entry": {
     program: deployment({}, [publish(60), wait, publish(30, (n) => ({ workMs: 900 + 300 * (n % 2) })), wait, join]),
@@ -104,6 +117,14 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
       { batching: "Default" },
     ),
     reaches: /stops \(worker\).*runs #2.*has stopped.*runs #3 \(a, \d+:\d+:-1\)/s,
+  },
+  "a close retries a batch that an acknowledgement waits for": {
+    program: restartBehind([publish(2, (n) => ({ failures: n === 0 ? 1 : 0 }))]),
+    reaches: /failed #0.*applied #2.*stops \(worker\).*applied #1.*has stopped.*starts/s,
+  },
+  "a close starts a batch that an acknowledgement waits for": {
+    program: restartBehind([publish(1, () => ({ workMs: 200 })), publish(2)]),
+    reaches: /applied #3.*stops \(worker\).*runs #1.*has stopped.*starts/s,
   },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {
