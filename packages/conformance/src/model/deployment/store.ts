@@ -241,12 +241,11 @@ export class Store {
     if (last !== undefined) last.result = "exhausted";
   }
 
-  /** An instance lost its connection while it prepared dead letters. It retries their updates after the usual delay. */
+  /** An instance cannot reach the broker to store its dead letters. It retries their updates after the usual delay. */
   deadLettersInterrupted(instance: Call["instance"]): void {
     for (const update of this.unfinished) {
       const last = update.calls.findLast((call) => call.instance === instance);
-      const isDue = last?.result === "exhausted" || last?.isLast === true;
-      if (isDue && (update.deadLetterSentAtMs ?? -Infinity) < last.endMs) update.refusedAtMs = performance.now();
+      if (last?.result === "exhausted" || last?.isLast === true) update.refusedAtMs = performance.now();
     }
   }
 

@@ -50,7 +50,6 @@ const RECONNECT_MS = 1000;
 const OVERRUN_MS = 21_000;
 /** The reasons of the dead letters that a handler causes. Any other one blames its update for crashes. */
 const HANDLER_FAILURE = /the update|waiting for the handler/;
-const CONNECTION_ERRORS: readonly unknown[] = ["CONNECT", "NOT_CONNECTED"];
 
 class NonRetriableError extends Error {}
 
@@ -110,7 +109,7 @@ export class WorkerInstance {
       },
       (text, fields) => {
         this.breaker.onWarning(fields?.["code"]);
-        if (text.includes("could not dead-letter") && CONNECTION_ERRORS.includes(codeOf(fields?.["error"])))
+        if (text.includes("could not dead-letter") && this.#isDueToNetwork(fields?.["error"]))
           shared.store.deadLettersInterrupted(this);
       },
     );
@@ -228,6 +227,12 @@ export class WorkerInstance {
     this.#log("has stopped");
     onActivity();
     await this.#proxy.close();
+  }
+
+  #isDueToNetwork(error: unknown): boolean {
+    const code = codeOf(error);
+    if (code === "TIMEOUT") return performance.now() < this.#offline.untilMs;
+    return code === "CONNECT" || code === "NOT_CONNECTED";
   }
 
   #goOffline(ms: number): void {
