@@ -36,7 +36,8 @@ export class WorkerReports implements HandlingReports {
   }
 
   onStateChange({ topic }: Consumer<unknown>, change: ConsumerStateChange): void {
-    if (change.state !== "ready" && change.state !== "reconnecting") this.#failures.flush();
+    if (change.state === "closed") this.#failures.close();
+    else if (change.state !== "ready" && change.state !== "reconnecting") this.#failures.flush();
     if (change.state === "failed") this.#onError("stop", topic, "can get no more messages", change.error);
     this.#emitter.emit("stateChange", change);
   }

@@ -88,3 +88,16 @@ it("prints every error with its stack if there is no logger and no listener", as
     [2, 3].map((attempt) => [expect.stringMatching(`attempt ${attempt} of 5.*card declined`), { detail: error.stack }]),
   );
 });
+
+it("summarizes the failures that follow a close without leaving a timer", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe({});
+  await consumer.close();
+  const logger = { ...silentLogger, error: vi.fn() };
+  const reports = new WorkerReports("t", "s", { clock: broker.clock, logger }, new TypedEmitter(logger));
+  reports.onStateChange(consumer, { state: "closed" });
+  for (let count = 0; count < 12; count++) reports.onSettleFailed("t", new Error("closed"));
+  await Promise.resolve();
+  expect(logger.error.mock.lastCall?.[0]).toContain("had 2 more unsettled messages");
+  expect(broker.clock.pendingTimers).toBe(0);
+});

@@ -21,6 +21,7 @@ export class FailureLog {
   readonly #onSummary: (text: string) => void;
   readonly #tallies: Map<string, Tally> = new Map();
   #timer: Timer | undefined;
+  #isClosed = false;
 
   /** @param onSummary gets the rest of a sentence that names the subscription */
   constructor(clock: Clock, onSummary: (text: string) => void) {
@@ -53,8 +54,15 @@ export class FailureLog {
     const key = reason.slice(0, MAX_REASON_LENGTH);
     const count = tally.reasons.get(key) ?? 0;
     if (count > 0 || tally.reasons.size < MAX_COUNTED_REASONS) tally.reasons.set(key, count + 1);
-    this.#timer ??= this.#clock.setTimeout(() => this.flush(), SUMMARY_AFTER_MS);
+    if (this.#isClosed) queueMicrotask(() => this.flush());
+    else this.#timer ??= this.#clock.setTimeout(() => this.flush(), SUMMARY_AFTER_MS);
     return false;
+  }
+
+  /** Stops delaying summaries. A send that a forced close has abandoned can still fail afterwards. */
+  close(): void {
+    this.#isClosed = true;
+    this.flush();
   }
 
   /** Reports the pending summaries now. Call on close, because the timer does not keep the process alive. */
