@@ -130,8 +130,11 @@ export class CircuitBreaker implements Rule {
     this.#refund(job);
     if (this.#outage === undefined) return false;
     if (this.#storeRefund(job)) return true;
-    if (!this.#failed.has(identityOf(job.received))) return false;
+    const id = identityOf(job.received);
+    if (!this.#failed.has(id)) return false;
     job.retries += 1;
+    // In a handler's batch, a bad message would fail new ones, reopen the breaker and get its attempt back forever.
+    job.skipsBatching ||= this.#failed.hasFailedAfterSuccess(id);
     this.#outage.kept.push(job);
     return true;
   }

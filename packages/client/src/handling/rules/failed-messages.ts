@@ -26,6 +26,11 @@ export class FailedMessages {
     return this.#records.has(id);
   }
 
+  /** Whether the message has failed again after another one succeeded. */
+  hasFailedAfterSuccess(id: string): boolean {
+    return (this.#records.get(id)?.recoveries ?? 0) > 0;
+  }
+
   /**
    * Returns whether all of a message's failures may belong to the outage, because no success here has followed one. It
    * does so only once, or an instance that stays broken would keep a bad message from ever using up its attempts.

@@ -156,6 +156,14 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ]),
     reaches: /failed #1.*dead letter #0/s,
   },
+  "a bad message does not reopen the breaker with one handler's batch after another": {
+    program: deployment(
+      { retryMode: "nack", batchSize: 6, failureThreshold: 1, hasTimeout: true, hasAckTimeout: true, concurrency: 4 },
+      [slowUpdate],
+      { batching: "Default" },
+    ),
+    reaches: /closed its circuit breaker.*opened its circuit breaker.*dead letter #0/s,
+  },
   "two crashes make a dead letter": {
     program: deployment({ maxCrashes: 2 }, [
       publish(1, () => ({ workMs: 40_000 })),
