@@ -91,7 +91,6 @@ export class Drain {
     // On any broker, withheld acknowledgements are only sent once the batches before them are finished.
     const isWithholding = this.#held.withheldAcks > 0 || this.#calls.some(({ jobs }) => jobs[0].entry.blockers > 0);
     if (isWithholding && entry.blocked !== undefined) return true;
-    if (entry.withheld !== undefined && entry.withheld.length > 0) return true;
     return this.#batches.repeatsWhole(entry, Math.min(MAX_ASK_MS, Math.ceil(leftMs / 10)));
   }
 
@@ -122,10 +121,15 @@ export class Drain {
     const lane = this.#lanes.get(job.lane);
     const jobs = lane?.[0] === job ? lane : [job];
     if (!this.hasTime(job.retry?.dueAtMs, this.#timeToFinish(job, jobs))) return false;
-    if (job.retry === undefined) return jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
+    // A later batch of the key has finished messages, whose acknowledgements wait for this job.
+    const isAwaited = jobs.some(({ entry }) => entry !== job.entry && (entry.withheld?.length ?? 0) > 0);
+    if (job.retry === undefined)
+      return isAwaited || jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
     const spared = this.#held.withheldAcks < MANY_WITHHELD ? 1 : 0;
-    return job.attempt + spared <= this.#plan.options.retry.maxAttempts && jobs.some(this.#preventsRepeats);
+    return (
+      job.attempt + spared <= this.#plan.options.retry.maxAttempts && (isAwaited || jobs.some(this.#preventsRepeats))
+    );
   };
 
   readonly #preventsRepeats = ({ entry }: Job): boolean =>

@@ -56,11 +56,11 @@ function deployment(
 const slowUpdate = publish(1, () => ({ workMs: 7000 }));
 
 /** Restarts while the acknowledgement of key "b" waits for an earlier batch of key "a". */
-function restartBehind(earlier: Step[]): Deployment {
-  const mixed = publish(2, (n) => ({ key: n === 0 ? "b" : "a" }));
+function restartBehind(earlier: Step[], retryDelayMs: 100 | 70_000 = 100): Deployment {
+  const mixed = publish(4, (n) => ({ key: n === 1 ? "a" : "b", workMs: n > 1 ? 900 : 0 }));
   return {
     ...deployment(
-      { ordering: "key", type: "Key_Shared", retryMode: "inline", concurrency: 4 },
+      { ordering: "key", type: "Key_Shared", retryMode: "inline", concurrency: 4, retryDelayMs },
       [wait, ...earlier, mixed, { op: "sleep", ms: 20 }, { ...crash, how: "worker" }],
       { batching: "Default" },
     ),
@@ -125,6 +125,10 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   "a close starts a batch that an acknowledgement waits for": {
     program: restartBehind([publish(1, () => ({ workMs: 200 })), publish(2)]),
     reaches: /applied #3.*stops \(worker\).*runs #1.*has stopped.*starts/s,
+  },
+  "a close runs no more of a batch whose acknowledgement waits for a late retry": {
+    program: restartBehind([publish(2, (n) => ({ failures: n === 0 ? 1 : 0 }))], 70_000),
+    reaches: /applied #2.*stops \(worker\)(?:(?!runs).)*has stopped.*starts/s,
   },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {

@@ -245,7 +245,8 @@ export class Store {
   deadLettersInterrupted(instance: Call["instance"]): void {
     for (const update of this.unfinished) {
       const last = update.calls.findLast((call) => call.instance === instance);
-      if (last?.result === "exhausted" || last?.isLast === true) update.refusedAtMs = performance.now();
+      if (last?.result === "exhausted" || (last?.isLast && last.excuse !== "certain"))
+        update.refusedAtMs = performance.now();
     }
   }
 
