@@ -1,6 +1,6 @@
 import { MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import { NotAllowedError } from "../../src/errors.ts";
+import { BrokerMetadataError, NotAllowedError } from "../../src/errors.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { chunk, single } from "./entries.ts";
@@ -24,6 +24,24 @@ describe("the search for a first chunk", () => {
     broker.connection.deliver(chunk(8, "u", 0, PARTS), chunk(9, "u", 1, PARTS), single(10, "next"));
     expect(values(await takeAll(consumer))).toEqual(["ab", "next"]);
     expect(seeks()).toBe(2);
+  });
+
+  it("does not rewind a non-durable subscription after an unload has interrupted its seek", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ startMessageIdInclusive: true, subscriptionMode: "NonDurable" });
+    await consumer.seek(new MessageId(1, 9));
+    const { connection } = broker;
+    connection.answers.set("SEEK", () => {
+      connection.closeConsumer();
+      return Promise.reject(new BrokerMetadataError("Consumer not found"));
+    });
+    connection.deliver(chunk(9, "u", 1, PARTS));
+    await reactions();
+    await broker.clock.advance(50);
+    broker.connection.deliver(chunk(8, "u", 0, PARTS), chunk(9, "u", 1, PARTS));
+    expect(values(await takeAll(consumer))).toEqual(["ab"]);
+    await broker.clock.advance(5000);
+    expect(broker.connection.log).not.toContain("SEEK");
   });
 
   it("does not undo a seek that the application has begun", async () => {

@@ -46,6 +46,8 @@ export class FirstChunkSearch<T> {
   /** Call with the first position, and whenever a seek has moved the cursor. */
   moveTo(position: StartPosition): void {
     if (position.kind === "id" && position.id === this.#search?.attempt) {
+      // Messages are delivered from now on, so a retry of the seek would repeat them.
+      this.#search.pendingSeek?.abort();
       this.#search.pendingSeek = undefined;
       return;
     }

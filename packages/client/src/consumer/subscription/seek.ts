@@ -101,6 +101,8 @@ export class Seeker<T> {
       } catch (error) {
         hasMoved ||= attempt.hasMoved;
         this.#attempt = undefined;
+        // A reader resubscribes at the target id, so a cancelled seek needs no retry.
+        if (hasMoved && position.kind === "id" && !this.#partition.isDurable) cancel?.throwIfAborted();
         // The outcome is unknown, but seeking is idempotent.
         if (isConnectionLoss(error) && clock.monotonicNow() < deadline) continue;
         if (isBrokerError(error) && clock.monotonicNow() + delayMs < deadline) {
