@@ -81,8 +81,10 @@ export function onOwnBroker(
   declare: DeclareGroup,
 ): void {
   forEachAdapter(title, minVersion, (adapter) => {
-    if (only !== undefined && only !== adapter.name) it.skip(`${title} (skipped: needs ${only})`, () => {});
-    else brokerGroup(title, adapter, ["long-on-pulsar"], () => adapter.startOwn(options), declare);
+    if (only === undefined || only === adapter.name)
+      brokerGroup(title, adapter, ["long-on-pulsar"], () => adapter.startOwn(options), declare);
+    // Without the broker's tag, no step on Apache Pulsar would choose this placeholder.
+    else it.skip(`${title} (skipped: needs ${only})`, { tags: [adapter.name] }, () => {});
   });
 }
 
