@@ -154,7 +154,8 @@ onEachBroker("subscription types", (behaviour) => {
     const consumer = await client.subscribe({ topic, subscription: "s", subscriptionMode: "NonDurable" });
     expect(await admin.topics.getSubscriptions(topic)).toContain("s");
     await consumer.close();
-    expect(await admin.topics.getSubscriptions(topic)).not.toContain("s");
+    // Apache Pulsar can confirm the close before it has removed the subscription.
+    await expect.poll(() => admin.topics.getSubscriptions(topic), { timeout: 10_000 }).not.toContain("s");
   });
 
   behaviour("deletes the subscription and its backlog on unsubscribe", async ({ connect, topic, admin }) => {
