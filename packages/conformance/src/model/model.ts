@@ -566,6 +566,9 @@ export class Model {
     if (a.isUnordered || b.isUnordered || (receiving === "iterator" && concurrency > 1)) return false;
     // A worker with batches promises no order, and a reconnect mixes old and new deliveries in them.
     if (isWorker(program) && program.worker.hasBatches && this.#hadFault) return false;
+    // A forced close can count as a crash. Without `ordering`, later messages overtake one that waits to run alone.
+    const maySuspectCrash = isWorker(program) && program.protections?.maxCrashes !== undefined && this.#hadFault;
+    if (maySuspectCrash && !program.worker.isOrdered) return false;
     if (a.source !== undefined) return a.transaction === undefined;
     // Two stream consumers can share a segment, whatever their type.
     const mayShare = isShared(program) || (isScalable(program) && count > 1);
