@@ -44,6 +44,23 @@ describe("the search for a first chunk", () => {
     expect(broker.connection.log).not.toContain("SEEK");
   });
 
+  it("continues on a durable subscription if an unload makes it retry a wrong guess", async () => {
+    const { broker, consumer } = await seekToEntry9();
+    const { connection } = broker;
+    connection.answers.set("SEEK", () => {
+      connection.closeConsumer();
+      return Promise.reject(new BrokerMetadataError("Consumer not found"));
+    });
+    connection.deliver(chunk(9, "u", 1, PARTS));
+    await reactions();
+    await broker.clock.advance(50);
+    broker.connection.deliver(chunk(9, "u", 1, PARTS));
+    await broker.clock.advance(5000);
+    expect(broker.connection.requests.at(-1)?.body).toMatchObject({ messageId: { ledgerId: 1, entryId: 5 } });
+    broker.connection.deliver(chunk(7, "u", 0, PARTS), chunk(9, "u", 1, PARTS), single(10, "next"));
+    expect(values(await takeAll(consumer))).toEqual(["ab", "next"]);
+  });
+
   it("does not undo a seek that the application has begun", async () => {
     const { broker, consumer, seeks } = await seekToEntry9();
     const seeking = consumer.seek("earliest");

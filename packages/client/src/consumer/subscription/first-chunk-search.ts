@@ -14,9 +14,9 @@ const GROWTH = 4n;
 interface Search {
   readonly uuid: string;
   readonly guesses: Iterator<MessageId, undefined>;
-  /** The start id, with the current guess as its first chunk. */
-  attempt?: MessageId;
-  /** Set until the cursor has moved to `attempt`. */
+  /** For each guess so far, the start id with that guess as its first chunk. */
+  readonly attempts: MessageId[];
+  /** Set until the cursor has moved to the latest attempt. */
   pendingSeek?: AbortController | undefined;
 }
 
@@ -45,7 +45,9 @@ export class FirstChunkSearch<T> {
 
   /** Call with the first position, and whenever a seek has moved the cursor. */
   moveTo(position: StartPosition): void {
-    if (position.kind === "id" && position.id === this.#search?.attempt) {
+    if (position.kind === "id" && this.#search?.attempts.includes(position.id)) {
+      // After an unload, an earlier seek can be retried while the latest one still waits.
+      if (position.id !== this.#search.attempts.at(-1)) return;
       // Messages are delivered from now on, so a retry of the seek would repeat them.
       this.#search.pendingSeek?.abort();
       this.#search.pendingSeek = undefined;
@@ -69,7 +71,7 @@ export class FirstChunkSearch<T> {
     const order = compareEntries(position, id);
     const { uuid, chunkId = 0 } = metadataOf(buffer, from, to) ?? {};
     if (order === 0 && uuid !== undefined && chunkId > 0) {
-      this.#search ??= { uuid, guesses: guessFirstChunk(id, BigInt(chunkId)) };
+      this.#search ??= { uuid, guesses: guessFirstChunk(id, BigInt(chunkId)), attempts: [] };
       if (this.#seekBack(id, this.#search)) return true;
     } else if (order < 0 && search === undefined) {
       // A non-durable subscription may start early. A durable one does so only after an administrator has reset it.
@@ -88,8 +90,9 @@ export class FirstChunkSearch<T> {
     if (guess === undefined) return false;
     const seek = new AbortController();
     search.pendingSeek = seek;
-    search.attempt = new MessageId(ledger, entry, partitionIndex, -1, 0, guess);
-    this.#seeker.seek(search.attempt, seek.signal, true).catch((error: unknown) => {
+    const attempt = new MessageId(ledger, entry, partitionIndex, -1, 0, guess);
+    search.attempts.push(attempt);
+    this.#seeker.seek(attempt, seek.signal, true).catch((error: unknown) => {
       const { signal, context, source } = this.#partition;
       if (this.#search?.pendingSeek !== seek || signal.aborted) return;
       context.logger.warn("failed to seek to the first chunk", { topic: source.topic, error: reasonOf(error) });
