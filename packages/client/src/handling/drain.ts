@@ -121,8 +121,7 @@ export class Drain {
     const lane = this.#lanes.get(job.lane);
     const jobs = lane?.[0] === job ? lane : [job];
     if (!this.hasTime(job.retry?.dueAtMs, this.#timeToFinish(job, jobs))) return false;
-    // A later batch of the key has finished messages, whose acknowledgements wait for this job.
-    const isAwaited = jobs.some(({ entry }) => entry !== job.entry && (entry.withheld?.length ?? 0) > 0);
+    const isAwaited = this.#held.withheldAcks > 0 && jobs.some(({ entry }) => entry.isAwaited);
     if (job.retry === undefined)
       return isAwaited || jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
@@ -132,9 +131,7 @@ export class Drain {
     );
   };
 
-  readonly #preventsRepeats = ({ entry }: Job): boolean =>
-    (entry.hasProgress || (entry.isInherited && entry.blocked !== undefined && this.#held.withheldAcks > 0)) &&
-    this.#repeatsIfLeft(entry) === true;
+  readonly #preventsRepeats = ({ entry }: Job): boolean => entry.hasProgress && this.#repeatsIfLeft(entry) === true;
 
   /** The least time that the job and the rest of its entry need. If it does not fit, continuing only adds repeats. */
   #timeToFinish({ entry, received }: Job, lane: readonly Job[]): number {

@@ -58,8 +58,6 @@ export class HeldEntry {
   #mayReturn = false;
   /** Whether one of the entry's messages has had a handler call or a copy, here or in another instance. */
   isStarted = false;
-  /** Whether another instance began the batch. Later entries can then wait for it before it has any progress here. */
-  isInherited = false;
   /** Whether a message is finished, and would be repeated if the rest were left to another instance. */
   hasProgress = false;
   /** The messages that have a copy on the retry or dead letter topic. */
@@ -101,6 +99,22 @@ export class HeldEntry {
   get isUnderWay(): boolean {
     const hasOnlyFailed = this.jobs.length > 0 && this.jobs.every(({ retry }) => retry !== undefined);
     return this.isStarted && (this.hasProgress || !hasOnlyFailed);
+  }
+
+  /**
+   * Whether this is the first of the batches that a withheld acknowledgement waits for. A close finishes them in turn,
+   * because work on a later one would repeat if it gave up an earlier one.
+   */
+  get isAwaited(): boolean {
+    if (this.blockers > 0 || this.blocked === undefined) return false;
+    const batches: Set<HeldEntry> = new Set([this]);
+    for (const { blocked = [] } of batches) {
+      for (const later of blocked) {
+        if (later.withheld?.length) return true;
+        if (later.blocked !== undefined) batches.add(later);
+      }
+    }
+    return false;
   }
 
   /** Whether the broker has taken this delivery back. */

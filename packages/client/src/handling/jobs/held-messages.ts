@@ -186,7 +186,7 @@ export class HeldMessages {
     partition.latest = entry;
     if (this.#options.ordering === "key" && received.ackSet !== undefined) {
       addAllKeys(entry, received);
-      entry.isStarted = entry.isInherited = true;
+      entry.isStarted = true;
     }
     return entry;
   }

@@ -130,6 +130,13 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: restartBehind([publish(2, (n) => ({ failures: n === 0 ? 1 : 0 }))], 70_000),
     reaches: /applied #2.*stops \(worker\)(?:(?!runs).)*has stopped.*starts/s,
   },
+  "a close starts no batch behind one that it gives up": {
+    program: restartBehind(
+      [publish(2, (n) => (n === 0 ? { workMs: 200 } : { key: "c", failures: 1 })), publish(2)],
+      70_000,
+    ),
+    reaches: /applied #4.*stops \(worker\)(?:(?!runs).)*has stopped.*starts/s,
+  },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {
       batching: "Default",
