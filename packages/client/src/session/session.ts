@@ -60,6 +60,7 @@ export class Session {
   /** The connection on which the broker may still have the attachment that {@link reconnect} gave up. */
   #abandoned: Connection | undefined;
   #epoch = 0;
+  #disconnects = 0;
   #hasBeenReady = false;
   #lastDelayMs = 0;
   /** Whether the current attempt or attachment followed a redirect. */
@@ -87,6 +88,11 @@ export class Session {
   /** Undefined unless the session is ready. */
   get connection(): Connection | undefined {
     return this.#state.kind === "ready" ? this.#state.connection : undefined;
+  }
+
+  /** How often an attachment has ended. The next one may use the same connection. */
+  get disconnects(): number {
+    return this.#disconnects;
   }
 
   /** Undefined unless the session has failed. */
@@ -217,6 +223,7 @@ export class Session {
     switch (state.kind) {
       case "ready": {
         if (state.connection !== connection) return;
+        this.#disconnects += 1;
         this.#options.attachment.release(connection);
         const attachedForMs = (this.#brokenAtMs ?? this.#options.clock.monotonicNow()) - state.since;
         this.#options.logger.info("disconnected", { topic: this.#options.topic, error: error.message });

@@ -1,6 +1,6 @@
 import { MessageId } from "@pulsewire/protocol";
 import { Deferred } from "@pulsewire/protocol/internal";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { BrokerMetadataError, TimeoutError } from "../../src/errors.ts";
 import { nth, outcome, TOPIC } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
@@ -272,6 +272,25 @@ describe("seek", () => {
       await seeking;
       await consumer.close();
     }
+  });
+
+  it("is retried if the consumer resubscribes on the same connection soon after the error", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe();
+    const { connection } = broker;
+    vi.spyOn(broker.context.connector, "connect").mockResolvedValue(connection);
+    const answers = holdSeeks(connection);
+    const seeking = consumer.seek(MessageId.earliest);
+    await reactions();
+    answers[0]?.reject(new BrokerMetadataError("Consumer not found"));
+    await reactions();
+    // A redirect is followed without a delay.
+    connection.closeConsumer({ brokerServiceUrl: "pulsar://broker:6650" });
+    await reactions();
+    await broker.clock.advance(100);
+    expect(answers).toHaveLength(2);
+    answers[1]?.resolve({});
+    await seeking;
   });
 
   it("rejects a broker error after a short delay if no unload follows", async () => {

@@ -86,6 +86,7 @@ export class Seeker<T> {
     for (let delayMs = FIRST_RETRY_MS; ; delayMs = Math.min(2 * delayMs, LONGEST_RETRY_MS)) {
       // Once sent, it is completed, so that the consumer knows its position.
       const unsent = delayMs === FIRST_RETRY_MS ? cancel : undefined;
+      const { disconnects } = session;
       const connection = await session.whenReady({ timeoutMs: remaining(), signal: unsent });
       unsent?.throwIfAborted();
       const attempt: Attempt = { connection, position, hasMoved: false };
@@ -108,7 +109,7 @@ export class Seeker<T> {
         if (isBrokerError(error) && clock.monotonicNow() + delayMs < deadline) {
           await sleep(delayMs, clock, signal);
           // Retry if the topic was unloaded. The broker may report that after the error.
-          if (attempt.hasMoved || session.connection !== connection) continue;
+          if (session.disconnects > disconnects || session.connection !== connection) continue;
         }
         // The cursor position is unknown, so accept whatever the broker sends. A reader resubscribes at the target.
         if (hasMoved && this.#partition.isDurable) this.#receiverQueue.filterFrom(EARLIEST);
