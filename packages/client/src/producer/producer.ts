@@ -23,9 +23,9 @@ export interface ProducerEvents {
 /** Options for {@link Producer.close}. */
 export interface CloseProducerOptions {
   /**
-   * Flushes pending messages and waits for their receipts, up to the send timeout (or the operation timeout if that is
-   * disabled). Default true. If false, pending sends reject immediately with AlreadyClosedError, although some may have
-   * reached the topic.
+   * Flushes pending messages and waits for their receipts, up to each one's send timeout (or the operation timeout if
+   * that is disabled). Default true. If false, pending sends reject immediately with AlreadyClosedError, although some
+   * may have reached the topic.
    */
   readonly drain?: boolean | undefined;
   /** Stops draining: pending sends reject, the producer closes, and this call rejects with the signal's reason. */

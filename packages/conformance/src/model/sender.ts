@@ -26,6 +26,8 @@ export class Sender {
   readonly #context: Context;
   readonly #service: Service;
   readonly #sent: Tracked[] = [];
+  /** The messages of unsettled `sendMany()` calls. Each one's timeout starts only when it is encoded. */
+  #listed = 0;
   #isClosing = false;
 
   private constructor(context: Context, service: Service, spec: ProducerSpec, producer: BulkProducer<unknown>) {
@@ -87,15 +89,16 @@ export class Sender {
     const closing = this.#closing(false);
     const name = `sending ${all.map(({ n }) => `#${n}`).join(", ")}`;
     const messages = all.map((m) => ({ ...fieldsOf(m), value: m.value }));
-    // Each message's timeout starts when it is encoded.
+    this.#listed += all.length;
     const results = await calls
-      .run(this.#service, name, this.#limitMs * all.length, ({ signal }) =>
+      .run(this.#service, name, this.#limitMs * this.#listed, ({ signal }) =>
         this.producer.sendMany(messages, { transaction: transaction?.real, signal }),
       )
       .then(
         (ids) => ids.map((value) => ({ status: "fulfilled", value }) as const),
         (error: unknown) => (error instanceof SendManyError ? error.results : []),
       );
+    this.#listed -= all.length;
     for (const [index, m] of all.entries()) {
       const result = results[index];
       const id = result?.status === "fulfilled" ? result.value : undefined;
@@ -115,7 +118,8 @@ export class Sender {
   async flush(): Promise<void> {
     const { model } = this.#context;
     const earlier = [...this.#sent];
-    const flushed = this.#context.calls.run(this.#service, "flush", this.#limitMs, (call) => this.producer.flush(call));
+    const limitMs = this.#limitMs * (1 + this.#listed);
+    const flushed = this.#context.calls.run(this.#service, "flush", limitMs, (call) => this.producer.flush(call));
     await flushed.catch((error: unknown) => model.failures.ofCall("flush", error));
     if (!model.isUndisturbed || model.failures.isDisrupted) return;
     await new Promise((resolve) => setImmediate(resolve));
@@ -130,7 +134,7 @@ export class Sender {
       "producer",
       this.producer,
       how,
-      (sendTimeoutMs || operationTimeoutMs) + operationTimeoutMs,
+      (sendTimeoutMs * (1 + this.#listed) || operationTimeoutMs) + operationTimeoutMs,
     );
   }
 
