@@ -121,7 +121,8 @@ export class Drain {
     const lane = this.#lanes.get(job.lane);
     const jobs = lane?.[0] === job ? lane : [job];
     if (!this.hasTime(job.retry?.dueAtMs, this.#timeToFinish(job, jobs))) return false;
-    const isAwaited = this.#held.withheldAcks > 0 && jobs.some(({ entry }) => entry.isAwaited);
+    // Awaited batches finish in turn, because work on a later one would repeat if an earlier one were given up.
+    const isAwaited = jobs.some(({ entry }) => entry.blockers === 0 && this.#held.isAwaited(entry));
     if (job.retry === undefined)
       return isAwaited || jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.

@@ -101,22 +101,6 @@ export class HeldEntry {
     return this.isStarted && (this.hasProgress || !hasOnlyFailed);
   }
 
-  /**
-   * Whether this is the first of the batches that a withheld acknowledgement waits for. A close finishes them in turn,
-   * because work on a later one would repeat if it gave up an earlier one.
-   */
-  get isAwaited(): boolean {
-    if (this.blockers > 0 || this.blocked === undefined) return false;
-    const batches: Set<HeldEntry> = new Set([this]);
-    for (const { blocked = [] } of batches) {
-      for (const later of blocked) {
-        if (later.withheld?.length) return true;
-        if (later.blocked !== undefined) batches.add(later);
-      }
-    }
-    return false;
-  }
-
   /** Whether the broker has taken this delivery back. */
   get isRevoked(): boolean {
     return this.#epoch !== this.partition.epoch;

@@ -36,6 +36,8 @@ export class HeldMessages {
   readonly #isolated: Set<Job> = new Set();
   /** The released jobs that their handler has yet to settle, each with the timer that ends the wait. */
   readonly #unsettled: Map<Job, Timer> = new Map();
+  /** Caches {@link isAwaited}, which a close asks for every job. */
+  #awaited: Set<HeldEntry> | undefined;
 
   constructor(options: HandlingOptions, clock: Clock, send: Send) {
     this.#clock = clock;
@@ -71,6 +73,7 @@ export class HeldMessages {
     this.count += 1;
     if (entry.sharers++ === 0) this.bytes += entry.bytes;
     if (this.#options.ordering === "key") addKey(entry, job.lane);
+    this.#awaited = undefined;
     return job;
   }
 
@@ -90,7 +93,15 @@ export class HeldMessages {
     entry.withheld ??= [];
     entry.withheld.push(job.received.messageId);
     this.withheldAcks += 1;
+    this.#awaited = undefined;
     return undefined;
+  }
+
+  /** Whether a withheld acknowledgement waits for the entry, directly or through later batches. */
+  isAwaited(entry: HeldEntry): boolean {
+    if (this.withheldAcks === 0 || entry.blocked === undefined) return false;
+    this.#awaited ??= findAwaited(this.entries);
+    return this.#awaited.has(entry);
   }
 
   /**
@@ -216,6 +227,14 @@ function isComplete(entry: HeldEntry): boolean {
     entry.isRevoked ||
     (entry.blockers + entry.unsettled === 0 && (next === undefined || receivedEntryOf(next) !== taking?.received))
   );
+}
+
+function findAwaited(entries: readonly HeldEntry[]): Set<HeldEntry> {
+  const awaited: Set<HeldEntry> = new Set();
+  for (const entry of entries.toReversed()) {
+    if (entry.blocked?.some((later) => later.withheld?.length || awaited.has(later))) awaited.add(entry);
+  }
+  return awaited;
 }
 
 function otherDeliveries(entry: HeldEntry): HeldEntry[] {
