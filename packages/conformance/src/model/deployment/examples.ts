@@ -137,6 +137,24 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ),
     reaches: /applied #4.*stops \(worker\)(?:(?!runs).)*has stopped.*starts/s,
   },
+  "a batch that two crashed instances acknowledged in parts leaves the backlog after an unload": {
+    program: {
+      ...deployment(
+        { retryMode: "inline", retryDelayMs: 70_000, hasAckTimeout: true },
+        [
+          join,
+          publish(2, (n) => (n === 0 ? { failures: 1 } : { workMs: 1200 })),
+          wait,
+          { op: "sleep", ms: 400 },
+          { ...crash, index: 1 },
+          crash,
+        ],
+        { batching: "Default" },
+      ),
+      brokerSettings: { batchIndexAckEnabled: false, transactionCoordinatorEnabled: true },
+    },
+    reaches: /unloading for the split batches.*applied #1/s,
+  },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {
       batching: "Default",

@@ -16,6 +16,7 @@ import {
   type Step,
   type UpdateSpec,
 } from "./program.ts";
+import { SplitBatches } from "./split-batches.ts";
 import { QUIET_MS, Store } from "./store.ts";
 import { schemaOf, toValue } from "./values.ts";
 import { connect, type Shared, WorkerInstance } from "./worker-instance.ts";
@@ -48,6 +49,7 @@ class Runner implements Shared {
   readonly environment: Environment;
   readonly topic: string;
   readonly store: Store;
+  readonly splitBatches: SplitBatches = new SplitBatches();
   readonly #retryTopic: string;
   readonly #deadLetterTopic: string;
   /** The partitions, and the other topics that have the subscription. */
@@ -278,10 +280,23 @@ class Runner implements Shared {
         this.#instances.some(({ breaker }) => breaker.isOpen) && performance.now() > store.downUntilMs;
       if (needsSuccess && round > 5 && round < MAX_HEALTHY_ROUNDS) await this.#publish(healthyUpdates(round));
       const isStuck = performance.now() - this.#activeAtMs > environment.stuckAfterMs + retryDelayMs(program, Infinity);
+      if (isStuck && store.unfinished.length === 0 && (await this.#unloadSplitBatches())) continue;
       store.check("restart", !isStuck, store.unfinished.length > 0 ? "an update is stranded" : "a backlog is stranded");
       if (isStuck || store.updates.some(({ calls }) => calls.length > MAX_CALLS_PER_UPDATE))
         throw new Error("the deployment does not settle");
     }
+  }
+
+  /** Returns false unless the broker keeps a batch that only an unload redelivers. */
+  async #unloadSplitBatches(): Promise<boolean> {
+    const { batchIndexAckEnabled, transactionCoordinatorEnabled } = this.program.brokerSettings;
+    const entries = this.splitBatches.take();
+    if (batchIndexAckEnabled || !transactionCoordinatorEnabled || entries.length === 0) return false;
+    this.log(`unloading for the split batches ${entries.join(", ")}`);
+    for (const entry of entries) this.store.mayRedeliver(entry);
+    for (const topic of this.#topics) await this.environment.unload(topic);
+    this.onActivity();
+    return true;
   }
 
   async #isBacklogEmpty(): Promise<boolean> {

@@ -30,6 +30,7 @@ import {
   QUEUE_BYTES,
   retryDelayMs,
 } from "./program.ts";
+import type { SplitBatches } from "./split-batches.ts";
 import { type Call, failuresOf, type Store } from "./store.ts";
 import { schemaOf, takeText } from "./values.ts";
 
@@ -39,6 +40,7 @@ export interface Shared {
   readonly environment: Environment;
   readonly topic: string;
   readonly store: Store;
+  readonly splitBatches: SplitBatches;
   readonly log: (event: string) => void;
   /** Called when a handler starts or ends, and at each fault. */
   readonly onActivity: () => void;
@@ -415,7 +417,7 @@ export class WorkerInstance {
 
   #onFrame(frame: ProxiedFrame): FrameAction {
     const { command, connection, direction, bytes } = frame;
-    const { store, program } = this.#shared;
+    const { store, program, splitBatches } = this.#shared;
     const [first] = program.steps;
     logFrame(frame, (line) => this.#log(line));
     if (["PRODUCER", "SEND", "SEND_RECEIPT"].includes(command.type)) this.#lastSendMs = performance.now();
@@ -448,6 +450,7 @@ export class WorkerInstance {
       const { n, RECONSUMETIMES } = program.worker.retryMode === "retryTopic" ? propertiesOf(frame) : {};
       if (RECONSUMETIMES !== undefined) store.updates[Number(n)]?.copies.add(entryOf(command.body.messageId));
       store.deliveries.set(entryOf(command.body.messageId), { instance: this, atMs: performance.now() });
+      splitBatches.delivered(this, command.body.messageId, command.body.ackSet);
       entries.set(entryOf(command.body.messageId), bytes.length);
       this.#lostEntries.delete(entryOf(command.body.messageId));
       this.#lastMessageMs = performance.now();
@@ -460,7 +463,10 @@ export class WorkerInstance {
       if (first?.op === "flood" && hasAll) this.#checkHeldBytes([entries]);
     } else if (command.type === "ACK") {
       store.acknowledged(command.body);
-      for (const id of command.body.messageId ?? []) entries.set(entryOf(id), 0);
+      for (const id of command.body.messageId ?? []) {
+        entries.set(entryOf(id), 0);
+        splitBatches.acknowledged(this, id);
+      }
     } else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES") {
       const { messageIds = [] } = command.body;
       for (const entry of messageIds.length > 0 ? messageIds.map(entryOf) : entries.keys()) {
