@@ -516,12 +516,16 @@ export class WorkerInstance {
 
   #checkHeldBytes(consumers: readonly ReadonlyMap<string, number>[]): void {
     const { store, program } = this.#shared;
-    const { concurrency, batchSize = 1, retryMode } = program.worker;
+    const { concurrency, batchSize = 1, retryMode, ordering } = program.worker;
     // The wire does not show that the client has let go of a message whose request it still delays.
     if (retryMode === "nack") return;
     let heldBytes = 0;
     for (const entries of consumers) for (const bytes of entries.values()) heldBytes += bytes;
-    const settling = store.updates.filter(({ calls }) => calls.some((call) => performance.now() - call.endMs < 25));
+    // While an acknowledgement waits for an earlier batch, the worker keeps only the message's id.
+    const isWithheld = ({ instance, result, entry }: Call): boolean =>
+      ordering === "key" && instance === this && result === "applied" && consumers.some((held) => held.get(entry));
+    const isSettling = (call: Call): boolean => performance.now() - call.endMs < 25 || isWithheld(call);
+    const settling = store.updates.filter(({ calls }) => calls.some(isSettling));
     // Half a receiver queue may wait in the worker, and a partition may get one entry more.
     const queueBytes = 1.5 * QUEUE_BYTES;
     const messages = (concurrency + 1) * batchSize + 2 * this.#delivered.size + settling.length;
