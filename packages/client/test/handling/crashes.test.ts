@@ -1,7 +1,12 @@
 import { expect, it, vi } from "vitest";
+import type { Job } from "../../src/handling/jobs/job.ts";
+import type { RuleContext } from "../../src/handling/rule.ts";
 import { type CrashRecord, CrashRecords, type Mark } from "../../src/handling/rules/crashes/crash-records.ts";
 import { watchProcessEnd } from "../../src/handling/rules/crashes/process-end.ts";
+import { RollCall } from "../../src/handling/rules/crashes/roll-call.ts";
+import { SoloRuns } from "../../src/handling/rules/solo-runs.ts";
 import type { Workload } from "../../src/handling/workload.ts";
+import { ManualClock, reactions } from "../util/manual-clock.ts";
 
 const record = (version: number, ...marks: Mark[]): CrashRecord => ({ process: "p", version, writtenAt: 0, marks });
 
@@ -37,4 +42,31 @@ it("delays an exit only during a call, and leaves no listener behind", () => {
   watchProcessEnd(workload, false);
   expect(wait.mock.calls.map((args) => args[3])).toEqual([150]);
   expect(process.listeners("exit")).toEqual(before);
+});
+
+it("blames no process and leaves no timer if it closes during a roll call", async () => {
+  const clock = new ManualClock();
+  const rollCall = new RollCall(clock);
+  const silent = rollCall.findSilent(["p"], async () => rollCall.onAsked(rollCall.unasked), true);
+  await reactions();
+  expect(clock.pendingTimers).toBe(1);
+  rollCall.close();
+  expect(await silent).toEqual([]);
+  expect(clock.pendingTimers).toBe(0);
+});
+
+it("leaves no timer if it stops while a job waits to run alone", async () => {
+  const clock = new ManualClock();
+  const runs = SoloRuns.of({}, clock);
+  const context = { workload: { calls: [] }, commands: { runNext: () => {} } } as unknown as RuleContext;
+  const rule = runs.ruleFor(context);
+  const job = { state: "waiting" };
+  rule.onPhase?.("running");
+  runs.request(job as Job, context, Promise.resolve());
+  await reactions();
+  expect(clock.pendingTimers).toBe(1);
+  job.state = "released";
+  rule.onPhase?.("stopped");
+  await reactions();
+  expect(clock.pendingTimers).toBe(0);
 });

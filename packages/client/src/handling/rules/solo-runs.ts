@@ -1,4 +1,4 @@
-import { type Clock, Deferred } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
 import type { Call, Job } from "../jobs/job.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 import type { Workload } from "../workload.ts";
@@ -38,6 +38,7 @@ export class SoloRuns {
   #firstStartMs = 0;
   #run: { readonly job: Job; readonly workload: Workload; holdsOthers: boolean } | undefined;
   #callEnded: Deferred<void> | undefined;
+  #wakeTimer: Timer | undefined;
   #overrunEndMs = Number.NEGATIVE_INFINITY;
   /** Until then, other handlers catch up with the work that the last run has held up. */
   #catchUpEndMs = Number.NEGATIVE_INFINITY;
@@ -57,7 +58,7 @@ export class SoloRuns {
     return {
       onPhase: (phase) => {
         if (phase === "running") this.#workloads.add(context.workload);
-        else if (phase === "stopped") this.#workloads.delete(context.workload);
+        else if (phase === "stopped") this.#onStopped(context.workload);
       },
       mayStart: (jobs) => {
         const run = this.#run;
@@ -114,8 +115,16 @@ export class SoloRuns {
 
     await resolvesWithin(ended, leftOf(LIMITS_MS.run), clock);
     this.#run = undefined;
+    clock.clearTimeout(this.#wakeTimer);
     // The handler resumes after a timer, so that its next solo run does not have to wait for ordinary calls.
-    clock.setTimeout(() => this.#wake(), 0);
+    if (this.#workloads.size > 0) this.#wakeTimer = clock.setTimeout(() => this.#wake(), 0);
+  }
+
+  /** Ends the waits of dropped jobs, so that a closed client has no timers. */
+  #onStopped(workload: Workload): void {
+    this.#workloads.delete(workload);
+    this.#callEnded?.resolve();
+    if (this.#workloads.size === 0) this.#clock.clearTimeout(this.#wakeTimer);
   }
 
   get #calls(): Call[] {

@@ -79,6 +79,7 @@ export class CrashLog {
     byClient.get(this.#options.client)?.delete(this.#options.topic);
     this.#isClosed = true;
     this.#readBack.resolve();
+    this.#rollCall.close();
     await this.#topic.close();
   }
 

@@ -40,6 +40,11 @@ export class RollCall {
     this.#asked.delete(process);
   }
 
+  /** Ends the waits without blaming a process, because its answer would no longer be read. */
+  close(): void {
+    for (const { answer } of this.#asked.values()) answer.resolve();
+  }
+
   onDisconnected(): void {
     this.#disconnectedAtMs ??= this.#clock.monotonicNow();
   }
