@@ -65,6 +65,8 @@ export interface Tracked {
   mayBeStoredTwice?: boolean;
   mayBeRedelivered?: boolean;
   isUnordered?: boolean;
+  /** The application held it at a seek. That delivery can make it `processed`, but acknowledges nothing. */
+  wasHeldAtSeek?: boolean;
   /** It was acknowledged before a draining close, and there has been no other fault. */
   isFinished?: boolean;
 }
@@ -357,7 +359,8 @@ export class Model {
       this.#program.broker === "apache-pulsar" ||
       (!batchIndexAck && (count > 1 || ack === "list" || mayOverlap || hasDeadLetters(this.#program)));
     for (const m of this.messages) {
-      const isUnknown = m.state === "processed" && m.producer.batching !== "off" && repeatsBatches;
+      const isUnknown =
+        m.state === "processed" && (m.wasHeldAtSeek || (m.producer.batching !== "off" && repeatsBatches));
       if (m.id !== undefined && (m.state === "received" || isUnknown)) m.mayBeRedelivered ||= this.#isRequested(m.id);
     }
   }
@@ -428,7 +431,10 @@ export class Model {
   }
 
   seeking(): void {
-    for (const m of this.messages) m.isFinished = false;
+    for (const m of this.messages) {
+      m.isFinished = false;
+      m.wasHeldAtSeek ||= m.state === "received";
+    }
     this.#duringSeek = new Set();
     this.#hasRewound = true;
     // A seek drops unsent acknowledgements, as a close does.
