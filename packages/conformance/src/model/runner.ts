@@ -395,7 +395,9 @@ class Runner implements Context {
       if (this.#background.size > 0 || this.model.outstanding.length > 0) busyAtMs = performance.now();
       if (this.#background.size > 0) continue;
       if (this.model.outstanding.length === 0) {
-        const isQuiet = performance.now() - busyAtMs > this.environment.stuckAfterMs / 2;
+        // An outage is quiet too, but redeliveries can follow it.
+        const quietMs = performance.now() - Math.max(busyAtMs, this.#network.healsAtMs);
+        const isQuiet = quietMs > this.environment.stuckAfterMs / 2;
         const isDone = async () => (isQuiet && this.model.mayKeepAbandonedChunks) || (await this.#isBacklogEmpty());
         if (!(await isDone())) continue;
         const results = await Promise.all(this.#instance.readings.map((reading) => reading.catchUp()));
