@@ -10,6 +10,8 @@ export class Breaker {
   readonly #mayBeStandby: boolean;
   /** The handler calls that have failed since the last success. */
   #streak: (readonly Call[])[] = [];
+  /** The earlier part of the streak that the last success ended. */
+  #endedStreak: (readonly Call[])[] = [];
   /** The calls of the streak whose updates had never failed before. These certainly count towards the threshold. */
   #newFailures = 0;
   #successMs = 0;
@@ -54,7 +56,9 @@ export class Breaker {
 
   onCallEnded(calls: readonly Call[], result: Call["result"]): void {
     if (result === "applied") {
-      this.#successMs = performance.now();
+      const nowMs = performance.now();
+      if (nowMs > this.#successMs) this.#endedStreak = this.#streak.filter(([call]) => call?.endMs !== nowMs);
+      this.#successMs = nowMs;
       // The worker may hear of calls that end together in another order.
       this.#streak = this.#streak.filter(([call]) => call?.endMs === this.#successMs);
       this.#newFailures = 0;
@@ -68,6 +72,8 @@ export class Breaker {
   }
 
   #open(): void {
+    // The worker may not have heard of a success at this very moment.
+    if (performance.now() === this.#successMs) this.#streak.unshift(...this.#endedStreak.splice(0));
     const calls = this.#streak.flat();
     const count = Math.min(this.#streak.length, new Set(calls.map(({ update }) => update)).size);
     // An instance that gets only retries may see too few failures, so it also opens when the others stall.
