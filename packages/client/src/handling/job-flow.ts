@@ -65,6 +65,7 @@ export class JobFlow {
 
   add(job: Job): void {
     this.#services.statistics.held += 1;
+    this.#workload.history.onTaken(job);
     this.#rules.onTaken(job);
     // A redelivery waits for the earlier delivery of its message. With ordering, the lane already sees to that.
     const isOrdered = this.#plan.options.ordering !== "none" && job.lane !== undefined;

@@ -36,7 +36,7 @@ export class Settlement {
     this.#keepsOrder = plan.options.ordering !== "none";
     this.#advice = new BreakerAdvice(plan, services.reports);
     this.held = new HeldMessages(plan.options, services.clock, (partition, message) => this.#send(partition, message));
-    this.history = new AttemptHistory(plan);
+    this.history = new AttemptHistory(plan, services.clock);
   }
 
   /** Acts on an attempt's outcome, unless the handler has settled the job. Never rejects. */

@@ -1,11 +1,15 @@
-import { isNonPersistent, isRetryTopic } from "@pulsewire/protocol/internal";
+import { type Clock, isNonPersistent, isRetryTopic } from "@pulsewire/protocol/internal";
 import { reconsumeTimesOf } from "../../consumer/dead-letter/dead-letter-message.ts";
+import { compareEntries } from "../../consumer/entry-map.ts";
 import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { HeldEntry, HeldPartition } from "./held-entry.ts";
 import type { Job } from "./job.ts";
 
 /** The records need a limit, because one is left behind whenever its redelivery goes to another instance. */
 const MAX_RECORDS = 20_000;
+
+/** A batch that takes longer to return has probably gone to another instance, and an administrator is replaying it. */
+const MAX_RETURN_MS = 15 * 60_000;
 
 interface Progress {
   readonly attempt: number;
@@ -21,12 +25,31 @@ interface Progress {
 /** Numbers a message's attempts, and carries its progress over to a redelivery. */
 export class AttemptHistory {
   readonly #plan: HandlingPlan;
+  readonly #clock: Clock;
   readonly #records: Map<string, Progress> = new Map();
+  /** The revoked batches that have copied messages and have not returned, each with the end of the wait. */
+  readonly #returning: WeakMap<HeldPartition, Map<HeldEntry, number>> = new WeakMap();
   #partition: HeldPartition | undefined;
   #isRetryTopic = false;
 
-  constructor(plan: HandlingPlan) {
+  constructor(plan: HandlingPlan, clock: Clock) {
     this.#plan = plan;
+    this.#clock = clock;
+  }
+
+  /** Passes a batch's copied messages on to its redelivery, however many epochs have ended in between. */
+  onTaken({ entry }: Job): void {
+    const returning = this.#returning.get(entry.partition);
+    if (returning === undefined) return;
+    for (const [earlier, untilMs] of returning) {
+      const order = compareEntries(earlier, entry);
+      // A broker redelivers in order, so a batch that is overtaken has gone to another instance.
+      if (order <= 0) returning.delete(earlier);
+      if (order !== 0 || earlier.isMoved || this.#clock.monotonicNow() > untilMs) continue;
+      entry.copied = new Set([...(entry.copied ?? []), ...(earlier.copied ?? [])]);
+      this.#skipCopied(entry);
+    }
+    if (returning.size === 0) this.#returning.delete(entry.partition);
   }
 
   /** Sets a new job's attempt number and planned retry. Returns false if an earlier delivery has finished the message. */
@@ -79,14 +102,27 @@ export class AttemptHistory {
   /** Call once the message has a copy on the retry or dead letter topic. */
   onCopied(job: Job): void {
     job.entry.isStarted = job.entry.hasProgress = true;
-    job.entry.copied ??= [];
-    job.entry.copied.push(keyOf(job));
+    job.entry.copied ??= new Set();
+    job.entry.copied.add(keyOf(job));
     this.finish(job);
+    if (job.entry.isRevoked) this.#awaitReturn(job.entry);
   }
 
   /** An unfinished batch may return whole, which must not start a second chain of retries. */
-  onRevoked({ copied = [], isMoved, partition }: HeldEntry): void {
-    if (!isMoved) for (const key of copied) this.#set(key, { attempt: 1, finishedIn: partition.epoch });
+  onRevoked(entry: HeldEntry): void {
+    if (entry.isMoved || entry.copied === undefined) return;
+    this.#skipCopied(entry);
+    this.#awaitReturn(entry);
+  }
+
+  #skipCopied({ copied, partition }: HeldEntry): void {
+    for (const key of copied ?? []) this.#set(key, { attempt: 1, finishedIn: partition.epoch });
+  }
+
+  #awaitReturn(entry: HeldEntry): void {
+    if (entry.batchSize <= 1) return;
+    const returning = this.#returning.get(entry.partition) ?? new Map<HeldEntry, number>();
+    this.#returning.set(entry.partition, returning.set(entry, this.#clock.monotonicNow() + MAX_RETURN_MS));
   }
 
   clearDelays(): void {

@@ -61,7 +61,7 @@ export class HeldEntry {
   /** Whether a message is finished, and would be repeated if the rest were left to another instance. */
   hasProgress = false;
   /** The messages that have a copy on the retry or dead letter topic. */
-  copied: string[] | undefined;
+  copied: Set<string> | undefined;
   /** The number of earlier batches that share a key with this entry and are not wholly acknowledged. */
   blockers = 0;
   /** The entries that count this one as a blocker. */
