@@ -152,6 +152,36 @@ onProfile("maxCrashes", "defaults", (behaviour) => {
     });
   }
 
+  for (const partitions of [0, 2]) {
+    behaviour(`reads the acknowledged counts of release a38b37f4 (${partitions} partitions)`, async (context) => {
+      const { topic, admin, connect } = context;
+      const counts = topic.replace(/[^/]+$/, "pulsewire-crashes-s");
+      await admin.declareTopics([
+        { topic, subscriptions: ["s"] },
+        { topic: counts, partitions, subscriptions: ["s"] },
+      ]);
+      const client = connect();
+      const deadLetters = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s" });
+      await send(context, ["exhausted", "cleared", "dead letter", "suspect"]);
+      const { messageId, publishTime } = await (
+        await client.createReader({ topic, startMessageId: "earliest" })
+      ).readNext();
+      const entry = `${topic} ${messageId.ledgerId}:${messageId.entryId} ${publishTime}`;
+      const producer = await client.createProducer({ topic: partitions > 0 ? `${counts}-partition-1` : counts });
+      const stored = { "": 1, " 0": 3, " 1": 3, " 2": Number.MAX_SAFE_INTEGER, " 3": 2 };
+      for (const [index, count] of [...Object.entries(stored), [" 1", 0]])
+        await producer.send({ key: entry + index, value: Buffer.from(String(count)) });
+      await admin.topics.skipAllMessages(counts, "s");
+      const handled: string[] = [];
+      await instances["a worker"](context, { maxCrashes: 3 }, (value) => handled.push(value));
+      await untilHandled(context);
+      expect(handled.toSorted()).toEqual(["cleared", "suspect"]);
+      const { data, properties } = await deadLetters.receive();
+      expect([String(data), properties["pw-reason"]]).toEqual(["exhausted", expect.stringContaining("ended 3 times")]);
+      expect(await backlogOf(context, `${topic}-s-DLQ`, "s")).toBe(1);
+    });
+  }
+
   behaviour("stores little for a backlog, and nothing in steady work", async (context) => {
     const { topic, connect, admin } = context;
     const producer = await connect().createProducer({ topic, schema: Schema.string, batchingEnabled: false });

@@ -184,7 +184,7 @@ await scenario("keeps its records going on another cluster", async (service) => 
   service.expectSaved([...range(10), "moved"]);
 });
 
-await scenario("ignores the records of earlier releases", async (service) => {
+await scenario("ignores other messages among its records", async (service) => {
   const fleet = await service.superviseFleet(2, { maxCrashes: 3, work: crashing(10, 1) });
   const producer = await service.client.createProducer({ topic: RECORDS });
   for (const text of ["1", "0", "", "null", '{"marks":[1]}'])
@@ -193,6 +193,19 @@ await scenario("ignores the records of earlier releases", async (service) => {
   await sleep(120_000);
   service.expectSaved(["good"], { deadLetters: ["bad"], mayRepeat: true });
   deepEqual([fleet.crashes, service.countWarnings("cannot count crashes")], [3, 0]);
+});
+
+await scenario("counts crashes beside an earlier release that acknowledges every record", async (service) => {
+  const neighbour = { topic: RECORDS, subscription: "service", subscriptionType: "Shared" } as const;
+  await service.client.subscribe({ ...neighbour, messageListener: (record, consumer) => consumer.acknowledge(record) });
+  await service.send(["bad"]);
+  equal(await service.supervise({ maxCrashes: 3, work: crashing(10, 1) }), 3);
+  service.expectSaved([], { deadLetters: ["bad"] });
+  equal(service.countWarnings("earlier release"), 0);
+  const producer = await service.client.createProducer({ topic: RECORDS });
+  for (const count of ["1", "0"]) await producer.send({ key: "other 1:2 3", value: Buffer.from(count) });
+  await sleep(1000);
+  equal(service.countWarnings("earlier release"), 1);
 });
 
 process.stderr.write("all scenarios ran\n");

@@ -4,6 +4,7 @@ import { hasCode } from "../../../util/has-code.ts";
 import { inRootContext } from "../../../util/root-context.ts";
 import { type Activity, type CrashRecord, CrashRecords, type Mark } from "./crash-records.ts";
 import { CrashTopic, type CrashTopicOptions, WRITE_TIMEOUT_MS } from "./crash-topic.ts";
+import { type PlainCount, recordsOfCount } from "./plain-counts.ts";
 import { resolvesWithin } from "./resolves-within.ts";
 import { RollCall } from "./roll-call.ts";
 
@@ -17,6 +18,8 @@ const SHUTDOWN_MS = 60_000;
 export interface CrashLogMember {
   marks(): Iterable<Mark>;
   onError(error: unknown): void;
+  /** Called once, if an instance of an earlier release writes to the topic while this process runs. */
+  onEarlierRelease(): void;
 }
 
 const byClient: WeakMap<object, Map<string, CrashLog>> = new WeakMap();
@@ -41,13 +44,17 @@ export class CrashLog {
   #isFailing = false;
   #isClosed = false;
   #keepsRecordUntilMs = Number.NEGATIVE_INFINITY;
+  /** A plain count that is published after this time shows an instance of an earlier release. */
+  #warnsAfter: number;
 
   private constructor(options: CrashTopicOptions) {
     this.#options = options;
     this.#clock = options.clock;
+    this.#warnsAfter = options.clock.now();
     this.#rollCall = new RollCall(options.clock);
     this.#topic = new CrashTopic(options, {
       onRecord: (record, isInOrder) => this.#onRecord(record, isInOrder),
+      onPlainCount: (count) => this.#onPlainCount(count),
       renew: (records) => this.#renew(records),
       onDisconnected: () => this.#rollCall.onDisconnected(),
       onReconnected: () => {
@@ -195,6 +202,14 @@ export class CrashLog {
       this.#rollCall.onAsked(asks);
       if (version === this.#latest?.version) this.#readBack.resolve();
     }
+  }
+
+  #onPlainCount(count: PlainCount): void {
+    for (const record of recordsOfCount(count, this.others, this.#clock.now())) this.others.apply(record);
+    if (count.publishTime <= this.#warnsAfter) return;
+    this.#warnsAfter = Number.POSITIVE_INFINITY;
+    const [member] = this.#members;
+    member?.onEarlierRelease();
   }
 
   async #renew(records: readonly CrashRecord[]): Promise<void> {

@@ -1,6 +1,7 @@
-import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { MessageId } from "@pulsewire/protocol";
+import { anySignal, type Clock, type Timer } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../../../consumer/consumer.ts";
-import { PulsarError } from "../../../errors.ts";
+import { PulsarError, TimeoutError } from "../../../errors.ts";
 import type { Message } from "../../../message.ts";
 import type { Producer } from "../../../producer/producer.ts";
 import type { CursorReader } from "../../../reader/cursors.ts";
@@ -8,6 +9,7 @@ import type { Reader, ReaderState } from "../../../reader/reader.ts";
 import { hasCode } from "../../../util/has-code.ts";
 import type { HandlingClient } from "../../services.ts";
 import { type CrashRecord, parseCrashRecord } from "./crash-records.ts";
+import { type PlainCount, parsePlainCount, readPlainCounts } from "./plain-counts.ts";
 import { resolvesWithin } from "./resolves-within.ts";
 
 /** Handlers wait this long for a record at most. An uncounted crash is better than a stopped worker. */
@@ -19,6 +21,12 @@ const CLOSE_TIMEOUT_MS = 1000;
 /** A record is renewed at this age. That keeps it clear of a TTL or backlog quota, and a start has little to read. */
 const RENEWAL_AGE_MS = 30_000;
 const RENEWAL_INTERVAL_MS = 10_000;
+
+/**
+ * An instance of a38b37f4 acknowledges every record at once. The broker keeps them until it deletes their ledger, so
+ * a reader starts this many records before the subscription.
+ */
+const LOOKBACK_RECORDS = 1000n;
 
 const PURPOSE = ". The option maxCrashes needs this topic, with a producer, a reader and a Shared subscription";
 
@@ -32,6 +40,7 @@ export interface CrashTopicOptions {
 export interface CrashTopicListener {
   /** @param isInOrder whether all earlier records have been passed too */
   onRecord(record: CrashRecord, isInOrder: boolean): void;
+  onPlainCount(count: PlainCount): void;
   /** The records are about to be deleted. Resolves once those that are still needed are published again. */
   renew(records: readonly CrashRecord[]): Promise<void>;
   onDisconnected(): void;
@@ -49,7 +58,8 @@ export class CrashTopic {
   readonly #closing: AbortController = new AbortController();
   /** The unacknowledged records, by process. */
   readonly #held: Map<string, { readonly record: CrashRecord; readonly message: Message<Uint8Array> }> = new Map();
-  #partition: string | undefined;
+  #partitions: readonly string[] | undefined;
+  #hasReadPlainCounts = false;
   #consumer: Consumer<Uint8Array> | undefined;
   #reader: Reader<Uint8Array> | undefined;
   #producer: Producer<Uint8Array> | undefined;
@@ -108,8 +118,8 @@ export class CrashTopic {
     const { client, subscription } = this.#options;
     const call = { signal: this.#closing.signal };
     // One partition gives all records one order.
-    this.#partition ??= (await client.getPartitionsForTopic(this.#options.topic, call))[0] as string;
-    const topic = this.#partition;
+    this.#partitions ??= await client.getPartitionsForTopic(this.#options.topic, call);
+    const topic = this.#partitions[0] as string;
     if (!isUsable(this.#consumer)) {
       this.#held.clear();
       this.#consumer = await client.subscribe({ topic, subscription, subscriptionType: "Shared" }, call);
@@ -118,13 +128,34 @@ export class CrashTopic {
     if (!isUsable(this.#reader)) {
       // A client from an older copy of the package cannot tell where the subscription stands.
       const cursors = await (this.#consumer as Partial<Pick<CursorReader<unknown>, "getCursors">>).getCursors?.(call);
-      this.#reader = await client.createReader({ topic, startMessageId: cursors?.[0]?.markDelete ?? "earliest" }, call);
+      this.#reader = await client.createReader({ topic, startMessageId: startBefore(cursors?.[0]?.markDelete) }, call);
       this.#reader.on("stateChange", ({ state }) => this.#onReaderState(state));
       void this.#follow(this.#reader, true);
     }
+    if (!this.#hasReadPlainCounts) await this.#readPlainCounts(this.#partitions);
     if (isUsable(this.#producer)) return;
     const options = { batchingEnabled: false, blockIfQueueFull: true, sendTimeoutMs: WRITE_TIMEOUT_MS };
     this.#producer = await client.createProducer({ topic, compressionType: "LZ4", ...options }, call);
+  }
+
+  /** Earlier releases spread their counts over all partitions. A failure to read them must not stop the worker. */
+  async #readPlainCounts(partitions: readonly string[]): Promise<void> {
+    const { client, clock } = this.#options;
+    const deadline = new AbortController();
+    const text = `the counts of an earlier release were not read within ${WRITE_TIMEOUT_MS} ms`;
+    const timer = clock.setTimeout(() => deadline.abort(new TimeoutError(text)), WRITE_TIMEOUT_MS, true);
+    const call = { signal: anySignal(this.#closing.signal, deadline.signal) };
+    const read = async (topic: string): Promise<void> => {
+      try {
+        for await (const count of readPlainCounts(client, topic, call)) this.#listener.onPlainCount(count);
+      } catch (error) {
+        // A broker deletes inactive partitions.
+        if (!hasCode(error, "TOPIC_NOT_FOUND")) this.#listener.onError(error);
+      }
+    };
+    this.#hasReadPlainCounts = true;
+    await Promise.all(partitions.map(read));
+    clock.clearTimeout(timer);
   }
 
   #onReaderState(state: ReaderState): void {
@@ -143,11 +174,17 @@ export class CrashTopic {
       for await (const message of messages) {
         const record = parseCrashRecord(message.data.toString());
         if (record !== undefined) this.#onRecord(record, message, isReader);
-        else if (!isReader) this.#acknowledge(message);
+        else if (isReader) this.#onOtherMessage(message);
+        else this.#acknowledge(message);
       }
     } catch (error) {
       this.#listener.onError(error);
     }
+  }
+
+  #onOtherMessage(message: Message<Uint8Array>): void {
+    const count = parsePlainCount(message);
+    if (count !== undefined) this.#listener.onPlainCount(count);
   }
 
   #onRecord(record: CrashRecord, message: Message<Uint8Array>, isReader: boolean): void {
@@ -185,6 +222,16 @@ export class CrashTopic {
     // After a lost acknowledgement, the record is redelivered and acknowledged again.
     if (!this.#closing.signal.aborted) this.#consumer?.acknowledge(message).catch(() => {});
   }
+}
+
+function startBefore(position: MessageId | undefined): MessageId {
+  if (position === undefined) return MessageId.earliest;
+  const { ledgerId, entryId, partitionIndex } = position;
+  return MessageId.of({
+    ledgerId,
+    entryId: entryId > LOOKBACK_RECORDS ? entryId - LOOKBACK_RECORDS : -1,
+    partitionIndex,
+  });
 }
 
 function isUsable(part: { readonly state: string } | undefined): boolean {
