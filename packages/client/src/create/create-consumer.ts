@@ -3,6 +3,7 @@ import type { BaseConsumer } from "../consumer/base-consumer.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
+import { subscribeBesideLeftoverReaders } from "../consumer/dead-letter/leftover-readers.ts";
 import { LeftoverRetries } from "../consumer/dead-letter/leftover-retries.ts";
 import {
   addJavaRetryTopic,
@@ -35,7 +36,9 @@ export async function createConsumer<T>(
 ): Promise<Consumer<T> & Closable> {
   warnOfDeadLetterLoss(options, context);
   await loadSchema(options, context, signal);
-  const consumer = await createSelectedConsumer(options, context, signal);
+  const consumer = await subscribeBesideLeftoverReaders(options, context, signal, () =>
+    createSelectedConsumer(options, context, signal),
+  );
   const taker = takerOf(options.messageListener);
   if (taker?.leftovers === undefined || options.subscriptionMode !== "Durable") return consumer;
   const subscribe = (own: ResolvedConsumerOptions<T>, ownSignal: AbortSignal): Promise<TopicsConsumer<T>> =>

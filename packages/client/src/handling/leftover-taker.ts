@@ -1,3 +1,4 @@
+import { Deferred } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { LeftoverTaker } from "../consumer/receiving/message-taker.ts";
 import type { Closable } from "../core/client-context.ts";
@@ -18,25 +19,31 @@ export function leftoverTakerOf(
   if (requests?.isWanted !== undefined) return undefined;
   return {
     add(incoming, consumer, isOwn, leave) {
-      let isLeaving = false;
-      const leaveIfIdle = (): void => {
-        if (!leftovers.includes(source)) return;
-        if (!held.jobs.some(({ entry }) => entry.partition.consumer === consumer)) leave();
-        else clock.setTimeout(leaveIfIdle, IDLE_CHECK_MS);
+      const idle = new Deferred<void>();
+      let isStopping = false;
+      const resolveIfIdle = (): void => {
+        const isBusy =
+          leftovers.includes(source) && held.jobs.some(({ entry }) => entry.partition.consumer === consumer);
+        if (isBusy) clock.setTimeout(resolveIfIdle, IDLE_CHECK_MS);
+        else idle.resolve();
+      };
+      const stop = (): Promise<void> => {
+        if (!isStopping) queueMicrotask(resolveIfIdle);
+        isStopping = true;
+        return idle.promise;
       };
       const source: Source = {
         incoming,
         consumer,
         mayTake(next) {
-          if (isOwn(next)) return true;
-          if (!isLeaving) clock.setTimeout(leaveIfIdle, 0);
-          isLeaving = true;
-          return false;
+          if (!isStopping && !isOwn(next)) void stop().then(() => leftovers.includes(source) && leave());
+          return !isStopping;
         },
       };
       leftovers.push(source);
       void (consumer as Consumer<unknown> & Closable).ended.then(() => remove(leftovers, source));
       advance();
+      return stop;
     },
     onStranded: (text) => reports.onWarning(label, "PULSEWIRE_RETRIES_STRANDED", text),
   };

@@ -13,6 +13,12 @@ const RETRY = "t-s-RETRY";
 async function start(answer: (signal?: AbortSignal) => Promise<number>, fixture = new TopicsFixture()) {
   const [warn, lookUp] = [vi.fn(), vi.fn(answer)];
   fixture.context.lookup.partitions = async (topic, options) => (topic === full(RETRY) ? lookUp(options?.signal) : 0);
+  const backlog = { msgBacklog: 1 };
+  const { prepare } = fixture;
+  fixture.prepare = (topic, connection) => {
+    prepare(topic, connection);
+    connection.answers.set("CONSUMER_STATS", () => backlog);
+  };
   const options = { topic: "t", subscription: "s", retry: { mode: "nack" }, handler() {} } as const;
   const context = { ...fixture.context, logger: { ...silentLogger, warn } };
   const worker = await createWorker(planWorker(options), context, new AbortController().signal, {} as never);
@@ -23,7 +29,7 @@ async function start(answer: (signal?: AbortSignal) => Promise<number>, fixture 
     await outcome(Promise.resolve());
   };
   await wait(0);
-  return { fixture, worker, warn, lookUp, wait };
+  return { fixture, worker, warn, lookUp, wait, backlog };
 }
 
 it("starts and closes without waiting for the lookup of the retry topic", async () => {
@@ -43,6 +49,18 @@ it("finds a retry topic that is created later, and leaves it silently when it is
   fixture.of(RETRY).close();
   await wait(2);
   expect([worker.state, fixture.attached, warn.mock.calls]).toEqual(["ready", ["t"], []]);
+});
+
+it("leaves an empty retry topic, and visits it less and less often, but every minute", async () => {
+  const { fixture, wait, backlog } = await start(async () => 0);
+  backlog.msgBacklog = 0;
+  const visitsInMinute = async (): Promise<number> => {
+    const before = fixture.all.length;
+    for (let second = 0; second < 60; second++) await wait(1 / 60);
+    return fixture.all.length - before;
+  };
+  expect([await visitsInMinute(), await visitsInMinute(), await visitsInMinute()]).toEqual([6, 1, 1]);
+  expect(fixture.attached).toEqual(["t"]);
 });
 
 it("asks once an hour, without a warning, if the role has no grant on the retry topic", async () => {

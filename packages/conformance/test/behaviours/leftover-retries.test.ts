@@ -18,8 +18,9 @@ async function useRetryTopic({ admin, connect, topic }: BehaviourContext<Behavio
   if (partitions > 0) await admin.topics.createPartitionedTopic(retryTopic, partitions);
   for (const name of [topic, retryTopic]) await admin.topics.createSubscription(name, "s", "earliest");
   const producer = await connect().createProducer({ topic: retryTopic, batchingEnabled: false });
+  const origin = { REAL_TOPIC: topic, ORIGIN_MESSAGE_ID: "5:6:-1" };
   const leave = (failures = 1) =>
-    producer.send({ value: Buffer.from("1"), properties: { REAL_TOPIC: topic, RECONSUMETIMES: String(failures) } });
+    producer.send({ value: Buffer.from("1"), properties: { ...origin, RECONSUMETIMES: String(failures) } });
   return { retryTopic, leave };
 }
 
@@ -88,6 +89,47 @@ onEachBroker("a retry topic that a handler's options no longer name", (behaviour
       expect([String(data), redeliveryCount, handler.mock.calls.length]).toEqual(["other", 0, 1]);
     });
   }
+
+  behaviour("is left once it is empty", async (context) => {
+    const { admin, topic } = context;
+    const { retryTopic, leave } = await useRetryTopic(context);
+    const handler = vi.fn();
+    await leave();
+    await context.connect().createWorker({ ...CHANGES["the inline mode"](topic), subscription: "s", handler });
+    await eventually(async () => {
+      const { consumers, msgBacklog } = (await admin.topics.getStats(retryTopic)).subscriptions["s"] ?? {};
+      expect([handler.mock.calls.length, consumers, msgBacklog]).toEqual([1, [], 0]);
+    });
+  });
+
+  for (const partitions of [0, 2]) {
+    behaviour(`is handed to the application's own consumer (${partitions} partitions)`, async (context) => {
+      const { topic } = context;
+      const { retryTopic, leave } = await useRetryTopic(context, partitions);
+      const handler = vi.fn(() => sleep(100));
+      for (const failures of [1, 1, 1]) await leave(failures);
+      await context.connect().createWorker({ ...CHANGES["the inline mode"](topic), subscription: "s", handler });
+      await vi.waitUntil(() => handler.mock.calls.length > 0, { timeout: 30_000, interval: 1 });
+      const own = await context.connect().subscribe({ topic: retryTopic, subscription: "s" });
+      const waiting = 3 - handler.mock.calls.length;
+      for (const message of await receive(own, waiting)) await own.acknowledge(message);
+      await eventually(async () => {
+        const stats = await own.getBrokerConsumerStats();
+        expect(stats.filter(({ msgBacklog }) => msgBacklog > 0)).toEqual([]);
+      });
+      expect(handler).toHaveBeenCalledTimes(3 - waiting);
+    });
+  }
+
+  behaviour("lets a consumer outlast the visit of a handler in another process", async (context) => {
+    const { retryTopic } = await useRetryTopic(context);
+    const options = { topic: retryTopic, subscription: "s" };
+    const visitor = await context.connect().subscribe({ ...options, subscriptionType: "Shared" });
+    const client = context.connect();
+    const [own] = await Promise.all([client.subscribe(options), sleep(100).then(() => visitor.close())]);
+    expect(own.state).toBe("ready");
+    await expect(client.subscribe(options)).rejects.toMatchObject({ code: "CONSUMER_BUSY" });
+  });
 
   behaviour("passes its failures to the handler's own retry topic", async (context) => {
     const { topic } = context;

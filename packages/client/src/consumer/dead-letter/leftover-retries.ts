@@ -7,6 +7,7 @@ import {
   reasonOf,
   retryTopicOf,
   sharedDeadLetterTopicOf,
+  untilAborted,
 } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
@@ -21,11 +22,15 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 import { fullName } from "../options/topic-selection.ts";
 import { asListener, type LeftoverTaker, type MessageTaker } from "../receiving/message-taker.ts";
 import { DEAD_LETTER_PROPERTIES } from "./dead-letter-message.ts";
+import { type LeftoverReader, leftoverReaders } from "./leftover-readers.ts";
 import { publicationOf } from "./publication.ts";
 import { RetryTopicSearch } from "./retry-topic-search.ts";
 
 /** Another instance may create a retry topic at any time, and be rolled back while this one runs. */
 const CHECK_INTERVAL_MS = 60_000;
+
+/** How often a handler asks whether a retry topic is empty. It then visits the topic less and less often. */
+const BACKLOG_INTERVAL_MS = 1000;
 
 /** The broker logs each request that it refuses, and a visit to another handler's topic delays its messages. */
 const REFUSED_INTERVAL_MS = 3_600_000;
@@ -41,46 +46,83 @@ interface LeftoverParts<T> {
   readonly subscribe: (options: ResolvedConsumerOptions<T>, signal: AbortSignal) => Promise<TopicsConsumer<T>>;
 }
 
+interface Visit<T> {
+  readonly consumer: TopicsConsumer<T>;
+  /** Stops taking messages, and resolves once the taken ones are finished. */
+  readonly stopTaking: () => Promise<void> | undefined;
+}
+
 /**
  * Consumes the retry topics that a handler's subscription has from other options, such as those of an earlier deploy.
  * Each gets a consumer of its own in the background, so that it cannot delay the start or change the handler's state.
+ * That consumer only stays while messages are waiting, because it locks out consumers of other subscription types.
  */
-export class LeftoverRetries<T> {
+export class LeftoverRetries<T> implements LeftoverReader {
   readonly #parts: LeftoverParts<T>;
   readonly #checks: PeriodicCheck;
   /** By retry topic, or by partition if the topic lacks some. */
-  readonly #consumers: Map<string, Consumer<T>> = new Map();
+  readonly #visits: Map<string, Visit<T>> = new Map();
   // These are by retry topic.
+  readonly #found: Set<string> = new Set();
   readonly #refusedUntilMs: Map<string, number> = new Map();
   readonly #warned: Set<string> = new Set();
+  #nextSearchMs = Number.NEGATIVE_INFINITY;
+  /** When a retry topic was last discovered, or had a backlog. */
+  #activeAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: LeftoverParts<T>) {
     const { clock, logger } = parts.context;
     this.#parts = parts;
+    const nextCheckMs = (): number => {
+      const nowMs = clock.monotonicNow();
+      return Math.ceil(Math.max(BACKLOG_INTERVAL_MS, Math.min(nowMs - this.#activeAtMs, this.#nextSearchMs - nowMs)));
+    };
     this.#checks = new PeriodicCheck({
       clock,
-      intervalMs: CHECK_INTERVAL_MS,
+      get intervalMs() {
+        return nextCheckMs();
+      },
       check: (signal) => this.#check(signal),
       onError: (error) => logger.debug("failed to look for retry topics", { error }),
     });
+    leftoverReaders.add(this);
     this.#checks.start({ immediately: true });
   }
 
   /** Never rejects. */
   async close(): Promise<void> {
-    const closeAll = (): Promise<unknown> => Promise.all([...this.#consumers.values()].map((each) => each.close()));
+    const closeAll = (): Promise<unknown> =>
+      Promise.all([...this.#visits.values()].map(({ consumer }) => consumer.close()));
+    leftoverReaders.delete(this);
     // A subscribe may succeed just as the check is stopped.
     await Promise.all([closeAll(), this.#checks.stop().then(closeAll)]);
+  }
+
+  async makeRoom(topic: string, subscription: string): Promise<void> {
+    const { options, context } = this.#parts;
+    if (subscription !== options.subscription) return;
+    this.#refusedUntilMs.set(topic, context.clock.monotonicNow() + CHECK_INTERVAL_MS);
+    await Promise.all(this.#visitsTo(topic).map(endVisit));
+  }
+
+  #visitsTo(topic: string): Visit<T>[] {
+    return [...this.#visits]
+      .filter(([name]) => name === topic || parentTopicOf(name) === topic)
+      .map(([, each]) => each);
   }
 
   async #check(signal: AbortSignal): Promise<void> {
     const { context, options } = this.#parts;
     const search = new RetryTopicSearch(context, signal, options.selection.kind === "pattern");
+    const isSearchDue = context.clock.monotonicNow() >= this.#nextSearchMs;
+    if (isSearchDue) this.#nextSearchMs = context.clock.monotonicNow() + CHECK_INTERVAL_MS;
     for (const [topic, origin] of this.#candidates()) {
+      if (!isSearchDue && !this.#found.has(topic)) continue;
       const nowMs = context.clock.monotonicNow();
-      if (this.#consumers.has(topic) || nowMs < (this.#refusedUntilMs.get(topic) ?? nowMs)) continue;
+      const mayVisit = !this.#visits.has(topic) && nowMs >= (this.#refusedUntilMs.get(topic) ?? nowMs);
       try {
-        if (await search.mayExist(topic)) await this.#onFound(topic, origin, signal);
+        if (mayVisit && (await search.mayExist(topic))) await this.#onFound(topic, origin, signal);
+        await Promise.all(this.#visitsTo(topic).map((visit) => this.#endIfEmpty(visit, signal)));
       } catch (error) {
         // A role without a grant is refused whether or not the topic exists, and usually it does not.
         if (hasCode(error, "AUTHORIZATION")) this.#refusedUntilMs.set(topic, nowMs + REFUSED_INTERVAL_MS);
@@ -88,6 +130,11 @@ export class LeftoverRetries<T> {
       }
       if (signal.aborted) return;
     }
+  }
+
+  async #endIfEmpty(visit: Visit<T>, signal: AbortSignal): Promise<void> {
+    if ((await backlogOf(visit.consumer, signal)) === 0) await untilAborted(signal, () => endVisit(visit));
+    else this.#activeAtMs = this.#parts.context.clock.monotonicNow();
   }
 
   /** Maps the retry topics that the handler's consumer does not read to the topics that they are named after. */
@@ -108,6 +155,9 @@ export class LeftoverRetries<T> {
       // An old retry could overwrite a newer update, or run while another instance has its key.
       if (this.#parts.taker.keepsOrder) await this.#reportBacklog(topic, signal);
       else await this.#forExisting(topic, signal, (name) => this.#consume(name, origin, signal));
+      if (this.#found.has(topic) || this.#visitsTo(topic).length === 0) return;
+      this.#found.add(topic);
+      this.#activeAtMs = this.#parts.context.clock.monotonicNow();
     } catch (error) {
       if (signal.aborted || !PulsarError.isPulsarError(error) || error.retryable) throw error;
       // Without the subscription no message waits, and a busy one has another consumer.
@@ -120,14 +170,14 @@ export class LeftoverRetries<T> {
   async #forExisting(topic: string, signal: AbortSignal, use: (name: string) => Promise<unknown>): Promise<void> {
     const tryUse = async (name: string): Promise<boolean> => {
       try {
-        if (!this.#consumers.has(name)) await use(name);
+        if (!this.#visits.has(name)) await use(name);
         return true;
       } catch (error) {
         if (hasCode(error, "TOPIC_NOT_FOUND")) return false;
         throw error;
       }
     };
-    const isPartlyRead = [...this.#consumers.keys()].some((name) => parentTopicOf(name) === topic);
+    const isPartlyRead = [...this.#visits.keys()].some((name) => parentTopicOf(name) === topic);
     if ((!isPartlyRead && (await tryUse(topic))) || isScalable(topic)) return;
     const found = await findPartitions(parseTopic(topic), this.#parts.context, { signal, autoCreate: false });
     if (found.count > 0) for (const partition of found.partitions) await tryUse(partition.topic);
@@ -137,11 +187,14 @@ export class LeftoverRetries<T> {
     const { options, taker, leftovers, subscribe } = this.#parts;
     const { deadLetterPolicy: policy, subscription, selection } = options;
     const first = selection.kind === "topics" ? selection.topics[0] : undefined;
+    let stop: ReturnType<LeftoverTaker["add"]>;
     const messageListener = asListener({
       keepsOrder: taker.keepsOrder,
       mayUseTransactions: taker.mayUseTransactions,
       growsQueue: taker.growsQueue,
-      start: (incoming, consumer) => leftovers.add(incoming, consumer, this.#isOwn, () => this.#leave(topic, consumer)),
+      start: (incoming, consumer) => {
+        stop = leftovers.add(incoming, consumer, this.#isOwn, () => this.#leave(topic, consumer));
+      },
       // The handler's consumer waits for the running calls before it closes this one.
       stop: () => Promise.resolve(),
       onRevoked: (source, cause) => taker.onRevoked(source, cause),
@@ -154,10 +207,10 @@ export class LeftoverRetries<T> {
       retryLetterTopic: retryTopicOf(fullName(first ?? origin), subscription),
     };
     const consumer = await subscribe({ ...this.#optionsFor(topic), messageListener, deadLetterPolicy }, signal);
-    this.#consumers.set(topic, consumer);
+    this.#visits.set(topic, { consumer, stopTaking: () => stop?.() });
     this.#warned.delete(topic);
     // It fails when the topic is deleted. The next check reports any other cause.
-    void consumer.ended.then(() => this.#consumers.delete(topic));
+    void consumer.ended.then(() => this.#visits.delete(topic));
   }
 
   /** A list's retry topic holds copies from all its topics, and an application may publish there for another handler. */
@@ -177,7 +230,6 @@ export class LeftoverRetries<T> {
     this.#warn(topic, `${problem}. Unless another consumer reads it, ${this.#remedy}`);
   }
 
-  /** Only a consumer can ask for the backlog without an admin role. */
   async #count(topic: string, signal: AbortSignal): Promise<number> {
     const options: ResolvedConsumerOptions<T> = {
       ...this.#optionsFor(topic),
@@ -188,13 +240,11 @@ export class LeftoverRetries<T> {
       messageListener: undefined,
     };
     const consumer = await this.#parts.subscribe(options, signal);
-    let count = 0;
     try {
-      for (const { msgBacklog } of await consumer.getBrokerConsumerStats({ signal })) count += msgBacklog;
+      return await backlogOf(consumer, signal);
     } finally {
       await consumer.close();
     }
-    return count;
   }
 
   async #reportBacklog(topic: string, signal: AbortSignal): Promise<void> {
@@ -230,4 +280,14 @@ export class LeftoverRetries<T> {
     if (!this.#warned.has(topic)) this.#parts.leftovers.onStranded(text);
     this.#warned.add(topic);
   }
+}
+
+async function endVisit<T>({ consumer, stopTaking }: Visit<T>): Promise<void> {
+  await stopTaking();
+  await consumer.close();
+}
+
+/** Only a consumer can ask for the backlog without an admin role. */
+async function backlogOf<T>(consumer: TopicsConsumer<T>, signal: AbortSignal): Promise<number> {
+  return (await consumer.getBrokerConsumerStats({ signal })).reduce((sum, { msgBacklog }) => sum + msgBacklog, 0);
 }

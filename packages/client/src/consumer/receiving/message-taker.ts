@@ -35,13 +35,15 @@ export interface LeftoverTaker {
    * Takes this consumer's messages too, until it ends.
    *
    * @param leave called after `isOwn` has refused a message, once the taken ones are finished
+   * @returns a function that stops taking, and resolves once the taken messages are finished. A taker from an older copy
+   *   of the package returns nothing.
    */
   add(
     incoming: Incoming<unknown>,
     consumer: Consumer<unknown>,
     isOwn: (next: Message<unknown>) => boolean,
     leave: () => void,
-  ): void;
+  ): (() => Promise<void>) | undefined;
   /** Reports messages that stay on such a topic. */
   onStranded(text: string): void;
 }
