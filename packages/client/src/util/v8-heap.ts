@@ -27,17 +27,27 @@ export function v8Heap(): Heap {
   };
 }
 
-/** V8 reports only the sum of both generations: with a 256 MB heap, up to 304 MiB on Node 20 and 448 MiB on Node 24. */
+/**
+ * V8 reports only the sum of both generations: with a 256 MB heap, up to 304 MiB on Node 20 and 448 MiB on Node 24. The
+ * flags say how that sum is divided.
+ */
 export function oldGenerationBytes(totalBytes: number, flags: string, workerMib?: number): number {
   const flag = (name: string): number => {
     const matches = flags.replaceAll("_", "-").matchAll(new RegExp(`-${name}[= ]"?([\\d.]+)`, "g"));
     return Number([...matches].at(-1)?.[1] ?? 0);
   };
   const percent = flag("max-old-space-size-percentage");
-  const given = percent > 0 ? (machineBytes() * percent) / 100 : (flag("max-old-space-size") || workerMib || 0) * MIB;
-  if (given > 0 && given < totalBytes) return given;
-  // The young generation has three semi-spaces. V8 scales their default size with the heap.
-  return totalBytes - (3 * flag("max-semi-space-size") * MIB || Math.min(YOUNG_HEAP_BYTES, totalBytes / 10));
+  const given = percent > 0 ? (machineBytes() * percent) / 100 : flag("max-old-space-size") * MIB;
+  // The young generation has three semi-spaces. V8 may round their size up to a power of two.
+  const youngBytes = 3 * flag("max-semi-space-size") * MIB;
+  const restBytes = totalBytes - given;
+  // A NODE_OPTIONS that was set after the start, as by a .env file, has had no effect on V8's sum.
+  if (given > 0 && restBytes > 0 && restBytes <= Math.max(YOUNG_HEAP_BYTES, 2 * youngBytes)) return given;
+  if (workerMib && workerMib * MIB < totalBytes) return workerMib * MIB;
+  // V8 scales the default size of the young generation with the heap.
+  return (
+    totalBytes - (youngBytes > 0 && youngBytes < totalBytes ? youngBytes : Math.min(YOUNG_HEAP_BYTES, totalBytes / 10))
+  );
 }
 
 function machineBytes(): number {

@@ -87,6 +87,12 @@ it.each([
   [4864, "--max-semi-space-size=256", undefined, 4096],
   [280, "", undefined, 252],
   [448, "", 256, 256],
+  [640, "--max-old-space-size=256 --max-semi-space-size=100", undefined, 256],
+  // NODE_OPTIONS was set after the start.
+  [4288, "--max-old-space-size=128", undefined, 4096],
+  [4288, "--max-old-space-size=128 --max-semi-space-size=64", undefined, 4096],
+  [4288, "--max-old-space-size-percentage=0.01", undefined, 4096],
+  [1216, "--max-old-space-size=128", 1024, 1024],
 ])("finds the old generation of a %i MiB heap with flags '%s'", (totalMib, flags, workerMib, expected) => {
   expect(oldGenerationBytes(totalMib * 2 ** 20, flags, workerMib) / 2 ** 20).toBe(expected);
 });
