@@ -84,7 +84,12 @@ export function errorOfEnd(
 /** Returns the end of a socket whose upgrade was rejected. @param reason from the service's error page */
 export function refused(status: number, reason: string, isForeign = false): SocketEnd {
   const explained = reason + hintOf(status, reason, isForeign);
-  return { kind: "refused", isForeign, toError: (kind, context) => errorOfRefusal(status, explained, kind, context) };
+  return {
+    kind: "refused",
+    status,
+    isForeign,
+    toError: (kind, context) => errorOfRefusal(status, explained, kind, context),
+  };
 }
 
 function hintOf(status: number, reason: string, isForeign: boolean): string {

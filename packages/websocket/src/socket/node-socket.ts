@@ -5,7 +5,7 @@ import { WebSocket } from "ws";
 import { readTlsOptions } from "../options/tls-options.ts";
 import { refused } from "../session/session-errors.ts";
 import { explainFailure } from "./explain-failure.ts";
-import { proxyAgent } from "./proxy-agent.ts";
+import { isLoopback, proxyAgent } from "./proxy-agent.ts";
 import { isFromService, refusalReason } from "./refusal-reason.ts";
 import type { Socket, SocketEnd, SocketEvents, SocketPlatform, SocketRequest } from "./socket.ts";
 import { tlsSettings } from "./tls-settings.ts";
@@ -16,12 +16,48 @@ const MAX_REFUSAL_BYTES = 65_536;
 /** Sockets for Node, Bun and Deno, based on `ws`. */
 export const nodeSockets: SocketPlatform = { hasHeaders: true, readTls: readTlsOptions, open: openNodeSocket };
 
-function openNodeSocket({ url, headers, tls, agent }: SocketRequest, events: SocketEvents): Socket {
+function openNodeSocket(request: SocketRequest, events: SocketEvents): Socket {
+  const proxy = request.agent === undefined ? proxyAgent(request.url.startsWith("wss:")) : undefined;
+  if (proxy === undefined) return connect(request, events);
+  const proxied = { ...request, agent: proxy };
+  return isLoopback(request.url) ? connectEither(proxied, request, events) : connect(proxied, events);
+}
+
+/** Connects directly if the proxy does not pass the upgrade on. Few proxies can reach their caller's loopback address. */
+function connectEither(proxied: SocketRequest, direct: SocketRequest, events: SocketEvents): Socket {
+  let isDecided = false;
+  let socket = connect(proxied, {
+    ...events,
+    onOpen() {
+      isDecided = true;
+      events.onOpen();
+    },
+    onEnd(end) {
+      // The service responds with 405 if the proxy has dropped the Upgrade header.
+      const isPassedOn = end.kind === "refused" && !end.isForeign && end.status !== 405;
+      if (isDecided || isPassedOn) events.onEnd(end);
+      else socket = connect(direct, events);
+    },
+  });
+  return {
+    send: (text) => socket.send(text),
+    ping: () => socket.ping?.(),
+    close() {
+      isDecided = true;
+      socket.close();
+    },
+    terminate() {
+      isDecided = true;
+      socket.terminate();
+    },
+  };
+}
+
+function connect({ url, headers, tls, agent }: SocketRequest, events: SocketEvents): Socket {
   const isSecure = url.startsWith("wss:");
-  const chosenAgent = (agent as Agent | undefined) ?? proxyAgent(isSecure);
   const socket = new WebSocket(url, {
     headers,
-    agent: chosenAgent,
+    agent: agent as Agent | undefined,
     perMessageDeflate: false,
     ...(isSecure && tlsSettings(tls)),
   });
@@ -49,7 +85,7 @@ function openNodeSocket({ url, headers, tls, agent }: SocketRequest, events: Soc
     lastError = wasOpen ? error : explainFailure(error, isSecure);
   });
   socket.on("unexpected-response", (_request, response) => {
-    void readRefusal(response, chosenAgent !== undefined).then((end) => {
+    void readRefusal(response, agent !== undefined).then((end) => {
       refusal = end;
       socket.terminate();
     });

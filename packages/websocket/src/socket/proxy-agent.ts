@@ -10,3 +10,8 @@ export function proxyAgent(isSecure: boolean): http.Agent | undefined {
   const { proxyEnv } = (globalAgent as { readonly options?: { readonly proxyEnv?: unknown } }).options ?? {};
   return proxyEnv ? new Agent({ proxyEnv } as http.AgentOptions) : undefined;
 }
+
+/** Whether the URL names this machine. */
+export function isLoopback(url: string): boolean {
+  return /^(?:(?:.+\.)?localhost\.?|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(new URL(url).hostname);
+}

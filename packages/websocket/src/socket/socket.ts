@@ -33,6 +33,7 @@ export type SocketEnd =
   /** The service rejected the upgrade. A browser cannot tell, so the socket supplies the code for the error. */
   | {
       readonly kind: "refused";
+      readonly status: number;
       /** True if a proxy or another server responded, so the status says nothing about the topic. */
       readonly isForeign: boolean;
       toError(kind: SessionKind, context: PulsarErrorContext): PulsarError;
