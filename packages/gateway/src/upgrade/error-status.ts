@@ -1,4 +1,5 @@
 import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
+import { SERVER_DENIED } from "@pulsewire/protocol/internal";
 import { ProtocolError } from "@pulsewire/protocol/websocket";
 import { RefusedError, type UpgradeRejection } from "./refusal.ts";
 
@@ -57,6 +58,9 @@ export function refusalOf(error: unknown, isReader: boolean, isClientShared = fa
   if (UNAVAILABLE.includes(error.code)) return { status: 503, reason: unavailable };
   if (error.code === "AUTHENTICATION" && isClientShared) {
     return { status: 503, reason: `${prefix}the broker rejected the server's credentials` };
+  }
+  if (error.code === "AUTHORIZATION" && isClientShared) {
+    return { status: 403, reason: `${prefix}${SERVER_DENIED}: ${error.serverMessage ?? error.message}` };
   }
   // The message quotes the key reader's errors, which may name files or services.
   if (error.code === "CRYPTO") return { status: 400, reason: `${prefix}no public key for a name in encryptionKeys` };

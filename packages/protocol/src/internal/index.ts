@@ -35,6 +35,7 @@ export * from "./pem.ts";
 export * from "./printing.ts";
 export * from "./reader-report.ts";
 export * from "./reason-of.ts";
+export * from "./server-refusal.ts";
 export * from "./timers.ts";
 export * from "./typed-emitter.ts";
 export * from "./until-aborted.ts";

@@ -31,6 +31,8 @@ export interface Failure {
   readonly error: PulsarError;
   /** Whether the response may have come from a proxy. */
   readonly isForeign?: boolean;
+  /** Whether the broker refused the server's own role, and not the page. */
+  readonly isServerDenied?: boolean;
 }
 
 /** Explains a response that is not an event stream. */
@@ -42,5 +44,5 @@ export async function readRefusal(response: Response, type: string): Promise<Fai
   const Other = httpStatus < 400 ? ConnectError : httpStatus < 500 ? NotAllowedError : UnknownServerError;
   const Refusal = code === "INCOMPATIBLE_SCHEMA" ? IncompatibleSchemaError : (BY_STATUS[httpStatus] ?? Other);
   const message = `expected an event stream, got status ${httpStatus}${detail && `: ${detail}`}`;
-  return { error: new Refusal(message, { httpStatus }), isForeign };
+  return { error: new Refusal(message, { httpStatus }), isForeign, isServerDenied: code === "AUTHORIZATION" };
 }

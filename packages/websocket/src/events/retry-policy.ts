@@ -35,7 +35,7 @@ export class RetryPolicy {
   }
 
   /** Returns the delay before the next attempt. @throws the error if it is permanent */
-  delayAfter({ error, isForeign }: Failure, { parser, isTimedOut }: Connection): number {
+  delayAfter({ error, isForeign, isServerDenied }: Failure, { parser, isTimedOut }: Connection): number {
     const isTokenRefused = error.code === "AUTHENTICATION";
     if (isTokenRefused && this.#wasTokenRefused) throw error;
     this.#wasTokenRefused = isTokenRefused;
@@ -46,7 +46,8 @@ export class RetryPolicy {
     // The jitter spreads the reconnects of pages that were cut together.
     const delayMs = Math.min(Math.max(this.#retryMs, backoffMs), MAX_TIMER_MS) * (1 - 0.2 * Math.random());
     this.#failures += 1;
-    if (!error.retryable && !(isForeign && this.#wasReady && this.#refusedMs < PROXY_RESTART_MS)) throw error;
+    const mayPass = isServerDenied || (isForeign && this.#refusedMs < PROXY_RESTART_MS);
+    if (!error.retryable && !(mayPass && this.#wasReady)) throw error;
     this.#refusedMs = error.retryable ? 0 : this.#refusedMs + delayMs;
     return delayMs;
   }

@@ -2,7 +2,7 @@ import { Backoff } from "@pulsewire/protocol/internal";
 import { MAX_AGE_CLOSE_CODE } from "@pulsewire/protocol/websocket";
 import type { PulsarError } from "../errors.ts";
 import type { SessionEnvironment } from "./session-environment.ts";
-import { isRefusal } from "./token.ts";
+import { isRefusal, isServerDenied } from "./token.ts";
 
 /** How long a proxy may repeat a fatal status, such as 404 during a restart. It may also be hiding the service's own. */
 const PROXY_RESTART_MS = 300_000;
@@ -24,7 +24,7 @@ const RETRIED_ONCE_CONNECTED: ReadonlySet<string> = new Set([
 
 export interface Retry {
   readonly delayMs: number;
-  /** True once in each outage, when a fresh token was refused too. */
+  /** True once in each outage, when a fresh token was refused too, or the gateway's own role is. */
   readonly isDenied: boolean;
 }
 
@@ -42,6 +42,7 @@ export class RetryPolicy {
   #healthyAt = Number.POSITIVE_INFINITY;
   /** Refused tokens since the last connection. */
   #refusals = 0;
+  #serverDenials = 0;
 
   constructor(environment: SessionEnvironment) {
     this.#environment = environment;
@@ -55,6 +56,7 @@ export class RetryPolicy {
   onReady(): void {
     this.#reason = "reconnect";
     this.#refusals = 0;
+    this.#serverDenials = 0;
     this.#healthyAt = this.#environment.clock.monotonicNow() + this.#lastDelayMs;
   }
 
@@ -90,11 +92,13 @@ export class RetryPolicy {
     const mayBeOwnSession = error.code.endsWith("_BUSY") && statusMs < DEAD_SESSION_MS;
     const isUrgent = mayBeOwnSession || this.#isUnreachable(error) || (mayBeRestart && error.httpStatus !== 429);
     this.#lastDelayMs = this.#backoff.next(isUrgent ? unreachableMaxMs : maxMs);
-    return { delayMs: this.#lastDelayMs, isDenied: isRefused && this.#refusals === tokenTries };
+    const isDenied = isRefused ? this.#refusals === tokenTries : isServerDenied(error) && ++this.#serverDenials === 1;
+    return { delayMs: this.#lastDelayMs, isDenied };
   }
 
   #isFatal(error: PulsarError): boolean {
     if (error.retryable) return false;
+    if (isServerDenied(error)) return !this.hasBeenReady;
     // A page's user has to sign in, and a renewal exists in order to check access.
     const isPage = !this.#environment.platform.hasHeaders;
     if (isRefusal(error) && (isPage || (this.#reason === "renewal" && error.httpStatus !== undefined))) return true;

@@ -1,3 +1,4 @@
+import { SERVER_DENIED } from "@pulsewire/protocol/internal";
 import { AuthenticationError, ConnectError, type PulsarError } from "../errors.ts";
 
 /**
@@ -26,6 +27,12 @@ export async function resolveToken(source: TokenSource | undefined, isPage = fal
 }
 
 /** An error with a cause comes from a token function that threw, which says nothing about the user's access. */
-export function isRefusal({ code, cause }: PulsarError): boolean {
-  return (code === "AUTHENTICATION" || code === "AUTHORIZATION") && cause === undefined;
+export function isRefusal(error: PulsarError): boolean {
+  const { code, cause } = error;
+  return (code === "AUTHENTICATION" || code === "AUTHORIZATION") && cause === undefined && !isServerDenied(error);
+}
+
+/** Whether the broker refused the gateway's own role. Signing in again cannot help with that. */
+export function isServerDenied({ code, message }: PulsarError): boolean {
+  return code === "AUTHORIZATION" && message.includes(SERVER_DENIED);
 }

@@ -1,5 +1,5 @@
 import { getEventListeners } from "node:events";
-import { silentLogger } from "@pulsewire/protocol/internal";
+import { SERVER_DENIED, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { ClientOptions } from "../../src/options/client-options.ts";
 import { FakeService, type FakeSession } from "../util/fake-service.ts";
@@ -22,10 +22,10 @@ async function nextAttempt(service: FakeService, maxMs = 2000): Promise<FakeSess
   return service.next();
 }
 
-async function refuseInBrowser(session: FakeSession, code = 4401): Promise<void> {
+async function refuseInBrowser(session: FakeSession, code = 4401, reason = "the reason"): Promise<void> {
   expect(session.parameters).toMatchObject({ rejectWithCloseCode: "true" });
   await session.accept();
-  await session.finish({ kind: "closed", code, reason: "the reason" });
+  await session.finish({ kind: "closed", code, reason });
 }
 
 async function acceptInBrowser(session: FakeSession): Promise<void> {
@@ -184,4 +184,14 @@ it.each([
   vi.spyOn(service.clock, "monotonicNow").mockReturnValueOnce(blockedUntil);
   await first.finish();
   expect((await nextAttempt(service)).parameters).toMatchObject({ pulsewireKeepAliveMs: ms });
+});
+
+it("still gives a refused token its second try after the broker has denied the gateway's role", async () => {
+  const { service, consumer, changes, first } = await subscribe(true, { token: countingToken() });
+  await first.finish();
+  for (let count = 0; count < 3; count++) await refuseInBrowser(await nextAttempt(service), 4403, SERVER_DENIED);
+  await refuseInBrowser(await nextAttempt(service, 10_000));
+  expect(changes).toEqual(["reconnecting NOT_CONNECTED", "reconnecting AUTHORIZATION"]);
+  await refuseInBrowser(await nextAttempt(service, 10_000));
+  expect(consumer.state).toBe("failed");
 });
