@@ -92,6 +92,14 @@ const raise = (error: unknown): never => {
   throw error;
 };
 const replying = (reply: Reply) => (error: Thrown) => (error.outcome === "skip" ? error : { ...error, reply });
+const UNAUTHORIZED = {
+  status: 401,
+  message: "no token",
+  name: "UnauthorizedException",
+  response: { statusCode: 401, error: "Unauthorized", message: "no token" },
+};
+const returned = (error: Thrown) =>
+  error === ERRORS.nonRetriable ? { ...error, reply: { error: UNAUTHORIZED } } : error;
 const passedOn = (error: Thrown) => (error === ERRORS.nonRetriable ? { ...error, reply: failure("no token") } : error);
 const handled = (value: unknown) => (): Thrown => ({ ...ERRORS.skip, reply: { value } });
 
@@ -99,8 +107,13 @@ const FILTERS: Readonly<Record<string, Filter>> = {
   "only reports": [() => {}, (error) => error],
   rethrows: [raise, (error) => error],
   "rethrows in an Observable": [(error) => throwError(() => error), passedOn],
-  "returns the error": [(error) => error, passedOn],
-  "emits the error": [(error) => of(error), passedOn],
+  "returns the error": [(error) => error, returned],
+  "emits the error": [(error) => of(error), returned],
+  "returns an error with fields": [
+    () =>
+      Object.assign(new Error("secret", { cause: "secret" }), { status: 409, code: "SOLD_OUT", circular: globalThis }),
+    replying({ error: { status: 409, code: "SOLD_OUT", message: "Internal server error" } }),
+  ],
   "returns an error from another realm": [() => runInNewContext('new Error("secret")'), replying(INTERNAL)],
   "returns an RpcException": [() => new RpcException("sorry"), replying(failure("sorry"))],
   "returns a retry exception's reply": [() => new PulsarRetriableException("later").getError(), () => ERRORS.retry],

@@ -1,5 +1,5 @@
 import { type ArgumentsHost, HttpException } from "@nestjs/common";
-import { BaseRpcExceptionFilter } from "@nestjs/microservices";
+import { BaseRpcExceptionFilter, RpcException } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import { controlOf } from "@pulsewire/client/internal";
 import { catchError, from, isObservable, mergeMap, type Observable, of, throwError } from "rxjs";
@@ -7,7 +7,7 @@ import { filterOutsideTransaction } from "../context/handler-transaction.ts";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
 import { reasonOf } from "../reason-of.ts";
-import { FilteredError, isError } from "../server/outcome.ts";
+import { FilteredError, isError, replyOf } from "../server/outcome.ts";
 import { failureLogs } from "../server/server-reports.ts";
 import { filteredErrors } from "../server/swallowed-errors.ts";
 import { PROPERTIES } from "../wire/properties.ts";
@@ -77,6 +77,7 @@ function filtered(
   defaultFilter: (error: unknown) => Observable<unknown>,
 ): Observable<unknown> {
   let thrown = exception;
+  let returned: unknown;
   const noteControl = (error: unknown): void => {
     const control = controlOf(error);
     if (control !== undefined && control !== controlOf(thrown)) thrown = error;
@@ -89,16 +90,39 @@ function filtered(
     // Nest would take a promise of nothing for the handler's result.
     mergeMap((result) => (isObservable(result) ? result : result ? of(result) : defaultFilter(exception))),
     // Filters for GraphQL return the error instead of throwing it.
-    mergeMap((value) => (isFailure(value, exception) ? throwError(() => value) : of(value))),
+    mergeMap((value) => {
+      if (!isFailure(value, exception)) return of(value);
+      returned = value;
+      return throwError(() => value);
+    }),
     // A filter's Observable fails with the reply, unless it only passes an error on.
     catchError((error: unknown) => (isInternal(error) ? onFilterError(error) : throwError(() => error))),
     catchError((reply: unknown) => {
       noteControl(reply);
       // Nest 12 lets the Error in `new RpcException(error)` through.
       const safe = isInternal(reply) ? { status: "error", message: "Internal server error" } : reply;
-      return throwError(() => new FilteredError(thrown, safe));
+      return throwError(() => new FilteredError(thrown, withFieldsOf(returned, safe)));
     }),
   );
+}
+
+/** An error that a filter returns is meant for the caller, who may need its `status` or `code`. */
+function withFieldsOf(returned: unknown, reply: unknown): unknown {
+  // The reply to an RpcException is already its content.
+  if (!isError(returned) || returned instanceof RpcException || controlOf(returned) !== undefined) return reply;
+  // An HttpException repeats its cause in `options`.
+  const hidden = ["message", "stack", "cause", ...(returned instanceof HttpException ? ["options"] : [])];
+  const fields = Object.entries(returned).filter(([name, value]) => !hidden.includes(name) && isSendable(value));
+  return { ...Object(replyOf(reply)), ...Object.fromEntries(fields) };
+}
+
+/** A circular field, such as an HTTP client's request, must not cost the caller the other fields. */
+function isSendable(value: unknown): boolean {
+  try {
+    return JSON.stringify(value, (_, each) => (typeof each === "bigint" ? 0 : each)) !== undefined;
+  } catch {
+    return false;
+  }
 }
 
 /** A thrown value need not be an Error: a failed request to another service throws a plain object. */
