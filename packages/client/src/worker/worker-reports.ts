@@ -1,7 +1,7 @@
 import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
-import { asPublished } from "../handling/jobs/as-published.ts";
+import { publishedPlaceOf } from "../handling/jobs/as-published.ts";
 import { FailureLog } from "../handling/reports/failure-log.ts";
 import type { FailedAttempt, HandlingReports } from "../handling/reports/handling-reports.ts";
 import type { Message } from "../message.ts";
@@ -48,7 +48,7 @@ export class WorkerReports implements HandlingReports {
 
   onFailed(message: Message<unknown>, { attempt, maxAttempts, reason, error }: FailedAttempt): void {
     const { topic, messageId } = message;
-    this.#emitter.emit("failed", { topic: asPublished(message).topic, messageId, reason, error, attempt });
+    this.#emitter.emit("failed", { ...publishedPlaceOf(message), reason, error, attempt });
     if (this.#isOnlyEmitted("failed") || !this.#failures.record("failed attempt", reason)) return;
     const text = `failed attempt ${attempt} of ${maxAttempts} for message ${messageId.toString()}: ${reason}`;
     this.#log("error", "PULSEWIRE_HANDLER_FAILED", topic, text, { messageId: messageId.toString(), attempt, error });
@@ -56,7 +56,7 @@ export class WorkerReports implements HandlingReports {
 
   onDeadLetter(message: Message<unknown>, deadLetterTopic: string, reason: string): void {
     const { topic, messageId } = message;
-    this.#emitter.emit("deadLetter", { topic: asPublished(message).topic, messageId, reason, deadLetterTopic });
+    this.#emitter.emit("deadLetter", { ...publishedPlaceOf(message), reason, deadLetterTopic });
     if (this.#isOnlyEmitted("deadLetter") || !this.#failures.record("dead letter", reason)) return;
     const text = `moved message ${messageId.toString()} to the dead letter topic ${deadLetterTopic}: ${reason}`;
     this.#log("warn", "PULSEWIRE_DEAD_LETTER", topic, text, { messageId: messageId.toString() });

@@ -35,6 +35,7 @@ export interface WorkerBatchContext<T> extends Omit<WorkerContext<T>, "message" 
 export interface WorkerFailure {
   /** The topic or partition that the message was published to. */
   readonly topic: string;
+  /** The message's id in that topic. It stays the same when a retry comes through the retry topic. */
   readonly messageId: MessageId;
   /** The messages of the error and its causes. */
   readonly reason: string;

@@ -1,7 +1,7 @@
 // @module-tag long-on-pulsar
 import { Controller } from "@nestjs/common";
 import { Ctx } from "@nestjs/microservices";
-import { identityOf, type Message, Schema } from "@pulsewire/client";
+import { DeadLetterError, identityOf, type Message, type MessageId, Schema } from "@pulsewire/client";
 import { type PulsarContext, PulsarEvent } from "@pulsewire/nestjs";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
@@ -45,21 +45,41 @@ onEachBroker("a message that reaches its handler through the retry topic", (beha
       const client = context.connect(quiet);
       const seen: ReturnType<typeof factsOf>[] = [];
       const reported: string[] = [];
+      let firstId: MessageId | undefined;
       const worker = await client.createWorker({
         ...common,
         topic,
         retry: { maxAttempts: 3, minDelayMs: 1 },
-        handler: (_, { message }) => Promise.reject(new Error(`attempt ${seen.push(factsOf(message))}`)),
+        handler: (_, { message }) => {
+          firstId ??= message.messageId;
+          throw new Error(`attempt ${seen.push(factsOf(message))}`);
+        },
       });
-      for (const name of ["failed", "deadLetter"] as const) worker.on(name, (event) => reported.push(event.topic));
+      for (const name of ["failed", "deadLetter"] as const)
+        worker.on(name, (event) => reported.push(`${event.topic} ${event.messageId}`));
       const producer = await client.createProducer({ topic, schema: Schema.string });
       await producer.send({ value: "a", properties: { REAL_TOPIC: context.topic } });
-      await eventually(async () => expect(reported).toEqual([topic, topic, topic, topic]));
+      await eventually(async () => expect(reported).toEqual(Array(4).fill(`${topic} ${firstId}`)));
       expect(seen[2]).toMatchObject({ ...seen[0], properties: { REAL_TOPIC: context.topic, RECONSUMETIMES: "2" } });
       const [deadLetter] = await receive(await client.subscribe({ ...common, topic: `${topic}-s-DLQ` }), 1);
       for (const each of [deadLetter, seen[2]]) expect(each?.properties).not.toHaveProperty("PULSEWIRE_PUBLISHED");
     });
   }
+
+  behaviour("is reported with a topic and id that belong together if another client copied it", async (context) => {
+    const { topic } = context;
+    const client = context.connect(quiet);
+    const reported: string[] = [];
+    const handler = () => Promise.reject(new DeadLetterError("invalid"));
+    const worker = await client.createWorker({ topic, subscription: "s", handler });
+    worker.on("deadLetter", (event) => reported.push(`${event.topic} ${event.messageId}`));
+    const producer = await client.createProducer({ topic: `${topic}-s-RETRY`, batchingEnabled: false });
+    const copy = (id: string) =>
+      producer.send({ value: Buffer.from("a"), properties: { REAL_TOPIC: topic, ORIGIN_MESSAGE_ID: id } });
+    await copy("5:6:1:0");
+    const expected = [`${topic}-partition-1 5:6:1:0`, `${topic}-s-RETRY ${await copy("unknown")}`];
+    await eventually(async () => expect(reported).toEqual(expected));
+  });
 
   behaviour("has its partition if another client copied it, whatever it forwarded", async ({ connect, topic }) => {
     const client = connect();

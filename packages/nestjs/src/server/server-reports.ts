@@ -1,14 +1,16 @@
 import { EventEmitter } from "node:events";
 import type { LoggerService } from "@nestjs/common";
 import type { Consumer, ConsumerStateChange, Message, MessageId } from "@pulsewire/client";
-import { asPublished, type FailedAttempt, FailureLog, type HandlingReports } from "@pulsewire/client/internal";
+import { type FailedAttempt, FailureLog, type HandlingReports, publishedPlaceOf } from "@pulsewire/client/internal";
 import { systemClock } from "@pulsewire/protocol/internal";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
 import { reasonOf } from "../reason-of.ts";
 
 /** Fields common to server events about a message. */
 export interface PulsarMessageEvent {
+  /** The topic or partition that the message was published to. */
   readonly topic: string;
+  /** The message's id in that topic. It stays the same when a retry comes through the retry topic. */
   readonly messageId: MessageId;
   readonly reason: string;
 }
@@ -165,8 +167,7 @@ export class ServerReports implements HandlingReports {
 }
 
 function toEvent(message: Message<unknown>, reason: string): PulsarMessageEvent {
-  const { topic, messageId } = asPublished(message);
-  return { topic, messageId, reason };
+  return { ...publishedPlaceOf(message), reason };
 }
 
 function describeMessage({ topic, messageId }: Message<unknown>): string {

@@ -1,4 +1,5 @@
 // Carries the facts of a message's first publish through the retry topic, where each copy has its own.
+import { MessageId } from "@pulsewire/protocol";
 import {
   DEAD_LETTER_SUFFIX,
   isScalable,
@@ -12,19 +13,34 @@ import { identityOf, PUBLICATION_PROPERTY, storedIdentityOf } from "../../messag
 export type Publication = Pick<
   Message<unknown>,
   "topic" | "publishTime" | "producerName" | "sequenceId" | "replicatedFrom"
->;
+> & {
+  /** The message's id in `topic`, as text. Undefined if the copy does not have it. */
+  readonly position: string | undefined;
+};
 
 /** Returns the property for a message's first copy. The id makes it void where it was only forwarded. */
 export function publicationProperty(message: Message<unknown>): Record<string, string> {
   const { topic, publishTime, producerName, sequenceId, replicatedFrom } = message;
   const id = identityOf(message);
-  const fields = { id, topic, publishTime, producerName, sequenceId: String(sequenceId), replicatedFrom };
+  const position = message.messageId.toString();
+  const fields = { id, topic, position, publishTime, producerName, sequenceId: String(sequenceId), replicatedFrom };
   return { [PUBLICATION_PROPERTY]: JSON.stringify(fields) };
 }
 
 /** Returns undefined for a message that was published straight to the retry topic. */
 export function publicationOf(copy: Message<unknown>): Publication | undefined {
   return recordedIn(copy) ?? inferredFrom(copy);
+}
+
+/** Returns where a copy's message was first stored, or the copy's own place if that is unknown. */
+export function originOf(copy: Message<unknown>): Pick<Message<unknown>, "topic" | "messageId"> {
+  const { topic, position } = publicationOf(copy) ?? {};
+  if (topic === undefined || position === undefined) return copy;
+  try {
+    return { topic, messageId: MessageId.parse(position).withTopic(topic) };
+  } catch {
+    return copy;
+  }
 }
 
 function recordedIn(copy: Message<unknown>): Publication | undefined {
@@ -38,7 +54,8 @@ function recordedIn(copy: Message<unknown>): Publication | undefined {
     if (typeof topic !== "string" || typeof publishTime !== "number" || typeof producerName !== "string")
       return undefined;
     const replicatedFrom = typeof cluster === "string" ? cluster : undefined;
-    return { topic, publishTime, producerName, sequenceId: BigInt(String(sequenceId)), replicatedFrom };
+    const position = typeof fields["position"] === "string" ? fields["position"] : inferredFrom(copy)?.position;
+    return { topic, position, publishTime, producerName, sequenceId: BigInt(String(sequenceId)), replicatedFrom };
   } catch {
     return undefined;
   }
@@ -46,11 +63,11 @@ function recordedIn(copy: Message<unknown>): Publication | undefined {
 
 /** Other clients and earlier releases record only the topic and the position. */
 function inferredFrom(copy: Message<unknown>): Publication | undefined {
-  const { REAL_TOPIC: real, ORIGIN_MESSAGE_ID: position = "" } = copy.properties;
+  const { REAL_TOPIC: real, ORIGIN_MESSAGE_ID: position } = copy.properties;
   // A retried dead letter still names the topic on which it first failed.
   if (!real || parentTopicOf(copy.topic).includes(`-${DEAD_LETTER_SUFFIX}-`)) return undefined;
-  const index = Number(/^\d+:\d+:(\d+)/.exec(position)?.[1] ?? -1);
+  const index = Number(/^\d+:\d+:(\d+)/.exec(position ?? "")?.[1] ?? -1);
   const topic = index < 0 || isScalable(real) || partitionOf(real) >= 0 ? real : partitionNameOf(real, index);
   const { publishTime, producerName, sequenceId, replicatedFrom } = copy;
-  return { topic, publishTime, producerName, sequenceId, replicatedFrom };
+  return { topic, position, publishTime, producerName, sequenceId, replicatedFrom };
 }
