@@ -60,7 +60,7 @@ import { runInTransaction } from "./transaction/run-in-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction/transaction.ts";
 import { Transactions } from "./transaction/transactions.ts";
 import { Limiter } from "./util/limiter.ts";
-import { CLOSE_WORKERS } from "./worker/close-workers.ts";
+import { CLOSE_WORKERS, type CloseWorkers } from "./worker/close-workers.ts";
 import { createWorker } from "./worker/consumer-worker.ts";
 import type { Worker } from "./worker/worker.ts";
 import {
@@ -69,6 +69,7 @@ import {
   type WorkerOptions,
   type WorkerSettings,
 } from "./worker/worker-options.ts";
+import { type ClosableWorker, WorkersShutdown } from "./worker/workers-shutdown.ts";
 
 /** Identifies the connection in a client event. */
 export interface ConnectionEvent {
@@ -145,7 +146,7 @@ export class PulsarClient {
   readonly #emitter: TypedEmitter<ClientEvents>;
   readonly #closables: Set<Closable> = new Set();
   /** No call rejects when a worker fails, so health checks report it until the application closes or replaces it. */
-  readonly #workers: Set<Closable> = new Set();
+  readonly #workers: Set<ClosableWorker> = new Set();
   readonly #creating: Set<Promise<Closable>> = new Set();
   readonly #transactions: Transactions;
   /** Held by calls that create a resource, by open consumers, readers and table views, and by `close()`. */
@@ -205,10 +206,12 @@ export class PulsarClient {
       nextProducerId: () => producerId++,
       nextConsumerId: () => consumerId++,
     };
-    Object.defineProperty(this, CLOSE_WORKERS, {
-      value: (timeoutMs?: number) =>
-        Promise.all([...this.#workers].map(async (worker) => worker.stopListener?.(timeoutMs))),
-    });
+    const workersShutdown = new WorkersShutdown(this.#context, (worker, signal) =>
+      this.#create({ signal }, this.#shutdown.closing, (_, until) => worker.createStandIn(until)),
+    );
+    const closeWorkers: CloseWorkers = (timeoutMs, server) =>
+      this.#workers.size === 0 ? undefined : workersShutdown.close([...this.#workers], timeoutMs, server);
+    Object.defineProperty(this, CLOSE_WORKERS, { value: closeWorkers });
     this.#transactions = new Transactions(this.#context);
     Object.defineProperty(this, RETRIED_REFUSALS, { value: this.#context.refusals });
     this.#statisticsReports = new PeriodicCheck({
@@ -551,8 +554,8 @@ export class PulsarClient {
     for (const old of this.#workers) {
       if (old.topic === topic && old.subscription === subscription && old.state === "failed") this.#workers.delete(old);
     }
-    this.#workers.add(worker);
-    void dismissed.then(() => this.#workers.delete(worker));
+    this.#workers.add(worker as ClosableWorker);
+    void dismissed.then(() => this.#workers.delete(worker as ClosableWorker));
   }
 
   #untrack(closable: Closable): void {

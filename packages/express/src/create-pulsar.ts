@@ -245,7 +245,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
       prepareShutdown(server, given, {
         lifecycle,
         logger,
-        closeWorkers: async (timeoutMs) => (ownsClient ? closeWorkers(client, timeoutMs) : undefined),
+        closeWorkers: (timeoutMs, closing) => (ownsClient ? closeWorkers(client, timeoutMs, closing) : undefined),
         close: closeOnce,
       }),
     close: ({ timeoutMs } = {}) => closeOnce(timeoutMs),

@@ -76,10 +76,12 @@ it("closes consumers and workers at once, and destroys providers after the runni
   server.status.subscribe(onStatus);
   const responding = fetch(url);
   await arrived.promise;
+  const workerClosed = new Promise((resolve) =>
+    worker.on("stateChange", ({ state }) => state === "closed" && resolve(state)),
+  );
   const closed = app.close();
-  await expect
-    .poll(() => [worker, ...server.consumers].map(({ state }) => state), SOON)
-    .toEqual(Array(3).fill("closed"));
+  await workerClosed;
+  await expect.poll(() => server.consumers.map(({ state }) => state), SOON).toEqual(["closed", "closed"]);
   release.resolve();
   const response = await responding;
   expect([await response.text(), response.headers.get("connection")]).toEqual(["7", "close"]);
@@ -151,4 +153,45 @@ it("answers its own request behind one that has timed out", { tags: "long" }, as
 
 it("rejects an invalid lameDuckMs", () => {
   expect(() => PulsarModule.forRoot({ client: pulsar.client, lameDuckMs: -1 })).toThrow("lameDuckMs");
+});
+
+it.for([true, false])("answers an HTTP request that waits for a worker (hybrid: %s)", async (isHybrid, test) => {
+  const topic = `thumbnails${test.task.id}`;
+  const client = { serviceUrl: pulsar.serviceUrl };
+  const [arrived, handled] = [new Deferred<void>(), new Deferred<void>()];
+  const log: string[] = [];
+  @Controller()
+  class Thumbnails {
+    @Get()
+    async route(): Promise<string> {
+      arrived.resolve();
+      await handled.promise;
+      return "done";
+    }
+
+    async onModuleDestroy(): Promise<void> {
+      await worker.close();
+      log.push(`destroyed, ${worker.state}`);
+    }
+  }
+  @Module({ imports: [PulsarModule.forRoot({ client })], controllers: [Thumbnails] })
+  class AppModule {}
+  const app = await NestFactory.create(AppModule, { logger: false, abortOnError: false });
+  test.onTestFinished(() => app.close());
+  if (isHybrid) app.connectMicroservice({ strategy: new PulsarServer({ client, subscription: "s" }) });
+  await app.startAllMicroservices();
+  await app.listen(0, "127.0.0.1");
+  const handler = () => handled.resolve(void log.push("handled"));
+  const worker = await app
+    .get<PulsarClient>(getPulsarClientToken())
+    .createWorker({ topic, subscription: "w", handler });
+  const responding = fetch(await app.getUrl());
+  await arrived.promise;
+  const left = new Promise((resolve) => worker.on("stateChange", ({ state }) => state === "closed" && resolve(state)));
+  const closed = app.close();
+  await left;
+  await pulsar.emit(topic, 1);
+  expect(await (await responding).text()).toBe("done");
+  await closed;
+  expect(log).toEqual(["handled", "destroyed, closed"]);
 });

@@ -50,7 +50,7 @@ export interface Closable {
   /** Resolves once it has closed or failed. Not part of the public interfaces. */
   readonly ended: Promise<void>;
   /** Set for a worker. Resolves when the application calls `close()`. Not part of the public interfaces. */
-  readonly dismissed?: Promise<void>;
+  readonly dismissed?: Promise<void> | undefined;
   /** Whether it publishes to or consumes segments. Not part of the public interfaces. */
   readonly needsScalableTransactions?: boolean | undefined;
   /** @param options.drain whether to flush pending data first; default true */

@@ -63,6 +63,11 @@ export class Processor {
     return this.#scheduler.isInHandler;
   }
 
+  /** How long the next handler call is expected to take, or 0 before the first. */
+  get callMs(): number {
+    return this.#scheduler.callMs;
+  }
+
   get slots(): Scheduler["slots"] {
     return this.#scheduler.slots;
   }

@@ -69,6 +69,10 @@ export class Scheduler implements MessageTaker {
     return this.#workload.source !== undefined;
   }
 
+  get callMs(): number {
+    return this.#workload.times.nextMs;
+  }
+
   get isCallingHandler(): boolean {
     return this.#workload.calls.length > 0;
   }

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Logger } from "@pulsewire/client";
+import type { ClosingServer } from "@pulsewire/client/internal";
 import { OptionReader } from "../option-reader.ts";
 import { checkSignal } from "../unmatchable-options.ts";
 import type { Lifecycle } from "./lifecycle.ts";
@@ -28,7 +29,7 @@ export interface ShutdownParts {
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
   /** Closes the workers, and leaves the client open. */
-  readonly closeWorkers: (timeoutMs: number) => Promise<void>;
+  readonly closeWorkers: (timeoutMs: number, server: ClosingServer) => Promise<unknown> | undefined;
   /** Flushes pending messages and closes everything. */
   readonly close: (timeoutMs: number) => Promise<void>;
 }
@@ -64,7 +65,9 @@ export function prepareShutdown(
       await connections.close(left());
     };
     lifecycle.leave();
-    await lifecycle.drain(Promise.all([closeServer(), closeWorkers(timeoutMs)]), timeoutMs);
+    const ended = closeServer();
+    const workersClosed = closeWorkers(timeoutMs, { ended, unanswered: () => connections.unanswered() });
+    await lifecycle.drain(Promise.all([ended, workersClosed]), timeoutMs);
     await close(left());
   };
   const shutdown = (): Promise<void> => {

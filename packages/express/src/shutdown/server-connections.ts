@@ -20,6 +20,7 @@ export class ServerConnections {
   /** The newest unfinished response of each HTTP/1.1 connection. */
   readonly #responses: Map<Socket, ServerResponse | undefined> = new Map();
   #keepsAlive = true;
+  #isClosing = false;
   #accepted = 0;
   #lastUsedAt = Number.NEGATIVE_INFINITY;
 
@@ -42,6 +43,12 @@ export class ServerConnections {
     });
   }
 
+  /** Until {@link close}, this leaves out responses that have begun, because event streams are still open. */
+  unanswered(): object[] {
+    const responses = [...this.#responses.values()].filter((response) => response !== undefined);
+    return this.#isClosing ? [...responses, ...this.#sessions] : responses.filter(({ headersSent }) => !headersSent);
+  }
+
   /** Sends `Connection: close` from now on, so that callers stop using a connection before it closes. */
   stopKeepAlive(): void {
     this.#keepsAlive = false;
@@ -50,6 +57,7 @@ export class ServerConnections {
 
   /** Stops accepting connections and waits for open ones to close, destroying them after the timeout. */
   async close(timeoutMs: number): Promise<void> {
+    this.#isClosing = true;
     // A short timeout must leave time to flush messages.
     const inTransitMs = Math.min(IN_TRANSIT_MS, timeoutMs / 4);
     const endsAt = performance.now() + timeoutMs;

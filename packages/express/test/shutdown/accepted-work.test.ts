@@ -163,8 +163,8 @@ it("accepts a late acknowledgement, and then leaves the subscription while a req
   await done;
 });
 
-it("closes each worker while a request still runs, and lets both publish", async () => {
-  const { topic, pulsar, server, release, shutdown } = await start();
+it("closes each worker while a request is still arriving, and lets both publish", async () => {
+  const { topic, pulsar, server, shutdown } = await start();
   const { client } = pulsar;
   const jobs = broker.topic();
   const steps = new EventEmitter();
@@ -177,13 +177,13 @@ it("closes each worker while a request still runs, and lets both publish", async
   const producer = await client.createProducer({ topic: jobs });
   await producer.send({ value: Buffer.from("1") });
   await until(() => handler.mock.calls.length === 1);
-  const socket = await send(server, HELD_POST);
+  const socket = await send(server, POST.slice(0, 10));
   const done = shutdown();
   await producer.send({ value: Buffer.from("2") });
   await until(() => broker.topics.get(jobs).consumers.length === 1);
   steps.emit("finish");
   await until(() => broker.topics.get(jobs).consumers.length === 0);
-  release();
+  socket.write(POST.slice(10));
   expect(await summaryOf(socket)).toBe("202 close");
   await done;
   expect(handler).toHaveBeenCalledOnce();

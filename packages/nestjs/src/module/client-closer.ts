@@ -1,6 +1,6 @@
 import type { OnApplicationShutdown } from "@nestjs/common";
 import type { PulsarClient } from "@pulsewire/client";
-import { closeWorkers } from "@pulsewire/client/internal";
+import { type ClosingServer, closeWorkers } from "@pulsewire/client/internal";
 
 /** Closes a client and its resources after the microservices have closed. */
 export class ClientCloser implements OnApplicationShutdown {
@@ -10,9 +10,12 @@ export class ClientCloser implements OnApplicationShutdown {
     this.#client = client;
   }
 
-  /** Workers must not take new messages while the hooks run. A later `close()` sets their time limit. */
-  closeWorkers(): void {
-    void closeWorkers(this.#client, Number.POSITIVE_INFINITY);
+  /**
+   * Returns whether the client has workers. They must not take new messages while the hooks run. A later `close()` sets
+   * their time limit.
+   */
+  closeWorkers(server: ClosingServer): boolean {
+    return closeWorkers(this.#client, Number.POSITIVE_INFINITY, server) !== undefined;
   }
 
   async onApplicationShutdown(): Promise<void> {

@@ -10,10 +10,11 @@ const CHECK_MS = 10;
 /** Global, because only the first copy of this package in a process watches the applications. */
 const REQUESTS: unique symbol = Symbol.for("pulsewire.nestjs.httpRequests");
 
-/** The running HTTP requests of a hybrid application. Nest destroys their providers before it waits for them. */
+/** The running HTTP requests of an application. Nest destroys their providers before it waits for them. */
 export class HttpRequests {
   readonly #running: Set<ServerResponse> = new Set();
   readonly #pipelining: WeakSet<Socket> = new WeakSet();
+  #isWatching = false;
   #isLeaving = false;
 
   static of(modules: ModulesContainer & { [REQUESTS]?: HttpRequests }): HttpRequests {
@@ -22,6 +23,8 @@ export class HttpRequests {
   }
 
   watch(server: Partial<EventEmitter> | undefined): void {
+    if (this.#isWatching) return;
+    this.#isWatching = true;
     server?.prependListener?.("request", (request: IncomingMessage, response: ServerResponse) => {
       if (this.#isLeaving) response.shouldKeepAlive = false;
       this.#running.add(response);
@@ -43,6 +46,10 @@ export class HttpRequests {
   endKeepAlive(): void {
     this.#isLeaving = true;
     for (const response of this.#running) response.shouldKeepAlive = false;
+  }
+
+  unanswered(): ServerResponse[] {
+    return [...this.#running].filter(({ headersSent }) => !headersSent);
   }
 
   /**

@@ -1,17 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { OnModuleDestroy, Type } from "@nestjs/common";
-import type { ModulesContainer } from "@nestjs/core";
+import type { OnModuleDestroy, OnModuleInit, Type } from "@nestjs/common";
+import { HttpAdapterHost, type ModulesContainer } from "@nestjs/core";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { destroyFirst, destroyLast } from "../nest-patches/destroy-order.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { ApplicationServers } from "./application-servers.ts";
 import { ClientCloser } from "./client-closer.ts";
 import { HttpRequests } from "./http-requests.ts";
 
+/** The wait for HTTP requests in an application with workers but no server. A server's default is the same. */
+const HTTP_TIMEOUT_MS = 5000;
+
 /**
  * Drains handlers before the providers they use are destroyed. On a signal, and always in a hybrid application, Nest
  * closes microservices only after every `onModuleDestroy` and `beforeApplicationShutdown` hook.
  */
-export class ServerDrain implements OnModuleDestroy {
+export class ServerDrain implements OnModuleInit, OnModuleDestroy {
   readonly #modules: ModulesContainer;
   readonly #servers: ApplicationServers;
   readonly lameDuckMs: number;
@@ -25,6 +29,12 @@ export class ServerDrain implements OnModuleDestroy {
     destroyLast(modules, ClientCloser);
   }
 
+  /** A hybrid application's requests are already tracked. Those of any other may still wait for a worker. */
+  onModuleInit(): void {
+    const [host] = this.#instancesOf(HttpAdapterHost);
+    if (this.#servers.all.length === 0) HttpRequests.of(this.#modules).watch(host?.httpAdapter?.getHttpServer());
+  }
+
   async onModuleDestroy(): Promise<void> {
     // Each connection has a ServerDrain, and the first one acts for all.
     const isFirst = !this.#servers.isShuttingDown;
@@ -33,19 +43,34 @@ export class ServerDrain implements OnModuleDestroy {
   }
 
   async #drainApplication(): Promise<void> {
-    const wrappers = [...this.#modules.values()].flatMap(({ providers }) => [...providers.values()]);
-    const instancesOf = <T>(type: Type<T>): T[] =>
-      wrappers.flatMap(({ token, instance }) => (token === type && instance instanceof type ? [instance] : []));
-    for (const closer of instancesOf(ClientCloser)) closer.closeWorkers();
     const http = HttpRequests.of(this.#modules);
+    const drained = new Deferred<void>();
+    const closing = { ended: drained.promise, unanswered: () => http.unanswered() };
+    const withWorkers = this.#instancesOf(ClientCloser).filter((closer) => closer.closeWorkers(closing));
     http.endKeepAlive();
-    const lameDuckMs = Math.max(0, ...instancesOf(ServerDrain).map((drain) => drain.lameDuckMs));
+    const lameDuckMs = Math.max(0, ...this.#instancesOf(ServerDrain).map((drain) => drain.lameDuckMs));
     const lameDuck = lameDuckMs > 0 ? sleep(lameDuckMs) : Promise.resolve();
     const application = {
-      providers: new Set(wrappers.map(({ instance }) => instance)),
+      providers: new Set(this.#wrappers.map(({ instance }) => instance)),
       lameDuck,
       waitForHttp: http.wait,
     };
-    await Promise.all([lameDuck, ...this.#servers.all.map((server) => internalsOf(server)?.drainWith?.(application))]);
+    const servers = this.#servers.all;
+    try {
+      await Promise.all([lameDuck, ...servers.map((server) => internalsOf(server)?.drainWith?.(application))]);
+      if (servers.length === 0 && withWorkers.length > 0) await http.wait(HTTP_TIMEOUT_MS);
+    } finally {
+      drained.resolve();
+    }
+  }
+
+  get #wrappers(): { readonly token: unknown; readonly instance: unknown }[] {
+    return [...this.#modules.values()].flatMap(({ providers }) => [...providers.values()]);
+  }
+
+  #instancesOf<T>(type: Type<T>): T[] {
+    return this.#wrappers.flatMap(({ token, instance }) =>
+      token === type && instance instanceof type ? [instance] : [],
+    );
   }
 }
