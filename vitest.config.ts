@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { isFilteredOut } from "./scripts/test-runner/module-tags.mjs";
 
 type Settings = NonNullable<TestProjectInlineConfiguration["test"]>;
 
@@ -34,10 +35,13 @@ const isolated = [
 const longest =
   /\/(simulation|test\/api|test\/types|behaviours\/security|guide|programs|long-outage|scenarios)\.test\.ts$/;
 
+/** Also drops the files whose tests are all filtered out, which would take as long to load as the others. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => (longest.test(moduleId) ? 0 : 1);
-    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+    const filters = this.ctx.config.tagsFilter ?? [];
+    const chosen = files.filter(({ moduleId }) => !isFilteredOut(moduleId, filters));
+    return (await super.sort(chosen)).sort((a, b) => rank(a) - rank(b));
   }
 }
 

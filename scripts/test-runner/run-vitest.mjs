@@ -5,6 +5,7 @@ import { stripVTControlCharacters } from "node:util";
 import { runCommand } from "../lib/run-command.mjs";
 import { throwIfInterrupted, workspacePackages } from "../lib/workspace.mjs";
 import { repository } from "../pnpm.mjs";
+import { moduleTagsOf } from "./module-tags.mjs";
 import { ensureNode } from "./node-versions.mjs";
 import { failure, isFailed, readResults } from "./results.mjs";
 
@@ -60,12 +61,11 @@ function selectAlone(tests) {
   return [...tests.map(({ file }) => file), `--testNamePattern=^(${titles.join("|")})$`, "--no-file-parallelism"];
 }
 
-/** Vitest's own filter would import every file to learn its tags. @type {(tag: string) => string[]} */
+/** @type {(tag: string) => string[]} */
 function filesTagged(tag) {
-  const line = new RegExp(`^// @module-tag ${tag}$`, "m");
   return workspacePackages()
     .map(({ folder }) => join(folder, "test"))
     .filter((folder) => existsSync(folder))
     .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: "utf8" }).map((file) => join(folder, file)))
-    .filter((file) => file.endsWith(".test.ts") && line.test(readFileSync(file, "utf8")));
+    .filter((file) => file.endsWith(".test.ts") && moduleTagsOf(file).includes(tag));
 }
