@@ -56,10 +56,10 @@ onEachBroker("a message that reaches its handler through the retry topic", (beha
         },
       });
       for (const name of ["failed", "deadLetter"] as const)
-        worker.on(name, (event) => reported.push(`${event.topic} ${event.messageId}`));
+        worker.on(name, (event) => reported.push(`${event.topic} ${event.messageId.toString()}`));
       const producer = await client.createProducer({ topic, schema: Schema.string });
       await producer.send({ value: "a", properties: { REAL_TOPIC: context.topic } });
-      await eventually(async () => expect(reported).toEqual(Array(4).fill(`${topic} ${firstId}`)));
+      await eventually(async () => expect(reported).toEqual(Array(4).fill(`${topic} ${String(firstId)}`)));
       expect(seen[2]).toMatchObject({ ...seen[0], properties: { REAL_TOPIC: context.topic, RECONSUMETIMES: "2" } });
       const [deadLetter] = await receive(await client.subscribe({ ...common, topic: `${topic}-s-DLQ` }), 1);
       for (const each of [deadLetter, seen[2]]) expect(each?.properties).not.toHaveProperty("PULSEWIRE_PUBLISHED");
@@ -72,12 +72,12 @@ onEachBroker("a message that reaches its handler through the retry topic", (beha
     const reported: string[] = [];
     const handler = () => Promise.reject(new DeadLetterError("invalid"));
     const worker = await client.createWorker({ topic, subscription: "s", handler });
-    worker.on("deadLetter", (event) => reported.push(`${event.topic} ${event.messageId}`));
+    worker.on("deadLetter", (event) => reported.push(`${event.topic} ${event.messageId.toString()}`));
     const producer = await client.createProducer({ topic: `${topic}-s-RETRY`, batchingEnabled: false });
     const copy = (id: string) =>
       producer.send({ value: Buffer.from("a"), properties: { REAL_TOPIC: topic, ORIGIN_MESSAGE_ID: id } });
     await copy("5:6:1:0");
-    const expected = [`${topic}-partition-1 5:6:1:0`, `${topic}-s-RETRY ${await copy("unknown")}`];
+    const expected = [`${topic}-partition-1 5:6:1:0`, `${topic}-s-RETRY ${String(await copy("unknown"))}`];
     await eventually(async () => expect(reported).toEqual(expected));
   });
 

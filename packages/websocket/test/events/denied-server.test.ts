@@ -14,7 +14,7 @@ async function follow(...steps: ("event" | "AUTHORIZATION" | "FORBIDDEN")[]): Pr
     else response.writeHead(403, { "Content-Type": "application/problem+json" }).end(JSON.stringify({ code }));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return followEvents(url, { signal: closing.signal, onMessage() {}, onGap() {} }).catch((error: unknown) => error);
 }

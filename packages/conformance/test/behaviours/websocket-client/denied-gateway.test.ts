@@ -12,7 +12,7 @@ onOwnBroker("a page whose gateway has credentials of its own", { auth: true, aut
     // Node 20 has no WebSocket of its own.
     if (!("WebSocket" in globalThis)) {
       Object.assign(globalThis, { WebSocket });
-      context.onEnd(() => Reflect.deleteProperty(globalThis, "WebSocket"));
+      context.onEnd(async () => Reflect.deleteProperty(globalThis, "WebSocket"));
     }
     const producer = await connect("admin").createProducer({ topic });
     await admin.topics.createSubscription(topic, "retains", "earliest");
