@@ -97,7 +97,8 @@ async function runCheck({ task, name }, env) {
   const [node, ...args] = turbo(task, "--output-logs=errors-only", "--continue=dependencies-successful");
   const { code, output } = await runCommand(node, args, {
     cwd: repository,
-    env,
+    // tsc and the type-aware linter are Go programs, which by default spend a third of their time on garbage collection.
+    env: { GOGC: "300", ...env },
     output: "capture",
     signalsGroup: true,
   });

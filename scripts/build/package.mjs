@@ -84,7 +84,11 @@ function compile(config, format, ...more) {
 }
 
 function runCompiler(options) {
-  const { status } = spawnSync(process.execPath, [tsc, ...options], { stdio: "inherit", cwd: folder });
+  // Packages are built side by side, and each further checker would repeat much of the first one's work.
+  const { status } = spawnSync(process.execPath, [tsc, "--checkers", "1", ...options], {
+    stdio: "inherit",
+    cwd: folder,
+  });
   if (status !== 0) process.exit(status ?? 1);
 }
 

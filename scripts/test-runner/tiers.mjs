@@ -44,7 +44,12 @@ const [oldestNode, ...otherNodes] = otherVersions.map((node) => ({
 }));
 
 /** The part of the local tier that `npm test` runs without a flag. @type {readonly TestStep[]} */
-export const quickSteps = [build, lint, { ...unit, tags: quickTags }, { ...embedded, tags: quickTags }];
+export const quickSteps = [
+  build,
+  { ...lint, task: "lint:quick" },
+  { ...unit, tags: quickTags },
+  { ...embedded, tags: quickTags },
+];
 
 /** @type {Readonly<Record<"local" | "pulsar" | "long", readonly TestStep[]>>} */
 export const tiers = {

@@ -1,6 +1,6 @@
 // @module-tag each-node
 import { EmbeddedBroker } from "@pulsewire/broker";
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { listedFlags } from "../src/flags.ts";
 import { runBin, runtimeExports } from "../src/packages.ts";
 import { publicExports, type RuntimeApi, readRelease, releases } from "../src/releases.ts";
@@ -14,41 +14,35 @@ it.each(["import", "require"] as const)("keeps every runtime export of every rel
   }
 });
 
-/** Shared by the releases, because listing starts a process for each subcommand. */
-let currentFlags: RuntimeApi["flags"] | undefined;
+const apis = releases.map((release) => ({ release, ...readRelease<RuntimeApi>(release, "api.json") }));
 
-describe.each(releases)("the API of release %s", (release) => {
-  const api = readRelease<RuntimeApi>(release, "api.json");
-
-  const commands = Object.entries(api.flags).filter(([command]) => !command.includes(" "));
-  for (const [command, flags] of commands) {
-    if (command === "pulsewire") {
-      // Its subcommands check their values before they see --help, so this compares the help texts.
-      it("keeps every flag of pulsewire", { tags: "slow" }, () => {
-        const released = Object.entries(api.flags).filter(([name]) => name.split(" ")[0] === command);
-        currentFlags ??= listedFlags(command);
-        expect(missing(Object.fromEntries(released), currentFlags)).toEqual([]);
-      });
-      continue;
-    }
-    it(`keeps every flag of ${command}`, () => {
-      // The flags include --help, so the command parses them and exits.
-      const args = flags.flatMap((flag) => flag.split(" "));
-      expect(runBin(command, args)).toContain(command);
-      expect(() => runBin(command, [...args, "--unknown"])).toThrow(/unknown option/i);
-    });
+// Its subcommands check their values before they see --help, so this compares the help texts.
+it("keeps every flag of pulsewire", { tags: "slow" }, () => {
+  const current = listedFlags("pulsewire");
+  for (const { release, flags } of apis) {
+    const released = Object.entries(flags).filter(([name]) => name.split(" ")[0] === "pulsewire");
+    expect(missing(Object.fromEntries(released), current), release).toEqual([]);
   }
+});
 
-  it("keeps every HTTP route of the broker", async () => {
-    await using broker = await EmbeddedBroker.start();
-    const routes: RuntimeApi["routes"] = {};
-    for (const path of Object.keys(api.routes)) {
-      const response = await fetch(broker.webServiceUrl + path, { method: "OPTIONS" });
-      await response.text();
-      routes[path] = response.headers.get("allow")?.split(/, ?/) ?? [];
-    }
-    expect(missing(api.routes, routes)).toEqual([]);
-  });
+const commands = new Set(apis.flatMap(({ flags }) => Object.keys(flags).filter((name) => !/^pulsewire$| /.test(name))));
+
+it.each([...commands])("keeps every flag of %s", (command) => {
+  // The flags include --help, so the command parses them and exits.
+  const args = [...new Set(apis.flatMap(({ flags }) => flags[command] ?? []))].flatMap((flag) => flag.split(" "));
+  expect(runBin(command, args)).toContain(command);
+  expect(() => runBin(command, [...args, "--unknown"])).toThrow(/unknown option/i);
+});
+
+it("keeps every HTTP route of the broker", async () => {
+  await using broker = await EmbeddedBroker.start();
+  const current: RuntimeApi["routes"] = {};
+  for (const path of new Set(apis.flatMap(({ routes }) => Object.keys(routes)))) {
+    const response = await fetch(broker.webServiceUrl + path, { method: "OPTIONS" });
+    await response.text();
+    current[path] = response.headers.get("allow")?.split(/, ?/) ?? [];
+  }
+  for (const { release, routes } of apis) expect(missing(routes, current), release).toEqual([]);
 });
 
 function missing(released: Record<string, string[]>, current: Record<string, string[]>): string[] {

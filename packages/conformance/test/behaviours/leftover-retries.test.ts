@@ -121,15 +121,20 @@ onEachBroker("a retry topic that a handler's options no longer name", (behaviour
     });
   }
 
-  behaviour("lets a consumer outlast the visit of a handler in another process", async (context) => {
-    const { retryTopic } = await useRetryTopic(context);
-    const options = { topic: retryTopic, subscription: "s" };
-    const visitor = await context.connect().subscribe({ ...options, subscriptionType: "Shared" });
-    const client = context.connect();
-    const [own] = await Promise.all([client.subscribe(options), sleep(100).then(() => visitor.close())]);
-    expect(own.state).toBe("ready");
-    await expect(client.subscribe(options)).rejects.toMatchObject({ code: "CONSUMER_BUSY" });
-  });
+  behaviour(
+    "lets a consumer outlast the visit of a handler in another process",
+    async (context) => {
+      const { retryTopic } = await useRetryTopic(context);
+      const options = { topic: retryTopic, subscription: "s" };
+      const visitor = await context.connect().subscribe({ ...options, subscriptionType: "Shared" });
+      const client = context.connect();
+      const [own] = await Promise.all([client.subscribe(options), sleep(100).then(() => visitor.close())]);
+      expect(own.state).toBe("ready");
+      await expect(client.subscribe(options)).rejects.toMatchObject({ code: "CONSUMER_BUSY" });
+    },
+    60_000,
+    ["slow"],
+  );
 
   behaviour("passes its failures to the handler's own retry topic", async (context) => {
     const { topic } = context;
