@@ -3,8 +3,8 @@ import type { BaseConsumer } from "../consumer/base-consumer.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
-import { subscribeBesideLeftoverReaders } from "../consumer/dead-letter/leftover-readers.ts";
 import { LeftoverRetries } from "../consumer/dead-letter/leftover-retries.ts";
+import { subscribeWithClaims } from "../consumer/dead-letter/retry-topic-claims.ts";
 import {
   addJavaRetryTopic,
   isSkippedMatch,
@@ -36,7 +36,7 @@ export async function createConsumer<T>(
 ): Promise<Consumer<T> & Closable> {
   warnOfDeadLetterLoss(options, context);
   await loadSchema(options, context, signal);
-  const consumer = await subscribeBesideLeftoverReaders(options, context, signal, () =>
+  const consumer = await subscribeWithClaims(options, context, signal, () =>
     createSelectedConsumer(options, context, signal),
   );
   const taker = takerOf(options.messageListener);

@@ -1,8 +1,7 @@
-import { Deferred } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { LeftoverTaker } from "../consumer/receiving/message-taker.ts";
 import type { Closable } from "../core/client-context.ts";
-import { remove } from "./jobs/job.ts";
+import { type Job, remove } from "./jobs/job.ts";
 import type { HandlingPlan } from "./plan/handling-plan.ts";
 import type { Services } from "./services.ts";
 import type { Source, Workload } from "./workload.ts";
@@ -19,31 +18,31 @@ export function leftoverTakerOf(
   if (requests?.isWanted !== undefined) return undefined;
   return {
     add(incoming, consumer, isOwn, leave) {
-      const idle = new Deferred<void>();
       let isStopping = false;
-      const resolveIfIdle = (): void => {
-        const isBusy =
-          leftovers.includes(source) && held.jobs.some(({ entry }) => entry.partition.consumer === consumer);
-        if (isBusy) clock.setTimeout(resolveIfIdle, IDLE_CHECK_MS);
-        else idle.resolve();
-      };
-      const stop = (): Promise<void> => {
-        if (!isStopping) queueMicrotask(resolveIfIdle);
-        isStopping = true;
-        return idle.promise;
-      };
+      const holds = (isWanted: (job: Job) => boolean): boolean =>
+        leftovers.includes(source) &&
+        held.jobs.some((job) => job.entry.partition.consumer === consumer && isWanted(job));
+      const stop = (isAwaited: (job: Job) => boolean): Promise<void> =>
+        new Promise((resolve) => {
+          const check = (): void => (holds(isAwaited) ? void clock.setTimeout(check, IDLE_CHECK_MS) : resolve());
+          isStopping = true;
+          queueMicrotask(check);
+        });
       const source: Source = {
         incoming,
         consumer,
         mayTake(next) {
-          if (!isStopping && !isOwn(next)) void stop().then(() => leftovers.includes(source) && leave());
+          if (!isStopping && !isOwn(next)) void stop(() => true).then(() => leftovers.includes(source) && leave());
           return !isStopping;
         },
       };
       leftovers.push(source);
       void (consumer as Consumer<unknown> & Closable).ended.then(() => remove(leftovers, source));
       advance();
-      return stop;
+      return {
+        isBusy: () => [...incoming.partitions()].some(({ queuedMessages }) => queuedMessages > 0) || holds(() => true),
+        stop: () => stop(({ state }) => state === "running" || state === "settling"),
+      };
     },
     onStranded: (text) => reports.onWarning(label, "PULSEWIRE_RETRIES_STRANDED", text),
   };

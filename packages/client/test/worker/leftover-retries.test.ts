@@ -63,6 +63,23 @@ it("leaves an empty retry topic, and visits it less and less often, but every mi
   expect(fixture.attached).toEqual(["t"]);
 });
 
+it("leaves a retry topic whose backlog is not due", async () => {
+  const { fixture, wait } = await start(async () => 0);
+  for (let second = 0; second < 4; second++) await wait(1 / 60);
+  expect(fixture.attached).toEqual(["t"]);
+});
+
+it("stays away while the application has its own consumer of the retry topic", async () => {
+  const { fixture, wait } = await start(async () => 0);
+  const own = await fixture.subscribe({ topic: RETRY });
+  const connections = fixture.all.length;
+  await wait(3);
+  expect([fixture.attached, fixture.all.length]).toEqual([["t", RETRY], connections]);
+  await own.close();
+  await wait(1);
+  expect(fixture.all.length).toBeGreaterThan(connections);
+});
+
 it("asks once an hour, without a warning, if the role has no grant on the retry topic", async () => {
   const { warn, lookUp, wait } = await start(() => Promise.reject(new AuthorizationError("no grant")));
   for (let minute = 0; minute < 61; minute++) await wait(1);

@@ -136,6 +136,19 @@ onEachBroker("a retry topic that a handler's options no longer name", (behaviour
     ["slow"],
   );
 
+  behaviour("is handed over while a copy waits for its next attempt", async (context) => {
+    const { retryTopic, leave } = await useRetryTopic(context);
+    await leave();
+    const worker = await context.connect({ logger: { ...silentLogger } }).createWorker({
+      topic: context.topic,
+      subscription: "s",
+      retry: { mode: "inline", minDelayMs: 3_600_000, maxDelayMs: 3_600_000 },
+      handler: () => Promise.reject(new Error("not now")),
+    });
+    await new Promise((resolve) => worker.on("failed", resolve));
+    await receive(await context.connect().subscribe({ topic: retryTopic, subscription: "s" }), 1);
+  });
+
   behaviour("passes its failures to the handler's own retry topic", async (context) => {
     const { topic } = context;
     const { retryTopic, leave } = await useRetryTopic(context);

@@ -20,10 +20,10 @@ import type { ConsumerContext } from "../consumer-context.ts";
 import type { TopicsConsumer } from "../multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { fullName } from "../options/topic-selection.ts";
-import { asListener, type LeftoverTaker, type MessageTaker } from "../receiving/message-taker.ts";
+import { asListener, type LeftoverTaker, type LeftoverWork, type MessageTaker } from "../receiving/message-taker.ts";
 import { DEAD_LETTER_PROPERTIES } from "./dead-letter-message.ts";
-import { type LeftoverReader, leftoverReaders } from "./leftover-readers.ts";
 import { publicationOf } from "./publication.ts";
+import { claimListeners, IDLE_VISIT_MS, isClaimed } from "./retry-topic-claims.ts";
 import { RetryTopicSearch } from "./retry-topic-search.ts";
 
 /** Another instance may create a retry topic at any time, and be rolled back while this one runs. */
@@ -48,16 +48,21 @@ interface LeftoverParts<T> {
 
 interface Visit<T> {
   readonly consumer: TopicsConsumer<T>;
-  /** Stops taking messages, and resolves once the taken ones are finished. */
-  readonly stopTaking: () => Promise<void> | undefined;
+  readonly progress: Progress;
+}
+
+interface Progress {
+  work: LeftoverWork | undefined;
+  /** When the visit began, or last had a message. */
+  busyAtMs: number;
 }
 
 /**
  * Consumes the retry topics that a handler's subscription has from other options, such as those of an earlier deploy.
  * Each gets a consumer of its own in the background, so that it cannot delay the start or change the handler's state.
- * That consumer only stays while messages are waiting, because it locks out consumers of other subscription types.
+ * That consumer only stays while messages arrive, because it locks out consumers of other subscription types.
  */
-export class LeftoverRetries<T> implements LeftoverReader {
+export class LeftoverRetries<T> {
   readonly #parts: LeftoverParts<T>;
   readonly #checks: PeriodicCheck;
   /** By retry topic, or by partition if the topic lacks some. */
@@ -67,7 +72,7 @@ export class LeftoverRetries<T> implements LeftoverReader {
   readonly #refusedUntilMs: Map<string, number> = new Map();
   readonly #warned: Set<string> = new Set();
   #nextSearchMs = Number.NEGATIVE_INFINITY;
-  /** When a retry topic was last discovered, or had a backlog. */
+  /** When a retry topic was last discovered, or had a message to handle. */
   #activeAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: LeftoverParts<T>) {
@@ -75,7 +80,8 @@ export class LeftoverRetries<T> implements LeftoverReader {
     this.#parts = parts;
     const nextCheckMs = (): number => {
       const nowMs = clock.monotonicNow();
-      return Math.ceil(Math.max(BACKLOG_INTERVAL_MS, Math.min(nowMs - this.#activeAtMs, this.#nextSearchMs - nowMs)));
+      const quietMs = this.#visits.size > 0 ? 0 : nowMs - this.#activeAtMs;
+      return Math.ceil(Math.max(BACKLOG_INTERVAL_MS, Math.min(quietMs, this.#nextSearchMs - nowMs)));
     };
     this.#checks = new PeriodicCheck({
       clock,
@@ -85,7 +91,7 @@ export class LeftoverRetries<T> implements LeftoverReader {
       check: (signal) => this.#check(signal),
       onError: (error) => logger.debug("failed to look for retry topics", { error }),
     });
-    leftoverReaders.add(this);
+    claimListeners.add(this.#leaveClaimed);
     this.#checks.start({ immediately: true });
   }
 
@@ -93,16 +99,21 @@ export class LeftoverRetries<T> implements LeftoverReader {
   async close(): Promise<void> {
     const closeAll = (): Promise<unknown> =>
       Promise.all([...this.#visits.values()].map(({ consumer }) => consumer.close()));
-    leftoverReaders.delete(this);
+    claimListeners.delete(this.#leaveClaimed);
     // A subscribe may succeed just as the check is stopped.
     await Promise.all([closeAll(), this.#checks.stop().then(closeAll)]);
   }
 
-  async makeRoom(topic: string, subscription: string): Promise<void> {
-    const { options, context } = this.#parts;
-    if (subscription !== options.subscription) return;
-    this.#refusedUntilMs.set(topic, context.clock.monotonicNow() + CHECK_INTERVAL_MS);
-    await Promise.all(this.#visitsTo(topic).map(endVisit));
+  readonly #leaveClaimed = (): Promise<unknown> => {
+    const claimed = [...this.#visits].filter(([name]) => this.#isClaimed(name));
+    return Promise.all(claimed.map(([, visit]) => endVisit(visit)));
+  };
+
+  #isClaimed(name: string): boolean {
+    const { options, context, taker } = this.#parts;
+    // An ordered handler only joins to count the backlog.
+    const subscriptionType = taker.keepsOrder ? "Shared" : options.subscriptionType;
+    return isClaimed(parentTopicOf(name), { subscription: options.subscription, subscriptionType }, context);
   }
 
   #visitsTo(topic: string): Visit<T>[] {
@@ -119,10 +130,11 @@ export class LeftoverRetries<T> implements LeftoverReader {
     for (const [topic, origin] of this.#candidates()) {
       if (!isSearchDue && !this.#found.has(topic)) continue;
       const nowMs = context.clock.monotonicNow();
-      const mayVisit = !this.#visits.has(topic) && nowMs >= (this.#refusedUntilMs.get(topic) ?? nowMs);
+      const isRefused = nowMs < (this.#refusedUntilMs.get(topic) ?? nowMs);
+      const mayVisit = !this.#visits.has(topic) && !isRefused && !this.#isClaimed(topic);
       try {
         if (mayVisit && (await search.mayExist(topic))) await this.#onFound(topic, origin, signal);
-        await Promise.all(this.#visitsTo(topic).map((visit) => this.#endIfEmpty(visit, signal)));
+        await Promise.all(this.#visitsTo(topic).map((visit) => this.#endIfIdle(visit, signal)));
       } catch (error) {
         // A role without a grant is refused whether or not the topic exists, and usually it does not.
         if (hasCode(error, "AUTHORIZATION")) this.#refusedUntilMs.set(topic, nowMs + REFUSED_INTERVAL_MS);
@@ -132,9 +144,18 @@ export class LeftoverRetries<T> implements LeftoverReader {
     }
   }
 
-  async #endIfEmpty(visit: Visit<T>, signal: AbortSignal): Promise<void> {
-    if ((await backlogOf(visit.consumer, signal)) === 0) await untilAborted(signal, () => endVisit(visit));
-    else this.#activeAtMs = this.#parts.context.clock.monotonicNow();
+  async #endIfIdle(visit: Visit<T>, signal: AbortSignal): Promise<void> {
+    const { consumer, progress } = visit;
+    const nowMs = this.#parts.context.clock.monotonicNow();
+    if (progress.work?.isBusy()) this.#onBusy(progress);
+    // The backlog also counts messages with a delivery delay.
+    else if (nowMs - progress.busyAtMs >= IDLE_VISIT_MS || (await backlogOf(consumer, signal)) === 0)
+      await untilAborted(signal, () => endVisit(visit));
+  }
+
+  #onBusy(progress: Progress): void {
+    progress.busyAtMs = this.#parts.context.clock.monotonicNow();
+    this.#activeAtMs = progress.busyAtMs;
   }
 
   /** Maps the retry topics that the handler's consumer does not read to the topics that they are named after. */
@@ -184,21 +205,24 @@ export class LeftoverRetries<T> implements LeftoverReader {
   }
 
   async #consume(topic: string, origin: string, signal: AbortSignal): Promise<void> {
-    const { options, taker, leftovers, subscribe } = this.#parts;
+    const { options, context, taker, leftovers, subscribe } = this.#parts;
     const { deadLetterPolicy: policy, subscription, selection } = options;
     const first = selection.kind === "topics" ? selection.topics[0] : undefined;
-    let stop: ReturnType<LeftoverTaker["add"]>;
+    const progress: Progress = { work: undefined, busyAtMs: context.clock.monotonicNow() };
     const messageListener = asListener({
       keepsOrder: taker.keepsOrder,
       mayUseTransactions: taker.mayUseTransactions,
       growsQueue: taker.growsQueue,
       start: (incoming, consumer) => {
-        stop = leftovers.add(incoming, consumer, this.#isOwn, () => this.#leave(topic, consumer));
+        progress.work = leftovers.add(incoming, consumer, this.#isOwn, () => this.#leave(topic, consumer));
       },
       // The handler's consumer waits for the running calls before it closes this one.
       stop: () => Promise.resolve(),
       onRevoked: (source, cause) => taker.onRevoked(source, cause),
-      onQueued: (entry) => taker.onQueued?.(entry),
+      onQueued: (entry) => {
+        this.#onBusy(progress);
+        taker.onQueued?.(entry);
+      },
     } satisfies Required<Omit<MessageTaker, "leftovers">>);
     const deadLetterPolicy = policy && {
       ...policy,
@@ -207,10 +231,12 @@ export class LeftoverRetries<T> implements LeftoverReader {
       retryLetterTopic: retryTopicOf(fullName(first ?? origin), subscription),
     };
     const consumer = await subscribe({ ...this.#optionsFor(topic), messageListener, deadLetterPolicy }, signal);
-    this.#visits.set(topic, { consumer, stopTaking: () => stop?.() });
+    this.#visits.set(topic, { consumer, progress });
     this.#warned.delete(topic);
     // It fails when the topic is deleted. The next check reports any other cause.
     void consumer.ended.then(() => this.#visits.delete(topic));
+    // A claim may have come while this consumer subscribed.
+    void this.#leaveClaimed();
   }
 
   /** A list's retry topic holds copies from all its topics, and an application may publish there for another handler. */
@@ -282,8 +308,8 @@ export class LeftoverRetries<T> implements LeftoverReader {
   }
 }
 
-async function endVisit<T>({ consumer, stopTaking }: Visit<T>): Promise<void> {
-  await stopTaking();
+async function endVisit<T>({ consumer, progress }: Visit<T>): Promise<void> {
+  await progress.work?.stop();
   await consumer.close();
 }
 

@@ -35,17 +35,24 @@ export interface LeftoverTaker {
    * Takes this consumer's messages too, until it ends.
    *
    * @param leave called after `isOwn` has refused a message, once the taken ones are finished
-   * @returns a function that stops taking, and resolves once the taken messages are finished. A taker from an older copy
-   *   of the package returns nothing.
+   * @returns nothing, if the taker is from an older copy of the package
    */
   add(
     incoming: Incoming<unknown>,
     consumer: Consumer<unknown>,
     isOwn: (next: Message<unknown>) => boolean,
     leave: () => void,
-  ): (() => Promise<void>) | undefined;
+  ): LeftoverWork | undefined;
   /** Reports messages that stay on such a topic. */
   onStranded(text: string): void;
+}
+
+/** A taker's work on the messages of one leftover retry topic. */
+export interface LeftoverWork {
+  /** Whether a message is queued or unfinished. */
+  isBusy(): boolean;
+  /** Takes no more messages, and resolves once no call is running. Closing the consumer then returns the rest. */
+  stop(): Promise<void>;
 }
 
 /** Global, because NestJS and the client may come from different copies of the package. */
