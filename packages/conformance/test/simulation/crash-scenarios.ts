@@ -201,11 +201,51 @@ await scenario("counts crashes beside an earlier release that acknowledges every
   await service.send(["bad"]);
   equal(await service.supervise({ maxCrashes: 3, work: crashing(10, 1) }), 3);
   service.expectSaved([], { deadLetters: ["bad"] });
-  equal(service.countWarnings("earlier release"), 0);
+  equal(service.countWarnings("earlier release"), 3);
+  await service.start({ topic: "other", maxCrashes: 3, work: () => sleep(1) });
+  await sleep(1000);
   const producer = await service.client.createProducer({ topic: RECORDS });
   for (const count of ["1", "0"]) await producer.send({ key: "other 1:2 3", value: Buffer.from(count) });
   await sleep(1000);
-  equal(service.countWarnings("earlier release"), 1);
+  equal(service.countWarnings("earlier release"), 4);
 });
+
+await scenario(
+  "converts a count of an earlier release once, and runs the message again at a replay",
+  async (service) => {
+    for (const topic of ["jobs", RECORDS])
+      await service.client.subscribe({
+        topic,
+        subscription: "retains",
+        schema: topic === "jobs" ? Schema.string : undefined,
+      });
+    await service.send(["bad"]);
+    const reader = await service.client.createReader({ topic: "jobs", startMessageId: "earliest" });
+    const { topic, messageId, publishTime } = await reader.readNext();
+    const entry = `${topic} ${messageId.ledgerId}:${messageId.entryId} ${publishTime}`;
+    const producer = await service.client.createProducer({ topic: RECORDS, batchingEnabled: false });
+    for (const [key, count] of [
+      [entry, "1"],
+      [`${entry} -1`, "3"],
+    ])
+      await producer.send({ key, value: Buffer.from(count as string) });
+    const handler = { maxCrashes: 3, work: () => sleep(1) };
+    const restart = async (topic = "jobs"): Promise<void> => {
+      const instance = await service.start({ ...handler, topic });
+      await sleep(60_000);
+      await instance.close();
+      await service.broker.faults.unload(RECORDS);
+    };
+    await restart("other");
+    await restart();
+    service.expectSaved([], { deadLetters: ["bad"] });
+    await restart();
+    const replay = await service.client.subscribe({ topic, subscription: "service", subscriptionType: "Shared" });
+    await replay.seek("earliest");
+    await replay.close();
+    await restart();
+    service.expectSaved(["bad"], { deadLetters: ["bad"] });
+  },
+);
 
 process.stderr.write("all scenarios ran\n");

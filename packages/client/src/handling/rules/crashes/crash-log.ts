@@ -18,7 +18,7 @@ const SHUTDOWN_MS = 60_000;
 export interface CrashLogMember {
   marks(): Iterable<Mark>;
   onError(error: unknown): void;
-  /** Called once, if an instance of an earlier release writes to the topic while this process runs. */
+  /** Called once, if an instance of an earlier release turns out to use the topic. */
   onEarlierRelease(): void;
 }
 
@@ -54,7 +54,8 @@ export class CrashLog {
     this.#rollCall = new RollCall(options.clock);
     this.#topic = new CrashTopic(options, {
       onRecord: (record, isInOrder) => this.#onRecord(record, isInOrder),
-      onPlainCount: (count) => this.#onPlainCount(count),
+      onPlainCount: (count, isMigrated) => this.#onPlainCount(count, isMigrated),
+      onRecordDeleted: () => this.#onEarlierRelease(),
       renew: (records) => this.#renew(records),
       onDisconnected: () => this.#rollCall.onDisconnected(),
       onReconnected: () => {
@@ -204,9 +205,18 @@ export class CrashLog {
     }
   }
 
-  #onPlainCount(count: PlainCount): void {
-    for (const record of recordsOfCount(count, this.others, this.#clock.now())) this.others.apply(record);
-    if (count.publishTime <= this.#warnsAfter) return;
+  #onPlainCount(count: PlainCount, isMigrated: boolean): void {
+    for (const record of recordsOfCount(count, this.others, this.#clock.now())) {
+      this.others.apply(record);
+      if (!isMigrated) continue;
+      if (record.marks.length > 0) this.#changed.set(record.process, true);
+      else this.#changed.delete(record.process);
+      this.storeLater();
+    }
+    if (count.publishTime > this.#warnsAfter) this.#onEarlierRelease();
+  }
+
+  #onEarlierRelease(): void {
     this.#warnsAfter = Number.POSITIVE_INFINITY;
     const [member] = this.#members;
     member?.onEarlierRelease();

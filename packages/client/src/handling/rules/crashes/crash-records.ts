@@ -31,6 +31,10 @@ export function parseCrashRecord(text: string): CrashRecord | undefined {
   }
 }
 
+export function isNeeded({ marks, writtenAt }: CrashRecord, now: number): boolean {
+  return marks.length > 0 && now - writtenAt <= MAX_AGE_MS;
+}
+
 /** The current record of each process. The result does not depend on the order or the repetition of records. */
 export class CrashRecords {
   readonly #byProcess: Map<string, { version: number; writtenAt: number; marks: Set<Mark> }> = new Map();

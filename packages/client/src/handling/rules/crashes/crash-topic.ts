@@ -1,6 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import { anySignal, type Clock, type Timer } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../../../consumer/consumer.ts";
+import { compareEntries } from "../../../consumer/entry-map.ts";
 import { PulsarError, TimeoutError } from "../../../errors.ts";
 import type { Message } from "../../../message.ts";
 import type { Producer } from "../../../producer/producer.ts";
@@ -8,8 +9,8 @@ import type { CursorReader } from "../../../reader/cursors.ts";
 import type { Reader, ReaderState } from "../../../reader/reader.ts";
 import { hasCode } from "../../../util/has-code.ts";
 import type { HandlingClient } from "../../services.ts";
-import { type CrashRecord, parseCrashRecord } from "./crash-records.ts";
-import { type PlainCount, parsePlainCount, readPlainCounts } from "./plain-counts.ts";
+import { type CrashRecord, isNeeded, parseCrashRecord } from "./crash-records.ts";
+import { type PlainCount, parsePlainCount, readLastMessage, readPlainCounts } from "./plain-counts.ts";
 import { resolvesWithin } from "./resolves-within.ts";
 
 /** Handlers wait this long for a record at most. An uncounted crash is better than a stopped worker. */
@@ -40,7 +41,10 @@ export interface CrashTopicOptions {
 export interface CrashTopicListener {
   /** @param isInOrder whether all earlier records have been passed too */
   onRecord(record: CrashRecord, isInOrder: boolean): void;
-  onPlainCount(count: PlainCount): void;
+  /** @param isMigrated whether the count must be published as a record, because later starts will not read it */
+  onPlainCount(count: PlainCount, isMigrated: boolean): void;
+  /** A record that is still needed has been acknowledged, which only an earlier release does. */
+  onRecordDeleted(): void;
   /** The records are about to be deleted. Resolves once those that are still needed are published again. */
   renew(records: readonly CrashRecord[]): Promise<void>;
   onDisconnected(): void;
@@ -59,7 +63,7 @@ export class CrashTopic {
   /** The unacknowledged records, by process. */
   readonly #held: Map<string, { readonly record: CrashRecord; readonly message: Message<Uint8Array> }> = new Map();
   #partitions: readonly string[] | undefined;
-  #hasReadPlainCounts = false;
+  #hasMigrated = false;
   #consumer: Consumer<Uint8Array> | undefined;
   #reader: Reader<Uint8Array> | undefined;
   #producer: Producer<Uint8Array> | undefined;
@@ -131,30 +135,41 @@ export class CrashTopic {
       this.#reader = await client.createReader({ topic, startMessageId: startBefore(cursors?.[0]?.markDelete) }, call);
       this.#reader.on("stateChange", ({ state }) => this.#onReaderState(state));
       void this.#follow(this.#reader, true);
+      if (!this.#hasMigrated) await this.#migrate(this.#partitions, cursors?.[0]?.markDelete);
     }
-    if (!this.#hasReadPlainCounts) await this.#readPlainCounts(this.#partitions);
     if (isUsable(this.#producer)) return;
     const options = { batchingEnabled: false, blockIfQueueFull: true, sendTimeoutMs: WRITE_TIMEOUT_MS };
     this.#producer = await client.createProducer({ topic, compressionType: "LZ4", ...options }, call);
   }
 
-  /** Earlier releases spread their counts over all partitions. A failure to read them must not stop the worker. */
-  async #readPlainCounts(partitions: readonly string[]): Promise<void> {
+  /** Reads the counts of earlier releases, unless an instance has done so. A failure must not stop the worker. */
+  async #migrate(partitions: readonly string[], acknowledged: MessageId | undefined): Promise<void> {
     const { client, clock } = this.#options;
     const deadline = new AbortController();
     const text = `the counts of an earlier release were not read within ${WRITE_TIMEOUT_MS} ms`;
     const timer = clock.setTimeout(() => deadline.abort(new TimeoutError(text)), WRITE_TIMEOUT_MS, true);
     const call = { signal: anySignal(this.#closing.signal, deadline.signal) };
-    const read = async (topic: string): Promise<void> => {
-      try {
-        for await (const count of readPlainCounts(client, topic, call)) this.#listener.onPlainCount(count);
-      } catch (error) {
-        // A broker deletes inactive partitions.
-        if (!hasCode(error, "TOPIC_NOT_FOUND")) this.#listener.onError(error);
-      }
+    const onError = (error: unknown): void => {
+      // A broker deletes inactive partitions.
+      if (!hasCode(error, "TOPIC_NOT_FOUND")) this.#listener.onError(error);
     };
-    this.#hasReadPlainCounts = true;
-    await Promise.all(partitions.map(read));
+    const read = async (topic: string): Promise<void> => {
+      for await (const count of readPlainCounts(client, topic, call)) this.#listener.onPlainCount(count, true);
+    };
+    this.#hasMigrated = true;
+    const last = (await readLastMessage(client, partitions[0] as string, call).catch(onError)) ?? undefined;
+    const record = last && parseCrashRecord(last.data.toString());
+    if (record === undefined) {
+      // Those releases spread their counts over all partitions.
+      await Promise.all(partitions.slice(last === undefined ? 1 : 0).map((topic) => read(topic).catch(onError)));
+    } else if (
+      isNeeded(record, clock.now()) &&
+      last &&
+      acknowledged &&
+      compareEntries(acknowledged, last.messageId) >= 0
+    ) {
+      this.#listener.onRecordDeleted();
+    }
     clock.clearTimeout(timer);
   }
 
@@ -184,7 +199,7 @@ export class CrashTopic {
 
   #onOtherMessage(message: Message<Uint8Array>): void {
     const count = parsePlainCount(message);
-    if (count !== undefined) this.#listener.onPlainCount(count);
+    if (count !== undefined) this.#listener.onPlainCount(count, false);
   }
 
   #onRecord(record: CrashRecord, message: Message<Uint8Array>, isReader: boolean): void {

@@ -29,6 +29,19 @@ export function parsePlainCount({ key = "", data, publishTime }: Message<Uint8Ar
   return { entry, index: index === undefined ? undefined : Number(index), crashes, publishTime };
 }
 
+export async function readLastMessage(
+  client: HandlingClient,
+  topic: string,
+  call: CallOptions,
+): Promise<Message<Uint8Array> | undefined> {
+  const reader = await client.createReader({ topic, startMessageId: "latest", startMessageIdInclusive: true }, call);
+  try {
+    return (await reader.hasMessageAvailable(call)) ? await reader.readNext(call) : undefined;
+  } finally {
+    reader.close().catch(() => {});
+  }
+}
+
 /** Reads the counts with which a partition begins. Any later ones are among the records that each instance follows. */
 export async function* readPlainCounts(
   client: HandlingClient,
