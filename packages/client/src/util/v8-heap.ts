@@ -14,10 +14,15 @@ export interface Heap {
 export function v8Heap(): Heap {
   const v8 = process.getBuiltinModule("v8");
   const flags = [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
-  const workerMib = process.getBuiltinModule("worker_threads").resourceLimits?.maxOldGenerationSizeMb;
+  const { resourceLimits: limits } = process.getBuiltinModule("worker_threads");
   let gc: (() => unknown) | undefined;
   return {
-    limitBytes: oldGenerationBytes(v8.getHeapStatistics().heap_size_limit, flags, workerMib),
+    limitBytes: oldGenerationBytes(
+      v8.getHeapStatistics().heap_size_limit,
+      flags,
+      limits?.maxOldGenerationSizeMb,
+      limits?.maxYoungGenerationSizeMb,
+    ),
     usedBytes: () => v8.getHeapStatistics().used_heap_size,
     collect() {
       gc ??= globalThis.gc ?? exposeGc();
@@ -31,7 +36,7 @@ export function v8Heap(): Heap {
  * V8 reports only the sum of both generations: with a 256 MB heap, up to 304 MiB on Node 20 and 448 MiB on Node 24. The
  * flags say how that sum is divided.
  */
-export function oldGenerationBytes(totalBytes: number, flags: string, workerMib?: number): number {
+export function oldGenerationBytes(totalBytes: number, flags: string, workerMib?: number, workerYoungMib = 0): number {
   const flag = (name: string): number => {
     const matches = flags.replaceAll("_", "-").matchAll(new RegExp(`-${name}[= ]"?([\\d.]+)`, "g"));
     return Number([...matches].at(-1)?.[1] ?? 0);
@@ -39,7 +44,7 @@ export function oldGenerationBytes(totalBytes: number, flags: string, workerMib?
   const percent = flag("max-old-space-size-percentage");
   const given = percent > 0 ? (machineBytes() * percent) / 100 : flag("max-old-space-size") * MIB;
   // The young generation has three semi-spaces. V8 may round their size up to a power of two.
-  const youngBytes = 3 * flag("max-semi-space-size") * MIB;
+  const youngBytes = (3 * flag("max-semi-space-size") || workerYoungMib) * MIB;
   const restBytes = totalBytes - given;
   // A NODE_OPTIONS that was set after the start, as by a .env file, has had no effect on V8's sum.
   if (given > 0 && restBytes > 0 && restBytes <= Math.max(YOUNG_HEAP_BYTES, 2 * youngBytes)) return given;

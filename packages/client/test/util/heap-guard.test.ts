@@ -80,6 +80,10 @@ describe("the heap guard", () => {
   });
 });
 
+it("believes a flag in a worker thread with a large young generation", () => {
+  expect(oldGenerationBytes(640 * 2 ** 20, "--max-old-space-size=256", 4096, 384) / 2 ** 20).toBe(256);
+});
+
 it.each([
   [304, "--max-old-space-size=256", undefined, 256],
   [448, "--max-old-space-size=100 --max_old_space_size=256", undefined, 256],
