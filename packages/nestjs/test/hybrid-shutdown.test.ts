@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { Controller, Get, Inject, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { ClientsModule, Ctx } from "@nestjs/microservices";
@@ -169,9 +170,8 @@ it.for([true, false])("answers an HTTP request that waits for a worker (hybrid: 
       return "done";
     }
 
-    async onModuleDestroy(): Promise<void> {
-      await worker.close();
-      log.push(`destroyed, ${worker.state}`);
+    onModuleDestroy(): void {
+      log.push("destroyed");
     }
   }
   @Module({ imports: [PulsarModule.forRoot({ client })], controllers: [Thumbnails] })
@@ -181,7 +181,11 @@ it.for([true, false])("answers an HTTP request that waits for a worker (hybrid: 
   if (isHybrid) app.connectMicroservice({ strategy: new PulsarServer({ client, subscription: "s" }) });
   await app.startAllMicroservices();
   await app.listen(0, "127.0.0.1");
-  const handler = () => handled.resolve(void log.push("handled"));
+  const handler = async () => {
+    handled.resolve();
+    await sleep(100);
+    log.push("handled");
+  };
   const worker = await app
     .get<PulsarClient>(getPulsarClientToken())
     .createWorker({ topic, subscription: "w", handler });
@@ -193,5 +197,5 @@ it.for([true, false])("answers an HTTP request that waits for a worker (hybrid: 
   await pulsar.emit(topic, 1);
   expect(await (await responding).text()).toBe("done");
   await closed;
-  expect(log).toEqual(["handled", "destroyed, closed"]);
+  expect(log).toEqual(["handled", "destroyed"]);
 });

@@ -63,6 +63,11 @@ export class Processor {
     return this.#scheduler.isInHandler;
   }
 
+  /** With `maxCrashes`, whether a call has just caused an uncaught exception. */
+  get followsException(): boolean {
+    return this.#scheduler.followsException;
+  }
+
   /** How long the next handler call is expected to take, or 0 before the first. */
   get callMs(): number {
     return this.#scheduler.callMs;

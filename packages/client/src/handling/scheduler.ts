@@ -22,6 +22,7 @@ import { addLocalWorker } from "./reports/local-worker.ts";
 import { traceCall } from "./reports/trace-call.ts";
 import type { Commands } from "./rule.ts";
 import { RuleSet } from "./rule-set.ts";
+import { followsException } from "./rules/crashes/process-end.ts";
 import { rulesOf } from "./rules/rules-of.ts";
 import type { Services } from "./services.ts";
 import { Settlement } from "./settlement.ts";
@@ -67,6 +68,10 @@ export class Scheduler implements MessageTaker {
 
   get hasConsumer(): boolean {
     return this.#workload.source !== undefined;
+  }
+
+  get followsException(): boolean {
+    return followsException(this.#workload);
   }
 
   get callMs(): number {
@@ -180,10 +185,14 @@ export class Scheduler implements MessageTaker {
   }
 
   onQueued(entry: ReceivedEntry<unknown>): void {
+    const partition = this.#workload.held.partitions.get(entry.source);
+    if (partition !== undefined) this.#workload.history.onQueued(partition, entry);
     this.#rules.onQueued(entry);
   }
 
   onRevoked(source: object, cause: Invalidation): void {
+    const partition = this.#workload.held.partitions.get(source);
+    if (partition !== undefined) this.#workload.history.onEpochEnded(partition);
     this.#rules.onQueueDropped(source);
     for (const entry of this.#workload.held.revoke(source, cause)) this.#flow.onRevoked(entry);
     const lost = this.#workload.calls.filter(({ jobs }) => this.keepsOrder && jobs[0].entry.isLost);

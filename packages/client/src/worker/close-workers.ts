@@ -7,6 +7,8 @@ export interface ClosingServer {
   unanswered(): Iterable<object>;
   /** Resolves once no more requests need to be answered. */
   readonly ended: Promise<unknown>;
+  /** Called when a worker handles messages for the sake of the requests. `work` resolves once its calls have ended. */
+  onWork?(work: Promise<unknown>): void;
 }
 
 export type CloseWorkers = (timeoutMs: number, server?: ClosingServer) => Promise<unknown> | undefined;

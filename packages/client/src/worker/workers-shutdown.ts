@@ -17,9 +17,9 @@ export interface ClosableWorker extends Closable {
   /** How long a handler call is expected to take. */
   readonly callMs: number;
   stopListener(timeoutMs?: number): Promise<void>;
-  /** False once the application has paused or closed the worker, or its consumer has failed. */
-  readonly mayContinue: boolean;
-  /** Creates a worker that continues this one's work, once this one has closed. Rejects like `subscribe`. */
+  /** Whether the worker has closed, and the shutdown is the only reason. */
+  readonly mayHaveStandIn: boolean;
+  /** Creates a worker that continues this one's work. Rejects like `subscribe`. */
   createStandIn(signal: AbortSignal): Promise<ClosableWorker>;
 }
 
@@ -29,7 +29,7 @@ type CreateStandIn = (worker: ClosableWorker, signal: AbortSignal) => Promise<Cl
 /**
  * Closes a client's workers while its HTTP servers finish their requests. Each worker leaves at once, so that other
  * instances get its messages. A request may be waiting for one of those messages, and there may be no other instance.
- * So if a request takes long, a stand-in subscribes until the servers have ended.
+ * So while a request takes long, a stand-in subscribes.
  */
 export class WorkersShutdown {
   readonly #clock: Clock;
@@ -71,22 +71,29 @@ export class WorkersShutdown {
 
   async #close(worker: ClosableWorker): Promise<void> {
     // No other instance can take over a subscription that ends with its consumer.
-    if (!worker.isDurable) return this.#serveAndStop(worker);
-    await this.#stop(worker);
-    if (!(await this.#findsSlowRequest(worker)) || !worker.mayContinue) return;
-    const standIn = await this.#createStandIn(worker);
-    if (standIn !== undefined) await this.#serveAndStop(standIn);
-  }
-
-  async #findsSlowRequest(worker: ClosableWorker): Promise<boolean> {
-    let previous = new Set<object>();
+    if (!worker.isDurable) return this.#serve(worker, () => true);
+    const stopped = this.#stop(worker);
+    const hasSlowRequest = this.#watchRequests();
     while (this.#mayServe(worker)) {
-      const unanswered = [...this.#servers].flatMap((server) => [...server.unanswered()]);
-      if (unanswered.some((request) => previous.has(request))) return true;
-      previous = new Set(unanswered);
+      if (hasSlowRequest() && worker.mayHaveStandIn) {
+        const standIn = await this.#createStandIn(worker);
+        if (standIn === undefined) break;
+        await this.#serve(standIn, hasSlowRequest);
+      }
       await this.#nextCheck();
     }
-    return false;
+    await stopped;
+  }
+
+  /** Returns a function that says whether a request has stayed unanswered since its previous call. */
+  #watchRequests(): () => boolean {
+    let previous = new Set<object>();
+    return () => {
+      const unanswered = [...this.#servers].flatMap((server) => [...server.unanswered()]);
+      const isSlow = unanswered.some((request) => previous.has(request));
+      previous = new Set(unanswered);
+      return isSlow;
+    };
   }
 
   async #createStandIn(worker: ClosableWorker): Promise<ClosableWorker | undefined> {
@@ -104,9 +111,14 @@ export class WorkersShutdown {
     }
   }
 
-  async #serveAndStop(worker: ClosableWorker): Promise<void> {
-    while (this.#mayServe(worker)) await this.#nextCheck();
-    await this.#stop(worker);
+  #serve(worker: ClosableWorker, isNeeded: () => boolean): Promise<void> {
+    const serve = async (): Promise<void> => {
+      for (let isOn = true; isOn && this.#mayServe(worker); isOn = isNeeded()) await this.#nextCheck();
+      await this.#stop(worker);
+    };
+    const work = serve();
+    for (const server of this.#servers) server.onWork?.(work);
+    return work;
   }
 
   #mayServe({ callMs }: ClosableWorker): boolean {

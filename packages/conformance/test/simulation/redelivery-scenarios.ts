@@ -36,9 +36,20 @@ for (const pauseMs of [0, 150, 700, 2500]) {
   }
 }
 
+await scenario("keeps one series of retries if the copy is stored after the unload", async (service) => {
+  const attempts: number[] = [];
+  await service.start({ retry: { mode: "retryTopic", maxAttempts: 5 }, work: failing(attempts) });
+  await service.send(batch, { batchSize: batch.length });
+  service.broker.faults.incoming("SEND").delay(300);
+  await sleep(1600);
+  for (const pauseMs of [400, 0]) await service.broker.faults.unload("jobs").then(() => sleep(pauseMs));
+  await sleep(120_000);
+  deepEqual(attempts, [1, 2, 3, 4, 5]);
+});
+
 for (const [sign, laterJobs, waitMs] of [
   ["a later message", ["later"], 1000],
-  ["a long wait", [], 1_000_000],
+  ["a quiet connection", [], 3000],
 ] as const) {
   await scenario(`runs a replayed job again if ${sign} shows that its batch went elsewhere`, async (service) => {
     const attempts: number[] = [];

@@ -15,7 +15,7 @@ async function start(settings: Partial<WorkerSettings> = {}, options: GracefulSh
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const steps = new EventEmitter();
-  const handler = vi.fn(() => steps.emit("done"));
+  const handler = vi.fn((): unknown => steps.emit("done"));
   const worker = await pulsar.client.createWorker({ ...settings, topic, subscription: "s", handler });
   const app = express().get("/", pulsar.middleware(), async (request, response) => {
     if ("stream" in request.query) response.write("queued, ");
@@ -59,10 +59,52 @@ it("answers such a request that arrives during lameDuckMs", { tags: "slow" }, as
   const { answer } = await request();
   steps.emit("publish");
   expect(await answer).toBe("done");
+  expect(await Promise.race([done, until(() => worker.state === "closed")])).toBe(true);
   await done;
 });
 
-it("lets the application pause and close a worker that has returned for a request", async () => {
+it("answers such a request once a running call has ended, and reports that the worker is ready", async () => {
+  const { topic, pulsar, steps, handler, worker, shutdown, request } = await start();
+  const states: string[] = [];
+  worker.on("stateChange", ({ state }) => states.push(state));
+  handler.mockImplementationOnce(() => once(steps, "finish"));
+  await (await pulsar.client.createProducer({ topic })).send({ value: Buffer.from("long") });
+  await until(() => handler.mock.calls.length === 1);
+  const { answer } = await request();
+  const done = shutdown();
+  steps.emit("publish");
+  await sleep(450);
+  steps.emit("finish");
+  expect(await answer).toBe("done");
+  await done;
+  expect(states).toEqual(["closing", "closed", "ready", "closing", "closed"]);
+  expect(handler).toHaveBeenCalledTimes(2);
+});
+
+it("does not run the message again whose handler awaits the shutdown", async () => {
+  const { topic, pulsar, steps, handler, shutdown, request } = await start();
+  const { answer } = await request();
+  handler.mockImplementation(shutdown);
+  await (await pulsar.client.createProducer({ topic })).send({ value: Buffer.from("stop") });
+  await sleep(700);
+  expect(handler).toHaveBeenCalledOnce();
+  for (const step of ["done", "publish"]) steps.emit(step);
+  await Promise.all([answer, shutdown()]);
+});
+
+it("starts no call that would outlast the timeout", { tags: "slow" }, async () => {
+  const { topic, pulsar, steps, handler, shutdown, request } = await start({}, { timeoutMs: 1000 });
+  handler.mockImplementation(() => sleep(800));
+  await (await pulsar.client.createProducer({ topic })).send({ value: Buffer.from("slow") });
+  await broker.topics.get(topic).waitForBacklog("s", 0);
+  const { answer } = await request();
+  const done = shutdown();
+  steps.emit("publish");
+  await Promise.all([answer, done]);
+  expect(handler).toHaveBeenCalledOnce();
+});
+
+it("lets the application control a worker that has subscribed again", async () => {
   const { topic, steps, handler, worker, shutdown, request } = await start();
   const { answer } = await request();
   const done = shutdown();
@@ -70,10 +112,12 @@ it("lets the application pause and close a worker that has returned for a reques
   worker.pause();
   steps.emit("publish");
   await broker.topics.get(topic).waitForBacklog("s", 1);
+  expect(handler).not.toHaveBeenCalled();
+  worker.resume();
+  expect(await answer).toBe("done");
   await worker.close();
-  expect([handler.mock.calls, broker.topics.get(topic).consumers]).toEqual([[], []]);
-  steps.emit("done");
-  await Promise.all([answer, done]);
+  expect(broker.topics.get(topic).consumers).toEqual([]);
+  await done;
 });
 
 it.each(["pause", "close"] as const)("does not bring a worker back after %s()", async (method) => {
@@ -86,7 +130,7 @@ it.each(["pause", "close"] as const)("does not bring a worker back after %s()", 
   await done;
 });
 
-it("closes a returned worker before the timeout if a request is stuck", { tags: "slow" }, async () => {
+it("closes the worker again before the timeout if a request is stuck", { tags: "slow" }, async () => {
   const { worker, shutdown, request } = await start({}, { timeoutMs: 4000 });
   const { answer } = await request();
   const done = shutdown();

@@ -22,7 +22,7 @@ export interface PulsarModuleOptions {
   readonly connection?: string | undefined;
   /**
    * Milliseconds to keep serving HTTP after the readiness check starts failing, so that load balancers can react.
-   * Handlers stop taking messages at once. Default 0.
+   * Handlers and workers stop taking messages at once, unless a request may be waiting for one. Default 0.
    */
   readonly lameDuckMs?: number | undefined;
 }

@@ -53,18 +53,18 @@ export class HttpRequests {
   }
 
   /**
-   * Waits until the requests that are running now have begun their responses, and resolves with false after the timeout.
-   * It does not wait for their end, because a later hook may be what ends a stream.
+   * Waits until the requests have begun their responses, and resolves with false after the timeout. It does not wait for
+   * their end, because a later hook may be what ends a stream.
+   *
+   * @param includesLater whether to wait for the requests that arrive meanwhile too
    */
-  readonly wait = async (timeoutMs: number): Promise<boolean> => {
+  async wait(timeoutMs: number, includesLater: boolean = false): Promise<boolean> {
     const deadlineMs = monotonicNow() + timeoutMs;
-    const runningNow = [...this.#running];
-    for (const response of runningNow) {
-      while (this.#running.has(response) && !response.headersSent) {
-        if (monotonicNow() >= deadlineMs) return false;
-        await sleep(CHECK_MS);
-      }
+    const runningNow = new Set(this.#running);
+    while (this.unanswered().some((response) => includesLater || runningNow.has(response))) {
+      if (monotonicNow() >= deadlineMs) return false;
+      await sleep(CHECK_MS);
     }
     return true;
-  };
+  }
 }

@@ -1,15 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { OnModuleDestroy, OnModuleInit, Type } from "@nestjs/common";
 import { HttpAdapterHost, type ModulesContainer } from "@nestjs/core";
+import type { ClosingServer } from "@pulsewire/client/internal";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { destroyFirst, destroyLast } from "../nest-patches/destroy-order.ts";
+import { resolvesWithin } from "../server/resolves-within.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { ApplicationServers } from "./application-servers.ts";
 import { ClientCloser } from "./client-closer.ts";
 import { HttpRequests } from "./http-requests.ts";
 
-/** The wait for HTTP requests in an application with workers but no server. A server's default is the same. */
-const HTTP_TIMEOUT_MS = 5000;
+/** Limits the waits that only workers need: for HTTP requests without a server, and for the calls that served them. */
+const WORKERS_TIMEOUT_MS = 5000;
 
 /**
  * Drains handlers before the providers they use are destroyed. On a signal, and always in a hybrid application, Nest
@@ -45,23 +47,30 @@ export class ServerDrain implements OnModuleInit, OnModuleDestroy {
   async #drainApplication(): Promise<void> {
     const http = HttpRequests.of(this.#modules);
     const drained = new Deferred<void>();
-    const closing = { ended: drained.promise, unanswered: () => http.unanswered() };
-    const withWorkers = this.#instancesOf(ClientCloser).filter((closer) => closer.closeWorkers(closing));
+    const lateWork: Promise<unknown>[] = [];
+    const closing: ClosingServer = {
+      ended: drained.promise,
+      unanswered: () => http.unanswered(),
+      onWork: (work) => void lateWork.push(work),
+    };
+    const hasWorkers = this.#instancesOf(ClientCloser).filter((closer) => closer.closeWorkers(closing)).length > 0;
     http.endKeepAlive();
     const lameDuckMs = Math.max(0, ...this.#instancesOf(ServerDrain).map((drain) => drain.lameDuckMs));
     const lameDuck = lameDuckMs > 0 ? sleep(lameDuckMs) : Promise.resolve();
     const application = {
       providers: new Set(this.#wrappers.map(({ instance }) => instance)),
       lameDuck,
-      waitForHttp: http.wait,
+      // Once the workers are gone, a request that needs one would keep the server open.
+      waitForHttp: (timeoutMs: number) => http.wait(timeoutMs, hasWorkers),
     };
     const servers = this.#servers.all;
     try {
       await Promise.all([lameDuck, ...servers.map((server) => internalsOf(server)?.drainWith?.(application))]);
-      if (servers.length === 0 && withWorkers.length > 0) await http.wait(HTTP_TIMEOUT_MS);
+      if (servers.length === 0 && hasWorkers) await application.waitForHttp(WORKERS_TIMEOUT_MS);
     } finally {
       drained.resolve();
     }
+    if (lateWork.length > 0) await resolvesWithin(Promise.all(lateWork), WORKERS_TIMEOUT_MS);
   }
 
   get #wrappers(): { readonly token: unknown; readonly instance: unknown }[] {

@@ -1,6 +1,7 @@
 import { type Clock, isNonPersistent, isRetryTopic } from "@pulsewire/protocol/internal";
 import { reconsumeTimesOf } from "../../consumer/dead-letter/dead-letter-message.ts";
 import { compareEntries } from "../../consumer/entry-map.ts";
+import type { ReceivedEntry } from "../../consumer/receiving/received-message.ts";
 import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { HeldEntry, HeldPartition } from "./held-entry.ts";
 import type { Job } from "./job.ts";
@@ -8,8 +9,11 @@ import type { Job } from "./job.ts";
 /** The records need a limit, because one is left behind whenever its redelivery goes to another instance. */
 const MAX_RECORDS = 20_000;
 
-/** A batch that takes longer to return has probably gone to another instance, and an administrator is replaying it. */
-const MAX_RETURN_MS = 15 * 60_000;
+/**
+ * A revoked batch returns at once, unless it has gone to another instance. A disconnect after this time may be an
+ * administrator's replay, which must run the copied messages again.
+ */
+const RETURN_MS = 2000;
 
 interface Progress {
   readonly attempt: number;
@@ -27,7 +31,7 @@ export class AttemptHistory {
   readonly #plan: HandlingPlan;
   readonly #clock: Clock;
   readonly #records: Map<string, Progress> = new Map();
-  /** The revoked batches that have copied messages and have not returned, each with the end of the wait. */
+  /** The revoked batches that have copied messages and are not taken again yet, each with the end of the wait. */
   readonly #returning: WeakMap<HeldPartition, Map<HeldEntry, number>> = new WeakMap();
   #partition: HeldPartition | undefined;
   #isRetryTopic = false;
@@ -41,15 +45,34 @@ export class AttemptHistory {
   onTaken({ entry }: Job): void {
     const returning = this.#returning.get(entry.partition);
     if (returning === undefined) return;
-    for (const [earlier, untilMs] of returning) {
+    for (const earlier of returning.keys()) {
       const order = compareEntries(earlier, entry);
       // A broker redelivers in order, so a batch that is overtaken has gone to another instance.
       if (order <= 0) returning.delete(earlier);
-      if (order !== 0 || earlier.isMoved || this.#clock.monotonicNow() > untilMs) continue;
+      if (order !== 0 || earlier.isMoved) continue;
       entry.copied = new Set([...(entry.copied ?? []), ...(earlier.copied ?? [])]);
       this.#skipCopied(entry);
     }
     if (returning.size === 0) this.#returning.delete(entry.partition);
+  }
+
+  onQueued(partition: HeldPartition, received: ReceivedEntry<unknown>): void {
+    const returning = this.#returning.get(partition);
+    for (const earlier of returning?.keys() ?? []) {
+      if (compareEntries(earlier, received) === 0) returning?.set(earlier, Number.POSITIVE_INFINITY);
+    }
+  }
+
+  /** Call before the partition's entries are revoked. */
+  onEpochEnded(partition: HeldPartition): void {
+    const returning = this.#returning.get(partition);
+    const nowMs = this.#clock.monotonicNow();
+    // An earlier entry that is still being handled may have kept the batch out of the receiver queue.
+    const wasBusy = partition.entries.some(({ isRevoked }) => !isRevoked);
+    for (const [earlier, untilMs] of returning ?? []) {
+      if (nowMs <= untilMs || wasBusy) returning?.set(earlier, nowMs + RETURN_MS);
+      else returning?.delete(earlier);
+    }
   }
 
   /** Sets a new job's attempt number and planned retry. Returns false if an earlier delivery has finished the message. */
@@ -122,7 +145,7 @@ export class AttemptHistory {
   #awaitReturn(entry: HeldEntry): void {
     if (entry.batchSize <= 1) return;
     const returning = this.#returning.get(entry.partition) ?? new Map<HeldEntry, number>();
-    this.#returning.set(entry.partition, returning.set(entry, this.#clock.monotonicNow() + MAX_RETURN_MS));
+    this.#returning.set(entry.partition, returning.set(entry, this.#clock.monotonicNow() + RETURN_MS));
   }
 
   clearDelays(): void {
