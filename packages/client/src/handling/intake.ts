@@ -4,6 +4,9 @@ import { activeMessagesOf, type HandlingPlan, retriesKeepSlots } from "./plan/ha
 import type { RuleSet } from "./rule-set.ts";
 import type { Source, Workload } from "./workload.ts";
 
+/** Less than the round trip of a check. With a small queue, such a handler would wait for one check per message. */
+const QUICK_CALL_MS = 1;
+
 /** Decides when a message leaves the receiver queue and becomes a job. */
 export class Intake {
   readonly #plan: HandlingPlan;
@@ -27,7 +30,10 @@ export class Intake {
     const { source, leftovers } = this.#workload;
     if (source === undefined || !this.#hasRoom) return undefined;
     const job = this.take(this.accepts);
-    if (job !== undefined || this.#workload.queueChecks > 0) return job;
+    const { queueChecks, times } = this.#workload;
+    if (job !== undefined) return job;
+    // A wait makes the receiver queue grow. During a check of that queue, only a quick handler should get more messages.
+    if (queueChecks > 0 && !(times.isKnown && times.nextMs < QUICK_CALL_MS)) return undefined;
     this.#watch(source);
     for (const leftover of leftovers) this.#watch(leftover);
     return undefined;
