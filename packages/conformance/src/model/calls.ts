@@ -1,5 +1,6 @@
 import type { CallOptions } from "@pulsewire/client";
 import type { Context } from "./context.ts";
+import type { Reasons } from "./ledger.ts";
 import type { StepOf } from "./program.ts";
 
 /** The reason of a signal that a program aborts. */
@@ -12,6 +13,16 @@ export class Aborted extends Error {
     this.wasEarly = wasEarly;
   }
 }
+
+/** A time limit in milliseconds, which an allowance may extend. */
+export type Limit = number | { readonly ms: number; readonly reasons: Reasons; readonly extendedMs: () => number };
+
+/** The limit of a call whose stages each get a timeout. */
+export const inStages = (timeoutMs: number, totalMs: number): Limit => ({
+  ms: timeoutMs,
+  reasons: { timeoutPerStage: totalMs > timeoutMs },
+  extendedMs: () => totalMs,
+});
 
 /** Makes the program's calls, aborts some, and checks that each one settles in time. */
 export class Calls {
@@ -35,9 +46,9 @@ export class Calls {
   }
 
   /** Like {@link watch}, for a call that takes a signal. It must settle as soon as that aborts. */
-  run<T>(owner: object, name: string, limitMs: number, call: (options: CallOptions) => Promise<T>): Promise<T> {
+  run<T>(owner: object, name: string, limit: Limit, call: (options: CallOptions) => Promise<T>): Promise<T> {
     const step = this.#abort;
-    if (step === undefined || step.index-- > 0) return this.watch(owner, name, limitMs, call({ signal: this.#shared }));
+    if (step === undefined || step.index-- > 0) return this.watch(owner, name, limit, call({ signal: this.#shared }));
     this.#abort = undefined;
     const { afterMs } = step;
     this.#context.log(`${name} is aborted after ${afterMs} ms`);
@@ -48,15 +59,26 @@ export class Calls {
     if (afterMs < 0) called.then(onResolved, () => {});
     if (afterMs > 0) setTimeout(() => controller.abort(new Aborted()), afterMs);
     else controller.abort(new Aborted());
-    return this.watch(owner, `aborted ${name}`, Math.min(limitMs, afterMs), called);
+    return this.watch(owner, `aborted ${name}`, Math.min(msOf(limit), afterMs), called);
   }
 
-  /** Fails the program unless the call settles within `limitMs`, which may be infinite. */
-  watch<T>(owner: object, name: string, limitMs: number, called: Promise<T>): Promise<T> {
-    const { environment } = this.#context;
+  /** Fails the program unless the call settles within its limit, which may be infinite. */
+  watch<T>(owner: object, name: string, limit: Limit, called: Promise<T>): Promise<T> {
+    const { environment, model, fail } = this.#context;
     const call = { name, owner };
-    const onLate = (): void => this.#context.fail(new Error(`${name} did not settle within ${limitMs} ms`));
-    const timer = Number.isFinite(limitMs) ? setTimeout(onLate, limitMs + environment.toleranceMs).unref() : undefined;
+    const subject = {};
+    const { reasons, extendedMs } = typeof limit === "number" ? { reasons: {}, extendedMs: () => limit } : limit;
+    let timer: NodeJS.Timeout | undefined;
+    const wait = (limitMs: number, waitMs: number): void => {
+      const onLate = (): void => {
+        const nextMs = extendedMs();
+        if (nextMs > limitMs && model.ledger.passes(subject, false, reasons)) wait(nextMs, nextMs - limitMs);
+        else fail(new Error(`${name} did not settle within ${limitMs} ms`));
+      };
+      if (Number.isFinite(limitMs)) timer = setTimeout(onLate, waitMs).unref();
+    };
+    if (Number.isFinite(msOf(limit))) model.ledger.grant(subject, reasons);
+    wait(msOf(limit), msOf(limit) + environment.toleranceMs);
     const onSettled = (): void => {
       clearTimeout(timer);
       this.#pending.delete(call);
@@ -66,3 +88,5 @@ export class Calls {
     return called;
   }
 }
+
+const msOf = (limit: Limit): number => (typeof limit === "number" ? limit : limit.ms);

@@ -1,6 +1,8 @@
 import { randomInt } from "node:crypto";
 import fc from "fast-check";
 import { report } from "../run/environment.ts";
+import type { Ledger } from "./ledger.ts";
+import { Tally } from "./tally.ts";
 
 const RANDOM_MS = Number(process.env["PULSEWIRE_MODEL_MINUTES"] ?? 0) * 60_000;
 const SEEDS = process.env["PULSEWIRE_MODEL_SEEDS"]?.split(",").map(Number);
@@ -24,7 +26,7 @@ interface Check<Program> {
   readonly programs: fc.Arbitrary<Program> | ((seed: number) => fc.Arbitrary<Program>);
   readonly fixedSeeds: number;
   readonly workers: number;
-  readonly run: (program: Program, seed: number) => Promise<void>;
+  readonly run: (program: Program, seed: number) => Promise<Ledger>;
   /** Called when a worker has no more programs to run. */
   readonly onWorkerDone?: () => void;
 }
@@ -42,14 +44,16 @@ export async function checkPrograms<Program>({
   const failures: string[] = [];
   let shrinking: { readonly seed: number; readonly until: number } | undefined;
   let passed = 0;
+  const tally = new Tally();
   const check = async (seed: number): Promise<void> => {
     const property = fc.asyncProperty(typeof programs === "function" ? programs(seed) : programs, async (program) => {
       // Only the first failure is shrunk. A candidate that is not run counts as passing.
       if (shrinking !== undefined && (shrinking.seed !== seed || realMs() > shrinking.until)) return;
-      await run(program, seed).catch((error: unknown) => {
+      const ledger = await run(program, seed).catch((error: unknown) => {
         shrinking ??= { seed, until: realMs() + SHRINK_MS };
         throw error;
       });
+      if (shrinking?.seed !== seed) tally.add(ledger);
     });
     const { failed, numShrinks, counterexample, errorInstance } = await fc.check(property, {
       seed,
@@ -68,6 +72,6 @@ export async function checkPrograms<Program>({
     }
   };
   await Promise.all(Array.from({ length: workers }, () => work().finally(onWorkerDone)));
-  report(`${passed} generated programs passed on ${name}`);
+  report(`${passed} generated programs passed on ${name}\n${tally.toString()}`);
   if (failures.length > 0) throw new Error(failures.join("\n"));
 }

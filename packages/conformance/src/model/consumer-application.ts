@@ -2,6 +2,7 @@ import { ok } from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Consumer, type Message, MessageId } from "@pulsewire/client";
 import { type Application, RESULT } from "./application.ts";
+import { inStages } from "./calls.ts";
 import { BATCH_MESSAGES, consumerOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { codeOf } from "./failures.ts";
@@ -118,7 +119,8 @@ export class ConsumerApplication implements Application {
     this.#service.receivers.delete(this.consumer);
     model.closing(how);
     // Listeners, acknowledgements and the CLOSE command can each take the operation timeout.
-    await this.#service.closePart("consumer", this.consumer, how, 3 * program.client.operationTimeoutMs);
+    const { operationTimeoutMs } = program.client;
+    await this.#service.closePart("consumer", this.consumer, how, inStages(operationTimeoutMs, 3 * operationTimeoutMs));
     model.fault("close");
   }
 

@@ -1,3 +1,4 @@
+import type { Ledger } from "./ledger.ts";
 import type { Layout, LayoutChange } from "./program.ts";
 
 /** The broker and the machine that a program runs on. */
@@ -6,6 +7,7 @@ export interface Environment {
   /** The last part of a topic name that no other program uses. */
   readonly topicName: string;
   readonly random: () => number;
+  readonly ledger: Ledger;
   /** How much later than promised a call may settle. */
   readonly toleranceMs: number;
   /** A step counts as stuck when no message advances for this long after the last fault has ended. */

@@ -1,6 +1,7 @@
 import { ok } from "node:assert/strict";
 import { PulsarError } from "@pulsewire/client";
 import { Aborted } from "./calls.ts";
+import type { Ledger } from "./ledger.ts";
 import type { Tracked } from "./model.ts";
 import { MAX_MESSAGE_BYTES, NO_TIMEOUT_MS, type Program } from "./program.ts";
 import { UserCodeError } from "./user-code.ts";
@@ -16,13 +17,15 @@ export const codeOf = (error: unknown): string | undefined =>
 /** Says which calls may reject. Its methods throw if nothing explains a rejection. */
 export class Failures {
   readonly #program: Program;
+  readonly #ledger: Ledger;
   #isDisrupted: boolean;
   #hadClose = false;
   #mayFailTransactions = false;
 
-  constructor(program: Program) {
+  constructor(program: Program, ledger: Ledger) {
     const { sendTimeoutMs, operationTimeoutMs, transactionTimeoutMs } = program.client;
     this.#program = program;
+    this.#ledger = ledger;
     const hasShortTimeouts = sendTimeoutMs > 0 || Math.min(operationTimeoutMs, transactionTimeoutMs) < NO_TIMEOUT_MS;
     // On real time, a loaded machine is enough to reach a short timeout.
     this.#isDisrupted = hasShortTimeouts && program.broker !== "simulated";
@@ -52,16 +55,20 @@ export class Failures {
   ofCall(name: string, error: unknown): void {
     const code = codeOf(error);
     const isOwn = error instanceof Aborted || error instanceof UserCodeError;
-    const isExplained = code !== undefined && (this.#isDisrupted || (this.#hadClose && code === "ALREADY_CLOSED"));
-    // The producers for retries and dead letters do not block.
-    const isFull = code === "MEMORY_BUFFER_IS_FULL" && this.#program.client.memoryLimitBytes > 0;
-    ok(isOwn || isExplained || isFull, `${name} failed: ${String(error)}`);
+    const reasons = {
+      errorAfterFault: code !== undefined && this.#isDisrupted,
+      // The producers for retries and dead letters do not block.
+      copyExceedsMemoryLimit: code === "MEMORY_BUFFER_IS_FULL" && this.#program.client.memoryLimitBytes > 0,
+    };
+    const isExpected = isOwn || (this.#hadClose && code === "ALREADY_CLOSED");
+    ok(this.#ledger.passes({}, isExpected, reasons), `${name} failed: ${String(error)}`);
   }
 
   /** If the response is lost, the coordinator has forgotten the transaction by the time the client asks again. */
   ofTransactionEnd(error: unknown): void {
     const isUnknown = ["TRANSACTION_NOT_FOUND", "TRANSACTION_INVALID_STATUS"].includes(codeOf(error) ?? "");
-    if (!isUnknown || !this.#mayFailTransactions) this.ofCall("ending a transaction", error);
+    const commitOutcomeUnknown = isUnknown && this.#mayFailTransactions;
+    if (!this.#ledger.passes({}, false, { commitOutcomeUnknown })) this.ofCall("ending a transaction", error);
   }
 
   /** Returns "rejected" if the error rules out that the message is stored. */
@@ -87,7 +94,8 @@ export class Failures {
       transaction !== undefined &&
       (transaction.state === "aborted" || this.#mayFailTransactions || Date.now() >= transaction.expiry.earliestMs);
     // A close that drains is no reason to fail a send.
-    ok(code !== undefined && (isAbandoned || this.#isDisrupted), `sending #${n} failed: ${String(error)}`);
+    const isExplained = this.#ledger.passes({ n }, isAbandoned, { errorAfterFault: this.#isDisrupted });
+    ok(code !== undefined && isExplained, `sending #${n} failed: ${String(error)}`);
     return code === "TIMEOUT" ? "timedOut" : "unknown";
   }
 }

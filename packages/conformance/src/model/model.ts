@@ -5,6 +5,8 @@ import type { CommandAck } from "@pulsewire/protocol";
 import { isRetryTopic } from "@pulsewire/protocol/internal";
 import { ACK_TIMEOUT_MS, MAX_REDELIVERIES, NACK_DELAY_MS, SUBSCRIPTION } from "./client-options.ts";
 import { type Closing, codeOf, Failures } from "./failures.ts";
+import { type Delivered, Grants, type Ledger } from "./ledger.ts";
+import { mustPrecede, reasonsToOvertake } from "./order.ts";
 import { createValue } from "./payload.ts";
 import {
   hasBatchIndexAck,
@@ -62,9 +64,13 @@ export interface Tracked {
   processedAtMs?: number;
   isAcknowledgedOnWire?: boolean;
   hasFailed?: boolean;
-  mayBeStoredTwice?: boolean;
-  mayBeRedelivered?: boolean;
-  isUnordered?: boolean;
+  /** Why the broker may store it twice. */
+  readonly resends: Grants;
+  /** Why it may be redelivered. */
+  readonly repeats: Grants;
+  /** Why it may arrive out of order. */
+  readonly reorders: Grants;
+  hasRepeated?: boolean;
   /** The application held it at a seek. That delivery can make it `processed`, but acknowledges nothing. */
   wasHeldAtSeek?: boolean;
   /** It was acknowledged before a draining close, and there has been no other fault. */
@@ -77,12 +83,14 @@ export class Model {
   /** The entries that the broker has sent to a consumer or reader, each with the key that it is routed by. */
   readonly deliveredEntries: Map<string, string | undefined> = new Map();
   readonly failures: Failures;
+  readonly ledger: Ledger;
   readonly #program: Program;
   /** By `mostBits:leastBits`. */
   readonly #transactions = new Map<string, ModelTransaction>();
   /** The messages that arrived while a seek was pending, and so may come from either position. */
   #duringSeek: Set<Tracked> | undefined;
-  #mayRewind = false;
+  /** Why the outcome of a seek is unknown. */
+  readonly #uncertainSeek: Grants;
   #hasRewound = false;
   readonly #delayFactor: number;
   /** Redeliveries requested since the backlog was last zero. Undefined requests everything. */
@@ -95,9 +103,11 @@ export class Model {
   #hasReleasedChunks = false;
   #lackedSchema = false;
 
-  constructor(program: Program) {
+  constructor(program: Program, ledger: Ledger) {
     this.#program = program;
-    this.failures = new Failures(program);
+    this.ledger = ledger;
+    this.failures = new Failures(program, ledger);
+    this.#uncertainSeek = new Grants(ledger, {});
     this.#delayFactor = isScalable(program) ? SHARED_TICK_FACTOR : 1;
   }
 
@@ -108,6 +118,20 @@ export class Model {
 
   get hadFault(): boolean {
     return this.#hadFault;
+  }
+
+  get hasReleasedChunks(): boolean {
+    return this.#hasReleasedChunks;
+  }
+
+  get delivered(): Delivered[] {
+    return this.messages
+      .filter(({ id }) => id !== undefined)
+      .map((m) => ({
+        wasAllowedToRepeat: m.repeats.wasGranted || m.resends.wasGranted,
+        mayStillRepeat: mayRepeat(m),
+        hasRepeated: m.hasRepeated === true,
+      }));
   }
 
   /** Whether times and counts are exact, because only the application's own requests have caused redeliveries. */
@@ -155,6 +179,9 @@ export class Model {
       source,
       sentAt,
       receivedAtMs: [],
+      resends: new Grants(this.ledger, { n }),
+      repeats: new Grants(this.ledger, { n }),
+      reorders: new Grants(this.ledger, { n }),
       send: "pending",
       state: "due",
     };
@@ -189,8 +216,9 @@ export class Model {
       const hasSamePartition = this.#program.partitions === 0 || (m.spec.key !== null && later.spec.key === m.spec.key);
       const isBehind = later.producer === m.producer && later.transaction === m.transaction && hasSamePartition;
       // Key-based batching may have sent another key's batch first.
-      const mayBeAhead = m.producer.batching === "KeyBased" && later.spec.key !== m.spec.key;
-      if (isBehind && !mayBeAhead && later.send === "pending") later.timedOutBefore = m;
+      const keyBasedBatching = m.producer.batching === "KeyBased" && later.spec.key !== m.spec.key;
+      if (isBehind && later.send === "pending" && !this.ledger.grants(later, { keyBasedBatching }))
+        later.timedOutBefore = m;
     }
   }
 
@@ -232,12 +260,14 @@ export class Model {
     const m = this.identify(message);
     const id = message.messageId;
     this.#duringSeek?.add(m);
-    m.mayBeRedelivered ||= this.#duringSeek !== undefined || this.#mayRewind;
-    m.isUnordered ||= this.#duringSeek !== undefined || this.#mayRewind;
+    const nearSeek = { ...this.#uncertainSeek.reasons, receivedDuringSeek: this.#duringSeek !== undefined };
+    m.repeats.add(nearSeek);
+    m.reorders.add(nearSeek);
     if (isRetry(message)) {
-      ok(m.hasFailed || this.#lackedSchema, `#${m.n} is in the retry topic although it did not fail`);
-      // The copy of a delivery from before a seek can arrive at any time.
-      ok(m.state === "received" || mayRepeat(m) || this.#hasRewound, `#${m.n} was retried twice`);
+      ok(this.#mayHaveFailed(m), `#${m.n} is in the retry topic although it did not fail`);
+      m.hasRepeated ||= m.state !== "received";
+      const others = { ...m.resends.reasons, copiedBeforeSeek: this.#hasRewound };
+      ok(m.repeats.passes(m.state === "received", others), `#${m.n} was retried twice`);
       if (m.state === "due" && this.#lackedSchema) m.state = "received";
       return m;
     }
@@ -247,34 +277,37 @@ export class Model {
     this.#checkRedeliveryDelay(m, id);
     m.receivedAtMs.push(performance.now());
     this.#checkOnlyResult(m);
-    // Apache Pulsar can dispatch an entry from a Key_Shared replay queue twice. A requested redelivery would be counted.
-    const { broker, consumer } = this.#program;
-    m.mayBeRedelivered ||=
-      broker === "apache-pulsar" &&
-      consumer.type === "Key_Shared" &&
-      m.state !== "due" &&
-      message.redeliveryCount === 0;
-    // A migration reattaches a Failover consumer as Exclusive. Soon after subscribing, the broker then rewinds again.
-    m.mayBeRedelivered ||= this.#program.segments === 0 && consumer.type === "Failover" && this.#hadLayoutChange;
-    // A busy broker applies a commit to a sealed segment seconds late. The client's check for skipped entries can meet it.
-    m.mayBeRedelivered ||= this.#hadLayoutChange && consumer.type !== "Shared" && consumer.ack === "transaction";
-    ok(m.id.equals(id) || m.mayBeStoredTwice, `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
+    const { broker, consumer, segments } = this.#program;
+    const isOnPulsar = broker === "apache-pulsar";
+    m.repeats.add({
+      // A requested redelivery would be counted.
+      pulsarDispatchesKeyTwice:
+        isOnPulsar && consumer.type === "Key_Shared" && m.state !== "due" && message.redeliveryCount === 0,
+      // A migration reattaches a Failover consumer as Exclusive. Soon after subscribing, the broker then rewinds again.
+      pulsarRewindsAfterMigration: segments === 0 && consumer.type === "Failover" && this.#hadLayoutChange,
+      // A commit reaches a sealed segment seconds late, where the client's check for skipped entries can meet it.
+      pulsarAppliesCommitLate: this.#hadLayoutChange && consumer.type !== "Shared" && consumer.ack === "transaction",
+    });
+    ok(m.resends.passes(m.id.equals(id)), `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
     if (m.state === "due") {
-      const later = this.messages.find((other) => other.state !== "due" && this.#mustPrecede(m, other));
-      ok(later === undefined, `#${m.n} arrived after #${later?.n}`);
-      const earlyMs = (m.deliverAt ?? 0) - Date.now();
-      const tickMs = broker === "apache-pulsar" ? 2 * DELAY_TICK_MS * this.#delayFactor : 0;
-      ok(!this.#isAlwaysShared || earlyMs <= tickMs, `#${m.n} arrived ${earlyMs} ms early`);
+      this.#checkOrder(m);
+      const earlyMs = this.#isAlwaysShared ? (m.deliverAt ?? 0) - Date.now() : 0;
+      const pulsarDeliversEarly =
+        isOnPulsar && m.deliverAt !== undefined && earlyMs <= 2 * DELAY_TICK_MS * this.#delayFactor;
+      ok(this.ledger.passes(m, earlyMs <= 0, { pulsarDeliversEarly }), `#${m.n} arrived ${earlyMs} ms early`);
       m.state = "received";
-    } else ok(mayRepeat(m), `#${m.n} was redelivered without a reason`);
-    m.mayBeRedelivered ||= this.#isRequested(id);
+    } else {
+      m.hasRepeated = true;
+      ok(m.repeats.passes(false, m.resends.reasons), `#${m.n} was redelivered without a reason`);
+    }
+    m.repeats.add({ redeliveryRequested: this.isRequested(id) });
     return m;
   }
 
   /** The application could not read a message, so it asks for it again and later ones overtake it. */
   passedOver(): void {
     this.redeliveryRequested();
-    for (const m of this.messages) m.isUnordered = true;
+    for (const m of this.messages) m.reorders.add({ unreadableOvertaken: true });
   }
 
   /** A worker could not load a message's schema, so its attempt failed before the handler was called. */
@@ -295,8 +328,10 @@ export class Model {
       const id = m.id ?? m.receipt?.id;
       if (id === undefined || !covers(command, id)) continue;
       m.isAcknowledgedOnWire = true;
-      const mayBeUnseen = !isExpected(m) || m.mayBeStoredTwice || this.#lackedSchema;
-      ok(m.id !== undefined || mayBeUnseen, `#${m.n} is acknowledged although the application has not seen it`);
+      ok(
+        m.resends.passes(m.id !== undefined || !isExpected(m), { missingSchemaFailsAttempt: this.#lackedSchema }),
+        `#${m.n} is acknowledged although the application has not seen it`,
+      );
     }
   }
 
@@ -310,8 +345,8 @@ export class Model {
   /** An acknowledgement may fail with its connection, or conflict with that of another delivery. */
   acknowledgementFailed(message: Message<unknown>, error: unknown): void {
     const m = this.identify(message);
-    if (!m.mayBeRedelivered || codeOf(error) === undefined) this.failures.ofCall(`acknowledging #${m.n}`, error);
-    m.mayBeRedelivered = true;
+    if (!m.repeats.isGranted || codeOf(error) === undefined) this.failures.ofCall(`acknowledging #${m.n}`, error);
+    m.repeats.add({ acknowledgementFailed: true });
     // The application's next cumulative acknowledgement covers it.
     if (this.#program.consumer.ack === "cumulative") this.processed(m);
     this.lateRedeliveryRequested(message.messageId);
@@ -328,20 +363,25 @@ export class Model {
     this.#duringSeek?.add(m);
     const mayTimeOut = this.#program.consumer.hasAckTimeout || this.#program.client.memoryLimitBytes > 0;
     // Redeliveries are counted per entry, so a failing message can take the rest of its batch along.
-    const sharesCount = m.producer.batching !== "off" && this.#requests.length > 0;
-    const mayHaveFailed = m.hasFailed || m.mayBeRedelivered || sharesCount || this.#lackedSchema;
-    ok(mayHaveFailed, `#${m.n} is a dead letter although it did not fail`);
-    ok(m.id !== undefined || this.#lackedSchema, `#${m.n} is a dead letter although the application never saw it`);
+    const batchSharesRedeliveryCount = m.producer.batching !== "off" && this.#requests.length > 0;
+    const missingSchemaFailsAttempt = this.#lackedSchema;
+    ok(
+      m.repeats.passes(m.hasFailed === true, { batchSharesRedeliveryCount, missingSchemaFailsAttempt }),
+      `#${m.n} is a dead letter although it did not fail`,
+    );
+    ok(
+      this.ledger.passes(m, m.id !== undefined, { missingSchemaFailsAttempt }),
+      `#${m.n} is a dead letter although the application never saw it`,
+    );
     if (isWorker(this.#program)) {
-      ok(m.hasFailed || this.#lackedSchema, `#${m.n} is a dead letter although no handler failed on it`);
+      ok(this.#mayHaveFailed(m), `#${m.n} is a dead letter although no handler failed on it`);
       ok(message.properties["pw-reason"], `the dead letter of #${m.n} has no reason`);
     } else if (this.isUndisturbed && isShared(this.#program) && m.producer.batching === "off" && !mayTimeOut) {
       const count = m.receivedAtMs.length;
       ok(count === MAX_REDELIVERIES + 1, `#${m.n} is a dead letter after ${count} deliveries`);
     }
-    // It may be the copy of a delivery from before a seek.
-    m.mayBeRedelivered ||= this.#hasRewound;
-    m.isUnordered ||= this.#hasRewound;
+    m.repeats.add({ copiedBeforeSeek: this.#hasRewound });
+    m.reorders.add({ copiedBeforeSeek: this.#hasRewound });
     if (m.state !== "settled") m.state = "processed";
   }
 
@@ -353,15 +393,18 @@ export class Model {
     // Without batch index acknowledgement, only this consumer knows which part of a batch is done, and only until the rest
     // is acknowledged. The rest of a list, or a dead letter, is acknowledged after this request.
     // So is a copy from an earlier request, which only an ordered subscription can recognize and drop.
-    // Apache Pulsar also omits the acknowledged indexes if the batch is completed while it is being read.
     const mayOverlap = id === undefined && this.#requests.length > 1 && isShared(this.#program);
-    const repeatsBatches =
-      this.#program.broker === "apache-pulsar" ||
-      (!batchIndexAck && (count > 1 || ack === "list" || mayOverlap || hasDeadLetters(this.#program)));
+    const returnsWhole = !batchIndexAck && (count > 1 || ack === "list" || mayOverlap || hasDeadLetters(this.#program));
     for (const m of this.messages) {
-      const isUnknown =
-        m.state === "processed" && (m.wasHeldAtSeek || (m.producer.batching !== "off" && repeatsBatches));
-      if (m.id !== undefined && (m.state === "received" || isUnknown)) m.mayBeRedelivered ||= this.#isRequested(m.id);
+      if (m.id === undefined || !this.isRequested(m.id)) continue;
+      const isProcessedInBatch = m.state === "processed" && m.producer.batching !== "off";
+      m.repeats.add({
+        redeliveryRequested: m.state === "received",
+        heldAtSeek: m.state === "processed" && m.wasHeldAtSeek,
+        batchReturnsWhole: isProcessedInBatch && returnsWhole,
+        // It omits the acknowledged indexes if the batch is completed while it is being read.
+        pulsarRepeatsBatch: isProcessedInBatch && this.#program.broker === "apache-pulsar",
+      });
     }
   }
 
@@ -380,9 +423,13 @@ export class Model {
     // Each segment deduplicates on its own, so it cannot recognize a message that its parent has stored.
     const deduplicates = this.#program.deduplication && !this.#hadLayoutChange;
     for (const m of this.messages) {
-      m.mayBeStoredTwice ||=
-        (m.send === "pending" || m.send === "unknown") && !deduplicates && m.transaction === undefined;
-      m.mayBeRedelivered ||= this.#isInFlight(m) || kind === "restart";
+      const isUnconfirmed = m.send === "pending" || m.send === "unknown";
+      m.resends.add({ resentAfterFault: isUnconfirmed && !deduplicates && m.transaction === undefined });
+      m.repeats.add({
+        unacknowledgedAtFault: this.#isInFlight(m),
+        brokerRestart: kind === "restart" && this.#program.broker !== "apache-pulsar",
+        pulsarLosesAcknowledgements: kind === "restart" && this.#program.broker === "apache-pulsar",
+      });
       m.isFinished &&= kind === "close";
     }
   }
@@ -413,7 +460,7 @@ export class Model {
 
   /** Failover consumers reattach one by one, and the broker rewinds when a later one takes over. */
   consumerDeactivated(): void {
-    if (this.#hadFault) for (const m of this.messages) m.mayBeRedelivered ||= m.state !== "settled";
+    if (this.#hadFault) for (const m of this.messages) m.repeats.add({ failoverSwitch: m.state !== "settled" });
   }
 
   drained(): void {
@@ -445,26 +492,29 @@ export class Model {
   seekFailed(error: unknown): void {
     this.failures.ofCall("seek", error);
     this.#duringSeek = undefined;
-    this.#mayRewind = true;
+    this.#uncertainSeek.add({ failedSeekTakesEffect: true });
   }
 
   /** One partition was moved back to `target`, or a set of partitions to their start. */
   rewound(target: MessageId | Set<string>): void {
     const undecided = this.#duringSeek;
     this.#duringSeek = undefined;
-    // Another consumer may still resend an acknowledgement that a fault has left unconfirmed, which undoes the seek.
-    this.#mayRewind ||= this.#program.consumer.count > 1 && this.failures.isDisrupted;
-    // So may a listener that is still running, if it acknowledges a stored id.
-    this.#mayRewind ||= this.#program.consumer.receiving === "listener" && this.#program.consumer.ack === "id";
-    if (this.#mayRewind) return;
+    const { count, receiving, ack } = this.#program.consumer;
+    this.#uncertainSeek.add({
+      // It may still resend an acknowledgement that a fault has left unconfirmed.
+      seekUndoneByOtherConsumer: count > 1 && this.failures.isDisrupted,
+      // A listener may still be running.
+      seekUndoneByStoredId: receiving === "listener" && ack === "id",
+    });
+    if (this.#uncertainSeek.isGranted) return;
     for (const m of this.messages) {
       if (m.source !== undefined || undecided?.has(m)) continue;
-      if (m.id === undefined) m.mayBeRedelivered ||= m.state !== "due";
+      if (m.id === undefined) m.repeats.add({ copiedBeforeSeek: m.state !== "due" });
       else if (target instanceof Set) m.state = target.has(m.id.topic ?? "") ? "due" : m.state;
       else if (m.id.topic !== target.topic) continue;
       else if (!m.id.isBefore(target) && !startOf(m.id).isBefore(startOf(target))) m.state = "due";
       // The broker rewinds to an entry: the target's batch, or its first chunk.
-      else m.mayBeRedelivered ||= isSameEntry(m.id, target) || !m.id.isBefore(startOf(target));
+      else m.repeats.add({ seekRewindsToEntry: isSameEntry(m.id, target) || !m.id.isBefore(startOf(target)) });
     }
   }
 
@@ -493,6 +543,13 @@ export class Model {
     return isSameEntry(a, b) || (key !== undefined && key === this.deliveredEntries.get(entryOf(b)));
   }
 
+  /** Shared subscriptions redeliver the whole entry, the others the whole partition. */
+  isRequested(id: MessageId, isPerEntry: boolean = this.#isAlwaysShared): boolean {
+    return this.#requests.some(
+      (other) => other === undefined || (other.topic === id.topic && (!isPerEntry || isSameEntry(id, other))),
+    );
+  }
+
   /** Whether the broker may have delivered the message, and may not have its acknowledgement yet. */
   #isInFlight(m: Tracked): boolean {
     const { broker, consumer } = this.#program;
@@ -518,7 +575,7 @@ export class Model {
     const { key } = m.spec;
     const id = m.receipt?.id;
     if (id === undefined || this.#program.broker !== "simulated") return;
-    const isSame = m.id === undefined || m.id.equals(id) || m.mayBeStoredTwice;
+    const isSame = m.resends.passes(m.id === undefined || m.id.equals(id));
     ok(isSame, `#${m.n} has the receipt ${id.toString()}, but arrived as ${m.id?.toString()}`);
     // Java's hash of a single character is its code.
     const isRouted = key === null || id.partitionIndex < 0 || id.partitionIndex === key.charCodeAt(0) % 2;
@@ -554,41 +611,16 @@ export class Model {
     return isScalable(this.#program) ? this.#program.consumer.type === "Shared" : isShared(this.#program);
   }
 
-  /** Shared subscriptions redeliver the whole entry, the others the whole partition. */
-  #isRequested(id: MessageId, isPerEntry: boolean = this.#isAlwaysShared): boolean {
-    return this.#requests.some(
-      (other) => other === undefined || (other.topic === id.topic && (!isPerEntry || isSameEntry(id, other))),
-    );
+  #checkOrder(m: Tracked): void {
+    for (const later of this.messages) {
+      if (!mustPrecede(this.#program, m, later)) continue;
+      const reasons = reasonsToOvertake(this.#program, this, m, later);
+      ok(this.ledger.passes(m, later.state === "due", reasons), `#${m.n} arrived after #${later.n}`);
+    }
   }
 
-  #mustPrecede(a: Tracked, b: Tracked): boolean {
-    const program = this.#program;
-    const { type, count, receiving, concurrency } = program.consumer;
-    const hasSameKey = a.spec.key === b.spec.key;
-    // A key stays in order across segments, but nothing else is ordered.
-    const isComparable = isScalable(program) ? hasSameKey && a.spec.key !== null : a.id?.topic === b.id?.topic;
-    if (a.n >= b.n || a.producer !== b.producer || !isComparable) return false;
-    // An iterator that had to wait resolves a few microtasks later than another that did not.
-    if (a.isUnordered || b.isUnordered || (receiving === "iterator" && concurrency > 1)) return false;
-    // A worker with batches promises no order, and a reconnect mixes old and new deliveries in them.
-    if (isWorker(program) && program.worker.hasBatches && this.#hadFault) return false;
-    // A forced close can count as a crash. Without `ordering`, later messages overtake one that waits to run alone.
-    const maySuspectCrash = isWorker(program) && program.protections?.maxCrashes !== undefined && this.#hadFault;
-    if (maySuspectCrash && !program.worker.isOrdered) return false;
-    if (a.source !== undefined) return a.transaction === undefined;
-    // Two stream consumers can share a segment, whatever their type.
-    const mayShare = isShared(program) || (isScalable(program) && count > 1);
-    // A transaction's first messages wait for the coordinator, and others may overtake them.
-    if (a.transaction !== undefined && a.transaction !== b.transaction) return false;
-    if (mayShare && a.id !== undefined && this.#isRequested(a.id, true)) return false;
-    if (this.#hasReleasedChunks && a.id?.firstChunkMessageId !== undefined) return false;
-    if (!mayShare) return hasSameKey || a.producer.batching !== "KeyBased";
-    // Apache Pulsar can reorder a key when one of several consumers leaves during a read.
-    if (program.broker === "apache-pulsar" && count > 1 && this.#hadFault) return false;
-    // Key_Shared does not wait for delayed messages.
-    if (type === "Shared" || !hasSameKey || a.spec.key === null || a.deliverAt !== undefined) return false;
-    if (a.producer.batching !== "Default" || program.segments) return true;
-    return a.id !== undefined && b.id !== undefined && this.areRoutedTogether(a.id, b.id);
+  #mayHaveFailed(m: Tracked): boolean {
+    return this.ledger.passes(m, m.hasFailed === true, { missingSchemaFailsAttempt: this.#lackedSchema });
   }
 }
 
@@ -608,7 +640,7 @@ export const hasValue = (m: Tracked, value: unknown): boolean =>
 
 export const eventTimeOf = ({ n }: Tracked): number | undefined => (n % 2 === 0 ? undefined : n);
 
-const mayRepeat = (m: Tracked): boolean => m.mayBeRedelivered === true || m.mayBeStoredTwice === true;
+const mayRepeat = (m: Tracked): boolean => m.repeats.isGranted || m.resends.isGranted;
 /** A copy whose attempts a breaker has given back has the properties of the original, so only its id shows the topic. */
 const isRetry = ({ properties, messageId }: Message<unknown>): boolean =>
   "RECONSUMETIMES" in properties || isRetryTopic(messageId.topic ?? "", SUBSCRIPTION);

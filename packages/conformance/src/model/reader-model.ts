@@ -55,7 +55,8 @@ export class ReaderModel {
 
   /** Whether the topic may have an entry that the reader has not seen, readable or not. */
   get mayHaveUnseenEntry(): boolean {
-    const isUnseen = (m: Tracked): boolean => !this.#seen.has(m) || m.mayBeStoredTwice || m.producer.chunking !== "off";
+    const isUnseen = (m: Tracked): boolean =>
+      !this.#seen.has(m) || m.resends.isGranted || m.producer.chunking !== "off";
     return this.#model.messages.some((m) => isOnMainTopic(m) && m.send !== "rejected" && isUnseen(m));
   }
 
@@ -64,7 +65,7 @@ export class ReaderModel {
     for (const key of new Set([...table.keys(), ...readable.flatMap((m) => m.spec.key ?? [])])) {
       const known = readable.filter((m) => m.spec.key === key).flatMap((m) => positionOf(m) ?? []);
       const mayBeLast = (m: Tracked): boolean =>
-        m.mayBeStoredTwice || !known.some((id) => positionOf(m)?.isBefore(id) === true);
+        m.resends.isGranted || !known.some((id) => positionOf(m)?.isBefore(id) === true);
       const matches = (m: Tracked): boolean => (table.has(key) ? hasValue(m, table.get(key)) : isEmpty(m));
       const candidates = this.#model.messages.filter((m) => isOnMainTopic(m) && m.spec.key === key && mayBeLast(m));
       const isMatch = candidates.some((m) => isVisible(m) && matches(m));
@@ -84,11 +85,13 @@ export class ReaderModel {
     }
     if (start.kind === "latest" && start.isInclusive && isFirst) return false;
     // The end of a topic is its last message that no open transaction hides. A timestamp is also pinned to it after a fault.
-    const isPinned = start.kind === "latest" || (start.kind === "timestamp" && this.#model.hadFault);
     const mayHaveHidden = (x: Tracked): boolean =>
       isOnMainTopic(x) && x.transaction !== undefined && (x.transaction.endedAt ?? start.fromMs) >= start.fromMs;
-    if (isPinned && this.#model.messages.some(mayHaveHidden)) return false;
-    return m.receipt !== undefined && m.receipt.at < start.fromMs && !m.mayBeStoredTwice;
+    const wasHidden = this.#model.messages.some(mayHaveHidden);
+    return !m.resends.passes(m.receipt === undefined || m.receipt.at >= start.fromMs, {
+      latestBehindTransaction: wasHidden && start.kind === "latest",
+      timestampBehindTransaction: wasHidden && start.kind === "timestamp" && this.#model.hadFault,
+    });
   }
 
   #isAfterStart(m: Tracked): boolean {
@@ -103,7 +106,8 @@ export class ReaderModel {
     if (m.sentAt <= start.toMs) return false;
     // The broker finds a time by binary search, so an older message that is stored late can hide newer ones.
     const isStoredEarlier = (x: Tracked): boolean => x.send === "rejected" || (x.receipt?.at ?? m.sentAt) < m.sentAt;
-    return start.kind === "latest" || this.#model.messages.every((x) => x.sentAt > start.toMs || isStoredEarlier(x));
+    const isSorted = this.#model.messages.every((x) => x.sentAt > start.toMs || isStoredEarlier(x));
+    return !this.#model.ledger.grants(m, { timeSearchSkips: start.kind !== "latest" && !isSorted });
   }
 }
 

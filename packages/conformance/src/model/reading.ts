@@ -7,6 +7,7 @@ import {
   type TableView,
   type UnreadableTableMessage,
 } from "@pulsewire/client";
+import { inStages } from "./calls.ts";
 import { readOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { codeOf } from "./failures.ts";
@@ -68,9 +69,10 @@ export class Reading {
 
   close(how: CloseMethod): Promise<void> {
     this.#service.receivers.delete(this.#handle);
-    const limitMs = 2 * this.#context.program.client.operationTimeoutMs;
+    const { operationTimeoutMs } = this.#context.program.client;
+    const limit = inStages(operationTimeoutMs, 2 * operationTimeoutMs);
     // The close of a table view takes no signal.
-    return this.#service.closePart("reader", this.#handle, "refresh" in this.#handle ? "drain" : how, limitMs);
+    return this.#service.closePart("reader", this.#handle, "refresh" in this.#handle ? "drain" : how, limit);
   }
 
   get #isOpen(): boolean {
@@ -91,7 +93,8 @@ export class Reading {
       receiverQueueSize: queueSize,
       // The writer's schema could not be loaded, so the key keeps its previous value.
       unreadableMessageListener: ({ error }: UnreadableTableMessage) => {
-        isStale ||= error.code === "SCHEMA_SERIALIZATION" && context.model.failures.isDisrupted;
+        const tableLacksSchema = error.code === "SCHEMA_SERIALIZATION" && context.model.failures.isDisrupted;
+        isStale ||= context.model.ledger.grants({}, { tableLacksSchema });
       },
     };
     const initial = model.readable();
@@ -166,6 +169,10 @@ export class Reading {
           )
           .catch((error: unknown) => (codeOf(error) === "TIMEOUT" ? undefined : Promise.reject(error)));
         if (message !== undefined) onMessage(message);
+        const isExplained = context.model.ledger.passes({}, message !== undefined, {
+          availableButUnreadable: timeoutMs !== undefined,
+        });
+        ok(isExplained, "hasMessageAvailable() is true, but no message arrives");
       }
     });
     if (seeks && !(await service.attempt("seek of a reader", (call) => reader.seek(target, call).then(() => true)))) {

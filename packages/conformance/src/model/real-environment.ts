@@ -5,6 +5,7 @@ import { reportTopic } from "../suite/topic-report.ts";
 import { isBacklogEmpty, isCursorStalled } from "./admin.ts";
 import type { Deployment } from "./deployment/program.ts";
 import { changeLayout, createScalableTopic } from "./layout.ts";
+import { Ledger } from "./ledger.ts";
 import { isScalable, type Program } from "./program.ts";
 import type { RestartBarrier } from "./restart-barrier.ts";
 import { runProgram } from "./runner.ts";
@@ -20,14 +21,16 @@ export async function runOnRealTime(
   program: Program | Deployment,
   { serviceUrl, adminUrl }: Pick<OwnBroker, "serviceUrl" | "adminUrl">,
   barrier?: RestartBarrier,
-): Promise<void> {
+): Promise<Ledger> {
   // Apache Pulsar can take 30 seconds to load a topic that was just unloaded. The runner detects stuck steps itself.
   await using admin = new PulsarAdmin({ serviceUrl: adminUrl, operationTimeoutMs: 2 * STUCK_AFTER_MS });
   const { topics, scalableTopics } = admin;
+  const ledger = new Ledger();
   await runProgram(program, {
     serviceUrl,
     topicName: randomUUID().slice(-12),
     random: Math.random,
+    ledger,
     toleranceMs: 20_000,
     stuckAfterMs: STUCK_AFTER_MS,
     createTopic: async (topic) => {
@@ -44,4 +47,5 @@ export async function runOnRealTime(
     release: (topic) =>
       topic.startsWith("topic:") ? scalableTopics.deleteScalableTopic(topic, { force: true }) : topics.unload(topic),
   });
+  return ledger;
 }

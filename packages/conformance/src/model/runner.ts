@@ -79,7 +79,7 @@ class Runner implements Context {
     this.program = program;
     this.environment = environment;
     this.topic = topic;
-    this.model = new Model(program);
+    this.model = new Model(program, environment.ledger);
     this.calls = new Calls(this);
     this.userCode = new UserCode(this.log);
     this.#serviceUrl = proxy.serviceUrl;
@@ -130,6 +130,7 @@ class Runner implements Context {
       }
       await this.#watch("close", this.#clientClosed ?? this.#instance.close("drain"));
       this.#ended.abort();
+      environment.ledger.result = { kind: "programs", delivered: this.model.delivered };
     } catch (error) {
       const isExcused = !this.ended.aborted && (await this.#isBlockedByEndedTransaction());
       this.fail(error);
@@ -181,6 +182,7 @@ class Runner implements Context {
     if (this.program.broker !== "apache-pulsar" || this.#hasStalled) return false;
     for (const [index, topic] of this.#topics.entries()) {
       if (!(await this.environment.isStalled(topic).catch(() => false))) continue;
+      if (!this.model.ledger.passes({}, false, { pulsarStalls: true })) break;
       this.#hasStalled = true;
       report(`unloading ${topic} because Apache Pulsar's cursor has stalled`);
       await this.#perform({ op: "unload", index });
@@ -196,7 +198,8 @@ class Runner implements Context {
     const { broker, client } = this.program;
     if (broker !== "apache-pulsar" || client.transactionTimeoutMs === NO_TIMEOUT_MS) return false;
     const results = await Promise.allSettled(this.#topics.map((topic) => this.environment.hasOpenTransaction(topic)));
-    return results.some((result) => result.status === "fulfilled" && result.value);
+    const pulsarKeepsTransactionOpen = results.some((result) => result.status === "fulfilled" && result.value);
+    return this.model.ledger.passes({}, false, { pulsarKeepsTransactionOpen });
   }
 
   #disrupt({ op }: Step): void {
@@ -387,6 +390,7 @@ class Runner implements Context {
     await this.#endTransaction("commit");
     await Promise.all(this.#sends);
     let busyAtMs = performance.now();
+    const subject = {};
     for (let round = 1; ; round++) {
       await this.#instance.closeBroken();
       await this.#open(true);
@@ -398,7 +402,10 @@ class Runner implements Context {
         // An outage is quiet too, but redeliveries can follow it.
         const quietMs = performance.now() - Math.max(busyAtMs, this.#network.healsAtMs);
         const isQuiet = quietMs > this.environment.stuckAfterMs / 2;
-        const isDone = async () => (isQuiet && this.model.mayKeepAbandonedChunks) || (await this.#isBacklogEmpty());
+        const isDone = async (): Promise<boolean> => {
+          const abandonedChunksStay = isQuiet && this.model.mayKeepAbandonedChunks;
+          return this.model.ledger.passes(subject, await this.#isBacklogEmpty(), { abandonedChunksStay });
+        };
         if (!(await isDone())) continue;
         const results = await Promise.all(this.#instance.readings.map((reading) => reading.catchUp()));
         const isIdle = this.#background.size === 0 && this.model.outstanding.length === 0;
@@ -419,7 +426,9 @@ class Runner implements Context {
     const hasAborted = messages.some(
       ({ transaction }) => transaction !== undefined && transaction.state !== "committed",
     );
-    const ignoresHidden = this.program.broker === "apache-pulsar" && hasAborted && outstanding.length === 0;
+    const pulsarCountsAbortedMessages =
+      this.program.broker === "apache-pulsar" && hasAborted && outstanding.length === 0;
+    const ignoresHidden = this.model.ledger.grants(this.#topics, { pulsarCountsAbortedMessages });
     for (const topic of this.#topics) {
       // The request fails while the topic is being loaded.
       if (!(await this.environment.isBacklogEmpty(topic, ignoresHidden).catch(() => false))) return false;

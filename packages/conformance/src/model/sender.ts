@@ -7,6 +7,7 @@ import {
   type SendOptions,
   type Transaction,
 } from "@pulsewire/client";
+import type { Limit } from "./calls.ts";
 import { producerOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { eventTimeOf, type ModelTransaction, type Tracked } from "./model.ts";
@@ -91,7 +92,7 @@ export class Sender {
     const messages = all.map((m) => ({ ...fieldsOf(m), value: m.value }));
     this.#listed += all.length;
     const results = await calls
-      .run(this.#service, name, this.#limitMs * this.#listed, ({ signal }) =>
+      .run(this.#service, name, this.#withLists(this.#limitMs, this.#listed - 1), ({ signal }) =>
         this.producer.sendMany(messages, { transaction: transaction?.real, signal }),
       )
       .then(
@@ -118,8 +119,8 @@ export class Sender {
   async flush(): Promise<void> {
     const { model } = this.#context;
     const earlier = [...this.#sent];
-    const limitMs = this.#limitMs * (1 + this.#listed);
-    const flushed = this.#context.calls.run(this.#service, "flush", limitMs, (call) => this.producer.flush(call));
+    const limit = this.#withLists(this.#limitMs, this.#listed);
+    const flushed = this.#context.calls.run(this.#service, "flush", limit, (call) => this.producer.flush(call));
     await flushed.catch((error: unknown) => model.failures.ofCall("flush", error));
     if (!model.isUndisturbed || model.failures.isDisrupted) return;
     await new Promise((resolve) => setImmediate(resolve));
@@ -134,7 +135,7 @@ export class Sender {
       "producer",
       this.producer,
       how,
-      (sendTimeoutMs * (1 + this.#listed) || operationTimeoutMs) + operationTimeoutMs,
+      this.#withLists((sendTimeoutMs || operationTimeoutMs) + operationTimeoutMs, this.#listed),
     );
   }
 
@@ -144,6 +145,11 @@ export class Sender {
 
   get #limitMs(): number {
     return this.#context.program.client.sendTimeoutMs || Number.POSITIVE_INFINITY;
+  }
+
+  #withLists(ms: number, waiting: number): Limit {
+    const extraMs = waiting * this.#context.program.client.sendTimeoutMs;
+    return { ms, reasons: { listWaitsForRoom: extraMs > 0 }, extendedMs: () => ms + extraMs };
   }
 
   #publish(m: Tracked, sequenceId: number | undefined, options: SendOptions): Promise<MessageId> {

@@ -2,7 +2,7 @@ import { ok } from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type CallOptions, PulsarClient, type Transaction, type Worker } from "@pulsewire/client";
 import { type Clock, systemClock, type Timer } from "@pulsewire/protocol/internal";
-import { Aborted } from "./calls.ts";
+import { Aborted, inStages, type Limit } from "./calls.ts";
 import { clientOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import type { ModelTransaction } from "./model.ts";
@@ -65,7 +65,8 @@ export class Service {
   /** Makes a call that must end within the operation timeout. */
   call<T>(name: string, call: (options: CallOptions) => Promise<T>, timeouts = 1): Promise<T> {
     const { calls, program } = this.#context;
-    return calls.run(this, name, timeouts * program.client.operationTimeoutMs, call);
+    const { operationTimeoutMs } = program.client;
+    return calls.run(this, name, inStages(operationTimeoutMs, timeouts * operationTimeoutMs), call);
   }
 
   /** Like {@link call}, but resolves with undefined if the call rejects for a reason that the model knows. */
@@ -83,7 +84,7 @@ export class Service {
   }
 
   /** Closes a producer, consumer or reader. Only a producer has `drain: false`, and none has a timeout. */
-  async closePart(name: string, part: Closable, how: CloseMethod, limitMs: number): Promise<void> {
+  async closePart(name: string, part: Closable, how: CloseMethod, limit: Limit): Promise<void> {
     const { calls, program } = this.#context;
     const { operationTimeoutMs } = program.client;
     this.#closing(name, how);
@@ -103,13 +104,13 @@ export class Service {
           if (!(error instanceof Aborted)) throw error;
         });
     }
-    await calls.watch(this, `closing a ${name}`, limitMs, part.close({}));
+    await calls.watch(this, `closing a ${name}`, limit, part.close({}));
   }
 
   async closeWorker(worker: Worker, how: CloseMethod): Promise<void> {
     const { calls, program } = this.#context;
     const watch = (limitMs: number, closed: Promise<void>) =>
-      calls.watch(this, `worker.close (${how})`, limitMs + WORKER_DISCONNECT_MS, closed);
+      calls.watch(this, `worker.close (${how})`, this.#closeLimit(limitMs, WORKER_DISCONNECT_MS), closed);
     this.#closing("worker", how);
     await closeAs(this.#context, how, worker, watch, 3 * program.client.operationTimeoutMs);
   }
@@ -119,7 +120,7 @@ export class Service {
     const { client } = this;
     const { operationTimeoutMs, sendTimeoutMs } = program.client;
     const watch = (limitMs: number, closed: Promise<void>) =>
-      calls.watch(this, `client.close (${how})`, limitMs, closed);
+      calls.watch(this, `client.close (${how})`, this.#closeLimit(limitMs), closed);
     this.#closing("client", how);
     // Listeners, sends, acknowledgements, CLOSE commands and transactions can each take their timeout.
     await closeAs(this.#context, how, client, watch, sendTimeoutMs + 5 * operationTimeoutMs);
@@ -141,6 +142,10 @@ export class Service {
       if (state === "failed" || state === "closed" || state === "closing") continue;
       this.#context.fail(new Error(`the process would exit, although a consumer or reader is ${state}`));
     }
+  }
+
+  #closeLimit(totalMs: number, extraMs = 0): Limit {
+    return inStages(Math.min(totalMs, this.#context.program.client.operationTimeoutMs) + extraMs, totalMs + extraMs);
   }
 
   #closing(name: string, how: CloseMethod): void {

@@ -3,6 +3,7 @@
 import { simulate } from "./simulate.ts";
 import { equal, match } from "node:assert/strict";
 import { checkPrograms } from "../model/check-programs.ts";
+import type { Ledger } from "../model/ledger.ts";
 import type { Program } from "../model/program.ts";
 import type { Deployment } from "../model/deployment/program.ts";
 import { EXAMPLES } from "../model/deployment/examples.ts";
@@ -12,11 +13,14 @@ const FIXED_SEEDS = 480;
 /** One program in this many runs twice, to check that its seed replays it exactly. */
 const REPLAY_INTERVAL = 25;
 
-async function run(program: Program | Deployment, seed: number): Promise<void> {
+async function run(program: Program | Deployment, seed: number): Promise<Ledger> {
   if (seed % REPLAY_INTERVAL !== 0) return await simulate(program, seed);
-  const logs = [[], []] as string[][];
-  for (const log of logs) await simulate(program, seed, (event) => log.push(event));
-  equal(logs[1]?.join("\n"), logs[0]?.join("\n"));
+  const first: string[] = [];
+  const second: string[] = [];
+  await simulate(program, seed, (event) => first.push(event));
+  const ledger = await simulate(program, seed, (event) => second.push(event));
+  equal(second.join("\n"), first.join("\n"));
+  return ledger;
 }
 
 async function runExamples(): Promise<void> {

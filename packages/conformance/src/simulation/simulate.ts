@@ -11,6 +11,7 @@ import { SUBSCRIPTION } from "../model/client-options.ts";
 import type { Deployment } from "../model/deployment/program.ts";
 import { loadSchemas } from "../model/deployment/values.ts";
 import type { Simulation } from "../model/environment.ts";
+import { Ledger } from "../model/ledger.ts";
 import { formats } from "../model/payload.ts";
 import { MAX_MESSAGE_BYTES, type Program, pollIntervalMs } from "../model/program.ts";
 import { runProgram } from "../model/runner.ts";
@@ -41,7 +42,8 @@ export async function simulate(
   program: Program | Deployment,
   seed: number,
   onEvent = (_event: string): void => {},
-): Promise<void> {
+  ledger: Ledger = new Ledger(),
+): Promise<Ledger> {
   const random = seededRandom(seed);
   // The worker engine uses it for the ids in crash records, and for some delays.
   Math.random = seededRandom(seed + 1);
@@ -63,10 +65,11 @@ export async function simulate(
     return () => clearTimeout(timer as never);
   };
   await runOnVirtualTime(
-    () => run(program, random, simulation),
+    () => run(program, random, simulation, ledger),
     () => simulation.onIdle(),
     () => checkWorkers(simulation),
   );
+  return ledger;
 }
 
 function checkWorkers(simulation: Simulation): void {
@@ -76,7 +79,12 @@ function checkWorkers(simulation: Simulation): void {
   }
 }
 
-async function run(program: Program | Deployment, random: () => number, simulation: Simulation): Promise<void> {
+async function run(
+  program: Program | Deployment,
+  random: () => number,
+  simulation: Simulation,
+  ledger: Ledger,
+): Promise<void> {
   await using broker = await EmbeddedBroker.start({
     clock: remoteClock,
     config: { maxMessageSizeBytes: MAX_MESSAGE_BYTES, ...program.brokerSettings },
@@ -91,6 +99,7 @@ async function run(program: Program | Deployment, random: () => number, simulati
     serviceUrl: broker.serviceUrl,
     topicName: "t",
     random,
+    ledger,
     toleranceMs: 50,
     stuckAfterMs: 200_000 + ("instances" in program ? 0 : 3 * pollIntervalMs(program)),
     simulation,

@@ -77,10 +77,10 @@ export class Breaker {
     const calls = this.#streak.flat();
     const count = Math.min(this.#streak.length, new Set(calls.map(({ update }) => update)).size);
     // An instance that gets only retries may see too few failures, so it also opens when the others stall.
-    const maySeeStall = this.#mayBeStandby && calls.some(({ isLast }) => isLast);
+    const standbyOpensOnStall = this.#mayBeStandby && calls.some(({ isLast }) => isLast);
     this.#store.check(
       "breaker",
-      count >= this.#threshold || maySeeStall,
+      this.#store.ledger.passes({}, count >= this.#threshold, { standbyOpensOnStall }),
       `it opens after ${count} updates failed in a row`,
     );
     this.#openedAtMs = performance.now();

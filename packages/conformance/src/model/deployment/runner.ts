@@ -92,7 +92,8 @@ class Runner implements Shared {
     clearTimeout(this.#quietTimer);
     this.#quietTimer = setTimeout(
       () => {
-        if (this.#instances.length > 0 && !this.#started.some(({ isBusy }) => isBusy)) this.store.checkQuiet();
+        if (this.#instances.length === 0 || this.#started.some(({ isBusy }) => isBusy)) return;
+        this.store.checkQuiet(this.#started.some(({ mayRunAlone }) => mayRunAlone));
       },
       QUIET_MS + (this.store.maySuspectCrash ? CRASH_CHECK_MS : 0),
     );
@@ -113,6 +114,7 @@ class Runner implements Shared {
     }
     await Promise.all([...this.#started.map((one) => one.stop("crash")), this.#client.close({ drain: false })]);
     if (lines.length > 0) throw new Error(lines.join("\n"));
+    environment.ledger.result = { kind: "deployments", delivered: store.delivered };
     await Promise.allSettled(this.#topics.map((topic) => environment.release(topic)));
   }
 
@@ -293,7 +295,7 @@ class Runner implements Shared {
     const entries = this.splitBatches.take();
     if (batchIndexAckEnabled || !transactionCoordinatorEnabled || entries.length === 0) return false;
     this.log(`unloading for the split batches ${entries.join(", ")}`);
-    for (const entry of entries) this.store.mayRedeliver(entry);
+    for (const entry of entries) this.store.mayRedeliver(entry, { splitBatchUnloaded: true });
     for (const topic of this.#topics) await this.environment.unload(topic);
     this.onActivity();
     return true;

@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Message, MessageId } from "@pulsewire/client";
 import type { CommandAck } from "@pulsewire/protocol";
+import type { Allowance } from "../allowances.ts";
 import type { Environment } from "../environment.ts";
+import { type Delivered, Grants, type Ledger, type Reasons } from "../ledger.ts";
 import { covers, entryOf } from "../wire.ts";
 import { CLOSE_TIMEOUT_MS, type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, type UpdateSpec } from "./program.ts";
 import { schemaOf, toValue } from "./values.ts";
@@ -54,10 +56,11 @@ export interface Update {
   deadLetters: number;
   /** When its latest dead letter was sent. A breaker can delay that. */
   deadLetterSentAtMs?: number;
-  /** An instance lost it before it was safe, and the backlog has not been zero since. */
-  mayRepeat: boolean;
-  /** Its attempt count was on the broker, or on its way there, during a fault. */
-  mayLoseCount: boolean;
+  /** Why it may run again. */
+  readonly repeats: Grants;
+  /** Why its attempt count may be wrong. */
+  readonly miscounts: Grants;
+  hasRepeated?: boolean;
 }
 
 /** One update's part in a handler call. */
@@ -89,6 +92,9 @@ export interface Call {
   endIndex: number;
 }
 
+/** The entries that a process held when it ended. One that counts only under allowances lists them. */
+export type Crash = ReadonlyMap<string, Reasons | undefined>;
+
 const isFinal = ({ result }: Call): boolean => result === "applied" || result === "exhausted";
 const isApplied = ({ result }: Call): boolean => result === "applied";
 const isRunning = ({ result }: Call): boolean => result === "running";
@@ -96,7 +102,7 @@ const isFailure = ({ result }: Call): boolean => result === "failed" || result =
 const usesAttempt = (call: Call): boolean => isFailure(call) || call.isOverdue === true;
 const isFinished = ({ calls, isBlamed }: Update): boolean => isBlamed === true || calls.some(isFinal);
 const entriesOf = ({ position, copies }: Update): string[] => [...(position ? [entryOf(position)] : []), ...copies];
-const countHolders = (holders: readonly ReadonlySet<string>[], update: Update): number =>
+const countHolders = (holders: readonly Crash[], update: Update): number =>
   holders.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
 const lastWriteOf = ({ calls }: Update): Call | undefined =>
   calls.filter(isApplied).sort((a, b) => b.endIndex - a.endIndex)[0];
@@ -112,19 +118,21 @@ export class Store {
   /** How many more copies and dead letters the broker refuses. */
   refusals = 0;
   /** For each process that ended without a proper close, the entries that it held. */
-  readonly crashes: ReadonlySet<string>[] = [];
+  readonly crashes: Crash[] = [];
   /** The same for each outage of an instance. It cannot answer meanwhile, so its entries may run alone. */
-  readonly outages: ReadonlySet<string>[] = [];
+  readonly outages: Crash[] = [];
   /** When an instance last subscribed, which moves keys. */
   joinedAtMs = 0;
   /** The latest delivery of each entry. */
   readonly deliveries: Map<string, { readonly instance: object; readonly atMs: number }> = new Map();
+  readonly ledger: Ledger;
   readonly #program: Deployment;
   readonly #toleranceMs: number;
   readonly #log: (event: string) => void;
   #endedCalls = 0;
 
-  constructor(program: Deployment, { toleranceMs }: Environment, log: (event: string) => void) {
+  constructor(program: Deployment, { toleranceMs, ledger }: Environment, log: (event: string) => void) {
+    this.ledger = ledger;
     this.#program = program;
     this.#toleranceMs = toleranceMs;
     this.#log = log;
@@ -136,10 +144,18 @@ export class Store {
     );
   }
 
+  get delivered(): Delivered[] {
+    return this.updates.map(({ repeats, hasRepeated = false }) => ({
+      wasAllowedToRepeat: repeats.wasGranted,
+      mayStillRepeat: repeats.isGranted,
+      hasRepeated,
+    }));
+  }
+
   /** Whether `maxCrashes` may run an update alone: an instance held it in a crash or outage, and it can still run. */
   get maySuspectCrash(): boolean {
     if (this.#program.worker.maxCrashes === undefined) return false;
-    const runnable = [...this.unfinished, ...this.updates.filter(({ mayRepeat }) => mayRepeat)];
+    const runnable = [...this.unfinished, ...this.updates.filter(({ repeats }) => repeats.isGranted)];
     return runnable.some((update) => this.#countSuspicions(update) > 0);
   }
 
@@ -166,8 +182,8 @@ export class Store {
       copies: new Set(),
       copiedBy: new Set(),
       deadLetters: 0,
-      mayRepeat: false,
-      mayLoseCount: false,
+      repeats: new Grants(this.ledger, { n }),
+      miscounts: new Grants(this.ledger, { n }),
     };
     this.updates.push(update);
     return update;
@@ -198,6 +214,7 @@ export class Store {
       endIndex: Infinity,
     };
     const isRepeat = update.calls.some((other) => isFinal(other) || isRunning(other));
+    update.hasRepeated ||= isRepeat;
     if (isRepeat) this.#needsLoss(update, "restart", `#${update.n} runs again without a reason`);
     this.#allowLateRefund(call);
     this.#checkAttempt(call);
@@ -205,11 +222,11 @@ export class Store {
     for (const other of this.#laneOf(update)) {
       const isOvertaken = this.#precedes(other, update) && !isFinished(other);
       this.check("order", !isOvertaken, `#${update.n} overtakes #${other.n}`);
-      // Only a timeout frees the lane of a handler that has not returned.
-      const overlaps = other.calls.some(
-        (one) => one.instance === instance && !one.hasReturned && startMs - one.startMs < timeoutMs - 1,
-      );
-      this.check("order", !overlaps, `#${update.n} starts while #${other.n} is running`);
+      for (const one of other.calls.filter((each) => each.instance === instance && !each.hasReturned)) {
+        const timedOutHandlerOverlaps = startMs - one.startMs >= timeoutMs - 1;
+        const mayOverlap = this.ledger.passes(update, false, { timedOutHandlerOverlaps });
+        this.check("order", mayOverlap, `#${update.n} starts while #${other.n} is running`);
+      }
     }
     update.calls.push(call);
     return call;
@@ -225,13 +242,15 @@ export class Store {
   deadLetterSent(update: Update, instance: Call["instance"], isForCrashes: boolean): void {
     update.deadLetterSentAtMs = performance.now();
     if (isForCrashes) {
-      const count = countHolders(this.crashes, update);
       const { maxCrashes = Infinity } = this.#program.worker;
-      this.check(
-        "crashes",
-        count >= maxCrashes,
-        `#${update.n} is a dead letter after ${count} of ${maxCrashes} crashes`,
-      );
+      const counted = this.crashes.flatMap((crash) => {
+        const entry = entriesOf(update).find((each) => crash.has(each));
+        return entry === undefined ? [] : [crash.get(entry)];
+      });
+      const certain = counted.filter((reasons) => reasons === undefined).length;
+      const reasons: Reasons = counted.length >= maxCrashes ? Object.assign({}, ...counted) : {};
+      const problem = `#${update.n} is a dead letter after ${counted.length} of ${maxCrashes} crashes`;
+      this.check("crashes", this.ledger.passes(update, certain >= maxCrashes, reasons), problem);
       update.isBlamed = true;
       return;
     }
@@ -259,10 +278,13 @@ export class Store {
   }
 
   /** An instance has cause to ask for an entry again. That repeats its whole batch, and on Failover its partition. */
-  mayRedeliver(entry: string): void {
+  mayRedeliver(entry: string, reasons: Reasons): void {
     const isAffected = (update: Update): boolean =>
       this.#program.worker.type === "Failover" || entriesOf(update).includes(entry);
-    for (const update of this.updates.filter(isAffected)) update.mayRepeat = update.mayLoseCount = true;
+    for (const update of this.updates.filter(isAffected)) {
+      update.repeats.add(reasons);
+      update.miscounts.add(reasons);
+    }
   }
 
   deadLettered(message: Message<unknown>, id: string): void {
@@ -272,7 +294,11 @@ export class Store {
     const isExhausted = update.isBlamed || calls.some(({ result }) => result === "exhausted");
     this.check("attempts", isExhausted, `#${n} is a dead letter after ${failuresOf(update)} failed calls`);
     const exhausted = calls.filter(({ result }) => result === "exhausted").length + (update.isBlamed ? 1 : 0);
-    this.check("attempts", ++update.deadLetters <= exhausted || update.mayRepeat, `#${n} has a dead letter too many`);
+    this.check(
+      "attempts",
+      update.repeats.passes(++update.deadLetters <= exhausted),
+      `#${n} has a dead letter too many`,
+    );
     const sent = schemaOf(this.#program, "same").encode(toValue(this.#program, text));
     this.check("storage", message.data.equals(sent) && message.key === spec.key, `the dead letter of #${n} is altered`);
   }
@@ -287,35 +313,40 @@ export class Store {
   }
 
   /** An instance has lost the entries that were delivered to it. Only those that are not yet safe may repeat. */
-  lost(entries: ReadonlyMap<string, unknown>, mayLoseCounts: boolean): void {
+  lost(entries: ReadonlyMap<string, unknown>, reasons: Reasons, miscounts: Reasons = {}): void {
     const affected = this.updates.filter((update) => {
       const wasHeld = update.position === undefined || entries.has(entryOf(update.position));
       return (wasHeld || this.#mayHaveCopy(update)) && !this.#isSafe(update);
     });
     for (const update of affected) {
-      update.mayRepeat = true;
-      update.mayLoseCount ||= mayLoseCounts;
+      update.repeats.add(reasons);
+      update.miscounts.add(miscounts);
       if (update.copiedBy.size === 0 || update.position === undefined || !entries.has(entryOf(update.position)))
         continue;
       // An instance remembers its copy through one loss of the batch, and then starts a second chain of retries.
-      update.mayLoseCount ||= update.wasLostAfterCopy === true;
+      update.miscounts.add({ secondSeriesAfterTwoLosses: update.wasLostAfterCopy });
       update.wasLostAfterCopy = true;
     }
   }
 
   /** A broker that restarts may lose recent cursor updates. */
   brokerRestarted(): void {
-    for (const update of this.updates) update.mayRepeat = update.mayLoseCount = true;
+    for (const { repeats, miscounts } of this.updates) {
+      repeats.add({ brokerRestart: true });
+      miscounts.add({ brokerRestart: true });
+    }
   }
 
-  /** Whether a draining close must leave a message unfinished, because its retry is too late or its last. */
-  hasRetryBeyondClose(instance: Call["instance"]): boolean {
-    return this.updates.some(({ calls }) => {
-      const last = calls.findLast((call) => call.instance === instance && call.result !== "aborted");
-      if (last?.result !== "failed" || this.#program.worker.retryMode === "retryTopic") return false;
-      const { worker } = this.#program;
-      return last.attempt + 1 === worker.maxAttempts || worker.retryDelayMs > CLOSE_TIMEOUT_MS;
-    });
+  /** Says whether a draining close must leave a message unfinished, because its retry is too late or its last. */
+  retriesBeyondClose(instance: Call["instance"]): Reasons {
+    const { retryMode, maxAttempts, retryDelayMs } = this.#program.worker;
+    const failures = this.updates
+      .flatMap(({ calls }) => calls.findLast((call) => call.instance === instance && call.result !== "aborted") ?? [])
+      .filter(({ result }) => result === "failed" && retryMode !== "retryTopic");
+    return {
+      closeLeavesLastAttempt: failures.some(({ attempt }) => attempt + 1 === maxAttempts),
+      closeLeavesLateRetry: failures.length > 0 && retryDelayMs > CLOSE_TIMEOUT_MS,
+    };
   }
 
   /** With a breaker, a close leaves a failed last attempt to the next instance, unless a later success has confirmed it. */
@@ -354,25 +385,30 @@ export class Store {
   }
 
   /** Call when every instance has had a free slot for {@link QUIET_MS}. Only a failure's own lane may still wait. */
-  checkQuiet(): void {
-    const isWaiting = (call: Call): boolean =>
-      this.#waitMs(call) > -QUIET_MS || (call.isLast === true && call.instance.isCallingHandler);
-    const isBusy = ({ calls, refusedAtMs = -Infinity }: Update): boolean =>
-      calls.some((call) => isRunning(call) || (call.result === "failed" && isWaiting(call))) ||
-      performance.now() - refusedAtMs <
-        retryDelayMs(this.#program, Infinity) + (this.#program.worker.chosenDelayMs ?? 0) + QUIET_MS;
-    const { ordering, retryMode, type } = this.#program.worker;
-    // Without ordering, an inline retry keeps its slot.
-    if (ordering === "none" && retryMode === "inline" && this.updates.some(isBusy)) return;
+  checkQuiet(suspectRunsAlone: boolean): void {
+    const { ordering, retryMode, type, chosenDelayMs = 0 } = this.#program.worker;
+    const isActive = ({ calls, refusedAtMs = -Infinity }: Update): boolean =>
+      calls.some((call) => isRunning(call) || (call.result === "failed" && this.#waitMs(call) > -QUIET_MS)) ||
+      performance.now() - refusedAtMs < retryDelayMs(this.#program, Infinity) + chosenDelayMs + QUIET_MS;
+    const isUnconfirmed = ({ calls }: Update): boolean =>
+      calls.some(({ result, isLast, instance }) => result === "failed" && isLast && instance.isCallingHandler);
+    const isBusy = (update: Update): boolean => isActive(update) || isUnconfirmed(update);
+    const inlineRetryKeepsSlot = ordering === "none" && retryMode === "inline" && this.updates.some(isBusy);
     for (const update of this.unfinished) {
-      // On Key_Shared, a key runs one message at a time, also across topics and without ordering.
-      const hasSameKey = ({ spec }: Update): boolean => spec.key === update.spec.key;
-      const lane = type === "Key_Shared" ? this.updates.filter(hasSameKey) : this.#laneOf(update);
+      const lane = [update, ...this.#laneOf(update)];
+      // Also across topics and without ordering.
+      const sameKey = type === "Key_Shared" ? this.updates.filter(({ spec }) => spec.key === update.spec.key) : [];
+      const mayWait = this.ledger.passes(update, lane.some(isActive), {
+        inlineRetryKeepsSlot,
+        suspectRunsAlone,
+        lastAttemptWaitsForCalls: lane.some(isUnconfirmed),
+        keySharedRunsKeyAlone: sameKey.some((other) => !lane.includes(other) && isBusy(other)),
+        keyMovedBetweenChunks: sameKey.some((other) => this.#hasMovedBetweenChunks(other)),
+      });
       const { n, calls } = update;
-      if (isBusy(update) || lane.some(isBusy)) continue;
-      if (type === "Key_Shared" && lane.some((other) => this.#hasMovedBetweenChunks(other))) continue;
-      if (calls.some(isFinal)) this.check("storage", false, `the dead letter of #${n} is not stored`);
-      else this.check("isolation", false, `#${n} waits although nothing of its key or partition is running or failing`);
+      if (calls.some(isFinal)) this.check("storage", mayWait, `the dead letter of #${n} is not stored`);
+      else
+        this.check("isolation", mayWait, `#${n} waits although nothing of its key or partition is running or failing`);
     }
   }
 
@@ -381,7 +417,7 @@ export class Store {
     await Promise.all(this.#pendingChecks);
     for (const update of this.updates) {
       // An instance that holds or retries a repeat cannot know that the first instance has since acknowledged it.
-      update.mayRepeat &&= holdsRepeats || update.calls.at(-1)?.result === "failed";
+      if (!holdsRepeats && update.calls.at(-1)?.result !== "failed") update.repeats.clear();
       const write = lastWriteOf(update);
       for (const newer of write === undefined ? [] : this.#laneOf(update)) {
         // A dead letter has left the order.
@@ -390,7 +426,8 @@ export class Store {
         // No client can stop a write before the news of the loss has reached it.
         const isNear = (ms: number): boolean => Math.abs(write.endMs - ms) < this.#noticeMs;
         const isRace = write.instance !== last.instance && isNear(last.endMs) && write.instance.lostAtMs.some(isNear);
-        this.check("order", isRace, `the store ends with #${update.n} in place of the newer #${newer.n}`);
+        const isExcused = this.ledger.passes(update, false, { writeBeforeLossIsNoticed: isRace });
+        this.check("order", isExcused, `the store ends with #${update.n} in place of the newer #${newer.n}`);
       }
     }
   }
@@ -407,50 +444,78 @@ export class Store {
     const { retryMode, maxAttempts, type } = this.#program.worker;
     const counted = calls.filter((call) => call.isOverdue || (isFailure(call) && call.excuse !== "certain")).length;
     this.check("attempts", attempt <= counted + 1, `#${n} has attempt ${attempt} after ${counted} counted failures`);
-    this.check("storage", attempt <= maxAttempts || update.mayRepeat, `#${n} is retried after its last attempt`);
+    this.check("storage", update.repeats.passes(attempt <= maxAttempts), `#${n} is retried after its last attempt`);
     // The breaker may give back the attempts of the failures that opened it.
     const refunds = calls.filter(({ excuse }) => excuse === "possible").length;
     this.check(
       "attempts",
-      attempt + refunds > storedAttempts,
+      this.ledger.passes(update, attempt > storedAttempts, {
+        breakerRefundsAttempts: refunds > 0 && attempt + refunds > storedAttempts,
+      }),
       `#${n} has attempt ${attempt}, but its copy records ${storedAttempts}`,
     );
-    if (maxAttempts === 1 || calls.some((call) => isFinal(call) || call.isLast) || update.mayLoseCount) return;
+    // The series has ended, so this call is a repeat.
+    if (maxAttempts === 1 || calls.some((call) => isFinal(call) || call.isLast)) return;
     const hasMoved = calls.some((call) => call.instance !== instance);
     // After a lost connection, another instance can share a message without knowing of its failure. That starts a second
     // chain, so a copy continues from the failure that it records.
-    const mayHaveForked = update.mayRepeat && [...update.copiedBy].some((other) => other !== instance);
+    const mayHaveForked = this.ledger.grants(update, {
+      secondSeriesAfterMove: update.repeats.isGranted && [...update.copiedBy].some((other) => other !== instance),
+    });
     const failures = calls.filter(isFailure);
     const isRecorded = (call: Call): boolean => call.attempt === storedAttempts && call.excuse !== "certain";
     const previous = mayHaveForked
       ? (failures.findLast((call) => call.entry === entry) ?? failures.find(isRecorded))
       : failures.at(-1);
-    this.check("attempts", previous !== undefined || attempt === 1, `#${n} begins with attempt ${attempt}`);
-    if (previous === undefined) return;
-    if (hasMoved && (update.mayRepeat || retryMode !== "retryTopic" || previous.excuse !== undefined)) return;
+    if (previous === undefined) {
+      this.check("attempts", update.miscounts.passes(attempt === 1), `#${n} begins with attempt ${attempt}`);
+      return;
+    }
+    const afterMove: Reasons = {
+      countEndsWithInstance: hasMoved && retryMode !== "retryTopic",
+      secondSeriesAfterMove: hasMoved && retryMode === "retryTopic" && update.repeats.isGranted,
+    };
+    const isRefundedElsewhere = hasMoved && previous.excuse !== undefined;
     const isAllOutage = failures.every((call) => call.hasOpenedBreaker || call.excuse === "certain");
     this.check(
       "attempts",
-      !isAllOutage || hasMoved || attempt === 1,
+      update.miscounts.passes(!isAllOutage || hasMoved || attempt === 1),
       `#${n} has attempt ${attempt}, but only failed in an outage`,
     );
     const next = previous.attempt + (previous.excuse === "certain" ? 0 : 1);
-    const isNext = attempt <= next && attempt >= next - (hasMoved || previous.excuse !== undefined ? refunds : 0);
+    const isRefunded = (hasMoved || previous.excuse !== undefined) && attempt <= next && attempt >= next - refunds;
+    const isNext = update.miscounts.passes(attempt === next, {
+      ...afterMove,
+      breakerRefundsAttempts: isRefundedElsewhere || (refunds > 0 && isRefunded),
+    });
     const problem = `#${n} has attempt ${attempt} after attempt ${previous.attempt}`;
-    if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem);
+    if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem, "secondSeriesAfterMove");
     else this.check("attempts", isNext, problem);
-    // A broker ignores delays on Failover, and a closing instance hands a short one over to the broker.
-    if (retryMode === "retryTopic" && (type === "Failover" || hasMoved)) return;
-    // In an outage, the breaker's backoff replaces that of the retries.
-    if (previous.excuse !== undefined && previous.chosenDelayMs === undefined) return;
     const earlyMs = this.#waitMs(previous);
-    this.check("attempts", earlyMs <= this.#toleranceMs, `#${n} is retried ${earlyMs} ms early`);
+    const isOnTime = update.miscounts.passes(earlyMs <= this.#toleranceMs, {
+      ...afterMove,
+      failoverIgnoresDelay: retryMode === "retryTopic" && type === "Failover",
+      // A closing instance hands a short delay over to the broker.
+      shortDelayInexact: retryMode === "retryTopic" && hasMoved,
+      outageReplacesDelay:
+        isRefundedElsewhere || (previous.excuse !== undefined && previous.chosenDelayMs === undefined),
+    });
+    this.check("attempts", isOnTime, `#${n} is retried ${earlyMs} ms early`);
   }
 
-  /** The new owner of a partition can get its messages just before the previous one hears of its loss. */
-  #needsLoss(update: Update, promise: WorkerPromise, problem: string): void {
-    if (update.mayRepeat) return;
-    this.#pendingChecks.push(sleep(this.#noticeMs).then(() => this.check(promise, update.mayRepeat, problem)));
+  /**
+   * The new owner of a partition can get its messages just before the previous one hears of its loss.
+   *
+   * @param allowance applies after a loss, in place of those for a repeat
+   */
+  #needsLoss(update: Update, promise: WorkerPromise, problem: string, allowance?: Allowance): void {
+    const { repeats } = update;
+    const check = (): void => {
+      const reasons = allowance === undefined ? repeats.reasons : { [allowance]: repeats.isGranted };
+      this.check(promise, this.ledger.passes(update, false, reasons), problem);
+    };
+    if (repeats.isGranted) check();
+    else this.#pendingChecks.push(sleep(this.#noticeMs).then(check));
   }
 
   /** How long the news of a loss may take to reach an instance. */
@@ -491,9 +556,9 @@ export class Store {
       if (entryOf(other.position) === entryOf(position)) return isOrdered || !brokerSettings.batchIndexAckEnabled;
       return isOrdered && this.#sharesPartition(other, update) && other.position.isBefore(position);
     });
-    return awaited.every(({ calls, mayRepeat, deadLetters, deadLetterSentAtMs = 0 }) => {
+    return awaited.every(({ calls, repeats, deadLetters, deadLetterSentAtMs = 0 }) => {
       const last = calls.at(-1);
-      if (last === undefined || mayRepeat || !(isApplied(last) || deadLetters > 0)) return false;
+      if (last === undefined || repeats.isGranted || !(isApplied(last) || deadLetters > 0)) return false;
       return (
         performance.now() - Math.max(last.endMs, deadLetterSentAtMs) >
         this.acknowledgementMs * (isApplied(last) ? 1 : 3)

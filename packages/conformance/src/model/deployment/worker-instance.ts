@@ -14,9 +14,11 @@ import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import { localWorkers } from "@pulsewire/protocol/internal";
 import { type FaultProxy, startFaultProxy } from "../../fault-proxy/fault-proxy.ts";
 import { type FrameAction, type ProxiedFrame, pass } from "../../fault-proxy/frame-hook.ts";
+import type { Allowance } from "../allowances.ts";
 import { ACK_TIMEOUT_MS, circuitBreakerOf, SUBSCRIPTION } from "../client-options.ts";
 import type { Environment } from "../environment.ts";
 import { codeOf } from "../failures.ts";
+import type { Reasons } from "../ledger.ts";
 import { logFrame } from "../network.ts";
 import { entryOf, propertiesOf } from "../wire.ts";
 import { Breaker } from "./breaker.ts";
@@ -31,7 +33,7 @@ import {
   retryDelayMs,
 } from "./program.ts";
 import type { SplitBatches } from "./split-batches.ts";
-import { type Call, failuresOf, type Store } from "./store.ts";
+import { type Call, type Crash, failuresOf, type Store } from "./store.ts";
 import { schemaOf, takeText } from "./values.ts";
 
 /** The state that the instances of a deployment share. */
@@ -87,7 +89,7 @@ export class WorkerInstance {
   /** When each entry was lost, unless it has been delivered again. */
   readonly #lostEntries = new Map<string, number>();
   /** The entries with an overdue call or a refused copy, until their redelivery is requested. */
-  readonly #requestable = new Set<string>();
+  readonly #requestable = new Map<string, Reasons>();
   readonly #hasRequested = new Set<string>();
   #audit: Producer<Uint8Array> | undefined;
   #outages = 0;
@@ -137,16 +139,15 @@ export class WorkerInstance {
     return (
       this.#outages > 0 ||
       this.breaker.isOpen ||
-      this.#mayRunAlone ||
       this.worker?.isPaused !== false ||
       this.#running.size >= this.#shared.program.worker.concurrency
     );
   }
 
   /** After a crash, a suspect runs alone. It also waits for a handler that has timed out, and so may still be running. */
-  get #mayRunAlone(): boolean {
+  get mayRunAlone(): boolean {
     const { program, store } = this.#shared;
-    return store.maySuspectCrash && (this.isCallingHandler || program.worker.hasTimeout);
+    return this.#state === "running" && store.maySuspectCrash && (this.isCallingHandler || program.worker.hasTimeout);
   }
 
   async start(): Promise<void> {
@@ -195,7 +196,9 @@ export class WorkerInstance {
     const startMs = performance.now();
     this.#state = how === "crash" ? "crashed" : "closing";
     // The process ends without a chance to tell the broker.
-    if (how === "crash" || how === "force" || startMs < this.#offline.untilMs) store.crashes.push(this.#heldEntries());
+    if (how === "crash") store.crashes.push(this.#heldEntries());
+    else if (how === "force") store.crashes.push(this.#heldEntries("forcedCloseCountsAsCrash"));
+    else if (startMs < this.#offline.untilMs) store.crashes.push(this.#heldEntries("offlineCloseCountsAsCrash"));
     if (how === "crash") {
       this.#proxy.refuse(true);
       this.cut();
@@ -210,15 +213,23 @@ export class WorkerInstance {
       const consumer = `${connection.id}/${command.body.consumerId}/`;
       const entries = closed.get(consumer);
       // An unload has crossed the close, so the broker has ignored the last acknowledgements.
-      if (direction === "toClient" && entries !== undefined) store.lost(entries, program.worker.retryMode === "nack");
+      if (direction === "toClient" && entries !== undefined)
+        store.lost(entries, { unloadCrossesClose: true }, { brokerForgetsCount: program.worker.retryMode === "nack" });
       closed.set(consumer, this.#delivered.get(consumer));
       const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
-      const mayBeOutage = this.breaker.wasOpenSince(startMs) || store.hasUnconfirmedLastAttempt(this);
-      const leavesMessage =
-        store.hasRetryBeyondClose(this) || store.hasRefusedDeadLetter(this) || store.hasWaitingSuspect(this);
-      const cannotFinish = this.worker?.isPaused === true || mayBeOutage || leavesMessage;
-      const isLate = performance.now() - startMs > CLOSE_TIMEOUT_MS / 2;
-      if (isLate || (cannotFinish && needsWholeEntries && program.producer.batching !== "off")) this.#lose(consumer);
+      const cannotFinish: Reasons = {
+        ...store.retriesBeyondClose(this),
+        closeWhilePaused: this.worker?.isPaused,
+        closeWithOpenBreaker: this.breaker.wasOpenSince(startMs),
+        closeLeavesUnconfirmedFailure: store.hasUnconfirmedLastAttempt(this),
+        closeLeavesDeadLetter: store.hasRefusedDeadLetter(this),
+        closeLeavesSuspect: store.hasWaitingSuspect(this),
+      };
+      const reasons = {
+        ...(needsWholeEntries && program.producer.batching !== "off" && cannotFinish),
+        closeTimesOut: performance.now() - startMs > CLOSE_TIMEOUT_MS / 2,
+      };
+      if (Object.values(reasons).some(Boolean)) this.#lose(consumer, reasons);
       this.#delivered.delete(consumer);
       return pass;
     });
@@ -243,15 +254,25 @@ export class WorkerInstance {
     this.#offline = { fromMs: nowMs < untilMs ? fromMs : nowMs, untilMs: Math.max(untilMs, nowMs + ms + RECONNECT_MS) };
   }
 
-  /** Returns the entries that its crash record may list. */
-  #heldEntries(): Set<string> {
-    const held = new Set([...this.#delivered.values()].flatMap((entries) => [...entries.keys()]));
+  /**
+   * Returns the entries that its crash record may list.
+   *
+   * @param allowance makes the end of the process count, although it did not crash
+   */
+  #heldEntries(allowance?: Allowance): Crash {
+    const { store, program } = this.#shared;
+    const held = new Map<string, Reasons | undefined>();
+    const reasons = allowance && { [allowance]: true };
+    if (reasons !== undefined && !store.ledger.grants({}, reasons)) return held;
+    for (const entries of this.#delivered.values()) for (const entry of entries.keys()) held.set(entry, reasons);
     const { fromMs, untilMs } = this.#offline;
     for (const [entry, lostAtMs] of performance.now() < untilMs ? this.#lostEntries : [])
-      if (lostAtMs >= fromMs) held.add(entry);
-    for (const { instance, entry, startMs, endMs } of this.#shared.store.updates.flatMap(({ calls }) => calls)) {
-      const hasTimedOut = this.#shared.program.worker.hasTimeout && endMs - startMs >= HANDLER_TIMEOUT_MS - 1;
-      if (instance === this && hasTimedOut && performance.now() - endMs < OVERRUN_MS) held.add(entry);
+      if (lostAtMs >= fromMs) held.set(entry, reasons);
+    for (const { instance, entry, startMs, endMs, update } of store.updates.flatMap(({ calls }) => calls)) {
+      const hasTimedOut = program.worker.hasTimeout && endMs - startMs >= HANDLER_TIMEOUT_MS - 1;
+      const mayRun = instance === this && hasTimedOut && performance.now() - endMs < OVERRUN_MS;
+      const overrun = { timedOutHandlerCountsInCrash: mayRun && !held.has(entry) };
+      if (store.ledger.grants(update, overrun)) held.set(entry, { ...reasons, ...overrun });
     }
     return held;
   }
@@ -343,8 +364,7 @@ export class WorkerInstance {
   #onAckTimeout(calls: readonly Call[]): void {
     for (const call of this.#running.has(calls) ? calls : []) {
       call.isOverdue = true;
-      this.#requestable.add(call.entry);
-      this.#shared.store.mayRedeliver(call.entry);
+      this.#mayRequest(call.entry, { ackTimeoutExpired: true });
       setTimeout(() => this.#checkRequested(call), ACK_TIMEOUT_MS + this.#shared.environment.toleranceMs);
     }
   }
@@ -353,12 +373,19 @@ export class WorkerInstance {
   #checkRequested(call: Call): void {
     const { store, program } = this.#shared;
     const { entry, result, update } = call;
-    // A probe has no ack timeout, and a lost entry needs none.
-    if (program.worker.failureThreshold !== undefined || this.lostAtMs.length > 0) return;
-    // A refused copy is negatively acknowledged, and that delay replaces the ack timeouts of its batch.
-    if (store.hasRefusalInBatchOf(call)) return;
     const isIgnored = result === "running" && this.#state === "running" && !this.#hasRequested.has(entry);
-    store.check("limits", !isIgnored, `#${update.n} outlasts its ack timeout, but is not redelivered`);
+    const isExcused = store.ledger.passes(update, !isIgnored, {
+      probeHasNoAckTimeout: program.worker.failureThreshold !== undefined,
+      lossReplacesAckTimeout: this.lostAtMs.length > 0,
+      // A refused copy is negatively acknowledged, and that delay replaces the ack timeouts of its batch.
+      refusalReplacesAckTimeout: store.hasRefusalInBatchOf(call),
+    });
+    store.check("limits", isExcused, `#${update.n} outlasts its ack timeout, but is not redelivered`);
+  }
+
+  #mayRequest(entry: string, reasons: Reasons): void {
+    this.#requestable.set(entry, { ...this.#requestable.get(entry), ...reasons });
+    this.#shared.store.mayRedeliver(entry, reasons);
   }
 
   #end(calls: readonly Call[], result: Call["result"]): void {
@@ -472,13 +499,16 @@ export class WorkerInstance {
       for (const entry of messageIds.length > 0 ? messageIds.map(entryOf) : entries.keys()) {
         entries.set(entry, 0);
         this.#hasRequested.add(entry);
-        if (this.#requestable.delete(entry)) store.mayRedeliver(entry);
+        store.mayRedeliver(entry, this.#requestable.get(entry) ?? {});
+        this.#requestable.delete(entry);
       }
     } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);
     else if (command.type === "CLOSE_CONSUMER" && this.#state === "running") this.#onReturned(consumer, entries);
-    else if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive) this.#lose(consumer);
+    else if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive)
+      this.#lose(consumer, { partitionTaken: true });
     // The broker has taken the partition and given it back, but a closing instance takes no redeliveries.
-    else if (command.type === "ACTIVE_CONSUMER_CHANGE" && this.#state === "closing") store.lost(entries, false);
+    else if (command.type === "ACTIVE_CONSUMER_CHANGE" && this.#state === "closing")
+      store.lost(entries, { partitionTaken: true });
     return pass;
   }
 
@@ -507,10 +537,7 @@ export class WorkerInstance {
     update.refusedAtMs = performance.now();
     onActivity();
     const failed = update.calls.findLast(({ instance }) => instance === this);
-    if (failed !== undefined) {
-      this.#requestable.add(failed.entry);
-      store.mayRedeliver(failed.entry);
-    }
+    if (failed !== undefined) this.#mayRequest(failed.entry, { copyRefused: true });
     return false;
   }
 
@@ -533,17 +560,17 @@ export class WorkerInstance {
   }
 
   /** @param prefix selects all consumers, those of a connection, or one */
-  #lose(prefix: string): void {
+  #lose(prefix: string, reasons: Reasons = { lostByInstance: true }): void {
     this.#goOffline(0);
     const { store, program, onActivity } = this.#shared;
     const nowMs = performance.now();
     const { retryMode } = program.worker;
-    const isCopying = retryMode === "retryTopic" && nowMs - this.#lastSendMs < store.acknowledgementMs;
+    const copyInFlight = retryMode === "retryTopic" && nowMs - this.#lastSendMs < store.acknowledgementMs;
     onActivity();
     for (const [consumer, entries] of this.#delivered) {
       if (!consumer.startsWith(prefix) || entries.size === 0) continue;
       this.lostAtMs.push(nowMs);
-      store.lost(entries, retryMode === "nack" || isCopying);
+      store.lost(entries, reasons, { brokerForgetsCount: retryMode === "nack", copyInFlight });
       for (const entry of entries.keys()) this.#lostEntries.set(entry, nowMs);
       this.#delivered.delete(consumer);
     }

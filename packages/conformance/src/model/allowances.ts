@@ -1,0 +1,126 @@
+/** What an allowance lets pass. */
+type Kind = "repeat" | "order" | "attempts" | "wait" | "error" | "other";
+
+interface Definition {
+  readonly kind: Kind;
+  /** The section under `docs/` that states the limit. */
+  readonly doc: string;
+  /** The embedded broker does not have the fault, so no simulated program can need the allowance. */
+  readonly isPulsarOnly: boolean;
+}
+
+const allowance = (kind: Kind, doc: `${string}.md#${string}`): Definition => ({ kind, doc, isPulsarOnly: false });
+const onPulsar: typeof allowance = (kind, doc) => ({ kind, doc, isPulsarOnly: true });
+
+const PULSAR_DUPLICATES = "reference/pulsar-known-issues.md#duplicates-and-order";
+const RESTART_REPEATS = "reference/workers.md#repeats-during-a-restart";
+const REPEATS = "reference/delivery.md#repeats";
+const ORDER = "reference/delivery.md#order";
+const SEEKS = "reference/delivery.md#seeks";
+const READERS = "reference/delivery.md#readers";
+const RETRIES = "reference/delivery.md#retries-of-a-worker";
+const BATCHES = "reference/delivery.md#partly-acknowledged-batches";
+const CHUNKS = "reference/delivery.md#chunked-messages";
+const BREAKER = "reference/circuit-breaker.md#attempts";
+const CRASHES = "reference/crashes.md#which-crashes-count";
+
+/** Every exception that the models make to a guarantee. To add one, document the limit and write an example. */
+export const ALLOWANCES = {
+  // Producers and consumers.
+  unacknowledgedAtFault: allowance("repeat", "delivery-guarantees.md#duplicates"),
+  redeliveryRequested: allowance("repeat", "delivery-guarantees.md#duplicates"),
+  resentAfterFault: allowance("repeat", "delivery-guarantees.md#duplicates"),
+  acknowledgementFailed: allowance("repeat", "delivery-guarantees.md#duplicates"),
+  batchReturnsWhole: allowance("repeat", BATCHES),
+  brokerRestart: allowance("repeat", "reference/embedded-broker.md#guarantees"),
+  failoverSwitch: allowance("repeat", REPEATS),
+  batchSharesRedeliveryCount: allowance("attempts", REPEATS),
+  abandonedChunksStay: allowance("other", CHUNKS),
+  redeliveryOvertaken: allowance("order", "delivery-guarantees.md#ordering"),
+  unreadableOvertaken: allowance("order", "reference/delivery.md#unreadable-entries"),
+  chunksOvertaken: allowance("order", CHUNKS),
+  keyBasedBatching: allowance("order", ORDER),
+  transactionOvertaken: allowance("order", ORDER),
+  delayedOvertaken: allowance("order", ORDER),
+  concurrentIterators: allowance("order", ORDER),
+  mixedKeysInBatch: allowance("order", "workers.md#order"),
+  errorAfterFault: allowance("error", "connections.md#reconnects"),
+  commitOutcomeUnknown: allowance("error", "transactions.md#when-a-transaction-fails"),
+  copyExceedsMemoryLimit: allowance("error", "dead-letter-topics.md#how-messages-are-copied"),
+  timeoutPerStage: allowance("wait", "reference/delivery.md#timeouts"),
+  listWaitsForRoom: allowance("wait", "reference/delivery.md#timeouts"),
+
+  // Seeks and readers.
+  receivedDuringSeek: allowance("repeat", SEEKS),
+  heldAtSeek: allowance("repeat", SEEKS),
+  copiedBeforeSeek: allowance("repeat", SEEKS),
+  seekRewindsToEntry: allowance("repeat", SEEKS),
+  failedSeekTakesEffect: allowance("repeat", SEEKS),
+  seekUndoneByOtherConsumer: allowance("other", "consumers.md#seeking"),
+  seekUndoneByStoredId: allowance("other", SEEKS),
+  latestBehindTransaction: allowance("other", READERS),
+  timestampBehindTransaction: allowance("other", READERS),
+  timeSearchSkips: allowance("other", READERS),
+  availableButUnreadable: allowance("other", READERS),
+  tableLacksSchema: allowance("other", READERS),
+
+  // Workers: repeats.
+  lostByInstance: allowance("repeat", "workers.md#guarantees"),
+  partitionTaken: allowance("repeat", RESTART_REPEATS),
+  ackTimeoutExpired: allowance("repeat", "delivery-guarantees.md#duplicates"),
+  copyRefused: allowance("repeat", "dead-letter-topics.md#how-messages-are-copied"),
+  splitBatchUnloaded: allowance("repeat", BATCHES),
+  closeTimesOut: allowance("repeat", "workers.md#pause-and-close"),
+  closeWhilePaused: allowance("repeat", "reference/workers.md#closing"),
+  closeLeavesLateRetry: allowance("repeat", "reference/workers.md#closing"),
+  closeLeavesLastAttempt: allowance("repeat", RESTART_REPEATS),
+  closeLeavesDeadLetter: allowance("repeat", RESTART_REPEATS),
+  closeLeavesSuspect: allowance("repeat", RESTART_REPEATS),
+  closeWithOpenBreaker: allowance("repeat", RESTART_REPEATS),
+  closeLeavesUnconfirmedFailure: allowance("repeat", BREAKER),
+  unloadCrossesClose: allowance("repeat", "delivery-guarantees.md#duplicates"),
+
+  // Workers: attempts and delays.
+  countEndsWithInstance: allowance("attempts", "reference/workers.md#retry-modes"),
+  brokerForgetsCount: allowance("attempts", "reference/workers.md#retry-modes"),
+  copyInFlight: allowance("attempts", "dead-letter-topics.md#how-messages-are-copied"),
+  secondSeriesAfterTwoLosses: allowance("attempts", "reference/workers.md#the-retry-topic"),
+  secondSeriesAfterMove: allowance("attempts", "reference/workers.md#the-retry-topic"),
+  breakerRefundsAttempts: allowance("attempts", BREAKER),
+  missingSchemaFailsAttempt: allowance("attempts", RETRIES),
+  failoverIgnoresDelay: allowance("attempts", "producers.md#delayed-delivery"),
+  shortDelayInexact: allowance("attempts", RETRIES),
+  outageReplacesDelay: allowance("attempts", BREAKER),
+
+  // Workers: order, waits and protections.
+  workerBatchesUnordered: allowance("order", "workers.md#order"),
+  suspectOvertaken: allowance("order", "workers.md#order"),
+  timedOutHandlerOverlaps: allowance("order", "workers.md#options"),
+  writeBeforeLossIsNoticed: allowance("order", "workers.md#guarantees"),
+  inlineRetryKeepsSlot: allowance("wait", "reference/workers.md#failures-that-hold-up-other-messages"),
+  keySharedRunsKeyAlone: allowance("wait", RETRIES),
+  keyMovedBetweenChunks: allowance("wait", CHUNKS),
+  lastAttemptWaitsForCalls: allowance("wait", BREAKER),
+  suspectRunsAlone: allowance("wait", "reference/crashes.md#the-search"),
+  probeHasNoAckTimeout: allowance("wait", BREAKER),
+  lossReplacesAckTimeout: allowance("wait", RETRIES),
+  refusalReplacesAckTimeout: allowance("wait", RETRIES),
+  forcedCloseCountsAsCrash: allowance("other", CRASHES),
+  offlineCloseCountsAsCrash: allowance("other", CRASHES),
+  timedOutHandlerCountsInCrash: allowance("other", CRASHES),
+  standbyOpensOnStall: allowance("other", BREAKER),
+
+  // Faults of Apache Pulsar.
+  pulsarRepeatsBatch: onPulsar("repeat", PULSAR_DUPLICATES),
+  pulsarLosesAcknowledgements: onPulsar("repeat", PULSAR_DUPLICATES),
+  pulsarDispatchesKeyTwice: onPulsar("repeat", PULSAR_DUPLICATES),
+  pulsarAppliesCommitLate: onPulsar("repeat", "reference/pulsar-known-issues.md#scalable-topics-in-501"),
+  pulsarRewindsAfterMigration: onPulsar("repeat", REPEATS),
+  pulsarReordersKey: onPulsar("order", PULSAR_DUPLICATES),
+  pulsarDeliversEarly: onPulsar("other", ORDER),
+  pulsarStalls: onPulsar("wait", "reference/pulsar-known-issues.md#stalled-subscriptions"),
+  pulsarKeepsTransactionOpen: onPulsar("wait", "reference/pulsar-known-issues.md#transactions"),
+  pulsarCountsAbortedMessages: onPulsar("other", "reference/pulsar-known-issues.md#transactions"),
+};
+
+export type Allowance = keyof typeof ALLOWANCES;
