@@ -84,6 +84,8 @@ export class Model {
   readonly deliveredEntries: Map<string, string | undefined> = new Map();
   readonly failures: Failures;
   readonly ledger: Ledger;
+  /** The last time at which a producer may have encoded a waiting message of a `sendMany()`. */
+  listsAdvancedAtMs = 0;
   readonly #program: Program;
   /** By `mostBits:leastBits`. */
   readonly #transactions = new Map<string, ModelTransaction>();
@@ -189,6 +191,11 @@ export class Model {
     return m;
   }
 
+  /** A send has ended and made room, or a new one has pushed the waiting messages ahead. */
+  listsMayAdvance(): void {
+    this.listsAdvancedAtMs = performance.now();
+  }
+
   stored(m: Tracked, id: MessageId): void {
     ok(id.entryId >= 0 || (this.#program.deduplication && this.#hadFault), `#${m.n} has a receipt without a position`);
     ok(m.timedOutBefore === undefined, `#${m.n} was confirmed although #${m.timedOutBefore?.n} timed out before it`);
@@ -202,6 +209,7 @@ export class Model {
    * @param list the messages of its `sendMany()`
    */
   rejected(m: Tracked, error: unknown, closing: Closing, list?: readonly Tracked[]): void {
+    this.listsMayAdvance();
     const outcome = this.failures.ofSend(m, error, closing);
     ok(outcome !== "rejected" || m.id === undefined, `#${m.n} was delivered although send() rejected`);
     m.send = outcome === "rejected" ? "rejected" : "unknown";

@@ -91,6 +91,8 @@ export class Network {
     this.#after(ms, () => {
       this.#context.log("the outage ends");
       count(-1);
+      // A stall has held the receipts back.
+      this.#context.model.listsMayAdvance();
     });
   }
 
@@ -117,6 +119,7 @@ export class Network {
     if (command.type === "MESSAGE")
       model.deliveredEntries.set(entryOf(command.body.messageId), metadataOf(frame).partitionKey);
     if (command.type === "PRODUCER") this.#fencedProducers.delete(`${connection.id}/${command.body.producerId}`);
+    if (type === "SEND_RECEIPT" || type === "SEND_ERROR") model.listsMayAdvance();
     const isDeadLetter = command.type === "PRODUCER" && command.body.topic.endsWith("-dead");
     for (const trigger of this.#triggers) {
       if (trigger.at === type ? trigger.skipped-- > 0 : !(isDeadLetter && trigger.at === "deadLetter")) continue;

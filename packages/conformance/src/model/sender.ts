@@ -27,8 +27,8 @@ export class Sender {
   readonly #context: Context;
   readonly #service: Service;
   readonly #sent: Tracked[] = [];
-  /** The messages of unsettled `sendMany()` calls. Each one's timeout starts only when it is encoded. */
-  #listed = 0;
+  /** The number of unsettled `sendMany()` calls. */
+  #lists = 0;
   #isClosing = false;
 
   private constructor(context: Context, service: Service, spec: ProducerSpec, producer: BulkProducer<unknown>) {
@@ -72,6 +72,7 @@ export class Sender {
     const { model, calls, check } = this.#context;
     const m = model.sending(spec, this.#spec, { transaction: transaction?.model, source });
     this.#sent.push(m);
+    model.listsMayAdvance();
     const closing = this.#closing(isAwaited);
     const sent = calls.run(this.#service, `sending #${m.n}`, this.#limitMs, ({ signal }) =>
       this.#publish(m, undefined, { transaction: transaction?.real, signal }),
@@ -90,16 +91,20 @@ export class Sender {
     const closing = this.#closing(false);
     const name = `sending ${all.map(({ n }) => `#${n}`).join(", ")}`;
     const messages = all.map((m) => ({ ...fieldsOf(m), value: m.value }));
-    this.#listed += all.length;
+    this.#lists += 1;
+    if (transaction !== undefined) model.listsMayAdvance();
     const results = await calls
-      .run(this.#service, name, this.#withLists(this.#limitMs, this.#listed - 1), ({ signal }) =>
-        this.producer.sendMany(messages, { transaction: transaction?.real, signal }),
+      .run(
+        this.#service,
+        name,
+        transaction === undefined ? this.#withLists(this.#limitMs) : this.#limitMs,
+        ({ signal }) => this.producer.sendMany(messages, { transaction: transaction?.real, signal }),
       )
       .then(
         (ids) => ids.map((value) => ({ status: "fulfilled", value }) as const),
         (error: unknown) => (error instanceof SendManyError ? error.results : []),
       );
-    this.#listed -= all.length;
+    this.#lists -= 1;
     for (const [index, m] of all.entries()) {
       const result = results[index];
       const id = result?.status === "fulfilled" ? result.value : undefined;
@@ -119,7 +124,7 @@ export class Sender {
   async flush(): Promise<void> {
     const { model } = this.#context;
     const earlier = [...this.#sent];
-    const limit = this.#withLists(this.#limitMs, this.#listed);
+    const limit = this.#withLists(this.#limitMs);
     const flushed = this.#context.calls.run(this.#service, "flush", limit, (call) => this.producer.flush(call));
     await flushed.catch((error: unknown) => model.failures.ofCall("flush", error));
     if (!model.isUndisturbed || model.failures.isDisrupted) return;
@@ -135,7 +140,7 @@ export class Sender {
       "producer",
       this.producer,
       how,
-      this.#withLists((sendTimeoutMs || operationTimeoutMs) + operationTimeoutMs, this.#listed),
+      this.#withLists((sendTimeoutMs || operationTimeoutMs) + operationTimeoutMs),
     );
   }
 
@@ -147,9 +152,13 @@ export class Sender {
     return this.#context.program.client.sendTimeoutMs || Number.POSITIVE_INFINITY;
   }
 
-  #withLists(ms: number, waiting: number): Limit {
-    const extraMs = waiting * this.#context.program.client.sendTimeoutMs;
-    return { ms, reasons: { listWaitsForRoom: extraMs > 0 }, extendedMs: () => ms + extraMs };
+  /** A list waits for room in the queue, and each message's timeout starts only when it gets some. */
+  #withLists(ms: number): Limit {
+    const { program, model } = this.#context;
+    const startMs = performance.now();
+    const mayBlock = this.#spec.blocks && (this.#spec.maxPending > 0 || program.client.memoryLimitBytes > 0);
+    const listWaitsForRoom = mayBlock && this.#lists > 0 && program.client.sendTimeoutMs > 0;
+    return { ms, reasons: { listWaitsForRoom }, extendedMs: () => model.listsAdvancedAtMs - startMs + ms };
   }
 
   #publish(m: Tracked, sequenceId: number | undefined, options: SendOptions): Promise<MessageId> {

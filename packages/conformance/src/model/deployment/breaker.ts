@@ -42,7 +42,9 @@ export class Breaker {
     this.#newFailures = 0;
   }
 
-  onCallStarted([call]: readonly Call[]): void {
+  onCallStarted(calls: readonly Call[]): void {
+    const [call] = calls;
+    for (const each of calls) each.isProbe = this.isOpen;
     if (this.isOpen) {
       this.#store.check("breaker", this.#probe?.result !== "running", "two probes run at once");
       this.#store.check("breaker", this.#probe?.result !== "applied", "it stays open after a successful probe");

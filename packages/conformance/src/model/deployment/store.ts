@@ -5,7 +5,7 @@ import type { Allowance } from "../allowances.ts";
 import type { Environment } from "../environment.ts";
 import { type Delivered, Grants, type Ledger, type Reasons } from "../ledger.ts";
 import { covers, entryOf } from "../wire.ts";
-import { CLOSE_TIMEOUT_MS, type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, type UpdateSpec } from "./program.ts";
+import { type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, type UpdateSpec } from "./program.ts";
 import { schemaOf, toValue } from "./values.ts";
 
 /** The seven promises of docs/workers.md, and two of docs/protections.md. */
@@ -31,6 +31,9 @@ export type WorkerPromise =
 
 /** A reconnect, a Failover switch and a tick of the broker's delayed delivery all fit into this time. */
 export const QUIET_MS = 4000;
+
+/** A worker waits out a retry delay up to this length itself, because Apache Pulsar would ignore it. */
+const SHORT_DELAY_MS = 1000;
 
 /** The default of `expireTimeOfIncompleteChunkedMessageMs`. */
 const CHUNK_EXPIRY_MS = 60_000;
@@ -83,6 +86,8 @@ export interface Call {
   hasOpenedBreaker?: boolean;
   /** The delay that the handler asked for. */
   chosenDelayMs?: number | undefined;
+  /** It began while its instance's breaker was open. */
+  isProbe?: boolean;
   /** It has outlasted the ack timeout. */
   isOverdue?: boolean;
   /** A handler can outlast its signal. */
@@ -101,7 +106,10 @@ const isRunning = ({ result }: Call): boolean => result === "running";
 const isFailure = ({ result }: Call): boolean => result === "failed" || result === "exhausted";
 const usesAttempt = (call: Call): boolean => isFailure(call) || call.isOverdue === true;
 const isFinished = ({ calls, isBlamed }: Update): boolean => isBlamed === true || calls.some(isFinal);
-const entriesOf = ({ position, copies }: Update): string[] => [...(position ? [entryOf(position)] : []), ...copies];
+export const entriesOf = ({ position, copies }: Update): string[] => [
+  ...(position ? [entryOf(position)] : []),
+  ...copies,
+];
 const countHolders = (holders: readonly Crash[], update: Update): number =>
   holders.filter((held) => entriesOf(update).some((entry) => held.has(entry))).length;
 const lastWriteOf = ({ calls }: Update): Call | undefined =>
@@ -125,6 +133,8 @@ export class Store {
   joinedAtMs = 0;
   /** The latest delivery of each entry. */
   readonly deliveries: Map<string, { readonly instance: object; readonly atMs: number }> = new Map();
+  /** The entries that return to the broker because it has refused a retry's copy, each with the instance that sent it. */
+  readonly refusedEntries: Map<string, object> = new Map();
   readonly ledger: Ledger;
   readonly #program: Deployment;
   readonly #toleranceMs: number;
@@ -312,6 +322,18 @@ export class Store {
     }
   }
 
+  /** The broker sends an entry to an instance. */
+  entrySent(entry: string, instance: Call["instance"]): void {
+    this.deliveries.set(entry, { instance, atMs: performance.now() });
+    // Only the instance whose copy was refused knows the attempts, and which messages of the batch are finished.
+    if ((this.refusedEntries.get(entry) ?? instance) === instance) return;
+    for (const update of this.updates) {
+      if (!entriesOf(update).includes(entry) || this.#isSafe(update)) continue;
+      update.repeats.add({ refusedCopyMovesEntry: true });
+      update.miscounts.add({ refusedCopyMovesEntry: true });
+    }
+  }
+
   /** An instance has lost the entries that were delivered to it. Only those that are not yet safe may repeat. */
   lost(entries: ReadonlyMap<string, unknown>, reasons: Reasons, miscounts: Reasons = {}): void {
     const affected = this.updates.filter((update) => {
@@ -337,44 +359,21 @@ export class Store {
     }
   }
 
-  /** Says whether a draining close must leave a message unfinished, because its retry is too late or its last. */
-  retriesBeyondClose(instance: Call["instance"]): Reasons {
-    const { retryMode, maxAttempts, retryDelayMs } = this.#program.worker;
-    const failures = this.updates
-      .flatMap(({ calls }) => calls.findLast((call) => call.instance === instance && call.result !== "aborted") ?? [])
-      .filter(({ result }) => result === "failed" && retryMode !== "retryTopic");
-    return {
-      closeLeavesLastAttempt: failures.some(({ attempt }) => attempt + 1 === maxAttempts),
-      closeLeavesLateRetry: failures.length > 0 && retryDelayMs > CLOSE_TIMEOUT_MS,
-    };
-  }
-
-  /** With a breaker, a close leaves a failed last attempt to the next instance, unless a later success has confirmed it. */
-  hasUnconfirmedLastAttempt(instance: Call["instance"]): boolean {
-    return this.updates.some(({ calls }) => {
-      const last = calls.at(-1);
-      return last?.instance === instance && last.isLast === true && last.result === "failed";
-    });
-  }
-
-  /** A close does not retry a dead letter that the broker has refused. */
-  hasRefusedDeadLetter(instance: Call["instance"]): boolean {
-    return this.updates.some(({ calls, refusedAtMs, deadLetterSentAtMs = Infinity }) => {
-      const last = calls.at(-1);
-      return last?.instance === instance && last.result === "exhausted" && (refusedAtMs ?? 0) >= deadLetterSentAtMs;
-    });
-  }
-
-  /** A close does not wait for a message to run alone. That takes two crashes, or one with `maxCrashes: 2`. */
-  hasWaitingSuspect(instance: Call["instance"]): boolean {
+  /** Whether the instance holds an update that must run alone. That takes two crashes, or one with `maxCrashes: 2`. */
+  mustRunAlone(update: Update, instance: Call["instance"]): boolean {
     const { maxCrashes } = this.#program.worker;
-    if (maxCrashes === undefined) return false;
-    return this.updates.some(
-      (update) =>
-        !isFinished(update) &&
-        this.#countSuspicions(update) >= Math.min(2, maxCrashes - 1) &&
-        entriesOf(update).some((entry) => this.deliveries.get(entry)?.instance === instance),
-    );
+    if (maxCrashes === undefined || isFinished(update)) return false;
+    const isHeld = entriesOf(update).some((entry) => this.deliveries.get(entry)?.instance === instance);
+    return isHeld && this.#countSuspicions(update) >= Math.min(2, maxCrashes - 1);
+  }
+
+  /** Returns the updates whose calls or acknowledgements may wait for this one. */
+  waitingFor(update: Update): Update[] {
+    const { ordering, type } = this.#program.worker;
+    // Key_Shared runs one message of a key at a time, in the order of their arrival.
+    if (ordering === "none" && type === "Key_Shared")
+      return this.updates.filter(({ spec }) => spec.key === update.spec.key);
+    return this.#laneOf(update).filter((other) => this.#precedes(update, other));
   }
 
   /** Whether the broker has refused a copy of another message of the call's entry, since the call began. */
@@ -496,7 +495,7 @@ export class Store {
       ...afterMove,
       failoverIgnoresDelay: retryMode === "retryTopic" && type === "Failover",
       // A closing instance hands a short delay over to the broker.
-      shortDelayInexact: retryMode === "retryTopic" && hasMoved,
+      shortDelayInexact: retryMode === "retryTopic" && hasMoved && this.#delayAfter(previous) <= SHORT_DELAY_MS,
       outageReplacesDelay:
         isRefundedElsewhere || (previous.excuse !== undefined && previous.chosenDelayMs === undefined),
     });
@@ -537,8 +536,12 @@ export class Store {
     return countHolders([...this.crashes, ...this.outages], update);
   }
 
-  #waitMs({ endMs, attempt, chosenDelayMs }: Call): number {
-    return endMs + (chosenDelayMs ?? retryDelayMs(this.#program, attempt)) - performance.now();
+  #delayAfter({ attempt, chosenDelayMs }: Call): number {
+    return chosenDelayMs ?? retryDelayMs(this.#program, attempt);
+  }
+
+  #waitMs(call: Call): number {
+    return call.endMs + this.#delayAfter(call) - performance.now();
   }
 
   #mayHaveCopy(update: Update): boolean {

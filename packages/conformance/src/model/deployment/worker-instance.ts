@@ -22,6 +22,7 @@ import type { Reasons } from "../ledger.ts";
 import { logFrame } from "../network.ts";
 import { entryOf, propertiesOf } from "../wire.ts";
 import { Breaker } from "./breaker.ts";
+import { entriesLeftByClose } from "./close.ts";
 import {
   CLOSE_TIMEOUT_MS,
   type Deployment,
@@ -88,12 +89,15 @@ export class WorkerInstance {
   readonly #temporary = new Set<string>();
   /** When each entry was lost, unless it has been delivered again. */
   readonly #lostEntries = new Map<string, number>();
-  /** The entries with an overdue call or a refused copy, until their redelivery is requested. */
-  readonly #requestable = new Map<string, Reasons>();
-  readonly #hasRequested = new Set<string>();
+  /** The entries with an overdue call, until their redelivery is requested. */
+  readonly #overdue = new Set<string>();
+  /** When each entry last went back to the broker, through a request or a loss. */
+  readonly #returnedAtMs = new Map<string, number>();
   #audit: Producer<Uint8Array> | undefined;
   #outages = 0;
-  /** The latest period in which it could not reach the broker. */
+  /** Until when it may be without a connection. */
+  #reconnectsByMs = 0;
+  /** The latest period in which it could not reach the broker, or a topic. */
   #offline = { fromMs: 0, untilMs: 0 };
   #lastMessageMs = 0;
   #lastSendMs = Number.NEGATIVE_INFINITY;
@@ -118,7 +122,9 @@ export class WorkerInstance {
       },
     );
     proxy.onFrame((frame) => this.#onFrame(frame));
-    proxy.onConnection(({ id, closed }) => void closed.then(() => this.#state === "running" && this.#lose(`${id}/`)));
+    proxy.onConnection(
+      ({ id, closed }) => void closed.then(() => this.#state === "running" && this.#disconnect(`${id}/`)),
+    );
   }
 
   static async create(shared: Shared, spec: InstanceSpec, name: string): Promise<WorkerInstance> {
@@ -175,13 +181,14 @@ export class WorkerInstance {
 
   cut(): void {
     this.#log("is disconnected");
-    this.#lose("");
+    this.#disconnect("");
     this.#proxy.cutAll();
   }
 
   async outage(ms: number): Promise<void> {
     this.#proxy.refuse(++this.#outages > 0);
     this.#goOffline(ms);
+    this.#reconnectsByMs = this.#offline.untilMs;
     this.#shared.store.outages.push(this.#heldEntries());
     this.cut();
     await sleep(ms);
@@ -198,7 +205,7 @@ export class WorkerInstance {
     // The process ends without a chance to tell the broker.
     if (how === "crash") store.crashes.push(this.#heldEntries());
     else if (how === "force") store.crashes.push(this.#heldEntries("forcedCloseCountsAsCrash"));
-    else if (startMs < this.#offline.untilMs) store.crashes.push(this.#heldEntries("offlineCloseCountsAsCrash"));
+    else if (startMs < this.#reconnectsByMs) store.crashes.push(this.#heldEntries("offlineCloseCountsAsCrash"));
     if (how === "crash") {
       this.#proxy.refuse(true);
       this.cut();
@@ -216,20 +223,7 @@ export class WorkerInstance {
       if (direction === "toClient" && entries !== undefined)
         store.lost(entries, { unloadCrossesClose: true }, { brokerForgetsCount: program.worker.retryMode === "nack" });
       closed.set(consumer, this.#delivered.get(consumer));
-      const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
-      const cannotFinish: Reasons = {
-        ...store.retriesBeyondClose(this),
-        closeWhilePaused: this.worker?.isPaused,
-        closeWithOpenBreaker: this.breaker.wasOpenSince(startMs),
-        closeLeavesUnconfirmedFailure: store.hasUnconfirmedLastAttempt(this),
-        closeLeavesDeadLetter: store.hasRefusedDeadLetter(this),
-        closeLeavesSuspect: store.hasWaitingSuspect(this),
-      };
-      const reasons = {
-        ...(needsWholeEntries && program.producer.batching !== "off" && cannotFinish),
-        closeTimesOut: performance.now() - startMs > CLOSE_TIMEOUT_MS / 2,
-      };
-      if (Object.values(reasons).some(Boolean)) this.#lose(consumer, reasons);
+      this.#giveUp(consumer, startMs);
       this.#delivered.delete(consumer);
       return pass;
     });
@@ -240,6 +234,30 @@ export class WorkerInstance {
     this.#log("has stopped");
     onActivity();
     await this.#proxy.close();
+  }
+
+  /** Allows repeats of what a consumer's close, which began at `startMs`, could not finish. */
+  #giveUp(consumer: string, startMs: number): void {
+    const { store, program } = this.#shared;
+    const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
+    const repeatsBatches = needsWholeEntries && program.producer.batching !== "off";
+    const entries = this.#delivered.get(consumer);
+    for (const [entry, reasons] of repeatsBatches ? entriesLeftByClose(program, store, this) : [])
+      if (entries?.has(entry)) store.lost(new Map([[entry, 0]]), reasons, this.#miscounts);
+    const reasons: Reasons = {
+      closeWhilePaused: repeatsBatches && this.worker?.isPaused,
+      closeWithOpenBreaker: repeatsBatches && this.breaker.wasOpenSince(startMs),
+      closeTimesOut: performance.now() - startMs > CLOSE_TIMEOUT_MS / 2,
+    };
+    if (Object.values(reasons).some(Boolean)) this.#lose(consumer, reasons);
+  }
+
+  /** Says why a loss would now lose attempt counts too. */
+  get #miscounts(): Reasons {
+    const { store, program } = this.#shared;
+    const { retryMode } = program.worker;
+    const copyInFlight = retryMode === "retryTopic" && performance.now() - this.#lastSendMs < store.acknowledgementMs;
+    return { brokerForgetsCount: retryMode === "nack", copyInFlight };
   }
 
   #isDueToNetwork(error: unknown): boolean {
@@ -364,28 +382,24 @@ export class WorkerInstance {
   #onAckTimeout(calls: readonly Call[]): void {
     for (const call of this.#running.has(calls) ? calls : []) {
       call.isOverdue = true;
-      this.#mayRequest(call.entry, { ackTimeoutExpired: true });
+      this.#overdue.add(call.entry);
+      this.#shared.store.mayRedeliver(call.entry, { ackTimeoutExpired: true });
       setTimeout(() => this.#checkRequested(call), ACK_TIMEOUT_MS + this.#shared.environment.toleranceMs);
     }
   }
 
   /** Call one tick after a call's ack timeout. */
   #checkRequested(call: Call): void {
-    const { store, program } = this.#shared;
-    const { entry, result, update } = call;
-    const isIgnored = result === "running" && this.#state === "running" && !this.#hasRequested.has(entry);
+    const { store } = this.#shared;
+    const { entry, result, update, startMs } = call;
+    const hasReturned = (this.#returnedAtMs.get(entry) ?? -Infinity) >= startMs - store.acknowledgementMs;
+    const isIgnored = result === "running" && this.#state === "running" && !hasReturned;
     const isExcused = store.ledger.passes(update, !isIgnored, {
-      probeHasNoAckTimeout: program.worker.failureThreshold !== undefined,
-      lossReplacesAckTimeout: this.lostAtMs.length > 0,
+      probeHasNoAckTimeout: call.isProbe,
       // A refused copy is negatively acknowledged, and that delay replaces the ack timeouts of its batch.
       refusalReplacesAckTimeout: store.hasRefusalInBatchOf(call),
     });
     store.check("limits", isExcused, `#${update.n} outlasts its ack timeout, but is not redelivered`);
-  }
-
-  #mayRequest(entry: string, reasons: Reasons): void {
-    this.#requestable.set(entry, { ...this.#requestable.get(entry), ...reasons });
-    this.#shared.store.mayRedeliver(entry, reasons);
   }
 
   #end(calls: readonly Call[], result: Call["result"]): void {
@@ -459,7 +473,7 @@ export class WorkerInstance {
     if (command.type === this.cutsAt) {
       this.cutsAt = undefined;
       this.#log(`is disconnected in ${command.type}`);
-      this.#lose("");
+      this.#disconnect("");
       return { kind: "cut", bytes: 0 };
     }
     if (!("consumerId" in command.body)) return pass;
@@ -476,7 +490,7 @@ export class WorkerInstance {
     if (command.type === "MESSAGE") {
       const { n, RECONSUMETIMES } = program.worker.retryMode === "retryTopic" ? propertiesOf(frame) : {};
       if (RECONSUMETIMES !== undefined) store.updates[Number(n)]?.copies.add(entryOf(command.body.messageId));
-      store.deliveries.set(entryOf(command.body.messageId), { instance: this, atMs: performance.now() });
+      store.entrySent(entryOf(command.body.messageId), this);
       splitBatches.delivered(this, command.body.messageId, command.body.ackSet);
       entries.set(entryOf(command.body.messageId), bytes.length);
       this.#lostEntries.delete(entryOf(command.body.messageId));
@@ -498,9 +512,8 @@ export class WorkerInstance {
       const { messageIds = [] } = command.body;
       for (const entry of messageIds.length > 0 ? messageIds.map(entryOf) : entries.keys()) {
         entries.set(entry, 0);
-        this.#hasRequested.add(entry);
-        store.mayRedeliver(entry, this.#requestable.get(entry) ?? {});
-        this.#requestable.delete(entry);
+        this.#returnedAtMs.set(entry, performance.now());
+        if (this.#overdue.delete(entry)) store.mayRedeliver(entry, { ackTimeoutExpired: true });
       }
     } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);
     else if (command.type === "CLOSE_CONSUMER" && this.#state === "running") this.#onReturned(consumer, entries);
@@ -537,7 +550,8 @@ export class WorkerInstance {
     update.refusedAtMs = performance.now();
     onActivity();
     const failed = update.calls.findLast(({ instance }) => instance === this);
-    if (failed !== undefined) this.#mayRequest(failed.entry, { copyRefused: true });
+    if (reason !== undefined) update.repeats.add({ deadLetterRefused: true });
+    if (failed !== undefined) store.refusedEntries.set(failed.entry, this);
     return false;
   }
 
@@ -559,19 +573,25 @@ export class WorkerInstance {
     store.check("limits", heldBytes <= queueBytes + messages * LARGE_BYTES, `${this.name} holds ${heldBytes} bytes`);
   }
 
+  #disconnect(prefix: string): void {
+    this.#reconnectsByMs = Math.max(this.#reconnectsByMs, performance.now() + RECONNECT_MS);
+    this.#lose(prefix);
+  }
+
   /** @param prefix selects all consumers, those of a connection, or one */
   #lose(prefix: string, reasons: Reasons = { lostByInstance: true }): void {
     this.#goOffline(0);
-    const { store, program, onActivity } = this.#shared;
+    const { store, onActivity } = this.#shared;
     const nowMs = performance.now();
-    const { retryMode } = program.worker;
-    const copyInFlight = retryMode === "retryTopic" && nowMs - this.#lastSendMs < store.acknowledgementMs;
     onActivity();
     for (const [consumer, entries] of this.#delivered) {
       if (!consumer.startsWith(prefix) || entries.size === 0) continue;
       this.lostAtMs.push(nowMs);
-      store.lost(entries, reasons, { brokerForgetsCount: retryMode === "nack", copyInFlight });
-      for (const entry of entries.keys()) this.#lostEntries.set(entry, nowMs);
+      store.lost(entries, reasons, this.#miscounts);
+      for (const entry of entries.keys()) {
+        this.#lostEntries.set(entry, nowMs);
+        this.#returnedAtMs.set(entry, nowMs);
+      }
       this.#delivered.delete(consumer);
     }
   }

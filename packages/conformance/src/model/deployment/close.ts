@@ -1,0 +1,43 @@
+import type { Allowance } from "../allowances.ts";
+import type { Reasons } from "../ledger.ts";
+import { CLOSE_TIMEOUT_MS, type Deployment } from "./program.ts";
+import { type Call, entriesOf, type Store, type Update } from "./store.ts";
+
+/** Says why a draining close may leave the update to the next instance. */
+function reasonsToLeave({ worker }: Deployment, store: Store, instance: Call["instance"], update: Update): Reasons {
+  const { calls, refusedAtMs = 0, deadLetterSentAtMs = Infinity } = update;
+  const own = calls.findLast((call) => call.instance === instance && call.result !== "aborted");
+  const awaitsRetry = own?.result === "failed" && worker.retryMode !== "retryTopic";
+  const latest = own === calls.at(-1) ? own : undefined;
+  return {
+    closeLeavesLastAttempt: awaitsRetry && own.attempt + 1 === worker.maxAttempts,
+    closeLeavesLateRetry: awaitsRetry && worker.retryDelayMs > CLOSE_TIMEOUT_MS,
+    // With a breaker, only a later success confirms a failed last attempt.
+    closeLeavesUnconfirmedFailure: latest?.result === "failed" && latest.isLast,
+    closeLeavesDeadLetter: latest?.result === "exhausted" && refusedAtMs >= deadLetterSentAtMs,
+    closeLeavesSuspect: store.mustRunAlone(update, instance),
+  };
+}
+
+/** Returns the entries that a draining close may give up, because they hold or wait for an update that it leaves. */
+export function entriesLeftByClose(
+  program: Deployment,
+  store: Store,
+  instance: Call["instance"],
+): Map<string, Reasons> {
+  const left = new Map<string, Reasons>();
+  for (const update of store.updates) {
+    const reasons = Object.entries(reasonsToLeave(program, store, instance, update));
+    for (const [name] of reasons.filter(([, applies]) => applies) as [Allowance, true][]) {
+      // The loop also visits the entries that it adds.
+      const entries = new Set(entriesOf(update));
+      for (const entry of entries) {
+        left.set(entry, { ...left.get(entry), [name]: true });
+        const batch = store.updates.filter((other) => entriesOf(other).includes(entry));
+        for (const later of batch.flatMap((other) => store.waitingFor(other)))
+          for (const each of entriesOf(later)) entries.add(each);
+      }
+    }
+  }
+  return left;
+}
