@@ -12,13 +12,16 @@ interface Definition {
 const allowance = (kind: Kind, doc: `${string}.md#${string}`): Definition => ({ kind, doc, isPulsarOnly: false });
 const onPulsar: typeof allowance = (kind, doc) => ({ kind, doc, isPulsarOnly: true });
 
+const DUPLICATES = "delivery-guarantees.md#duplicates";
 const PULSAR_DUPLICATES = "reference/pulsar-known-issues.md#duplicates-and-order";
 const RESTART_REPEATS = "reference/workers.md#repeats-during-a-restart";
 const REPEATS = "reference/delivery.md#repeats";
 const ORDER = "reference/delivery.md#order";
 const SEEKS = "reference/delivery.md#seeks";
 const READERS = "reference/delivery.md#readers";
-const RETRIES = "reference/delivery.md#retries-of-a-worker";
+const RETRIES = "reference/workers.md#retry-modes";
+const ACK_TIMEOUTS = "reference/workers.md#ack-timeouts";
+const TIMEOUTS = "reference/delivery.md#timeouts-and-errors";
 const BATCHES = "reference/delivery.md#partly-acknowledged-batches";
 const CHUNKS = "reference/delivery.md#chunked-messages";
 const BREAKER = "reference/circuit-breaker.md#attempts";
@@ -27,13 +30,11 @@ const CRASHES = "reference/crashes.md#which-crashes-count";
 /** Every exception that the models make to a guarantee. To add one, document the limit and write an example. */
 export const ALLOWANCES = {
   // Producers and consumers.
-  unacknowledgedAtFault: allowance("repeat", "delivery-guarantees.md#duplicates"),
-  redeliveryRequested: allowance("repeat", "delivery-guarantees.md#duplicates"),
-  resentAfterFault: allowance("repeat", "delivery-guarantees.md#duplicates"),
-  acknowledgementFailed: allowance("repeat", "delivery-guarantees.md#duplicates"),
+  unacknowledgedAtFault: allowance("repeat", DUPLICATES),
+  redeliveryRequested: allowance("repeat", DUPLICATES),
+  resentAfterFault: allowance("repeat", DUPLICATES),
   batchReturnsWhole: allowance("repeat", BATCHES),
   brokerRestart: allowance("repeat", "reference/embedded-broker.md#guarantees"),
-  failoverSwitch: allowance("repeat", REPEATS),
   batchSharesRedeliveryCount: allowance("attempts", REPEATS),
   abandonedChunksStay: allowance("other", CHUNKS),
   redeliveryOvertaken: allowance("order", "delivery-guarantees.md#ordering"),
@@ -42,13 +43,12 @@ export const ALLOWANCES = {
   keyBasedBatching: allowance("order", ORDER),
   transactionOvertaken: allowance("order", ORDER),
   delayedOvertaken: allowance("order", ORDER),
-  concurrentIterators: allowance("order", ORDER),
   mixedKeysInBatch: allowance("order", "workers.md#order"),
-  errorAfterFault: allowance("error", "connections.md#reconnects"),
+  errorAfterFault: allowance("error", TIMEOUTS),
+  acknowledgementConflicts: allowance("error", REPEATS),
   commitOutcomeUnknown: allowance("error", "transactions.md#when-a-transaction-fails"),
-  copyExceedsMemoryLimit: allowance("error", "dead-letter-topics.md#how-messages-are-copied"),
-  timeoutPerStage: allowance("wait", "reference/delivery.md#timeouts"),
-  listWaitsForRoom: allowance("wait", "reference/delivery.md#timeouts"),
+  timeoutPerStage: allowance("wait", TIMEOUTS),
+  listWaitsForRoom: allowance("wait", TIMEOUTS),
 
   // Seeks and readers.
   receivedDuringSeek: allowance("repeat", SEEKS),
@@ -59,18 +59,16 @@ export const ALLOWANCES = {
   seekUndoneByOtherConsumer: allowance("other", "consumers.md#seeking"),
   seekUndoneByStoredId: allowance("other", SEEKS),
   latestBehindTransaction: allowance("other", READERS),
-  timestampBehindTransaction: allowance("other", READERS),
-  timeSearchSkips: allowance("other", READERS),
-  availableButUnreadable: allowance("other", READERS),
+  availableButDelayed: allowance("other", READERS),
   tableLacksSchema: allowance("other", READERS),
 
   // Workers: repeats.
   lostByInstance: allowance("repeat", "workers.md#guarantees"),
   partitionTaken: allowance("repeat", RESTART_REPEATS),
-  ackTimeoutExpired: allowance("repeat", "delivery-guarantees.md#duplicates"),
-  deadLetterRefused: allowance("repeat", "reference/workers.md#retry-modes"),
+  ackTimeoutExpired: allowance("repeat", DUPLICATES),
+  deadLetterRefused: allowance("repeat", RETRIES),
   refusedCopyMovesEntry: allowance("repeat", RETRIES),
-  splitBatchUnloaded: allowance("repeat", BATCHES),
+  splitBatchStays: allowance("repeat", BATCHES),
   closeTimesOut: allowance("repeat", "workers.md#pause-and-close"),
   closeWhilePaused: allowance("repeat", "reference/workers.md#closing"),
   closeLeavesLateRetry: allowance("repeat", "reference/workers.md#closing"),
@@ -79,32 +77,29 @@ export const ALLOWANCES = {
   closeLeavesSuspect: allowance("repeat", RESTART_REPEATS),
   closeWithOpenBreaker: allowance("repeat", RESTART_REPEATS),
   closeLeavesUnconfirmedFailure: allowance("repeat", BREAKER),
-  unloadCrossesClose: allowance("repeat", "delivery-guarantees.md#duplicates"),
+  unloadCrossesClose: allowance("repeat", DUPLICATES),
 
   // Workers: attempts and delays.
-  countEndsWithInstance: allowance("attempts", "reference/workers.md#retry-modes"),
-  brokerForgetsCount: allowance("attempts", "reference/workers.md#retry-modes"),
-  copyInFlight: allowance("attempts", "dead-letter-topics.md#how-messages-are-copied"),
+  countEndsWithInstance: allowance("attempts", RETRIES),
   secondSeriesAfterTwoLosses: allowance("attempts", "reference/workers.md#the-retry-topic"),
   secondSeriesAfterMove: allowance("attempts", "reference/workers.md#the-retry-topic"),
   breakerRefundsAttempts: allowance("attempts", BREAKER),
   missingSchemaFailsAttempt: allowance("attempts", RETRIES),
   failoverIgnoresDelay: allowance("attempts", "producers.md#delayed-delivery"),
-  shortDelayInexact: allowance("attempts", RETRIES),
   outageReplacesDelay: allowance("attempts", BREAKER),
 
   // Workers: order, waits and protections.
-  workerBatchesUnordered: allowance("order", "workers.md#order"),
   suspectOvertaken: allowance("order", "workers.md#order"),
   timedOutHandlerOverlaps: allowance("order", "workers.md#options"),
   writeBeforeLossIsNoticed: allowance("order", "workers.md#guarantees"),
   inlineRetryKeepsSlot: allowance("wait", "reference/workers.md#failures-that-hold-up-other-messages"),
-  keySharedRunsKeyAlone: allowance("wait", RETRIES),
+  keySharedRunsKeyAlone: allowance("wait", "reference/workers.md#limits"),
   keyMovedBetweenChunks: allowance("wait", CHUNKS),
   lastAttemptWaitsForCalls: allowance("wait", BREAKER),
   suspectRunsAlone: allowance("wait", "reference/crashes.md#the-search"),
   probeHasNoAckTimeout: allowance("wait", BREAKER),
-  refusalReplacesAckTimeout: allowance("wait", RETRIES),
+  earlierCallReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
+  refusalReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
   forcedCloseCountsAsCrash: allowance("other", CRASHES),
   offlineCloseCountsAsCrash: allowance("other", CRASHES),
   timedOutHandlerCountsInCrash: allowance("other", CRASHES),

@@ -224,7 +224,7 @@ export class ConsumerApplication implements Application {
   #report(messages: readonly Message<unknown>[]): Delivery[] {
     const { program, model, log } = this.#context;
     // On a loaded machine, any message can run into the timeout.
-    if (program.consumer.hasAckTimeout) for (const { messageId } of messages) model.redeliveryRequested(messageId);
+    if (program.consumer.hasAckTimeout) for (const { messageId } of messages) model.redeliveries.request(messageId);
     return messages.map((message) => {
       log(`${this.consumer.name} received #${message.properties["n"]} as ${message.messageId.toString()}`);
       return { message, m: model.received(message) };
@@ -238,7 +238,7 @@ export class ConsumerApplication implements Application {
     if (workMs > 0) await sleep(workMs);
     const how = userCode.next("handler");
     if (how !== undefined) {
-      for (const { message } of deliveries) model.lateRedeliveryRequested(message.messageId);
+      for (const { message } of deliveries) model.redeliveries.requestLate(message.messageId);
       // A later cumulative acknowledgement covers a message whose handler threw or hangs.
       if (how !== "isSlow" && ack === "cumulative") for (const { m } of deliveries) model.processed(m);
       if (how === "hangs") {
@@ -319,7 +319,7 @@ export class ConsumerApplication implements Application {
       return void (await copy("reconsumeLater", (call) => consumer.reconsumeLater(message, 50, call)));
     const isStream = isScalable(program) && program.consumer.type !== "Shared";
     if (onFailure === "deadLetter" && isStream) return await consumer.deadLetter(message);
-    model.redeliveryRequested(onFailure === "redeliverAll" ? undefined : message.messageId);
+    model.redeliveries.request(onFailure === "redeliverAll" ? undefined : message.messageId);
     if (onFailure === "redeliverAll") consumer.redeliverUnacknowledgedMessages();
     else if (onFailure === "nack" || onFailure === "deadLetter") consumer.negativeAcknowledge(message);
     else if (onFailure === "abort") {

@@ -55,13 +55,9 @@ export class Failures {
   ofCall(name: string, error: unknown): void {
     const code = codeOf(error);
     const isOwn = error instanceof Aborted || error instanceof UserCodeError;
-    const reasons = {
-      errorAfterFault: code !== undefined && this.#isDisrupted,
-      // The producers for retries and dead letters do not block.
-      copyExceedsMemoryLimit: code === "MEMORY_BUFFER_IS_FULL" && this.#program.client.memoryLimitBytes > 0,
-    };
+    const errorAfterFault = code !== undefined && this.#isDisrupted;
     const isExpected = isOwn || (this.#hadClose && code === "ALREADY_CLOSED");
-    ok(this.#ledger.passes({}, isExpected, reasons), `${name} failed: ${String(error)}`);
+    ok(this.#ledger.passes({}, isExpected, { errorAfterFault }), `${name} failed: ${String(error)}`);
   }
 
   /** If the response is lost, the coordinator has forgotten the transaction by the time the client asks again. */

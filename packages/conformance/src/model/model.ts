@@ -10,7 +10,6 @@ import { mustPrecede, reasonsToOvertake } from "./order.ts";
 import { createValue } from "./payload.ts";
 import {
   hasBatchIndexAck,
-  hasDeadLetters,
   isScalable,
   isShared,
   isWorker,
@@ -19,15 +18,13 @@ import {
   type Program,
   type StepOf,
 } from "./program.ts";
-import { covers, entryOf } from "./wire.ts";
+import { isBeingHandled, mayRepeat, Redeliveries } from "./redeliveries.ts";
+import { covers, entryOf, isSameEntry } from "./wire.ts";
 
 /** Apache Pulsar delivers a delayed message up to one tick of its timer early. */
 export const DELAY_TICK_MS = 100;
 /** Programs for scalable topics run on the shared broker, whose tick is this many times longer. */
 const SHARED_TICK_FACTOR = 10;
-/** In the simulation, a frame reaches the broker within this time. */
-const MAX_LATENCY_MS = 50;
-const DEFAULT_ACK_GROUP_MS = 100;
 
 export interface ModelTransaction {
   /** "unknown" lasts from the call of `commit()` until a result or a delivery shows the outcome. */
@@ -83,6 +80,7 @@ export class Model {
   /** The entries that the broker has sent to a consumer or reader, each with the key that it is routed by. */
   readonly deliveredEntries: Map<string, string | undefined> = new Map();
   readonly failures: Failures;
+  readonly redeliveries: Redeliveries;
   readonly ledger: Ledger;
   /** The last time at which a producer may have encoded a waiting message of a `sendMany()`. */
   listsAdvancedAtMs = 0;
@@ -95,10 +93,8 @@ export class Model {
   readonly #uncertainSeek: Grants;
   #hasRewound = false;
   readonly #delayFactor: number;
-  /** Redeliveries requested since the backlog was last zero. Undefined requests everything. */
-  #requests: (MessageId | undefined)[] = [];
-  /** Requests for a message that may already be acknowledged. Their delay can end after the backlog has reached zero. */
-  readonly #lateRequests: MessageId[] = [];
+  #hasSought = false;
+  #wasHandlingAtSeek = false;
   #hadFault = false;
   #hadOnlyCloses = true;
   #hadLayoutChange = false;
@@ -109,6 +105,7 @@ export class Model {
     this.#program = program;
     this.ledger = ledger;
     this.failures = new Failures(program, ledger);
+    this.redeliveries = new Redeliveries(program, this);
     this.#uncertainSeek = new Grants(ledger, {});
     this.#delayFactor = isScalable(program) ? SHARED_TICK_FACTOR : 1;
   }
@@ -120,6 +117,19 @@ export class Model {
 
   get hadFault(): boolean {
     return this.#hadFault;
+  }
+
+  get hasSought(): boolean {
+    return this.#hasSought;
+  }
+
+  /** Whether a seek or restart may have moved the cursor back. */
+  get hasRewound(): boolean {
+    return this.#hasRewound;
+  }
+
+  get lackedSchema(): boolean {
+    return this.#lackedSchema;
   }
 
   get hasReleasedChunks(): boolean {
@@ -299,7 +309,7 @@ export class Model {
     ok(m.resends.passes(m.id.equals(id)), `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
     if (m.state === "due") {
       this.#checkOrder(m);
-      const earlyMs = this.#isAlwaysShared ? (m.deliverAt ?? 0) - Date.now() : 0;
+      const earlyMs = this.redeliveries.isAlwaysShared ? (m.deliverAt ?? 0) - Date.now() : 0;
       const pulsarDeliversEarly =
         isOnPulsar && m.deliverAt !== undefined && earlyMs <= 2 * DELAY_TICK_MS * this.#delayFactor;
       ok(this.ledger.passes(m, earlyMs <= 0, { pulsarDeliversEarly }), `#${m.n} arrived ${earlyMs} ms early`);
@@ -308,13 +318,13 @@ export class Model {
       m.hasRepeated = true;
       ok(m.repeats.passes(false, m.resends.reasons), `#${m.n} was redelivered without a reason`);
     }
-    m.repeats.add({ redeliveryRequested: this.isRequested(id) });
+    this.redeliveries.received(m, id);
     return m;
   }
 
   /** The application could not read a message, so it asks for it again and later ones overtake it. */
   passedOver(): void {
-    this.redeliveryRequested();
+    this.redeliveries.request();
     for (const m of this.messages) m.reorders.add({ unreadableOvertaken: true });
   }
 
@@ -353,30 +363,29 @@ export class Model {
   /** An acknowledgement may fail with its connection, or conflict with that of another delivery. */
   acknowledgementFailed(message: Message<unknown>, error: unknown): void {
     const m = this.identify(message);
-    if (!m.repeats.isGranted || codeOf(error) === undefined) this.failures.ofCall(`acknowledging #${m.n}`, error);
-    m.repeats.add({ acknowledgementFailed: true });
+    const acknowledgementConflicts = m.repeats.wasGranted && codeOf(error) === "TRANSACTION_CONFLICT";
+    if (!this.ledger.passes(m, false, { acknowledgementConflicts }))
+      this.failures.ofCall(`acknowledging #${m.n}`, error);
+    // The application negatively acknowledges it.
+    m.repeats.add({ redeliveryRequested: true });
     // The application's next cumulative acknowledgement covers it.
     if (this.#program.consumer.ack === "cumulative") this.processed(m);
-    this.lateRedeliveryRequested(message.messageId);
-  }
-
-  /** Like {@link redeliveryRequested}, for a message that may be acknowledged in the meantime. */
-  lateRedeliveryRequested(id: MessageId): void {
-    this.redeliveryRequested(id);
-    this.#lateRequests.push(id);
+    this.redeliveries.requestLate(message.messageId);
   }
 
   deadLettered(message: Message<unknown>): void {
     const m = this.identify(message);
     this.#duringSeek?.add(m);
     const mayTimeOut = this.#program.consumer.hasAckTimeout || this.#program.client.memoryLimitBytes > 0;
-    // Redeliveries are counted per entry, so a failing message can take the rest of its batch along.
-    const batchSharesRedeliveryCount = m.producer.batching !== "off" && this.#requests.length > 0;
     const missingSchemaFailsAttempt = this.#lackedSchema;
-    ok(
-      m.repeats.passes(m.hasFailed === true, { batchSharesRedeliveryCount, missingSchemaFailsAttempt }),
-      `#${m.n} is a dead letter although it did not fail`,
-    );
+    const { id } = m;
+    const mayHaveFailed = this.ledger.passes(m, m.hasFailed === true, {
+      missingSchemaFailsAttempt,
+      redeliveryRequested: id && this.redeliveries.isNamed(id),
+      batchSharesRedeliveryCount: id && m.producer.batching !== "off" && this.redeliveries.isRequested(id),
+      unacknowledgedAtFault: (this.#hadFault || this.#hasRewound) && m.repeats.wasGranted,
+    });
+    ok(mayHaveFailed, `#${m.n} is a dead letter although it did not fail`);
     ok(
       this.ledger.passes(m, m.id !== undefined, { missingSchemaFailsAttempt }),
       `#${m.n} is a dead letter although the application never saw it`,
@@ -393,53 +402,24 @@ export class Model {
     if (m.state !== "settled") m.state = "processed";
   }
 
-  /** The application asks for one message again, or for all that it has not acknowledged. */
-  redeliveryRequested(id?: MessageId): void {
-    this.#requests.push(id);
-    const { ack, count } = this.#program.consumer;
-    const batchIndexAck = hasBatchIndexAck(this.#program);
-    // Without batch index acknowledgement, only this consumer knows which part of a batch is done, and only until the rest
-    // is acknowledged. The rest of a list, or a dead letter, is acknowledged after this request.
-    // So is a copy from an earlier request, which only an ordered subscription can recognize and drop.
-    const mayOverlap = id === undefined && this.#requests.length > 1 && isShared(this.#program);
-    const returnsWhole = !batchIndexAck && (count > 1 || ack === "list" || mayOverlap || hasDeadLetters(this.#program));
-    for (const m of this.messages) {
-      if (m.id === undefined || !this.isRequested(m.id)) continue;
-      const isProcessedInBatch = m.state === "processed" && m.producer.batching !== "off";
-      m.repeats.add({
-        redeliveryRequested: m.state === "received",
-        heldAtSeek: m.state === "processed" && m.wasHeldAtSeek,
-        batchReturnsWhole: isProcessedInBatch && returnsWhole,
-        // It omits the acknowledged indexes if the batch is completed while it is being read.
-        pulsarRepeatsBatch: isProcessedInBatch && this.#program.broker === "apache-pulsar",
-      });
-    }
-  }
-
   /** The consumer gave incomplete chunks back to the broker, so later messages overtake theirs. */
   chunksReleased(ids: readonly MessageId[]): void {
     this.#hasReleasedChunks = true;
-    for (const id of ids) this.redeliveryRequested(id);
+    for (const id of ids) this.redeliveries.request(id);
   }
 
   /** Receipts and acknowledgements in flight may be lost. A restart may also lose recent cursor updates. */
   fault(kind: "close" | "disconnect" | "restart"): void {
-    this.#hadFault = true;
-    this.#hadOnlyCloses &&= kind === "close";
-    this.#hasRewound ||= kind === "restart";
-    this.failures.disconnected();
-    // Each segment deduplicates on its own, so it cannot recognize a message that its parent has stored.
-    const deduplicates = this.#program.deduplication && !this.#hadLayoutChange;
-    for (const m of this.messages) {
-      const isUnconfirmed = m.send === "pending" || m.send === "unknown";
-      m.resends.add({ resentAfterFault: isUnconfirmed && !deduplicates && m.transaction === undefined });
-      m.repeats.add({
-        unacknowledgedAtFault: this.#isInFlight(m),
-        brokerRestart: kind === "restart" && this.#program.broker !== "apache-pulsar",
-        pulsarLosesAcknowledgements: kind === "restart" && this.#program.broker === "apache-pulsar",
-      });
-      m.isFinished &&= kind === "close";
-    }
+    this.#noteFault(kind);
+    if (this.#program.broker !== "simulated") this.#mayResend();
+    this.redeliveries.interrupted();
+    if (kind === "restart") this.redeliveries.brokerRestarted();
+  }
+
+  /** A step has planned a fault. In the simulation, that repeats nothing until it happens. */
+  faultPlanned(): void {
+    if (this.#program.broker === "simulated") this.#noteFault("disconnect");
+    else this.fault("disconnect");
   }
 
   /** A consumer, worker or client begins to close. If it drains, it must send the acknowledgements that it has. */
@@ -461,14 +441,21 @@ export class Model {
     this.failures.layoutChanging();
   }
 
-  /** A producer or consumer attaches. The last fault also affects what was sent before the client noticed it. */
-  attaching(): void {
-    if (this.#hadFault) this.fault("close");
+  /**
+   * A producer or consumer attaches. The last fault also affects what was sent before the client noticed it.
+   *
+   * @param topic the consumer's topic or partition
+   */
+  attaching(topic: string | undefined): void {
+    if (!this.#hadFault) return;
+    if (this.#program.broker !== "simulated") this.fault("close");
+    else if (topic === undefined) this.#mayResend();
+    else this.redeliveries.interrupted(topic);
   }
 
   /** Failover consumers reattach one by one, and the broker rewinds when a later one takes over. */
   consumerDeactivated(): void {
-    if (this.#hadFault) for (const m of this.messages) m.repeats.add({ failoverSwitch: m.state !== "settled" });
+    if (this.#hadFault) this.redeliveries.interrupted();
   }
 
   drained(): void {
@@ -482,7 +469,7 @@ export class Model {
       );
       ok(hasResult, `#${m.n} is acknowledged, but the transaction with its result was aborted`);
     }
-    this.#requests = [...this.#lateRequests];
+    this.redeliveries.drained();
   }
 
   seeking(): void {
@@ -490,8 +477,9 @@ export class Model {
       m.isFinished = false;
       m.wasHeldAtSeek ||= m.state === "received";
     }
+    this.#wasHandlingAtSeek = this.messages.some(isBeingHandled);
     this.#duringSeek = new Set();
-    this.#hasRewound = true;
+    this.#hasSought = this.#hasRewound = true;
     // A seek drops unsent acknowledgements, as a close does.
     this.failures.closing();
   }
@@ -511,8 +499,8 @@ export class Model {
     this.#uncertainSeek.add({
       // It may still resend an acknowledgement that a fault has left unconfirmed.
       seekUndoneByOtherConsumer: count > 1 && this.failures.isDisrupted,
-      // A listener may still be running.
-      seekUndoneByStoredId: receiving === "listener" && ack === "id",
+      seekUndoneByStoredId:
+        receiving === "listener" && ack === "id" && (this.#wasHandlingAtSeek || undecided?.size !== 0),
     });
     if (this.#uncertainSeek.isGranted) return;
     for (const m of this.messages) {
@@ -551,31 +539,21 @@ export class Model {
     return isSameEntry(a, b) || (key !== undefined && key === this.deliveredEntries.get(entryOf(b)));
   }
 
-  /** Shared subscriptions redeliver the whole entry, the others the whole partition. */
-  isRequested(id: MessageId, isPerEntry: boolean = this.#isAlwaysShared): boolean {
-    return this.#requests.some(
-      (other) => other === undefined || (other.topic === id.topic && (!isPerEntry || isSameEntry(id, other))),
-    );
+  #noteFault(kind: Parameters<Model["fault"]>[0]): void {
+    this.#hadFault = true;
+    this.#hadOnlyCloses &&= kind === "close";
+    this.#hasRewound ||= kind === "restart";
+    this.failures.disconnected();
+    for (const m of this.messages) m.isFinished &&= kind === "close";
   }
 
-  /** Whether the broker may have delivered the message, and may not have its acknowledgement yet. */
-  #isInFlight(m: Tracked): boolean {
-    const { broker, consumer } = this.#program;
-    if (m.state === "settled") return false;
-    if (broker !== "simulated" || this.failures.isDisrupted || this.#hasRewound) return true;
-    const id = m.id ?? m.receipt?.id;
-    if (id === undefined) return true;
-    if (!this.deliveredEntries.has(entryOf(id))) return false;
-    const sentByMs =
-      performance.now() - (m.source === undefined ? consumer.ackGroupMs : DEFAULT_ACK_GROUP_MS) - MAX_LATENCY_MS;
-    // An acknowledgement can wait for the rest of its batch, and that of an ordered worker also for earlier entries.
-    const waitsForEarlier = isWorker(this.#program) && this.#program.worker.isOrdered;
-    return this.messages.some((other) => {
-      const otherId = other.id ?? other.receipt?.id;
-      const isAwaited =
-        otherId !== undefined && (isSameEntry(id, otherId) || (waitsForEarlier && otherId.isBefore(id)));
-      return isAwaited && (other.hasFailed || mayRepeat(other) || (other.processedAtMs ?? Infinity) > sentByMs);
-    });
+  #mayResend(): void {
+    // Each segment deduplicates on its own, so it cannot recognize a message that its parent has stored.
+    const deduplicates = this.#program.deduplication && !this.#hadLayoutChange;
+    for (const { send, transaction, resends } of this.messages) {
+      const isUnconfirmed = send === "pending" || send === "unknown";
+      resends.add({ resentAfterFault: isUnconfirmed && !deduplicates && transaction === undefined });
+    }
   }
 
   /** A receipt names the position that consumers see. The key decides the partition and, if asked, the batch. */
@@ -600,7 +578,7 @@ export class Model {
     if (onFailure !== "nack" && onFailure !== "deadLetter" && onFailure !== "ackTimeout") return;
     const covered = this.messages.filter((x) => x.id && (!isShared(this.#program) || isSameEntry(x.id, id)));
     const waitedMs = performance.now() - Math.min(...covered.flatMap((x) => x.receivedAtMs));
-    const mayNack = onFailure !== "ackTimeout" || this.#lateRequests.length > 0;
+    const mayNack = onFailure !== "ackTimeout" || this.redeliveries.hasLateRequests;
     ok(waitedMs >= (mayNack ? NACK_DELAY_MS : ACK_TIMEOUT_MS) - 1, `#${m.n} was redelivered after ${waitedMs} ms`);
   }
 
@@ -612,11 +590,6 @@ export class Model {
       (x) => x !== m && x.id !== undefined && x.source?.id.equals(source.id) && x.source.m === source.m,
     );
     ok(twin === undefined, `#${source.m.n} has two committed results, #${twin?.n} and #${m.n}`);
-  }
-
-  /** On a scalable topic, a Key_Shared consumer has a segment to itself unless there are too few. */
-  get #isAlwaysShared(): boolean {
-    return isScalable(this.#program) ? this.#program.consumer.type === "Shared" : isShared(this.#program);
   }
 
   #checkOrder(m: Tracked): void {
@@ -648,9 +621,7 @@ export const hasValue = (m: Tracked, value: unknown): boolean =>
 
 export const eventTimeOf = ({ n }: Tracked): number | undefined => (n % 2 === 0 ? undefined : n);
 
-const mayRepeat = (m: Tracked): boolean => m.repeats.isGranted || m.resends.isGranted;
 /** A copy whose attempts a breaker has given back has the properties of the original, so only its id shows the topic. */
 const isRetry = ({ properties, messageId }: Message<unknown>): boolean =>
   "RECONSUMETIMES" in properties || isRetryTopic(messageId.topic ?? "", SUBSCRIPTION);
-const isSameEntry = (a: MessageId, b: MessageId): boolean => a.ledgerId === b.ledgerId && a.entryId === b.entryId;
 export const startOf = (id: MessageId): MessageId => id.firstChunkMessageId ?? id;

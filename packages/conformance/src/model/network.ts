@@ -5,6 +5,7 @@ import type { FaultProxy } from "../fault-proxy/fault-proxy.ts";
 import { type FrameAction, type ProxiedFrame, pass } from "../fault-proxy/frame-hook.ts";
 import { interleaveSends } from "../fault-proxy/interleave-sends.ts";
 import type { ProxiedConnection } from "../fault-proxy/proxied-connection.ts";
+import { SUBSCRIPTION } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { FrameChecks } from "./frame-checks.ts";
 import type { StepOf } from "./program.ts";
@@ -17,10 +18,10 @@ const drop: FrameAction = { kind: "drop" };
 /** No client repeats these, so the broker's state stays wrong until the connection ends. */
 const NEVER_REPEATED = ["ACK", "CLOSE_CONSUMER", "CLOSE_PRODUCER"];
 
-interface Loss extends StepOf<"loseCommand"> {
+type Loss = StepOf<"loseCommand"> & {
   readonly seen: Set<string>;
   hit?: { readonly type: string; readonly untilMs: number };
-}
+};
 
 /** Injects a program's network faults, and reports to the model what the frames show. */
 export class Network {
@@ -34,6 +35,8 @@ export class Network {
   readonly #outages = { refuse: 0, stall: 0 };
   readonly #triggers = new Set<{ readonly at: string; skipped: number; readonly action: () => void }>();
   readonly #stalled = new WeakSet<ProxiedConnection>();
+  /** The topic of each consumer of the subscription. */
+  readonly #topics = new Map<string, string>();
   #cut: StepOf<"cut"> | undefined;
   #loss: Loss | undefined;
   /** The monotonic time at which the last fault ends. */
@@ -45,7 +48,9 @@ export class Network {
     const checks = context.environment.simulation && new FrameChecks(context);
     proxy.onFrame((frame) => {
       context.check(() => checks?.check(frame));
-      return this.#onFrame(frame);
+      const action = this.#onFrame(frame);
+      if (action.kind === "pass" && checks !== undefined) this.#trace(frame);
+      return action;
     });
     if (context.program.interleavesProducers) proxy.onFrame(interleaveSends());
     proxy.onConnection((connection) => {
@@ -126,7 +131,8 @@ export class Network {
       this.#triggers.delete(trigger);
       trigger.action();
     }
-    if (type === "PRODUCER" || type === "SUBSCRIBE") model.attaching();
+    if (type === "PRODUCER") model.attaching(undefined);
+    if (command.type === "SUBSCRIBE") model.attaching(command.body.topic);
     if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive) model.consumerDeactivated();
     if (command.type === "SEND") {
       if (this.#fencedProducers.has(`${connection.id}/${command.body.producerId}`)) return drop;
@@ -142,6 +148,22 @@ export class Network {
     this.#context.log(`connection cut in ${type}`);
     model.fault("disconnect");
     return { kind: "cut", bytes: bytes.length >> 1 };
+  }
+
+  /** Reports the deliveries, acknowledgements and redelivery requests that pass. */
+  #trace({ command, connection }: ProxiedFrame): void {
+    const { redeliveries } = this.#context.model;
+    if (!("consumerId" in command.body)) return;
+    const consumer = `${connection.id}/${command.body.consumerId}`;
+    if (command.type === "SUBSCRIBE" && command.body.subscription === SUBSCRIPTION)
+      this.#topics.set(consumer, command.body.topic);
+    const topic = this.#topics.get(consumer);
+    if (topic === undefined) return;
+    if (command.type === "MESSAGE") redeliveries.entrySent(entryOf(command.body.messageId));
+    // A stalled connection may end before it delivers the frame.
+    else if (command.type === "ACK" && this.#outages.stall === 0) redeliveries.acknowledgementPassed(command.body);
+    else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES")
+      redeliveries.requestSent(topic, (command.body.messageIds ?? []).map(entryOf));
   }
 
   #lose(frame: ProxiedFrame): FrameAction {

@@ -23,7 +23,17 @@ export type Program = Omit<Generated<typeof anyProgram>, "steps"> & {
 export type BrokerSettings = Generated<typeof brokerSettings>;
 export type Layout = Pick<Program, "segments"> & { readonly partitions: number };
 export type LayoutChange = Pick<StepOf<"split">, "op" | "index">;
-export type Step = Generated<typeof step> | Generated<typeof layoutStep>;
+export type Step =
+  | Generated<typeof step>
+  | Generated<typeof layoutStep>
+  // Only examples use this step.
+  | {
+      readonly op: "loseCommand";
+      readonly how: "lost";
+      readonly only: "GET_SCHEMA";
+      readonly ms: number;
+      readonly index: 0;
+    };
 export type StepOf<Op extends Step["op"]> = Step extends infer S
   ? S extends { op: infer Ops }
     ? Op extends Ops
@@ -129,7 +139,7 @@ const worker = fc.record({
 
 const client = fc.record({
   sendTimeoutMs: pick(0, 0, 1000, 1000, 1000),
-  operationTimeoutMs: pick(NO_TIMEOUT_MS, 2000),
+  operationTimeoutMs: pick<number[]>(NO_TIMEOUT_MS, 2000),
   transactionTimeoutMs: pick(NO_TIMEOUT_MS, NO_TIMEOUT_MS, 1500),
   memoryLimitBytes: pick(0, 0, 0, 20_000),
   /** Whether all calls get one signal that never aborts. */

@@ -84,14 +84,11 @@ export class ReaderModel {
       return start.isInclusive ? id.isBefore(start.id) : !id.isAfter(start.id);
     }
     if (start.kind === "latest" && start.isInclusive && isFirst) return false;
-    // The end of a topic is its last message that no open transaction hides. A timestamp is also pinned to it after a fault.
+    // The end of a topic is its last message that no open transaction hides.
     const mayHaveHidden = (x: Tracked): boolean =>
       isOnMainTopic(x) && x.transaction !== undefined && (x.transaction.endedAt ?? start.fromMs) >= start.fromMs;
-    const wasHidden = this.#model.messages.some(mayHaveHidden);
-    return !m.resends.passes(m.receipt === undefined || m.receipt.at >= start.fromMs, {
-      latestBehindTransaction: wasHidden && start.kind === "latest",
-      timestampBehindTransaction: wasHidden && start.kind === "timestamp" && this.#model.hadFault,
-    });
+    const latestBehindTransaction = start.kind === "latest" && this.#model.messages.some(mayHaveHidden);
+    return !m.resends.passes(m.receipt === undefined || m.receipt.at >= start.fromMs, { latestBehindTransaction });
   }
 
   #isAfterStart(m: Tracked): boolean {
@@ -103,11 +100,7 @@ export class ReaderModel {
       // A message whose first chunk is before the start cannot be assembled.
       return id !== undefined && (partitionOf(id) !== partitionOf(start.id) || startOf(id).isAfter(start.id));
     }
-    if (m.sentAt <= start.toMs) return false;
-    // The broker finds a time by binary search, so an older message that is stored late can hide newer ones.
-    const isStoredEarlier = (x: Tracked): boolean => x.send === "rejected" || (x.receipt?.at ?? m.sentAt) < m.sentAt;
-    const isSorted = this.#model.messages.every((x) => x.sentAt > start.toMs || isStoredEarlier(x));
-    return !this.#model.ledger.grants(m, { timeSearchSkips: start.kind !== "latest" && !isSorted });
+    return m.sentAt > start.toMs;
   }
 }
 

@@ -160,7 +160,7 @@ export class Reading {
         }
         log("hasMessageAvailable() is true");
         ok(model.mayHaveUnseenEntry, "hasMessageAvailable() is true, but the reader has seen every entry");
-        // After a fault, the entry may have taken too long to arrive, and then turned out to be unreadable.
+        // After a fault, the entry may wait for its schema, or turn out to be unreadable.
         const timeoutMs =
           context.model.failures.isDisrupted || !context.environment.simulation ? READ_TIMEOUT_MS : undefined;
         const message = await calls
@@ -170,7 +170,7 @@ export class Reading {
           .catch((error: unknown) => (codeOf(error) === "TIMEOUT" ? undefined : Promise.reject(error)));
         if (message !== undefined) onMessage(message);
         const isExplained = context.model.ledger.passes({}, message !== undefined, {
-          availableButUnreadable: timeoutMs !== undefined,
+          availableButDelayed: timeoutMs !== undefined,
         });
         ok(isExplained, "hasMessageAvailable() is true, but no message arrives");
       }

@@ -205,7 +205,7 @@ class Runner implements Context {
   #disrupt({ op }: Step): void {
     // A signal must not fail any call but its own.
     if (op !== "abortCall") this.model.failures.disrupted();
-    this.model.fault("disconnect");
+    this.model.faultPlanned();
   }
 
   /** Waits a little longer each round, so that a long outage needs few. */

@@ -12,6 +12,9 @@ import type { ProxiedFrame } from "../fault-proxy/frame-hook.ts";
 /** Names an entry. A ledger belongs to one topic, so the name is unique on a broker. */
 export const entryOf = ({ ledgerId, entryId }: MessageId | MessageIdData): string => `${ledgerId}:${entryId}`;
 
+export const isSameEntry = (a: MessageId, b: MessageId): boolean =>
+  a.ledgerId === b.ledgerId && a.entryId === b.entryId;
+
 /** Returns the metadata of the entry in a SEND or MESSAGE frame. */
 export function metadataOf({ bytes, payloadStart }: ProxiedFrame): MessageMetadata {
   const { metadataStart, metadataEnd } = readPayloadPart(bytes, payloadStart, bytes.length);

@@ -143,7 +143,7 @@ export class WorkerApplication implements Application {
       // A retry or dead letter that cannot be published also ends in a negative acknowledgement.
       const mayFailToCopy = program.client.memoryLimitBytes > 0 || program.steps.some(isDisruptive);
       if (retryModeOf(program) !== "nack" && !mayFailToCopy) return;
-      for (const { messageId } of messages) model.lateRedeliveryRequested(messageId);
+      for (const { messageId } of messages) model.redeliveries.requestLate(messageId);
     };
     this.#running.add(signal);
     signal.addEventListener("abort", () => {
@@ -153,7 +153,7 @@ export class WorkerApplication implements Application {
       for (const m of tracked) if (latestWorkers.get(m) === this) latestWorkers.delete(m);
     });
     const onOverdue = (): void => {
-      for (const { messageId } of messages) model.lateRedeliveryRequested(messageId);
+      for (const { messageId } of messages) model.redeliveries.requestLate(messageId);
     };
     const canBeOverdue = program.protections?.hasAckTimeout && !program.worker.isOrdered;
     const timer = canBeOverdue ? setTimeout(onOverdue, ACK_TIMEOUT_MS - 1) : undefined;
@@ -169,7 +169,7 @@ export class WorkerApplication implements Application {
     if (!this.#running.delete(signal)) return;
     // The worker asks for a message again if the receipt of its acknowledgement times out.
     const mayLoseReceipt = program.consumer.ackReceipt && program.steps.some(isDisruptive);
-    for (const { messageId } of mayLoseReceipt ? messages : []) model.lateRedeliveryRequested(messageId);
+    for (const { messageId } of mayLoseReceipt ? messages : []) model.redeliveries.requestLate(messageId);
     for (const m of tracked) model.processed(m);
     for (const message of messages) this.#unfinished.delete(this.#orderOf(message));
   }

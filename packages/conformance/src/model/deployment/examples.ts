@@ -1,4 +1,5 @@
-import { type Deployment, type InstanceSpec, LARGE_BYTES, type Step, type UpdateSpec } from "./program.ts";
+import { crash, cut, deployment, instance, join, longWait, publish, slowUpdate, wait } from "./builders.ts";
+import { type Deployment, LARGE_BYTES, type Step } from "./program.ts";
 
 /** A deployment that is written by hand, so that it reaches its rare situation whatever the generators do. */
 export interface Example {
@@ -6,54 +7,6 @@ export interface Example {
   /** Matches the log of a run that has reached the situation. */
   readonly reaches: RegExp;
 }
-
-const instance: InstanceSpec = { name: "m", fields: "same", isSlow: false, cleanupMs: 0 };
-const join: Step = { op: "join", instance };
-const wait: Step = { op: "sleep", ms: 1200 };
-const longWait: Step = { op: "sleep", ms: 6000 };
-const cut: Step = { op: "cut", at: "now", index: 0 };
-const crash = { op: "restart", how: "crash", index: 0, instance } satisfies Step;
-
-function publish(count: number, specOf: (n: number) => Partial<UpdateSpec> = () => ({})): Step {
-  const usual: UpdateSpec = { key: "a", usesSecondTopic: false, workMs: 0, failures: 0, bytes: 10 };
-  return { op: "publish", updates: Array.from({ length: count }, (_, n) => ({ ...usual, ...specOf(n) })), gapMs: 0 };
-}
-
-function deployment(
-  worker: Partial<Deployment["worker"]>,
-  steps: Step[],
-  producer: Partial<Deployment["producer"]> = {},
-): Deployment {
-  return {
-    steps,
-    instances: [instance],
-    topics: "one",
-    partitions: 0,
-    schema: "bytes",
-    hasOldTopics: false,
-    brokerSettings: { batchIndexAckEnabled: false, transactionCoordinatorEnabled: false },
-    producer: { batching: "off", chunks: false, suppliesIds: false, ...producer },
-    worker: {
-      ordering: "none",
-      type: "Shared",
-      concurrency: 2,
-      batchSize: undefined,
-      retryMode: "retryTopic",
-      maxAttempts: 3,
-      retryDelayMs: 100,
-      hasTimeout: false,
-      maxMessagesPerSecond: undefined,
-      queueSize: undefined,
-      ackGroupMs: undefined,
-      ackReceipt: false,
-      shareWork: false,
-      maxCrashes: undefined,
-      ...worker,
-    },
-  };
-}
-
-const slowUpdate = publish(1, () => ({ workMs: 7000 }));
 
 /** Restarts while the acknowledgement of key "b" waits for an earlier batch of key "a". */
 function restartBehind(earlier: Step[], retryDelayMs: 100 | 70_000 = 100): Deployment {

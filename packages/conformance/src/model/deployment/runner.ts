@@ -294,8 +294,9 @@ class Runner implements Shared {
     const { batchIndexAckEnabled, transactionCoordinatorEnabled } = this.program.brokerSettings;
     const entries = this.splitBatches.take();
     if (batchIndexAckEnabled || !transactionCoordinatorEnabled || entries.length === 0) return false;
+    if (!this.store.ledger.passes({}, false, { splitBatchStays: true })) return false;
     this.log(`unloading for the split batches ${entries.join(", ")}`);
-    for (const entry of entries) this.store.mayRedeliver(entry, { splitBatchUnloaded: true });
+    for (const entry of entries) this.store.mayRedeliver(entry, { splitBatchStays: true });
     for (const topic of this.#topics) await this.environment.unload(topic);
     this.onActivity();
     return true;

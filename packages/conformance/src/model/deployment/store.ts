@@ -4,6 +4,7 @@ import type { CommandAck } from "@pulsewire/protocol";
 import type { Allowance } from "../allowances.ts";
 import type { Environment } from "../environment.ts";
 import { type Delivered, Grants, type Ledger, type Reasons } from "../ledger.ts";
+import { CURSOR_WRITE_MS } from "../redeliveries.ts";
 import { covers, entryOf } from "../wire.ts";
 import { type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, type UpdateSpec } from "./program.ts";
 import { schemaOf, toValue } from "./values.ts";
@@ -31,9 +32,6 @@ export type WorkerPromise =
 
 /** A reconnect, a Failover switch and a tick of the broker's delayed delivery all fit into this time. */
 export const QUIET_MS = 4000;
-
-/** A worker waits out a retry delay up to this length itself, because Apache Pulsar would ignore it. */
-const SHORT_DELAY_MS = 1000;
 
 /** The default of `expireTimeOfIncompleteChunkedMessageMs`. */
 const CHUNK_EXPIRY_MS = 60_000;
@@ -290,7 +288,7 @@ export class Store {
   /** An instance has cause to ask for an entry again. That repeats its whole batch, and on Failover its partition. */
   mayRedeliver(entry: string, reasons: Reasons): void {
     const isAffected = (update: Update): boolean =>
-      this.#program.worker.type === "Failover" || entriesOf(update).includes(entry);
+      this.#program.worker.type === "Failover" ? !this.#isSafe(update) : entriesOf(update).includes(entry);
     for (const update of this.updates.filter(isAffected)) {
       update.repeats.add(reasons);
       update.miscounts.add(reasons);
@@ -334,15 +332,16 @@ export class Store {
     }
   }
 
-  /** An instance has lost the entries that were delivered to it. Only those that are not yet safe may repeat. */
-  lost(entries: ReadonlyMap<string, unknown>, reasons: Reasons, miscounts: Reasons = {}): void {
+  /** An instance has lost the entries that were delivered to it. Only started updates that are not yet safe may repeat. */
+  lost(entries: Pick<ReadonlySet<string>, "has">, reasons: Reasons): void {
     const affected = this.updates.filter((update) => {
-      const wasHeld = update.position === undefined || entries.has(entryOf(update.position));
-      return (wasHeld || this.#mayHaveCopy(update)) && !this.#isSafe(update);
+      const wasHeld = update.position === undefined || entriesOf(update).some((entry) => entries.has(entry));
+      // A shared job's copy may still wait in the producer.
+      const isStarted = update.calls.length > 0 || update.isBlamed || this.#program.worker.shareWork;
+      return wasHeld && isStarted && !this.#isSafe(update);
     });
     for (const update of affected) {
       update.repeats.add(reasons);
-      update.miscounts.add(miscounts);
       if (update.copiedBy.size === 0 || update.position === undefined || !entries.has(entryOf(update.position)))
         continue;
       // An instance remembers its copy through one loss of the batch, and then starts a second chain of retries.
@@ -353,7 +352,8 @@ export class Store {
 
   /** A broker that restarts may lose recent cursor updates. */
   brokerRestarted(): void {
-    for (const { repeats, miscounts } of this.updates) {
+    const started = this.updates.filter(({ calls }) => calls.length > 0);
+    for (const { repeats, miscounts } of started.filter((update) => !this.#isSafe(update, CURSOR_WRITE_MS))) {
       repeats.add({ brokerRestart: true });
       miscounts.add({ brokerRestart: true });
     }
@@ -494,8 +494,6 @@ export class Store {
     const isOnTime = update.miscounts.passes(earlyMs <= this.#toleranceMs, {
       ...afterMove,
       failoverIgnoresDelay: retryMode === "retryTopic" && type === "Failover",
-      // A closing instance hands a short delay over to the broker.
-      shortDelayInexact: retryMode === "retryTopic" && hasMoved && this.#delayAfter(previous) <= SHORT_DELAY_MS,
       outageReplacesDelay:
         isRefundedElsewhere || (previous.excuse !== undefined && previous.chosenDelayMs === undefined),
     });
@@ -536,12 +534,8 @@ export class Store {
     return countHolders([...this.crashes, ...this.outages], update);
   }
 
-  #delayAfter({ attempt, chosenDelayMs }: Call): number {
-    return chosenDelayMs ?? retryDelayMs(this.#program, attempt);
-  }
-
-  #waitMs(call: Call): number {
-    return call.endMs + this.#delayAfter(call) - performance.now();
+  #waitMs({ endMs, attempt, chosenDelayMs }: Call): number {
+    return endMs + (chosenDelayMs ?? retryDelayMs(this.#program, attempt)) - performance.now();
   }
 
   #mayHaveCopy(update: Update): boolean {
@@ -549,7 +543,7 @@ export class Store {
   }
 
   /** Whether its acknowledgement must have arrived. That can wait for its entry, and with ordering for earlier ones. */
-  #isSafe(update: Update): boolean {
+  #isSafe(update: Update, sinceMs = 0): boolean {
     const { position } = update;
     const { worker, brokerSettings } = this.#program;
     const isOrdered = worker.ordering !== "none";
@@ -564,7 +558,7 @@ export class Store {
       if (last === undefined || repeats.isGranted || !(isApplied(last) || deadLetters > 0)) return false;
       return (
         performance.now() - Math.max(last.endMs, deadLetterSentAtMs) >
-        this.acknowledgementMs * (isApplied(last) ? 1 : 3)
+        this.acknowledgementMs * (isApplied(last) ? 1 : 3) + sinceMs
       );
     });
   }

@@ -87,8 +87,12 @@ export class WorkerInstance {
   readonly #delivered = new Map<string, Map<string, number>>();
   /** The consumers of temporary subscriptions and of the crash topic. They own no entries, and their acknowledgements remove none. */
   readonly #temporary = new Set<string>();
-  /** When each entry was lost, unless it has been delivered again. */
-  readonly #lostEntries = new Map<string, number>();
+  /** When and why each entry was lost, unless it has been delivered again. */
+  readonly #lostEntries = new Map<string, { readonly atMs: number; readonly reasons: Reasons }>();
+  /** When each entry was acknowledged as a whole, unless it has been delivered again. */
+  readonly #acknowledgedAtMs = new Map<string, number>();
+  /** The consumers of the retry topic. */
+  readonly #retrying = new Set<string>();
   /** The entries with an overdue call, until their redelivery is requested. */
   readonly #overdue = new Set<string>();
   /** When each entry last went back to the broker, through a request or a loss. */
@@ -100,7 +104,6 @@ export class WorkerInstance {
   /** The latest period in which it could not reach the broker, or a topic. */
   #offline = { fromMs: 0, untilMs: 0 };
   #lastMessageMs = 0;
-  #lastSendMs = Number.NEGATIVE_INFINITY;
   #state: "running" | "closing" | "closed" | "crashed" = "running";
 
   private constructor(shared: Shared, spec: InstanceSpec, name: string, proxy: FaultProxy) {
@@ -197,7 +200,7 @@ export class WorkerInstance {
   }
 
   async stop(how: "worker" | "client" | "force" | "crash"): Promise<void> {
-    const { store, program, onActivity } = this.#shared;
+    const { store, onActivity } = this.#shared;
     if (this.#state === "closed" || this.#state === "crashed") return;
     this.#log(`stops (${how})`);
     const startMs = performance.now();
@@ -220,8 +223,7 @@ export class WorkerInstance {
       const consumer = `${connection.id}/${command.body.consumerId}/`;
       const entries = closed.get(consumer);
       // An unload has crossed the close, so the broker has ignored the last acknowledgements.
-      if (direction === "toClient" && entries !== undefined)
-        store.lost(entries, { unloadCrossesClose: true }, { brokerForgetsCount: program.worker.retryMode === "nack" });
+      if (direction === "toClient" && entries !== undefined) store.lost(entries, { unloadCrossesClose: true });
       closed.set(consumer, this.#delivered.get(consumer));
       this.#giveUp(consumer, startMs);
       this.#delivered.delete(consumer);
@@ -243,21 +245,13 @@ export class WorkerInstance {
     const repeatsBatches = needsWholeEntries && program.producer.batching !== "off";
     const entries = this.#delivered.get(consumer);
     for (const [entry, reasons] of repeatsBatches ? entriesLeftByClose(program, store, this) : [])
-      if (entries?.has(entry)) store.lost(new Map([[entry, 0]]), reasons, this.#miscounts);
+      if (entries?.has(entry)) store.lost(new Set([entry]), reasons);
     const reasons: Reasons = {
       closeWhilePaused: repeatsBatches && this.worker?.isPaused,
       closeWithOpenBreaker: repeatsBatches && this.breaker.wasOpenSince(startMs),
       closeTimesOut: performance.now() - startMs > CLOSE_TIMEOUT_MS / 2,
     };
     if (Object.values(reasons).some(Boolean)) this.#lose(consumer, reasons);
-  }
-
-  /** Says why a loss would now lose attempt counts too. */
-  get #miscounts(): Reasons {
-    const { store, program } = this.#shared;
-    const { retryMode } = program.worker;
-    const copyInFlight = retryMode === "retryTopic" && performance.now() - this.#lastSendMs < store.acknowledgementMs;
-    return { brokerForgetsCount: retryMode === "nack", copyInFlight };
   }
 
   #isDueToNetwork(error: unknown): boolean {
@@ -284,8 +278,8 @@ export class WorkerInstance {
     if (reasons !== undefined && !store.ledger.grants({}, reasons)) return held;
     for (const entries of this.#delivered.values()) for (const entry of entries.keys()) held.set(entry, reasons);
     const { fromMs, untilMs } = this.#offline;
-    for (const [entry, lostAtMs] of performance.now() < untilMs ? this.#lostEntries : [])
-      if (lostAtMs >= fromMs) held.set(entry, reasons);
+    for (const [entry, { atMs }] of performance.now() < untilMs ? this.#lostEntries : [])
+      if (atMs >= fromMs) held.set(entry, reasons);
     for (const { instance, entry, startMs, endMs, update } of store.updates.flatMap(({ calls }) => calls)) {
       const hasTimedOut = program.worker.hasTimeout && endMs - startMs >= HANDLER_TIMEOUT_MS - 1;
       const mayRun = instance === this && hasTimedOut && performance.now() - endMs < OVERRUN_MS;
@@ -347,7 +341,9 @@ export class WorkerInstance {
       const update = store.identify(message, ids[index]);
       this.#log(`runs #${update.n} (${message.key}, ${message.messageId.toString()}), attempt ${attempt}`);
       store.check("attempts", takeText(values[index]) === update.text, `#${update.n} has an altered value`);
-      return store.begin(update, this, attempt, message);
+      const call = store.begin(update, this, attempt, message);
+      this.#mayBeLost(call.entry);
+      return call;
     });
     this.#running.add(calls);
     this.#checkStart(calls);
@@ -379,6 +375,12 @@ export class WorkerInstance {
     throw delayMs === undefined ? new Error(reason) : new RetryLaterError(reason, delayMs);
   }
 
+  /** An instance can still start on an entry that it has lost, until it hears of that. */
+  #mayBeLost(entry: string): void {
+    const loss = this.#lostEntries.get(entry);
+    if (loss !== undefined) this.#shared.store.lost(new Set([entry]), loss.reasons);
+  }
+
   #onAckTimeout(calls: readonly Call[]): void {
     for (const call of this.#running.has(calls) ? calls : []) {
       call.isOverdue = true;
@@ -396,6 +398,9 @@ export class WorkerInstance {
     const isIgnored = result === "running" && this.#state === "running" && !hasReturned;
     const isExcused = store.ledger.passes(update, !isIgnored, {
       probeHasNoAckTimeout: call.isProbe,
+      earlierCallReplacesAckTimeout: update.calls.some(
+        (other) => other.instance === this && other.endMs >= startMs && other.endMs < Infinity && other !== call,
+      ),
       // A refused copy is negatively acknowledged, and that delay replaces the ack timeouts of its batch.
       refusalReplacesAckTimeout: store.hasRefusalInBatchOf(call),
     });
@@ -437,7 +442,7 @@ export class WorkerInstance {
   #checkOwner({ update: { n, position } }: Call, verb: string): void {
     const { store, program, environment } = this.#shared;
     if (program.worker.ordering === "none" || position === undefined) return;
-    const lateMs = performance.now() - (this.#lostEntries.get(entryOf(position)) ?? Infinity);
+    const lateMs = performance.now() - (this.#lostEntries.get(entryOf(position))?.atMs ?? Infinity);
     store.check("order", lateMs <= environment.toleranceMs, `${this.name} ${verb} #${n} ${lateMs} ms after losing it`);
   }
 
@@ -461,7 +466,6 @@ export class WorkerInstance {
     const { store, program, splitBatches } = this.#shared;
     const [first] = program.steps;
     logFrame(frame, (line) => this.#log(line));
-    if (["PRODUCER", "SEND", "SEND_RECEIPT"].includes(command.type)) this.#lastSendMs = performance.now();
     // A retry or dead letter is pending now.
     if (command.type === "SEND") void this.#sendAudit();
     if (command.type === "SEND" && !this.#acceptsCopy(propertiesOf(frame))) {
@@ -486,10 +490,12 @@ export class WorkerInstance {
     if (this.#temporary.has(consumer)) return pass;
     const entries = this.#delivered.get(consumer) ?? new Map<string, number>();
     this.#delivered.set(consumer, entries);
+    if (command.type === "SUBSCRIBE" && command.body.topic.includes("-RETRY")) this.#retrying.add(consumer);
     if (command.type === "SUBSCRIBE") store.joinedAtMs = performance.now();
     if (command.type === "MESSAGE") {
-      const { n, RECONSUMETIMES } = program.worker.retryMode === "retryTopic" ? propertiesOf(frame) : {};
-      if (RECONSUMETIMES !== undefined) store.updates[Number(n)]?.copies.add(entryOf(command.body.messageId));
+      if (this.#retrying.has(consumer))
+        store.updates[Number(propertiesOf(frame)["n"])]?.copies.add(entryOf(command.body.messageId));
+      this.#acknowledgedAtMs.delete(entryOf(command.body.messageId));
       store.entrySent(entryOf(command.body.messageId), this);
       splitBatches.delivered(this, command.body.messageId, command.body.ackSet);
       entries.set(entryOf(command.body.messageId), bytes.length);
@@ -506,6 +512,7 @@ export class WorkerInstance {
       store.acknowledged(command.body);
       for (const id of command.body.messageId ?? []) {
         entries.set(entryOf(id), 0);
+        if (!id.ackSet?.length) this.#acknowledgedAtMs.set(entryOf(id), performance.now());
         splitBatches.acknowledged(this, id);
       }
     } else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES") {
@@ -551,7 +558,7 @@ export class WorkerInstance {
     onActivity();
     const failed = update.calls.findLast(({ instance }) => instance === this);
     if (reason !== undefined) update.repeats.add({ deadLetterRefused: true });
-    if (failed !== undefined) store.refusedEntries.set(failed.entry, this);
+    else if (failed !== undefined) store.refusedEntries.set(failed.entry, this);
     return false;
   }
 
@@ -587,9 +594,11 @@ export class WorkerInstance {
     for (const [consumer, entries] of this.#delivered) {
       if (!consumer.startsWith(prefix) || entries.size === 0) continue;
       this.lostAtMs.push(nowMs);
-      store.lost(entries, reasons, this.#miscounts);
+      const isUnacknowledged = (entry: string): boolean =>
+        nowMs - (this.#acknowledgedAtMs.get(entry) ?? nowMs) <= store.acknowledgementMs;
+      store.lost(new Set([...entries.keys()].filter(isUnacknowledged)), reasons);
       for (const entry of entries.keys()) {
-        this.#lostEntries.set(entry, nowMs);
+        this.#lostEntries.set(entry, { atMs: nowMs, reasons });
         this.#returnedAtMs.set(entry, nowMs);
       }
       this.#delivered.delete(consumer);
