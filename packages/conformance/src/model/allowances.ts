@@ -45,7 +45,7 @@ export const ALLOWANCES = {
   delayedOvertaken: allowance("order", ORDER),
   mixedKeysInBatch: allowance("order", "workers.md#order"),
   errorAfterFault: allowance("error", TIMEOUTS),
-  acknowledgementConflicts: allowance("error", REPEATS),
+  acknowledgementRejected: allowance("error", REPEATS),
   commitOutcomeUnknown: allowance("error", "transactions.md#when-a-transaction-fails"),
   timeoutPerStage: allowance("wait", TIMEOUTS),
   listWaitsForRoom: allowance("wait", TIMEOUTS),
@@ -81,7 +81,7 @@ export const ALLOWANCES = {
 
   // Workers: attempts and delays.
   countEndsWithInstance: allowance("attempts", RETRIES),
-  secondSeriesAfterTwoLosses: allowance("attempts", "reference/workers.md#the-retry-topic"),
+  retryLostWithInstance: allowance("attempts", RETRIES),
   secondSeriesAfterMove: allowance("attempts", "reference/workers.md#the-retry-topic"),
   breakerRefundsAttempts: allowance("attempts", BREAKER),
   missingSchemaFailsAttempt: allowance("attempts", RETRIES),

@@ -363,8 +363,8 @@ export class Model {
   /** An acknowledgement may fail with its connection, or conflict with that of another delivery. */
   acknowledgementFailed(message: Message<unknown>, error: unknown): void {
     const m = this.identify(message);
-    const acknowledgementConflicts = m.repeats.wasGranted && codeOf(error) === "TRANSACTION_CONFLICT";
-    if (!this.ledger.passes(m, false, { acknowledgementConflicts }))
+    const acknowledgementRejected = m.repeats.wasGranted && codeOf(error) !== undefined;
+    if (!this.ledger.passes(m, false, { acknowledgementRejected }))
       this.failures.ofCall(`acknowledging #${m.n}`, error);
     // The application negatively acknowledges it.
     m.repeats.add({ redeliveryRequested: true });

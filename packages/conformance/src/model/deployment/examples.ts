@@ -1,4 +1,4 @@
-import { crash, cut, deployment, instance, join, longWait, publish, slowUpdate, wait } from "./builders.ts";
+import { crash, cut, deployment, instance, join, longWait, publish, slowUpdate, unload, wait } from "./builders.ts";
 import { type Deployment, LARGE_BYTES, type Step } from "./program.ts";
 
 /** A deployment that is written by hand, so that it reaches its rare situation whatever the generators do. */
@@ -107,6 +107,14 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
       brokerSettings: { batchIndexAckEnabled: false, transactionCoordinatorEnabled: true },
     },
     reaches: /unloading for the split batches.*applied #1/s,
+  },
+  "two unloads start no second series of retries on one instance": {
+    program: deployment(
+      { concurrency: 1, retryDelayMs: 1500 },
+      [publish(12, (n) => (n === 4 ? { failures: "all" } : { workMs: 500 })), wait, wait, wait, unload, wait, unload],
+      { batching: "Default" },
+    ),
+    reaches: /failed #4.*step unload.*runs #0.*step unload.*runs #0.*dead letter #4/s,
   },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {

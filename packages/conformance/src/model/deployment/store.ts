@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Message, MessageId } from "@pulsewire/client";
 import type { CommandAck } from "@pulsewire/protocol";
-import type { Allowance } from "../allowances.ts";
 import type { Environment } from "../environment.ts";
 import { type Delivered, Grants, type Ledger, type Reasons } from "../ledger.ts";
 import { CURSOR_WRITE_MS } from "../redeliveries.ts";
@@ -49,7 +48,6 @@ export interface Update {
   readonly copies: Set<string>;
   /** The instances that have sent such a copy. */
   readonly copiedBy: Set<object>;
-  wasLostAfterCopy?: boolean;
   /** When the broker last refused a copy or dead letter of it, or could not be reached for a dead letter. */
   refusedAtMs?: number;
   /** An instance has sent a dead letter that blames it for crashes. */
@@ -340,22 +338,14 @@ export class Store {
       const isStarted = update.calls.length > 0 || update.isBlamed || this.#program.worker.shareWork;
       return wasHeld && isStarted && !this.#isSafe(update);
     });
-    for (const update of affected) {
-      update.repeats.add(reasons);
-      if (update.copiedBy.size === 0 || update.position === undefined || !entries.has(entryOf(update.position)))
-        continue;
-      // An instance remembers its copy through one loss of the batch, and then starts a second chain of retries.
-      update.miscounts.add({ secondSeriesAfterTwoLosses: update.wasLostAfterCopy });
-      update.wasLostAfterCopy = true;
-    }
+    for (const update of affected) update.repeats.add(reasons);
   }
 
   /** A broker that restarts may lose recent cursor updates. */
   brokerRestarted(): void {
     const started = this.updates.filter(({ calls }) => calls.length > 0);
-    for (const { repeats, miscounts } of started.filter((update) => !this.#isSafe(update, CURSOR_WRITE_MS))) {
+    for (const { repeats } of started.filter((update) => !this.#isSafe(update, CURSOR_WRITE_MS))) {
       repeats.add({ brokerRestart: true });
-      miscounts.add({ brokerRestart: true });
     }
   }
 
@@ -458,9 +448,8 @@ export class Store {
     const hasMoved = calls.some((call) => call.instance !== instance);
     // After a lost connection, another instance can share a message without knowing of its failure. That starts a second
     // chain, so a copy continues from the failure that it records.
-    const mayHaveForked = this.ledger.grants(update, {
-      secondSeriesAfterMove: update.repeats.isGranted && [...update.copiedBy].some((other) => other !== instance),
-    });
+    const isCopiedElsewhere = [...update.copiedBy].some((other) => other !== instance);
+    const mayHaveForked = isCopiedElsewhere && this.ledger.grants(update, this.#reasonsToStartOver(update));
     const failures = calls.filter(isFailure);
     const isRecorded = (call: Call): boolean => call.attempt === storedAttempts && call.excuse !== "certain";
     const previous = mayHaveForked
@@ -472,7 +461,7 @@ export class Store {
     }
     const afterMove: Reasons = {
       countEndsWithInstance: hasMoved && retryMode !== "retryTopic",
-      secondSeriesAfterMove: hasMoved && retryMode === "retryTopic" && update.repeats.isGranted,
+      ...(hasMoved && this.#reasonsToStartOver(update)),
     };
     const isRefundedElsewhere = hasMoved && previous.excuse !== undefined;
     const isAllOutage = failures.every((call) => call.hasOpenedBreaker || call.excuse === "certain");
@@ -488,7 +477,7 @@ export class Store {
       breakerRefundsAttempts: isRefundedElsewhere || (refunds > 0 && isRefunded),
     });
     const problem = `#${n} has attempt ${attempt} after attempt ${previous.attempt}`;
-    if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem, "secondSeriesAfterMove");
+    if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem, () => this.#reasonsToStartOver(update));
     else this.check("attempts", isNext, problem);
     const earlyMs = this.#waitMs(previous);
     const isOnTime = update.miscounts.passes(earlyMs <= this.#toleranceMs, {
@@ -500,18 +489,18 @@ export class Store {
     this.check("attempts", isOnTime, `#${n} is retried ${earlyMs} ms early`);
   }
 
-  /**
-   * The new owner of a partition can get its messages just before the previous one hears of its loss.
-   *
-   * @param allowance applies after a loss, in place of those for a repeat
-   */
-  #needsLoss(update: Update, promise: WorkerPromise, problem: string, allowance?: Allowance): void {
-    const { repeats } = update;
-    const check = (): void => {
-      const reasons = allowance === undefined ? repeats.reasons : { [allowance]: repeats.isGranted };
-      this.check(promise, this.ledger.passes(update, false, reasons), problem);
-    };
-    if (repeats.isGranted) check();
+  /** Says why another instance may not know of an update's retry on the retry topic. */
+  #reasonsToStartOver({ repeats, position, copiedBy }: Update): Reasons {
+    const { worker, brokerSettings } = this.#program;
+    if (worker.retryMode !== "retryTopic" || !repeats.isGranted) return {};
+    const returnsWhole = !brokerSettings.batchIndexAckEnabled && (position?.batchIndex ?? -1) >= 0;
+    return returnsWhole && copiedBy.size > 0 ? { secondSeriesAfterMove: true } : { retryLostWithInstance: true };
+  }
+
+  /** The new owner of a partition can get its messages just before the previous one hears of its loss. */
+  #needsLoss(update: Update, promise: WorkerPromise, problem: string, reasons = () => update.repeats.reasons): void {
+    const check = (): void => this.check(promise, this.ledger.passes(update, false, reasons()), problem);
+    if (update.repeats.isGranted) check();
     else this.#pendingChecks.push(sleep(this.#noticeMs).then(check));
   }
 

@@ -75,11 +75,7 @@ export const DEPLOYMENTS_THAT_NEED: { readonly [Name in Allowance]?: Deployment 
     unload,
   ]),
   countEndsWithInstance: deployment({ retryMode: "inline", retryDelayMs: 70_000 }, [failsOnce, wait, restart]),
-  secondSeriesAfterTwoLosses: deployment(
-    { concurrency: 1, retryDelayMs: 1500 },
-    [publish(12, (n) => (n === 4 ? { failures: "all" } : { workMs: 500 })), wait, wait, wait, unload, wait, unload],
-    batches,
-  ),
+  retryLostWithInstance: deployment({ retryDelayMs: 600 }, [failsOnce, sleep(100), crash]),
   secondSeriesAfterMove: deployment(
     { retryDelayMs: 70_000 },
     [publish(2, (n) => (n === 0 ? { failures: 2 } : { workMs: 7000 })), wait, crash],

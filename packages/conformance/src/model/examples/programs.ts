@@ -132,7 +132,7 @@ export const PROGRAMS_THAT_NEED: { readonly [Name in Allowance]?: Program } = {
       send({}, {}),
     ],
   ),
-  acknowledgementConflicts: program(
+  acknowledgementRejected: program(
     { consumer: { ack: "transaction", workMs: 40, concurrency: 3, onFailure: "redeliverAll" } },
     [send(fails, {})],
   ),
