@@ -82,6 +82,7 @@ export const ALLOWANCES = {
   // Workers: attempts and delays.
   countEndsWithInstance: allowance("attempts", RETRIES),
   retryLostWithInstance: allowance("attempts", RETRIES),
+  acknowledgementLostAfterCopy: allowance("attempts", RETRIES),
   secondSeriesAfterMove: allowance("attempts", "reference/workers.md#the-retry-topic"),
   breakerRefundsAttempts: allowance("attempts", BREAKER),
   missingSchemaFailsAttempt: allowance("attempts", RETRIES),

@@ -48,6 +48,7 @@ export interface Update {
   readonly copies: Set<string>;
   /** The instances that have sent such a copy. */
   readonly copiedBy: Set<object>;
+  copySentAtMs?: number;
   /** When the broker last refused a copy or dead letter of it, or could not be reached for a dead letter. */
   refusedAtMs?: number;
   /** An instance has sent a dead letter that blames it for crashes. */
@@ -338,14 +339,18 @@ export class Store {
       const isStarted = update.calls.length > 0 || update.isBlamed || this.#program.worker.shareWork;
       return wasHeld && isStarted && !this.#isSafe(update);
     });
-    for (const update of affected) update.repeats.add(reasons);
+    for (const update of affected) {
+      update.repeats.add(reasons);
+      this.#mayLoseAcknowledgementOfCopied(update, 0);
+    }
   }
 
   /** A broker that restarts may lose recent cursor updates. */
   brokerRestarted(): void {
     const started = this.updates.filter(({ calls }) => calls.length > 0);
-    for (const { repeats } of started.filter((update) => !this.#isSafe(update, CURSOR_WRITE_MS))) {
-      repeats.add({ brokerRestart: true });
+    for (const update of started.filter((each) => !this.#isSafe(each, CURSOR_WRITE_MS))) {
+      update.repeats.add({ brokerRestart: true });
+      this.#mayLoseAcknowledgementOfCopied(update, CURSOR_WRITE_MS);
     }
   }
 
@@ -487,6 +492,13 @@ export class Store {
         isRefundedElsewhere || (previous.excuse !== undefined && previous.chosenDelayMs === undefined),
     });
     this.check("attempts", isOnTime, `#${n} is retried ${earlyMs} ms early`);
+  }
+
+  /** An instance forgets a copied message once it has acknowledged it, so a lost acknowledgement starts a second series. */
+  #mayLoseAcknowledgementOfCopied({ miscounts, copySentAtMs = -Infinity }: Update, sinceMs: number): void {
+    miscounts.add({
+      acknowledgementLostAfterCopy: performance.now() - copySentAtMs < this.acknowledgementMs + sinceMs,
+    });
   }
 
   /** Says why another instance may not know of an update's retry on the retry topic. */

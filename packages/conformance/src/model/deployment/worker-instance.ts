@@ -549,7 +549,9 @@ export class WorkerInstance {
     if (update === undefined) return true;
     if (reason !== undefined) store.deadLetterSent(update, this, !HANDLER_FAILURE.test(reason));
     if (store.refusals === 0) {
-      if (reason === undefined) update.copiedBy.add(this);
+      if (reason !== undefined) return true;
+      update.copiedBy.add(this);
+      update.copySentAtMs = performance.now();
       return true;
     }
     this.#log(`cannot copy #${n}`);

@@ -76,6 +76,7 @@ export const DEPLOYMENTS_THAT_NEED: { readonly [Name in Allowance]?: Deployment 
   ]),
   countEndsWithInstance: deployment({ retryMode: "inline", retryDelayMs: 70_000 }, [failsOnce, wait, restart]),
   retryLostWithInstance: deployment({ retryDelayMs: 600 }, [failsOnce, sleep(100), crash]),
+  acknowledgementLostAfterCopy: deployment({ retryDelayMs: 1500 }, [{ op: "cut", at: "ACK", index: 0 }, failsOnce]),
   secondSeriesAfterMove: deployment(
     { retryDelayMs: 70_000 },
     [publish(2, (n) => (n === 0 ? { failures: 2 } : { workMs: 7000 })), wait, crash],
