@@ -399,7 +399,11 @@ export class WorkerInstance {
     const isExcused = store.ledger.passes(update, !isIgnored, {
       probeHasNoAckTimeout: call.isProbe,
       earlierCallReplacesAckTimeout: update.calls.some(
-        (other) => other.instance === this && other.endMs >= startMs && other.endMs < Infinity && other !== call,
+        (other) =>
+          other.instance === this &&
+          other !== call &&
+          other.endMs < Infinity &&
+          (other.endMs >= startMs || other.isOverdue),
       ),
       // A refused copy is negatively acknowledged, and that delay replaces the ack timeouts of its batch.
       refusalReplacesAckTimeout: store.hasRefusalInBatchOf(call),
