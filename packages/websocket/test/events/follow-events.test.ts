@@ -1,3 +1,4 @@
+import { inspect } from "node:util";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { afterEach, beforeEach, expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
 import { type FollowEventsOptions, followEvents } from "../../src/events/index.ts";
@@ -15,14 +16,22 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
+interface SentRequest {
+  readonly id: string | null;
+  readonly query: Record<string, string>;
+  readonly init: RequestInit;
+  respond(response: Response): void;
+}
+
 /** Follows a fake server, which responds only when the test does. */
 async function setUp(options: Partial<FollowEventsOptions> = {}) {
-  const requests: { id: string | null; init: RequestInit; respond(response: Response): void }[] = [];
+  const requests: SentRequest[] = [];
   const online = new Set<() => void>();
   vi.stubGlobal("addEventListener", (_: string, listener: () => void) => online.add(listener));
   vi.stubGlobal("removeEventListener", (_: string, listener: () => void) => online.delete(listener));
   vi.stubGlobal("fetch", ({ searchParams }: URL, init: RequestInit) => {
-    return new Promise((respond) => requests.push({ id: searchParams.get("lastEventId"), init, respond }));
+    const [id, query] = [searchParams.get("lastEventId"), Object.fromEntries(searchParams)];
+    return new Promise((respond) => requests.push({ id, query, init, respond }));
   });
   const [seen, states]: [unknown[], string[]] = [[], []];
   const closing = new AbortController();
@@ -213,6 +222,9 @@ it.each<object>([
   { topic: "news" },
   { topic: defineTopic({ name: "t", schema: { info: { type: "AVRO" } } as never }) },
   { onMessage: undefined },
+  { token: 1 },
+  { lastEventId: 1 },
+  { signal: {} },
   { onError() {} },
   { headers: { "Last-Event-ID": "1", Authorization: "secret" } },
 ])("rejects the options %o", async (options) => {
@@ -223,4 +235,143 @@ it.each<object>([
 it.each(["/news", "ws://127.0.0.1"])("rejects the URL %s", async (url) => {
   const done = followEvents(url, { onMessage: ({ value }) => expectTypeOf(value).toEqualTypeOf<string | null>() });
   await expect(done).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
+});
+
+it("resumes from the latest id at every reconnect", async () => {
+  const { open, goOnline, requests } = await setUp({ lastEventId: "0" });
+  for (const id of [1, 2, 3]) {
+    await open(`id: ${id}\ndata: a\n\n`);
+    await goOnline();
+  }
+  expect(requests.map(({ id }) => id)).toEqual(["0", "1", "2", "3"]);
+});
+
+it("asks for an event stream with positions, and numbers its attempts", async () => {
+  const { goOnline, requests } = await setUp({ token: "a" });
+  await goOnline();
+  const [first, second] = requests.map(({ query }) => query);
+  expect(first).toEqual({ from: "earliest", positionEvents: "true", pulsewireStream: expect.stringMatching(/.\.0$/) });
+  expect(second?.["pulsewireStream"]).toBe(first?.["pulsewireStream"]?.replace(/0$/, "1"));
+  const headers = Object.fromEntries(new Headers(requests[0]?.init.headers));
+  expect(headers).toEqual({ accept: "text/event-stream", authorization: "Bearer a" });
+});
+
+it("is ready once for each connection, and closes when the topic has ended", async () => {
+  const { open, goOnline, respond, states, done } = await setUp();
+  await open(`${START}data: a\n\ndata: b\n\n`);
+  await goOnline();
+  await respond(204);
+  expect(states).toEqual(["connecting", "ready", "reconnecting NOT_CONNECTED", "closed"]);
+  expect(await done).toBeUndefined();
+});
+
+it("accepts a content type with a charset", async () => {
+  const { respond, seen } = await setUp();
+  await respond(200, "Text/Event-Stream; charset=utf-8", "data: a\n\n");
+  expect(seen).toEqual(["a"]);
+});
+
+it("doubles the route's retry delay up to 10 seconds, and starts over once it is ready", async () => {
+  vi.spyOn(Math, "random").mockReturnValue(0);
+  const { respond, requests } = await setUp();
+  const expectRetryAfter = async (delayMs: number) => {
+    const before = requests.length;
+    await advance(delayMs - 1);
+    expect(requests).toHaveLength(before);
+    await advance(1);
+    expect(requests).toHaveLength(before + 1);
+  };
+  await respond(200, "text/event-stream", START);
+  for (const delayMs of [3000, 6000, 10_000, 10_000]) {
+    await expectRetryAfter(delayMs);
+    await respond(502);
+  }
+  await expectRetryAfter(10_000);
+  await respond(200, "text/event-stream", START);
+  await expectRetryAfter(3000);
+});
+
+it("gives a response 10 seconds, also after failures that were not timeouts", async () => {
+  const { respond, goOnline, requests } = await setUp();
+  await respond(502);
+  await goOnline();
+  await advance(9900);
+  expect(requests).toHaveLength(2);
+  await advance(200);
+  expect(requests).toHaveLength(3);
+});
+
+it("waits for a slow token function once the server has refused the previous token", async () => {
+  const slow = () => new Promise<string>((resolve) => setTimeout(resolve, 5000, "fresh"));
+  const { respond, requests } = await setUp({ token: vi.fn(slow).mockResolvedValueOnce("expired") });
+  await respond(401);
+  await advance(5010);
+  const tokens = requests.map(({ init }) => new Headers(init.headers).get("Authorization"));
+  expect(tokens).toEqual(["Bearer expired", "Bearer fresh"]);
+});
+
+it("fails on a token that no header can hold, without showing it", async () => {
+  const { states, done } = await setUp({ token: "secret\ntoken" });
+  await advance(10);
+  expect(states.at(-1)).toBe("failed AUTHENTICATION");
+  expect(inspect(await done)).not.toContain("secret");
+});
+
+it("retries status 500", async () => {
+  const { respond, states } = await setUp();
+  await respond(500);
+  expect(states.at(-1)).toBe("reconnecting UNKNOWN_SERVER_ERROR");
+});
+
+it.each([
+  [400, {}, "NOT_ALLOWED"],
+  [409, { code: "INCOMPATIBLE_SCHEMA" }, "INCOMPATIBLE_SCHEMA"],
+])("fails at once on the route's own status %i, with its reason", async (status, body, code) => {
+  const { open, goOnline, respond, states, done } = await setUp();
+  await open();
+  await goOnline();
+  await respond(status, `${PROBLEM}; charset=utf-8`, JSON.stringify({ ...body, detail: "the reason" }));
+  expect(states.at(-1)).toBe(`failed ${code}`);
+  expect(await done).toMatchObject({ message: expect.stringContaining("the reason") });
+});
+
+it("reports why a route is unavailable", async () => {
+  const onStateChange = vi.fn();
+  const { respond } = await setUp({ onStateChange });
+  await respond(200, "text/event-stream", ": Too many open streams.\nretry: 3000\n\n");
+  expect(onStateChange.mock.lastCall?.[0].error.message).toContain("Too many open streams.");
+});
+
+it("distinguishes a failure to connect from a lost connection, and keeps its cause", async () => {
+  const cause = new TypeError("offline");
+  const onStateChange = vi.fn();
+  const { respond, goOnline } = await setUp({ onStateChange });
+  const pull = vi.fn((body: ReadableStreamDefaultController) => body.error(cause));
+  pull.mockImplementationOnce((body) => body.enqueue(Buffer.from(START)));
+  await respond(200, "text/event-stream", new ReadableStream({ pull }, { highWaterMark: 0 }));
+  vi.stubGlobal("fetch", () => Promise.reject(cause));
+  await goOnline();
+  expect(onStateChange.mock.calls.flatMap(([{ error }]) => error ?? [])).toMatchObject([
+    { code: "NOT_CONNECTED", cause },
+    { code: "CONNECT", cause },
+  ]);
+});
+
+it("reads an older server's start position that arrives in parts", async () => {
+  const { open, goOnline, requests } = await setUp();
+  const write = await open("retry: 3000\nid: st");
+  await write("art\n\n");
+  await goOnline();
+  expect(requests[1]?.id).toBe("start");
+});
+
+it("starts without a position if lastEventId is null, as from an empty localStorage", async () => {
+  const { requests } = await setUp({ lastEventId: null });
+  expect(requests.map(({ id }) => id)).toEqual([null]);
+});
+
+it("keeps a URL's password and query out of its error", async () => {
+  const error = await followEvents("http://user:secret@127.0.0.1/news?token=secret", { onMessage() {} }).catch(String);
+  expect(error).toContain("127.0.0.1/news");
+  expect(error).not.toMatch(/user|secret/);
 });

@@ -1,5 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { texts } from "../../consumer/entries.ts";
+import { single, texts } from "../../consumer/entries.ts";
+import { nth, TOPIC } from "../../test-kit.ts";
 import { fail, keyed, type Options, start, startManual } from "../../worker/worker-fixture.ts";
 
 it("continues with other keys behind a failing key's long backlog", async () => {
@@ -42,3 +43,42 @@ it.each<Options>([{ ordering: "key" }, { retry: { mode: "nack" } }])(
     expect(seen[0]).toBe("bad");
   },
 );
+
+it("takes no more messages while 10,000 wait", async () => {
+  const { deliver, fail, worker } = await startManual({ ordering: "key" });
+  await deliver(...texts("", 30).map((_, entry) => keyed(entry, texts("a", 500))));
+  await fail("a0");
+  expect(worker.statistics().totalMsgsReceived).toBe(10_500);
+});
+
+it("continues with other keys behind a running retry's long backlog", async () => {
+  const { deliver, fail, advance, calls } = await startManual({ ordering: "key", concurrency: 2 });
+  await deliver(keyed(0, texts("a", 200)));
+  await fail("a0");
+  await advance(1000);
+  await deliver(keyed(1, ["b0"]));
+  expect(calls).toEqual(["a0/1", "a0/2", "b0/1"]);
+});
+
+it("leaves no timer when it closes with a long lane", async () => {
+  const { deliver, worker, broker } = await startManual({ ordering: "key", concurrency: 2 });
+  await deliver(...texts("a", 200).map((value, entry) => keyed(entry, [value])));
+  await worker.close({ drain: false });
+  expect(broker.clock.pendingTimers).toBe(0);
+});
+
+it("runs messages concurrently that each exceed the byte limit", async () => {
+  const { deliver, calls } = await startManual({ concurrency: 3, consumer: { receiverQueueSizeBytes: 1000 } });
+  await deliver(...["a", "b", "c"].map((value, entry) => single(entry, value.repeat(1000))));
+  expect(calls).toHaveLength(3);
+});
+
+it("continues with another topic while large messages of ordered topics wait for a retry", async () => {
+  const handler = vi.fn(fail);
+  const topics = { topic: undefined, topics: texts(TOPIC, 3) } as Options;
+  const consumer = { receiverQueueSizeBytes: 1000 };
+  const { broker, advance } = await start([], { ...topics, ordering: "topic", consumer, handler });
+  for (const index of [0, 1, 2]) nth(broker.connections, index).deliver(single(0, "x".repeat(1000)));
+  await advance(500);
+  expect(handler).toHaveBeenCalledTimes(3);
+});

@@ -19,3 +19,15 @@ it("also waits for a batch whose message of that key another consumer has acknow
   await succeed("b1");
   expect(connection.acked).toContain("1:1");
 });
+
+it.each([
+  ["x1", "y1"],
+  ["y1", "x1"],
+])("acknowledges an entry only after both earlier batches of its keys, if %s ends before %s", async (first, last) => {
+  const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 6 });
+  await deliver(keyed(0, ["a1", "x1"]), keyed(1, ["b1", "y1"]), keyed(2, ["a2", "b2"]));
+  for (const value of ["a1", "b1", "a2", "b2", first]) await succeed(value);
+  expect(connection.acked.filter((id) => id.startsWith("1:2"))).toEqual([]);
+  await succeed(last);
+  expect(connection.acked).toContain("1:2");
+});
