@@ -1,0 +1,5 @@
+import type { Fault } from "./fault.ts";
+import { SIMULATION_FAULTS } from "./simulation-faults.ts";
+import { TEST_FAULTS } from "./test-faults.ts";
+
+export const FAULTS: readonly Fault[] = [...SIMULATION_FAULTS, ...TEST_FAULTS];
