@@ -114,6 +114,11 @@ export default defineConfig({
       behaviours("embedded", "embedded", 7),
       // Apache Pulsar needs much of the CPU for itself.
       behaviours("pulsar", "apache-pulsar", 4),
+      // The first test also runs the whole simulation without a fault.
+      project("planted-faults", "packages/conformance", {
+        include: ["test/end-to-end/planted-faults.test.ts"],
+        testTimeout: 1_500_000,
+      }),
       project("docs", "tools/readme-programs", { include: real, globalSetup }),
       project("tutorial", "tools/package-check", { include: tutorial }),
       project("installs", "tools/package-check", { ...installs, include: ["test/*.test.ts"], exclude: tutorial }),

@@ -75,6 +75,7 @@ export const tiers = {
     { name: "long-pulsar-5", ...onPulsar("5.0.1"), tags: longOnPulsar },
     { name: "pulsar-4.2", ...onPulsar("4.2.4") },
     { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
+    { name: "planted-faults", projects: ["planted-faults"] },
     { name: "long-docs", projects: ["docs"], tags: ["long"] },
     { name: "docs-on-pulsar", projects: ["docs"], tags: ["apache-pulsar"] },
     ...["tutorial", "apps", "deploy", "installs", "browser", "go"].map((name) => ({ name, projects: [name] })),
