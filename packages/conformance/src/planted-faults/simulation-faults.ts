@@ -121,10 +121,10 @@ const IN_THE_WORKER: readonly Change[] = [
     replace: "return (atMs - nowMs) / 2;",
   },
   {
-    name: "a worker's memory grows with the messages that wait for a retry",
-    file: "client/src/handling/jobs/held-limits.ts",
-    find: "bytes >= this.#maxBytes",
-    replace: "bytes >= 100 * this.#maxBytes",
+    name: "a retry starts although all of the worker's slots are busy",
+    file: "client/src/handling/scheduler.ts",
+    find: "calls.length >= this.#plan.options.concurrency",
+    replace: "calls.length > this.#plan.options.concurrency",
   },
 ];
 
