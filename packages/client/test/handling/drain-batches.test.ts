@@ -84,6 +84,19 @@ describe("close() on a broker that may redeliver a batch whole", () => {
     expect([calls, worker.state]).toEqual([["a1/1"], "closed"]);
   });
 
+  it.each([
+    ["leaves a batch whose only call has failed", 1, [], ["a/1"]],
+    ["continues after a failure if another call is running", 2, [], ["a/1", "b/1", "c/1"]],
+    ["continues after a failure if a message is finished", 1, ["a"], ["a/1", "b/1", "c/1"]],
+  ])("%s", async (_, concurrency, finished, expected) => {
+    const { deliver, succeed, fail, worker, calls } = await startManual({ concurrency, retry: { mode: "nack" } });
+    await deliver(batch(0, ["a", "b", "c"]));
+    for (const value of finished) await succeed(value);
+    void worker.close();
+    await fail(finished.length === 0 ? "a" : "b");
+    expect(calls).toEqual(expected);
+  });
+
   it("retries an earlier message that the rest of a started batch waits for", async () => {
     const { deliver, succeed, fail, advance, worker, calls } = await startManual({ ordering: "key", concurrency: 2 });
     await deliver(keyed(0, ["a1"]), keyed(1, ["b1", "a2"]));

@@ -7,7 +7,7 @@ import { z } from "zod";
 import * as mini from "zod/mini";
 import { z as z3 } from "zod/v3";
 import { Schema } from "../../src/index.ts";
-import { applyDefinition, schemaOfDefinition } from "../../src/schema/definition-schema.ts";
+import { applyDefinition, nameOfAdded, schemaOfDefinition } from "../../src/schema/definition-schema.ts";
 
 /** Reports only what Standard Schema requires: a message and a path. */
 const minimal: StandardValidator = {
@@ -91,6 +91,7 @@ it("rejects a key that is an object", () => {
 it.each([
   [{ validator: Event }, "name must be a non-empty string"],
   [{ name: "a" }, "validator must be a Standard Schema validator"],
+  [{ name: "a", validator: () => true }, "validator must be a Standard Schema validator"],
   [{ name: "a", schema: Event }, 'pass a validator as "validator"'],
   [{ name: "a", schema: Schema.string, validator: Event }, "omitted with validator"],
   [{ name: "a", validator: Event, key: "id" }, "key must be a function"],
@@ -102,4 +103,10 @@ it.each([
 it("refuses a request where a topic is expected", () => {
   const topic = defineRequest({ name: "price", validator: Event, reply: Event });
   expect(() => applyDefinition("options", { topic })).toThrow("topic must be from defineTopic(), got a request");
+});
+
+it("lets a consumer add a name, or a named() copy of its definition", () => {
+  const events = defineTopic({ name: "events", validator: Event });
+  const schema = schemaOfDefinition(partsOf(events));
+  expect([events.named("copy"), "name"].map((topic) => nameOfAdded(topic, schema))).toEqual(["copy", "name"]);
 });

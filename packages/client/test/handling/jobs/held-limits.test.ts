@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { single, texts } from "../../consumer/entries.ts";
+import { batch, single, texts } from "../../consumer/entries.ts";
 import { nth, TOPIC } from "../../test-kit.ts";
 import { fail, keyed, type Options, start, startManual } from "../../worker/worker-fixture.ts";
 
@@ -81,4 +81,16 @@ it("continues with another topic while large messages of ordered topics wait for
   for (const index of [0, 1, 2]) nth(broker.connections, index).deliver(single(0, "x".repeat(1000)));
   await advance(500);
   expect(handler).toHaveBeenCalledTimes(3);
+});
+
+it("counts the failed messages of batches toward the byte limit, until they finish", async () => {
+  const attempts: number[] = [];
+  const handler: Options["handler"] = (_, { attempt }) => attempts.push(attempt) && attempt === 1 && fail();
+  const consumer = { receiverQueueSizeBytes: 10_000 };
+  const { advance, connection } = await start([], { retry: { mode: "nack" }, consumer, handler });
+  connection.deliver(...texts("", 12).map((_, entry) => batch(entry, texts("x".repeat(1000), 2))));
+  await advance(500);
+  expect(attempts.splice(0)).toEqual(Array(6).fill(1));
+  await advance(1000);
+  expect(attempts.filter((attempt) => attempt === 1)).toHaveLength(6);
 });
