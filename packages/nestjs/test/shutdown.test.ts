@@ -139,7 +139,7 @@ describe("a closing server", () => {
   async function start(test: TestContext, drainTimeoutMs = 600_000) {
     const [jobs, prices] = [`jobs${test.task.id}`, `prices${test.task.id}`];
     const [started, release] = [new Deferred<PulsarContext>(), new Deferred<void>()];
-    const proxy = createProxy(test, { client: pulsar.client });
+    const proxy = createProxy(test, { client: pulsar.client, requestTimeoutMs: 10_000 });
     const server = createServer(test, { client: pulsar.client, drainTimeoutMs }, prices, () => 7);
     server.addHandler(jobs, async (_: unknown, context: PulsarContext) => {
       started.resolve(context);
