@@ -137,11 +137,11 @@ const NEAR_AN_ALLOWANCE: readonly Change[] = [
     replace: "leavesNow) this.#publish(job, this.#workload.drain === undefined ? delayMs : 0);",
   },
   {
-    name: "a refused dead letter repeats other messages",
+    name: "a refused dead letter repeats other messages of its batch",
     file: "client/src/handling/settlement.ts",
-    find: "job.isSettled = false;\n      statistics.held += 1;",
-    replace:
-      "job.isSettled = false;\n      statistics.held += 1;\n      entry.partition.consumer.negativeAcknowledge(received, { delayMs: 0 });",
+    find: "reports.onDeadLetterFailed(received, error);",
+    replace: `reports.onDeadLetterFailed(received, error);
+      for (const other of entry.jobs.filter(({ state }) => state === "running")) this.#postpone(other, 0, "process", 0);`,
   },
   {
     name: "a circuit breaker turns the ack timeout off",
