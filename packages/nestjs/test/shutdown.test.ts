@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { Agent, get, type IncomingMessage, type ServerResponse } from "node:http";
 import { Controller, Get, Global, Inject, Logger, Module, Res } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
-import type { Producer, PulsarClient } from "@pulsewire/client";
+import { type Producer, PulsarClient } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { firstValueFrom } from "rxjs";
 import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from "vitest";
@@ -17,6 +17,7 @@ import { usePulsar } from "../src/testing/index.ts";
 import { createProxy, createServer, listen } from "./support.ts";
 
 const pulsar = usePulsar({ beforeAll, afterAll });
+const SOON = { timeout: 10_000, interval: 5 };
 
 function spyOnWarnings(test: TestContext): () => string {
   const warn = vi.spyOn(Logger.prototype, "warn").mockImplementation(() => {});
@@ -87,7 +88,7 @@ describe("a closing application", () => {
     expect(await ask()).toBe("keep-alive");
     const { response } = await request();
     const closed = app.close();
-    await vi.waitFor(() => expect(response.shouldKeepAlive).toBe(false), { timeout: 10_000, interval: 5 });
+    await vi.waitFor(() => expect(response.shouldKeepAlive).toBe(false), SOON);
     expect(await ask()).toBe("close");
     response.end();
     await closed;
@@ -135,42 +136,60 @@ describe("a closing application", () => {
 });
 
 describe("a closing server", () => {
-  /** Starts a server with a running job, which asks the server's own handler for a price once it is released. */
-  async function start(test: TestContext, drainTimeoutMs = 600_000) {
+  /** Starts a server whose job handler runs `work`. That can ask the server's own handler for a price. */
+  async function start(test: TestContext, drainTimeoutMs: number, work: (context: PulsarContext) => Promise<unknown>) {
     const [jobs, prices] = [`jobs${test.task.id}`, `prices${test.task.id}`];
-    const [started, release] = [new Deferred<PulsarContext>(), new Deferred<void>()];
     const proxy = createProxy(test, { client: pulsar.client, requestTimeoutMs: 10_000 });
     const server = createServer(test, { client: pulsar.client, drainTimeoutMs }, prices, () => 7);
-    server.addHandler(jobs, async (_: unknown, context: PulsarContext) => {
-      started.resolve(context);
-      await release.promise;
-      return firstValueFrom(proxy.send(prices, 1));
-    });
+    server.addHandler(jobs, (_: unknown, context: PulsarContext) => work(context));
     await listen(server);
-    const result = firstValueFrom(proxy.send(jobs, 1)).catch(String);
-    const context = await started.promise;
-    const countConsumers = async () => (await pulsar.broker.topics.get(prices).subscription("s")).consumers.length;
-    return { server, release, result, context, countConsumers };
+    const isUnsubscribed = async () =>
+      expect((await pulsar.broker.topics.get(prices).subscription("s")).consumers).toEqual([]);
+    return {
+      server,
+      runJob: () => firstValueFrom(proxy.send(jobs, 1)).catch(String),
+      askPrice: () => firstValueFrom(proxy.send(prices, 1)),
+      untilUnsubscribed: () => vi.waitFor(isUnsubscribed, SOON),
+    };
   }
 
-  it("answers a running handler's request to itself, and then leaves the subscription again", async (test) => {
+  it("answers each request of a running handler to itself, and leaves the subscription in between", async (test) => {
     const warnings = spyOnWarnings(test);
-    const { server, release, result, countConsumers } = await start(test);
+    const started = new Deferred<void>();
+    const { server, runJob, askPrice, untilUnsubscribed } = await start(test, 600_000, async () => {
+      started.resolve();
+      return [await untilUnsubscribed().then(askPrice), await untilUnsubscribed().then(askPrice)];
+    });
+    const result = runJob();
+    await started.promise;
     const drained = server.drain();
-    await expect.poll(countConsumers, { timeout: 10_000, interval: 5 }).toBe(0);
-    release.resolve();
-    expect(await result).toBe(7);
+    expect(await result).toEqual([7, 7]);
     await drained;
-    await expect.poll(countConsumers, { timeout: 10_000, interval: 5 }).toBe(0);
+    await untilUnsubscribed();
     await server.close();
     expect(warnings()).not.toContain("timed out");
   });
 
   it("aborts a handler after drainTimeoutMs, and warns", async (test) => {
     const warnings = spyOnWarnings(test);
-    const { server, context } = await start(test, 20);
+    const started = new Deferred<AbortSignal>();
+    const { server, runJob } = await start(test, 20, ({ signal }) => new Promise(() => started.resolve(signal)));
+    void runJob();
+    const signal = await started.promise;
     await server.close();
-    expect(context.signal.aborted).toBe(true);
+    expect(signal.aborted).toBe(true);
     expect(warnings()).toContain("timed out after 20 ms waiting for handlers");
+  });
+
+  it("closes its reply producers on a client that the user has supplied", async (test) => {
+    await using client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });
+    const createProducer = vi.spyOn(client, "createProducer");
+    const topic = `prices${test.task.id}`;
+    const server = createServer(test, { client }, topic, () => 7);
+    await listen(server);
+    await pulsar.send(topic, 1);
+    await server.close();
+    const producers = await Promise.all(createProducer.mock.results.map(({ value }) => value));
+    expect(producers.map(({ state }) => state)).toEqual(["closed"]);
   });
 });
