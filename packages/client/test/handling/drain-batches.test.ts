@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { batch, texts } from "../consumer/entries.ts";
 import { nth, TOPIC } from "../test-kit.ts";
-import { keyed, type Options, startManual } from "../worker/worker-fixture.ts";
+import { keyed, type Options, start, startManual } from "../worker/worker-fixture.ts";
 
 /** Starts a worker whose broker redelivers only the unacknowledged messages of a batch. */
 async function startWithBatchIndexes(options: Options) {
@@ -139,12 +139,27 @@ describe("close() on a broker that may redeliver a batch whole", () => {
   });
 
   it("continues a long batch of slow calls that is nearly finished", async () => {
-    const { deliver, succeed, advance, worker, calls } = await startManual({ retry: { mode: "nack" } });
+    const { deliver, succeed, advance, worker, calls } = await startManual({});
     await deliver(batch(0, texts("a", 40)));
     for (const value of texts("a", 30)) await advance(1000).then(() => succeed(value));
     void worker.close();
     await advance(1000);
     await succeed("a30");
     expect(calls.at(-1)).toBe("a31/1");
+  });
+
+  it("finishes a long batch that a slow handler takes ten messages at a time", async () => {
+    const handled: unknown[] = [];
+    const { broker, connection, advance, worker } = await start([], {
+      batch: { maxMessages: 10 },
+      handler: (values: readonly unknown[]) => {
+        handled.push(...values);
+        return new Promise<void>((resolve) => broker.clock.setTimeout(resolve, 1000));
+      },
+    });
+    connection.deliver(batch(0, texts("a", 100)));
+    await advance(3500);
+    await Promise.all([worker.close(), advance(10_000)]);
+    expect(handled).toEqual(texts("a", 100));
   });
 });
