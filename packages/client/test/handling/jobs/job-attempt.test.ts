@@ -1,3 +1,4 @@
+import { MessageId } from "@pulsewire/protocol";
 import { Deferred, silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { createConsumer } from "../../../src/create/create-consumer.ts";
@@ -77,7 +78,7 @@ it("redelivers a message after nack(), unless the handler has already acknowledg
 it("handles a message again after a seek, even if its earlier call ends after that seek", async () => {
   const result = new Deferred<Outcome>();
   const { broker, attempts, advance } = await start({}, [single(0, "a")], result.promise);
-  await nth(attempts, 0).consumer.seek("earliest");
+  await nth(attempts, 0).consumer.seek(MessageId.earliest);
   broker.connection.closeConsumer();
   await advance(1000);
   result.resolve(DONE);
