@@ -143,8 +143,7 @@ describe("a closing server", () => {
     const server = createServer(test, { client: pulsar.client, drainTimeoutMs }, prices, () => 7);
     server.addHandler(jobs, (_: unknown, context: PulsarContext) => work(context));
     await listen(server);
-    const isUnsubscribed = async () =>
-      expect((await pulsar.broker.topics.get(prices).subscription("s")).consumers).toEqual([]);
+    const isUnsubscribed = () => expect(pulsar.broker.topics.get(prices).subscription("s").consumers).toEqual([]);
     return {
       server,
       runJob: () => firstValueFrom(proxy.send(jobs, 1)).catch(String),

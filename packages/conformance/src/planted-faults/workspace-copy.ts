@@ -100,11 +100,9 @@ export class WorkspaceCopy {
   async #test(file: string): Promise<string | undefined> {
     const report = join(this.#root, "report.json");
     await writeFile(report, JSON.stringify({ testResults: [] }));
-    const { isSuccess, output } = await runNode(
-      this.#root,
-      ...["node_modules/vitest/vitest.mjs", "run", `packages/${file}`, "--project=unit-*", "--project=embedded"],
-      ...["--bail=1", "--reporter=minimal", "--reporter=json", `--outputFile=${report}`],
-    );
+    const vitest = ["node_modules/vitest/vitest.mjs", "run", "--project=unit-*", "--project=embedded", "--bail=1"];
+    const reporters = ["--reporter=minimal", "--reporter=json", `--outputFile=${report}`];
+    const { isSuccess, output } = await runNode(this.#root, ...vitest, ...reporters, `packages/${file}`);
     if (isSuccess) return undefined;
     const { testResults }: VitestReport = JSON.parse(await readFile(report, "utf8"));
     const failed = testResults.flatMap((each) => each.assertionResults).find(({ status }) => status === "failed");
