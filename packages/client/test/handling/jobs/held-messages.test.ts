@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { batch } from "../../consumer/entries.ts";
 import { keyed, startManual } from "../../worker/worker-fixture.ts";
 
 it("acknowledges a key's later entry only after all of its earlier batch", async () => {
@@ -30,4 +31,37 @@ it.each([
   expect(connection.acked.filter((id) => id.startsWith("1:2"))).toEqual([]);
   await succeed(last);
   expect(connection.acked).toContain("1:2");
+});
+
+it("acknowledges a key's entry at once if its earlier batch has finished", async () => {
+  const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 4 });
+  await deliver(keyed(0, ["a1", "a2"]), keyed(1, ["b1"]));
+  for (const value of ["a1", "a2"]) await succeed(value);
+  await deliver(keyed(2, ["a3"]));
+  await succeed("a3");
+  expect(connection.acked.at(-1)).toBe("1:2");
+});
+
+it("still waits for a key's second batch after its first one has finished", async () => {
+  const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 6 });
+  await deliver(keyed(0, ["a1", "a2"]), keyed(1, ["a3", "b1"]), keyed(2, ["c1"]));
+  for (const value of ["a1", "a2", "a3"]) await succeed(value);
+  await deliver(keyed(3, ["a4"]));
+  await succeed("a4");
+  expect(connection.acked).not.toContain("1:3");
+  await succeed("b1");
+  expect(connection.acked).toContain("1:3");
+});
+
+it("waits for a partly acknowledged batch whose messages have plain keys", async () => {
+  const { deliver, succeed, connection } = await startManual({ ordering: "key", concurrency: 2 });
+  const keys = (...names: string[]) => names.map((partitionKey) => ({ partitionKey }));
+  await deliver(
+    batch(0, ["a1", "b1"], { singles: keys("a", "b"), ackSet: [2] }),
+    batch(1, ["a2"], { singles: keys("a") }),
+  );
+  await succeed("a2");
+  expect(connection.acked).not.toContain("1:1");
+  await succeed("b1");
+  expect(connection.acked).toContain("1:1");
 });
