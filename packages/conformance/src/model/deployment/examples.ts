@@ -1,9 +1,11 @@
+import { drain, program, send, stall } from "../examples/builders.ts";
+import type { Program } from "../program.ts";
 import { crash, cut, deployment, instance, join, longWait, publish, slowUpdate, unload, wait } from "./builders.ts";
 import { type Deployment, LARGE_BYTES, type Step } from "./program.ts";
 
-/** A deployment that is written by hand, so that it reaches its rare situation whatever the generators do. */
+/** A deployment or program that is written by hand, so that it reaches its rare situation whatever the generators do. */
 export interface Example {
-  readonly program: Deployment;
+  readonly program: Deployment | Program;
   /** Matches the log of a run that has reached the situation. */
   readonly reaches: RegExp;
 }
@@ -22,6 +24,58 @@ function restartBehind(earlier: Step[], retryDelayMs: 100 | 70_000 = 100): Deplo
 }
 
 export const EXAMPLES: Readonly<Record<string, Example>> = {
+  "a send timeout fails the rest of a list": {
+    program: program({ producers: [{ maxPending: 2 }], client: { sendTimeoutMs: 1000 } }, [
+      send({}),
+      drain,
+      stall(3000),
+      send(...Array.from({ length: 9 }, () => ({}))),
+    ]),
+    reaches: /sending #9 failed: TimeoutError/,
+  },
+  "the next instance keeps the delay of a retry that a close has passed on": {
+    program: deployment({ failureThreshold: 5, retryDelayMs: 70_000 }, [
+      publish(1, () => ({ failures: 1 })),
+      wait,
+      { ...crash, how: "worker" },
+    ]),
+    reaches: /failed #0.*stops \(worker\).*runs #0 \(.*\), attempt 2/s,
+  },
+  "a refused dead letter repeats no other message of its batch": {
+    program: deployment(
+      { maxAttempts: 1 },
+      [{ op: "refuseCopies", count: 1 }, publish(2, (n) => (n === 0 ? { failures: "all" } : { workMs: 900 }))],
+      { batching: "Default" },
+    ),
+    reaches: /runs #1.*cannot copy #0.*applied #1/s,
+  },
+  "a call has an ack timeout while the breaker is closed": {
+    program: deployment({ retryMode: "nack", hasAckTimeout: true, failureThreshold: 5 }, [slowUpdate]),
+    reaches: /runs #0 \(.*\), attempt 2/,
+  },
+  "a close that leaves a last attempt finishes the other batches": {
+    program: deployment(
+      { retryMode: "inline", retryDelayMs: 600 },
+      [
+        publish(2, (n) => ({ failures: 2 * n })),
+        { op: "sleep", ms: 100 },
+        publish(4, () => ({ workMs: 900 })),
+        wait,
+        { ...crash, how: "worker" },
+      ],
+      { batching: "Default" },
+    ),
+    reaches: /failed #1.*applied #2.*stops \(worker\).*applied #5.*has stopped.*starts/s,
+  },
+  "a close soon after an unload does not count as a crash": {
+    program: deployment({ maxCrashes: 2, retryMode: "inline", retryDelayMs: 70_000 }, [
+      publish(1, () => ({ workMs: 7000, failures: 3 })),
+      wait,
+      { ...crash, how: "worker" },
+      ...[1, 2].flatMap((): Step[] => [wait, wait, unload, { op: "sleep", ms: 400 }, { ...crash, how: "worker" }]),
+    ]),
+    reaches: /(runs #0.*step unload.*stops \(worker\).*){2}runs #0/s,
+  },
   "a handler that slows down returns its prefetch, but no started entry": {
     program: deployment({}, [publish(60), wait, publish(30, (n) => ({ workMs: 900 + 300 * (n % 2) })), wait, join]),
     reaches: /returns its prefetch/,

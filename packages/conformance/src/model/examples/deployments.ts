@@ -11,7 +11,7 @@ const failsOnce = publish(1, () => ({ failures: 1 }));
 const longUpdate = publish(1, () => ({ workMs: 40_000 }));
 /** In a batch, the first update succeeds and the second one fails. */
 const halfFails = (failures: number | "all"): Step => publish(2, (n) => ({ failures: n === 0 ? 0 : failures }));
-const example = (name: string): Deployment | undefined => EXAMPLES[name]?.program;
+const example = (name: string): Deployment | undefined => EXAMPLES[name]?.program as Deployment | undefined;
 
 /** For each allowance, a deployment that fails without it. */
 export const DEPLOYMENTS_THAT_NEED: { readonly [Name in Allowance]?: Deployment | undefined } = {
