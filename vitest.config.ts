@@ -45,6 +45,9 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** `npm test` sets this, so that its projects and steps transform each source file only once. */
+const moduleCache = process.env["PULSEWIRE_MODULE_CACHE"];
+
 const suiteFolders = "behaviours,interop,model,resilience,resources,scalable";
 
 function project(name: string, folder: string, settings: Settings): TestProjectInlineConfiguration {
@@ -55,6 +58,7 @@ function project(name: string, folder: string, settings: Settings): TestProjectI
     // Node loads the built workspace packages several times faster than Vite transforms them.
     server: { deps: { external: [/\/dist\/(esm|cjs)\//] } },
     isolate: false,
+    ...(moduleCache && { experimental: { fsModuleCache: true, fsModuleCachePath: moduleCache } }),
     // More than the two cores of CI, because many tests wait on sockets and child processes.
     maxWorkers: 3,
     testTimeout: 120_000,

@@ -4,6 +4,7 @@
 //   --all-versions   like --all, but runs everything on every version of Apache Pulsar
 //   --only a,b       runs the build and these steps or tiers of test-runner/tiers.mjs
 //   --strict         fails instead of skipping when a tool is missing; same as PULSEWIRE_STRICT=1
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { CommandError } from "./lib/command-error.mjs";
@@ -41,6 +42,9 @@ try {
   log(`testing on Node ${process.versions.node}`);
   // The steps start Node with the same modules hundreds of times.
   const env = { ...(await prepareWorkspace()), NODE_COMPILE_CACHE: join(repository, ".pulsewire", "compile-cache") };
+  // A cached module has its imports resolved, which would go stale when a file moves.
+  env.PULSEWIRE_MODULE_CACHE = join(repository, ".pulsewire", "module-cache");
+  rmSync(env.PULSEWIRE_MODULE_CACHE, { recursive: true, force: true });
   await runSteps(env, !isAll);
   if (isAll && flags.only === undefined && results.failed.length === 0) {
     for (const [group, isChosen] of chosen) if (!isChosen) results.failed.push(`no step runs the tests of ${group}`);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { type Message, Schema } from "@pulsewire/client";
 import { formatJson } from "@pulsewire/protocol/internal";
 import fc from "fast-check";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { Controller, Logger, Module, type Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import {

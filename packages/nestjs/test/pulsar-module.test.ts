@@ -1,3 +1,4 @@
+// @module-tag slow
 import { Controller, Inject, Injectable, Module, type OnModuleDestroy } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";

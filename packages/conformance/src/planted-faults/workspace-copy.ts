@@ -9,7 +9,7 @@ const COPIED = /^(packages|scripts|tools|package\.json|tsconfig.*\.json|vitest\.
 /** A check that hangs has not caught its fault. */
 const TIMEOUT_MS = 600_000;
 /** The settings of the outer run, such as its seeds, must not reach a check. */
-const OUTER_SETTINGS = /^(VITEST|PULSEWIRE_(MODEL|FUZZ)_|NODE_COMPILE_CACHE$)/;
+const OUTER_SETTINGS = /^(VITEST|PULSEWIRE_(MODEL|MODULE|FUZZ)_|NODE_COMPILE_CACHE$)/;
 /** How the simulation reports a program that breaks the model. */
 const MODEL_FAILURE = /^(PULSEWIRE_MODEL_SEEDS=\d+, shrunk|the example ".*" failed:)/m;
 

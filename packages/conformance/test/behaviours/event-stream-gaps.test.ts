@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { ProducerOptions } from "@pulsewire/client";
 import type { ExpressPulsar } from "@pulsewire/express";
 import { followEvents } from "@pulsewire/websocket/events";

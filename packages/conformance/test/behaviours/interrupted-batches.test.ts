@@ -1,3 +1,4 @@
+// @module-tag slow
 import { type PulsarClient, TokenAuthentication } from "@pulsewire/client";
 import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import { expect } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // @module-tag long-on-pulsar
 import { setTimeout as sleep } from "node:timers/promises";
 import { Controller } from "@nestjs/common";

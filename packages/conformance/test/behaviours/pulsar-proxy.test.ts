@@ -1,3 +1,4 @@
+// @module-tag slow
 import { AutoClusterFailover, PulsarClient } from "@pulsewire/client";
 import express from "express";
 import { expect } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from "node:fs";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, Schema } from "@pulsewire/client";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
@@ -52,7 +53,7 @@ it.each([
   },
 );
 
-it("answers such a request that arrives during lameDuckMs", { tags: "slow" }, async () => {
+it("answers such a request that arrives during lameDuckMs", async () => {
   const { steps, worker, shutdown, request } = await start({}, { lameDuckMs: 2000 });
   const done = shutdown();
   await until(() => worker.state === "closed");
@@ -92,7 +93,7 @@ it("does not run the message again whose handler awaits the shutdown", async () 
   await Promise.all([answer, shutdown()]);
 });
 
-it("starts no call that would outlast the timeout", { tags: "slow" }, async () => {
+it("starts no call that would outlast the timeout", async () => {
   const { topic, pulsar, steps, handler, shutdown, request } = await start({}, { timeoutMs: 1000 });
   handler.mockImplementation(() => sleep(800));
   await (await pulsar.client.createProducer({ topic })).send({ value: Buffer.from("slow") });
@@ -130,7 +131,7 @@ it.each(["pause", "close"] as const)("does not bring a worker back after %s()", 
   await done;
 });
 
-it("closes the worker again before the timeout if a request is stuck", { tags: "slow" }, async () => {
+it("closes the worker again before the timeout if a request is stuck", async () => {
   const { worker, shutdown, request } = await start({}, { timeoutMs: 4000 });
   const { answer } = await request();
   const done = shutdown();

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { MemoryCryptoKeyReader, type ProducerOptions } from "@pulsewire/client";
 import { MessageId, type ReaderOptions, Schema } from "@pulsewire/websocket";
 import { expect } from "vitest";

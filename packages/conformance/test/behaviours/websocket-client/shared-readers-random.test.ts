@@ -1,3 +1,4 @@
+// @module-tag long
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Reader } from "@pulsewire/client";
 import type { GatewayClient } from "@pulsewire/gateway";
