@@ -1,5 +1,5 @@
 import { type DynamicModule, type FactoryProvider, Logger, type Provider } from "@nestjs/common";
-import { ModulesContainer } from "@nestjs/core";
+import { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { ProducerOptions, PulsarClient, ReaderOptions, TableViewOptions } from "@pulsewire/client";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
@@ -63,9 +63,9 @@ function root(options: PulsarModuleAsyncOptions<PulsarConnection | PulsarModuleO
     providers: [
       {
         provide: ServerDrain,
-        useFactory: (modules: ModulesContainer, { lameDuckMs }: ResolvedModuleOptions) =>
-          new ServerDrain(modules, lameDuckMs),
-        inject: [ModulesContainer, resolved],
+        useFactory: (modules: ModulesContainer, host: HttpAdapterHost, { lameDuckMs }: ResolvedModuleOptions) =>
+          new ServerDrain(modules, host, lameDuckMs),
+        inject: [ModulesContainer, HttpAdapterHost, resolved],
       },
     ],
   };

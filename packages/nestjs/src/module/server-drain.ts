@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { OnModuleDestroy, OnModuleInit, Type } from "@nestjs/common";
-import { HttpAdapterHost, type ModulesContainer } from "@nestjs/core";
+import type { OnModuleDestroy, Type } from "@nestjs/common";
+import type { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { ClosingServer } from "@pulsewire/client/internal";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { destroyFirst, destroyLast } from "../nest-patches/destroy-order.ts";
@@ -17,24 +17,22 @@ const WORKERS_TIMEOUT_MS = 5000;
  * Drains handlers before the providers they use are destroyed. On a signal, and always in a hybrid application, Nest
  * closes microservices only after every `onModuleDestroy` and `beforeApplicationShutdown` hook.
  */
-export class ServerDrain implements OnModuleInit, OnModuleDestroy {
+export class ServerDrain implements OnModuleDestroy {
   readonly #modules: ModulesContainer;
   readonly #servers: ApplicationServers;
   readonly lameDuckMs: number;
 
-  constructor(modules: ModulesContainer, lameDuckMs: number) {
+  constructor(modules: ModulesContainer, host: HttpAdapterHost, lameDuckMs: number) {
     this.#modules = modules;
     this.#servers = new ApplicationServers(modules);
     this.lameDuckMs = lameDuckMs;
     destroyFirst(modules, ServerDrain);
     // A proxy in a global module needs the client to flush its events.
     destroyLast(modules, ClientCloser);
-  }
-
-  /** A hybrid application's requests are already tracked. Those of any other may still wait for a worker. */
-  onModuleInit(): void {
-    const [host] = this.#instancesOf(HttpAdapterHost);
-    if (this.#servers.all.length === 0) HttpRequests.of(this.#modules).watch(host?.httpAdapter?.getHttpServer());
+    // A hybrid application's requests are already tracked. Those of any other may still wait for a worker.
+    host.listen$.subscribe(() => {
+      if (this.#servers.all.length === 0) HttpRequests.of(modules).watch(host.httpAdapter.getHttpServer());
+    });
   }
 
   async onModuleDestroy(): Promise<void> {
