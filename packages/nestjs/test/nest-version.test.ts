@@ -1,4 +1,4 @@
-import { ModulesContainer } from "@nestjs/core";
+import { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import { ClientProxy, Server } from "@nestjs/microservices";
 import { expect, it } from "vitest";
 import { PulsarClientProxy, PulsarServer } from "../src/index.ts";
@@ -19,5 +19,5 @@ it("reports NestJS 10 as unsupported", (test) => {
   const unsupported = /NestJS version is unsupported.*11\.2 or later/u;
   expect(() => new PulsarServer({ client, subscription: "s" })).toThrow(unsupported);
   expect(() => new PulsarClientProxy({ client })).toThrow(unsupported);
-  expect(() => new ServerDrain(new ModulesContainer(), 0)).toThrow(unsupported);
+  expect(() => new ServerDrain(new ModulesContainer(), new HttpAdapterHost(), 0)).toThrow(unsupported);
 });
