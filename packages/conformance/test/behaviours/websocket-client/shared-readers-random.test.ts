@@ -145,6 +145,8 @@ onEachBroker(
       behaviour(
         `each get what was stored after their start, with ${partitions} partitions and seed ${seed}`,
         (context) => run(context, partitions, seed),
+        // A run takes up to a minute beside the other long tests. Each read has its own timeout.
+        180_000,
       );
     }
   },
