@@ -1,4 +1,4 @@
-/** What an allowance lets pass. */
+/** The kind of check that an allowance relaxes. */
 type Kind = "repeat" | "order" | "attempts" | "wait" | "error" | "other";
 
 interface Definition {

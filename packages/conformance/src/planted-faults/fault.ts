@@ -6,7 +6,7 @@ export const REPOSITORY: string = fileURLToPath(new URL("../../../..", import.me
 
 /** A deliberate bug in the product's source, and the check that must catch it. Paths start in `packages`. */
 export interface Fault {
-  /** What a user would see. */
+  /** Describes the effect that a user would see. */
   readonly name: string;
   readonly file: string;
   /** Must occur exactly once in the file. */

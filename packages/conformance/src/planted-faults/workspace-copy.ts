@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { type Fault, REPOSITORY, sourceWith } from "./fault.ts";
 
-/** What the build, the simulation and the tests read. */
+/** The files and folders that the build, the simulation and the tests read. */
 const COPIED = /^(packages|scripts|tools|package\.json|tsconfig.*\.json|vitest\.config\.ts)$/;
 /** A check that hangs has not caught its fault. */
 const TIMEOUT_MS = 600_000;
