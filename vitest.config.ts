@@ -1,3 +1,4 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
@@ -19,16 +20,26 @@ const tags = [
   { name: "apache-pulsar", description: "Needs Apache Pulsar. The behaviour suite adds it by itself." },
 ];
 
+/** Returns the packages' test files whose text matches. */
+function testsThatMatch(pattern: RegExp): string[] {
+  return readdirSync(fromRoot("packages"))
+    .map((name) => `packages/${name}/test`)
+    .filter((folder) => existsSync(fromRoot(folder)))
+    .flatMap((folder) =>
+      readdirSync(fromRoot(folder), { recursive: true, encoding: "utf8" }).map((file) => `${folder}/${file}`),
+    )
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((file) => file.endsWith(".test.ts") && pattern.test(readFileSync(fromRoot(file), "utf8")));
+}
+
 /** These mock or reload modules, change process-wide state or measure the heap, so each gets a new process. */
 const isolated = [
   "**/test/{hostile,scale,opentelemetry}/*.test.ts",
   "**/test/**/{avro,clock,crc32c,system-clock,timers}.test.ts",
   "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,opentelemetry,several-addresses}.test.ts",
-  // These expect a process warning, and a process emits only a limited number for each code.
-  "**/test/{client,gateway,official-input}.test.ts",
-  "**/test/worker/worker-{dispatch,reports}.test.ts",
-  "**/test/consumer/**/{dead-letters,listener,topics-consumer}.test.ts",
-  "**/test/{internal/warn-once,options/mistakes,options/validators,schema/everyday-values}.test.ts",
+  // In a shared process, these would see the late warnings of other files, or miss one that is emitted only once.
+  "**/test/worker/worker-dispatch.test.ts",
+  ...testsThatMatch(/emitWarning|on\("warning"/),
 ];
 
 /** Vitest starts the largest files first. These are small, but would finish long after the others. */
