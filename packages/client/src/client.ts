@@ -35,7 +35,13 @@ import { ClusterSwitch } from "./failover/cluster-switch.ts";
 import { probeCluster } from "./failover/probe-cluster.ts";
 import { connectionClosed, connectionOpened } from "./monitoring/channels.ts";
 import { checkHealth } from "./monitoring/check-health.ts";
-import type { CheckHealthOptions, HealthReport } from "./monitoring/health-report.ts";
+import { checkReadiness } from "./monitoring/check-readiness.ts";
+import type {
+  CheckHealthOptions,
+  CheckReadinessOptions,
+  HealthReport,
+  ReadinessReport,
+} from "./monitoring/health-report.ts";
 import { type CallOptions, callOptions } from "./options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./options/close-options.ts";
 import { applyProducerDefinition } from "./producer/definition-options.ts";
@@ -153,6 +159,7 @@ export class PulsarClient {
   readonly #keepAlive: KeepAlive;
   readonly #statisticsReports: PeriodicCheck;
   readonly #shutdown: ClientShutdown;
+  #connections = 0;
 
   /**
    * @param options must include a service URL or provider
@@ -442,16 +449,23 @@ export class PulsarClient {
    */
   async checkHealth(given?: CheckHealthOptions): Promise<HealthReport> {
     const options = callOptions("checkHealth()", given, this.#options.logger);
-    // Workers keep handling messages while their crash topic is unavailable.
-    const others = [...this.#closables].filter(
-      ({ dismissed, topic }) => dismissed === undefined && !isCrashTopic(topic),
-    );
-    return checkHealth(
-      options,
-      [...others, ...this.#workers],
-      this.#context,
-      signalOf(options, this.#shutdown.closing),
-    );
+    return checkHealth(options, this.#attachments(), this.#context, signalOf(options, this.#shutdown.closing));
+  }
+
+  /**
+   * Answers a readiness probe. The instance is ready while the client has a connection to any broker, and its workers
+   * and consumers can do their job. Unlike {@link checkHealth}, it ignores a topic that is moving or has lost its
+   * broker, because every instance would report that at once.
+   *
+   * Without a connection, it opens one. The call only rejects with InvalidConfigurationError.
+   */
+  async checkReadiness(options: CheckReadinessOptions = {}): Promise<ReadinessReport> {
+    return checkReadiness(options, {
+      context: this.#context,
+      closing: this.#shutdown.closing,
+      isConnected: () => this.#connections > 0,
+      attachments: () => this.#attachments(),
+    });
   }
 
   /**
@@ -548,6 +562,14 @@ export class PulsarClient {
     }
   }
 
+  #attachments(): readonly Closable[] {
+    // Workers keep handling messages while their crash topic is unavailable.
+    const others = [...this.#closables].filter(
+      ({ dismissed, topic }) => dismissed === undefined && !isCrashTopic(topic),
+    );
+    return [...others, ...this.#workers];
+  }
+
   #trackIfWorker(worker: Closable): void {
     const { topic, subscription, dismissed } = worker;
     if (dismissed === undefined) return;
@@ -567,11 +589,13 @@ export class PulsarClient {
   }
 
   #onConnected({ id: connectionId, remote }: Connection): void {
+    this.#connections += 1;
     if (connectionOpened.hasSubscribers) connectionOpened.publish({ connectionId, remote });
     this.#emitter.emit("connected", { connectionId, remote });
   }
 
   #onDisconnected({ id: connectionId, remote }: Connection, error: Error): void {
+    this.#connections -= 1;
     if (connectionClosed.hasSubscribers) connectionClosed.publish({ connectionId, remote, error });
     this.#emitter.emit("disconnected", { connectionId, remote, error });
   }

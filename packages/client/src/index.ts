@@ -125,8 +125,10 @@ export type {
 export type {
   AttachmentHealth,
   CheckHealthOptions,
+  CheckReadinessOptions,
   HealthCheck,
   HealthReport,
+  ReadinessReport,
   TopicHealth,
 } from "./monitoring/health-report.ts";
 export type { CallOptions } from "./options/call-options.ts";

@@ -12,6 +12,11 @@ export function requiredPrefixOf(error: unknown): string | undefined {
   return hasCode(error, "AUTHORIZATION") ? PREFIX_REFUSAL.exec(error.message)?.[1] : undefined;
 }
 
+/** Whether an error's message already says which grant or prefix is missing. */
+export function namesMissingGrant(error: Error): boolean {
+  return requiredPrefixOf(error) !== undefined || error.message.includes(ADVICE);
+}
+
 /** Adds the grants that allow a lookup. */
 export function withLookupGrant(error: unknown): unknown {
   return withMissingGrant(error, '"produce" or "consume" on the topic or its namespace');
@@ -31,7 +36,7 @@ export function withConsumeGrant(error: unknown): unknown {
  */
 export function withMissingGrant(error: unknown, grant: string): unknown {
   if (!hasCode(error, "AUTHORIZATION") || error.topic === undefined) return error;
-  if (requiredPrefixOf(error) !== undefined || error.message.includes(ADVICE)) return error;
+  if (namesMissingGrant(error)) return error;
   const { topic, subscription, producerName, consumerName, serverError, serverMessage } = error;
   const context = { topic, subscription, producerName, consumerName, serverError, serverMessage, cause: error };
   return new AuthorizationError(error.message + ADVICE + grant, context);

@@ -1,5 +1,6 @@
 import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
+import { isOperatorFault, refusesCredentials } from "../monitoring/operator-faults.ts";
 
 /** A registered symbol, because the client may come from another copy of this package. */
 export const RETRIED_REFUSALS: unique symbol = Symbol.for("pulsewire.retriedRefusals");
@@ -10,7 +11,9 @@ export class RetriedRefusals {
 
   /** Records the latest failure of a session or lookup. Call {@link clear} once it stops retrying. */
   record(owner: object, topic: string, error: unknown): void {
-    if (PulsarError.isPulsarError(error) && error.serverError !== undefined) this.#byOwner.set(owner, { topic, error });
+    const isRefusal =
+      refusesCredentials(error) || (PulsarError.isPulsarError(error) && error.serverError !== undefined);
+    if (isRefusal) this.#byOwner.set(owner, { topic, error });
     else this.clear(owner);
   }
 
@@ -18,12 +21,15 @@ export class RetriedRefusals {
     this.#byOwner.delete(owner);
   }
 
-  /** Returns a refusal of the topic or one of its partitions. */
+  /** Returns a refusal of the topic or one of its partitions. One that needs an operator comes first. */
   find(name: string): PulsarError | undefined {
+    let found: PulsarError | undefined;
     for (const { topic, error } of this.#byOwner.values()) {
-      if (topic === name || withoutPartitionSuffix(topic) === name) return error;
+      if (topic !== name && withoutPartitionSuffix(topic) !== name) continue;
+      if (isOperatorFault(error)) return error;
+      found ??= error;
     }
-    return undefined;
+    return found;
   }
 }
 

@@ -8,7 +8,7 @@ import { findPartitions, parseTopic } from "../topics/topic-partitions.ts";
 import type { AttachmentHealth, CheckHealthOptions, HealthCheck, HealthReport, TopicHealth } from "./health-report.ts";
 
 // The topic need not exist, and a lookup does not create it.
-const ANY_TOPIC = "persistent://public/default/health-check";
+export const ANY_TOPIC: string = "persistent://public/default/health-check";
 /** Errors that a working broker returns for one topic. */
 const TOPIC_ERRORS: ReadonlySet<PulsarErrorCode> = new Set(["AUTHORIZATION", "TOPIC_NOT_FOUND"] as const);
 // Brokers also return MetadataError for a namespace that the cluster does not serve, which public/default may be.
@@ -138,7 +138,7 @@ async function measure(clock: Clock, signal: AbortSignal, work: () => Promise<un
   return { isHealthy: error === undefined, latencyMs: clock.monotonicNow() - startedAt, error };
 }
 
-function toPulsarError(error: unknown): PulsarError {
+export function toPulsarError(error: unknown): PulsarError {
   if (PulsarError.isPulsarError(error)) return error;
   return new ConnectError("the health check failed", { cause: error });
 }

@@ -51,3 +51,19 @@ export interface CheckHealthOptions {
   /** Aborts the check, which rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
+
+/** The result of a readiness check. */
+export interface ReadinessReport {
+  /** Whether there are no problems. */
+  readonly isReady: boolean;
+  /** Each reason why the instance cannot do its job, with its remedy if one is known. */
+  readonly problems: readonly string[];
+  /** Why the client cannot use the cluster at all, such as refused credentials. It is also among the problems. */
+  readonly clusterError: PulsarError | undefined;
+}
+
+/** Options for `checkReadiness`. */
+export interface CheckReadinessOptions {
+  /** Milliseconds to wait for a broker if the client has no connection. Default 1000, minimum 1. */
+  readonly timeoutMs?: number | undefined;
+}

@@ -2,9 +2,9 @@ import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } 
 import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import { publishedPlaceOf } from "../handling/jobs/as-published.ts";
-import { FailureLog } from "../handling/reports/failure-log.ts";
 import type { FailedAttempt, HandlingReports } from "../handling/reports/handling-reports.ts";
 import type { Message } from "../message.ts";
+import { FailureLog } from "../monitoring/failure-log.ts";
 import type { WorkerEvents } from "./worker.ts";
 
 /** Emits a worker's events and logs its failures. Without a logger or a listener, they become process warnings. */

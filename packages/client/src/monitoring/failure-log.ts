@@ -15,7 +15,7 @@ interface Tally {
   readonly reasons: Map<string, number>;
 }
 
-/** Decides which of a subscription's failures are logged one by one, and summarizes the others. */
+/** Decides which failures are logged one by one, and summarizes the others. */
 export class FailureLog {
   readonly #clock: Clock;
   readonly #onSummary: (text: string) => void;
@@ -23,7 +23,7 @@ export class FailureLog {
   #timer: Timer | undefined;
   #isClosed = false;
 
-  /** @param onSummary gets the rest of a sentence that names the subscription */
+  /** @param onSummary gets the rest of a sentence that names the source of the failures */
   constructor(clock: Clock, onSummary: (text: string) => void) {
     this.#clock = clock;
     this.#onSummary = onSummary;

@@ -1,0 +1,58 @@
+import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
+import type { ClientContext, Closable } from "../core/client-context.ts";
+import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
+import { OptionReader } from "../options/option-reader.ts";
+import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "./check-health.ts";
+import type { CheckReadinessOptions, ReadinessReport } from "./health-report.ts";
+import { explainFault } from "./operator-faults.ts";
+
+/** The parts of a client that decide its readiness. */
+export interface ReadinessSources {
+  readonly context: ClientContext;
+  /** Aborts when the client starts to close. */
+  readonly closing: AbortSignal;
+  isConnected(): boolean;
+  /** The open producers, consumers and readers, and the failed workers. */
+  attachments(): readonly Closable[];
+}
+
+/** @throws InvalidConfigurationError */
+export async function checkReadiness(
+  given: CheckReadinessOptions,
+  sources: ReadinessSources,
+): Promise<ReadinessReport> {
+  const options = new OptionReader("checkReadiness options", given);
+  const timeoutMs = options.integer("timeoutMs", { default: 1000, min: 1, max: MAX_TIMER_MS });
+  options.finish();
+  const found = sources.isConnected() || sources.closing.aborted ? undefined : await askCluster(timeoutMs, sources);
+  if (sources.closing.aborted) {
+    const clusterError = new AlreadyClosedError("the client is closed");
+    return { isReady: false, problems: [clusterError.message], clusterError };
+  }
+  const problems = sources.attachments().flatMap(problemsOf);
+  if (found !== undefined) problems.unshift(explainFault(found));
+  return { isReady: problems.length === 0, problems, clusterError: found };
+}
+
+/** Any broker answers this request itself. A lookup could be redirected to one that is down. */
+async function askCluster(timeoutMs: number, sources: ReadinessSources): Promise<PulsarError | undefined> {
+  const { clock, lookup } = sources.context;
+  const deadline = new AbortController();
+  const timer = clock.setTimeout(
+    () => deadline.abort(new TimeoutError(`no broker has answered within ${timeoutMs} ms`)),
+    timeoutMs,
+    true,
+  );
+  try {
+    await lookup.partitions(ANY_TOPIC, { signal: deadline.signal, autoCreate: false }).catch(ignoreTopicError);
+    return undefined;
+  } catch (error) {
+    return sources.isConnected() && PulsarError.isPulsarError(error) ? undefined : toPulsarError(error);
+  } finally {
+    clock.clearTimeout(timer);
+  }
+}
+
+function problemsOf({ topic, subscription, state }: Closable): readonly string[] {
+  return subscription !== undefined && state === "failed" ? [`${topic}, ${subscription}: ${state}`] : [];
+}

@@ -1,0 +1,49 @@
+import { type Clock, type Logger, reportEach, systemClock } from "@pulsewire/protocol/internal";
+import { FailureLog } from "./failure-log.ts";
+import { explainFault, isOperatorFault } from "./operator-faults.ts";
+
+/**
+ * Prints the failures that an operator must fix, with their reason and remedy, and limits repeats. Without a logger,
+ * they become process warnings. A caller's own mistake does not belong here.
+ */
+export class OperatorLog {
+  readonly #logger: Logger;
+  readonly #failures: FailureLog;
+
+  /** @param source starts each summary, such as "the gateway" */
+  constructor(source: string, logger: Logger, clock: Clock = systemClock) {
+    this.#logger = logger;
+    this.#failures = new FailureLog(clock, (text) =>
+      reportEach(logger, "error", "PULSEWIRE_FAILURE_SUMMARY", `${source} ${text}`),
+    );
+  }
+
+  /**
+   * Prints the error if it is a refused credential, grant, schema or the like. Returns whether it is one.
+   *
+   * @param what says what failed, such as "could not publish to orders"
+   */
+  refusal(what: string, error: unknown): boolean {
+    if (!isOperatorFault(error)) return false;
+    this.failure(`${error.code} refusal`, "PULSEWIRE_REFUSED", what, error);
+    return true;
+  }
+
+  /** Prints what one of the application's callbacks threw. @param name the callback's option */
+  callbackFailure(name: string, error: unknown): void {
+    this.failure(`${name} failure`, "PULSEWIRE_CALLBACK_FAILED", `${name} failed`, error);
+  }
+
+  /** @param kind a singular noun from a fixed set. Each kind has its own limit. */
+  failure(kind: string, code: `PULSEWIRE_${string}`, what: string, error: unknown): void {
+    const reason = explainFault(error);
+    if (!this.#failures.record(kind, reason)) return;
+    // A client error's stack says nothing new, and its message may quote a caller.
+    reportEach(this.#logger, "error", code, `${what}: ${reason}`, isOperatorFault(error) ? {} : { error });
+  }
+
+  /** Prints the pending summaries. */
+  close(): void {
+    this.#failures.close();
+  }
+}
