@@ -5,16 +5,31 @@ import { isOperatorFault, refusesCredentials } from "../monitoring/operator-faul
 /** A registered symbol, because the client may come from another copy of this package. */
 export const RETRIED_REFUSALS: unique symbol = Symbol.for("pulsewire.retriedRefusals");
 
+/** Must not throw. */
+type RefusalListener = (topic: string, error: PulsarError) => void;
+
 /** The brokers' errors that a client is still retrying, such as a full backlog. They explain timeouts. */
 export class RetriedRefusals {
   readonly #byOwner: Map<object, { readonly topic: string; readonly error: PulsarError }> = new Map();
+
+  readonly #listeners: Set<RefusalListener> = new Set();
 
   /** Records the latest failure of a session or lookup. Call {@link clear} once it stops retrying. */
   record(owner: object, topic: string, error: unknown): void {
     const isRefusal =
       refusesCredentials(error) || (PulsarError.isPulsarError(error) && error.serverError !== undefined);
-    if (isRefusal) this.#byOwner.set(owner, { topic, error });
-    else this.clear(owner);
+    if (!isRefusal) {
+      this.clear(owner);
+      return;
+    }
+    this.#byOwner.set(owner, { topic, error });
+    for (const listener of this.#listeners) listener(topic, error);
+  }
+
+  /** Returns a function that removes the listener. */
+  listen(listener: RefusalListener): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   clear(owner: object): void {
@@ -35,5 +50,15 @@ export class RetriedRefusals {
 
 /** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */
 export function retriedRefusalOf(client: object, topic: string): PulsarError | undefined {
-  return (client as { readonly [RETRIED_REFUSALS]?: RetriedRefusals })[RETRIED_REFUSALS]?.find(topic);
+  return refusalsOf(client)?.find(topic);
+}
+
+/** Reports each refusal that a client is going to retry. Returns a function that stops that. */
+export function onRetriedRefusal(client: object, listener: RefusalListener): () => void {
+  // A client of an older release cannot be listened to.
+  return refusalsOf(client)?.listen?.(listener) ?? (() => {});
+}
+
+function refusalsOf(client: object): RetriedRefusals | undefined {
+  return (client as { readonly [RETRIED_REFUSALS]?: RetriedRefusals })[RETRIED_REFUSALS];
 }

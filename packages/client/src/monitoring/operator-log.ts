@@ -1,6 +1,13 @@
-import { type Clock, type Logger, reportEach, systemClock } from "@pulsewire/protocol/internal";
+import { type Clock, type LogFields, type Logger, reportEach, systemClock } from "@pulsewire/protocol/internal";
+import { PulsarError } from "../errors.ts";
 import { FailureLog } from "./failure-log.ts";
 import { explainFault, isOperatorFault } from "./operator-faults.ts";
+
+interface LogEntry {
+  /** Default `error`. */
+  readonly level?: "warn" | "error";
+  readonly fields?: LogFields;
+}
 
 /**
  * Prints the failures that an operator must fix, with their reason and remedy, and limits repeats. Without a logger,
@@ -35,11 +42,12 @@ export class OperatorLog {
   }
 
   /** @param kind a singular noun from a fixed set. Each kind has its own limit. */
-  failure(kind: string, code: `PULSEWIRE_${string}`, what: string, error: unknown): void {
+  failure(kind: string, code: `PULSEWIRE_${string}`, what: string, error: unknown, entry: LogEntry = {}): void {
     const reason = explainFault(error);
     if (!this.#failures.record(kind, reason)) return;
     // A client error's stack says nothing new, and its message may quote a caller.
-    reportEach(this.#logger, "error", code, `${what}: ${reason}`, isOperatorFault(error) ? {} : { error });
+    const thrown = PulsarError.isPulsarError(error) || typeof error === "string" ? {} : { error };
+    reportEach(this.#logger, entry.level ?? "error", code, `${what}: ${reason}`, { ...thrown, ...entry.fields });
   }
 
   /** Prints the pending summaries. */

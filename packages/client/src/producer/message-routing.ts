@@ -30,16 +30,21 @@ const HASHES: Readonly<Record<HashingScheme, (key: string) => number>> = {
  * as base64 to match the Java client.
  *
  * @param partitions the initial partition count
+ * @param isDisconnected whether round-robin routing should pass a partition over
  */
 export function createMessageRouter<T>(
   options: ResolvedProducerOptions<T>,
   { clock, random }: Pick<ClientContext, "clock" | "random">,
   partitions: number,
+  isDisconnected: (partition: number) => boolean = () => false,
 ): MessageRouter<T> {
   if (options.messageRouter !== undefined) return options.messageRouter;
   const hash = HASHES[options.hashingScheme];
   const start = Math.floor(random() * partitions);
-  const keyless = options.messageRoutingMode === "SinglePartition" ? () => start : roundRobin(options, clock, start);
+  const keyless =
+    options.messageRoutingMode === "SinglePartition"
+      ? () => start
+      : skipping(roundRobin(options, clock, start), isDisconnected);
   return (message, { numPartitions }) => {
     const key = message.key ?? (options.routesByOrderingKey ? message.orderingKey : undefined);
     if (typeof key === "string") return hash(key) % numPartitions;
@@ -59,8 +64,22 @@ export function withKey<T, S>(message: ProducerMessage<T>, schema: Schema<S>): P
   }
 }
 
+type KeylessRouter = (numPartitions: number) => number;
+
+/** Takes the next connected partition instead, if there is one. A message without a key has no order to keep. */
+function skipping(route: KeylessRouter, isDisconnected: (partition: number) => boolean): KeylessRouter {
+  return (numPartitions) => {
+    const first = route(numPartitions);
+    for (let offset = 0; offset < numPartitions; offset++) {
+      const partition = (first + offset) % numPartitions;
+      if (!isDisconnected(partition)) return partition;
+    }
+    return first;
+  };
+}
+
 /** Switches partition on every message, or on an interval so that batches can fill up. */
-function roundRobin(options: ProducerSettings, clock: Clock, start: number): (numPartitions: number) => number {
+function roundRobin(options: ProducerSettings, clock: Clock, start: number): KeylessRouter {
   if (!options.batchingEnabled || options.batchingMaxPublishDelayMs === 0) {
     let next = start;
     return (numPartitions) => {

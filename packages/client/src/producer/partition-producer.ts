@@ -21,6 +21,7 @@ import { MANAGED } from "../topics/layout.ts";
 import { addMigrationHint } from "../topics/migration-hint.ts";
 import { type TransactionWork, workOf } from "../transaction/transaction-work.ts";
 import { hasCode } from "../util/has-code.ts";
+import { ConnectionGate, WHILE_DISCONNECTED, type WhileDisconnected } from "./connection-gate.ts";
 import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
 import { isSendObserved, observeSend, prepareMessage } from "./prepare-send.ts";
 import { SendFrameEncoder } from "./send-frame.ts";
@@ -41,6 +42,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   readonly #encoder: SendFrameEncoder;
   readonly #pipeline: SendPipeline;
   readonly #session: Session;
+  readonly #gate: ConnectionGate;
   /** Created on the first transactional send. */
   #transactionalSends: TransactionalSends | undefined;
   /** Set by `stop()`. Later sends reject with its error. */
@@ -65,6 +67,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     this.recorder = recorder;
     this.#encoder = new SendFrameEncoder(options, context.nextProducerId(), codec);
     this.#session = new Session({ ...context, kind: "producer", topic: options.topic, attachment: this });
+    this.#gate = new ConnectionGate(options.topic, context.clock, () => this.#session.retryNow());
     const sendTimer = new SendTimer(
       context.clock,
       options.sendTimeoutMs,
@@ -164,8 +167,13 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     }
     outgoing.resolve = resolve;
     outgoing.reject = reject;
-    if (options === undefined) this.#pipeline.submit(outgoing);
-    else this.submit(outgoing, options);
+    if (options === undefined) {
+      this.#pipeline.submit(outgoing);
+      return;
+    }
+    const onWait: WhileDisconnected | undefined = Reflect.get(options, WHILE_DISCONNECTED);
+    if (onWait === undefined || !this.#gate.isClosed) this.submit(outgoing, options);
+    else this.#gate.wait(outgoing, onWait, () => this.submit(outgoing, options));
   }
 
   /**
@@ -198,14 +206,17 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   settled(): Promise<void> {
     return new Promise((resolve) => {
       const flush = (): void => this.#pipeline.flush(resolve);
-      if (this.#transactionalSends === undefined) flush();
-      else this.#transactionalSends.whenDrained(flush);
+      this.#gate.whenEmpty(() => {
+        if (this.#transactionalSends === undefined) flush();
+        else this.#transactionalSends.whenDrained(flush);
+      });
     });
   }
 
   stop(error: unknown): Promise<void> {
     this.#stopped ??= { error };
     this.#pipeline.stop(error);
+    this.#gate.rejectAll(error);
     this.#transactionalSends?.rejectAll(error);
     return this.#session.close();
   }
@@ -323,11 +334,13 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
 
   onReady(connection: Connection): void {
     this.#pipeline.onConnected(connection);
+    this.#gate.open();
     this.#settings.onState("ready");
   }
 
   onDisconnected(error: PulsarError): void {
     this.#pipeline.onDisconnected();
+    this.#gate.close();
     this.#settings.onState("reconnecting", error);
   }
 

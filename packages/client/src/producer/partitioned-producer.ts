@@ -10,6 +10,7 @@ import { PartitionUpdates } from "../topics/partition-updates.ts";
 import { hasCode } from "../util/has-code.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
 import { openAll } from "../util/open-all.ts";
+import { isRetryable, openSome } from "../util/open-some.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import { PartitionProducer } from "./partition-producer.ts";
@@ -33,6 +34,7 @@ export class PartitionedProducer<T> implements SendTarget {
   #topicMetadata: { readonly numPartitions: number } = { numPartitions: 0 };
   /** The partition that got the latest message. */
   #latest: PartitionProducer<T> | undefined;
+  #isReconnecting = false;
   #isStopped = false;
 
   constructor(settings: TargetSettings<T>, partitions: number) {
@@ -51,7 +53,8 @@ export class PartitionedProducer<T> implements SendTarget {
 
   async open(signal?: AbortSignal): Promise<void> {
     const count = this.#initialCount;
-    await this.#grow(count, signal);
+    if (this.#opensPartly) await this.#openPartly(count, signal);
+    else await this.#grow(count, signal);
     if (this.#isLazy) {
       // Connect one partition eagerly to check that the broker accepts the producer.
       const partitionIndex = Math.floor(this.#settings.context.random() * count);
@@ -59,12 +62,14 @@ export class PartitionedProducer<T> implements SendTarget {
       await first.open(signal);
       this.#partitions.set(partitionIndex, first);
     }
-    this.#router = createMessageRouter(this.#options, this.#settings.context, count);
+    const isDisconnected = (index: number): boolean =>
+      this.#isReconnecting && this.#isWaiting(this.#partitions.get(index));
+    this.#router = createMessageRouter(this.#options, this.#settings.context, count, isDisconnected);
     if (this.#options.autoUpdatePartitions) this.#updates.start();
   }
 
   get name(): string {
-    return this.#options.name ?? this.#producers[0]?.name ?? "";
+    return this.#options.name ?? this.#producers.find(({ name }) => name !== "")?.name ?? "";
   }
 
   get lastSequenceId(): bigint {
@@ -148,6 +153,25 @@ export class PartitionedProducer<T> implements SendTarget {
     return this.#options.lazyStartPartitionedProducers && this.#options.accessMode === "Shared";
   }
 
+  get #opensPartly(): boolean {
+    return this.#options.opensPartly === true && !this.#isLazy && this.#options.accessMode === "Shared";
+  }
+
+  async #openPartly(count: number, signal: AbortSignal | undefined): Promise<void> {
+    const indexes = Array.from({ length: count }, (_, index) => index);
+    const producers = await mapInSlices(indexes, (index) => this.#createPartition(index, count));
+    await openSome(producers, signal, this.#settings.context.clock, (index, error) => this.#restart(index, error));
+    for (const [index, producer] of producers.entries()) this.#partitions.set(index, producer);
+    this.#topicMetadata = Object.freeze({ numPartitions: count });
+    this.#reportState();
+  }
+
+  /** Keeps trying a partition that could not be opened in time. A refused one is tried again on its next message. */
+  #restart(index: number, error: unknown): void {
+    if (hasCode(error, "TOPIC_TERMINATED")) this.#onPartitionFailed(error);
+    else if (this.#opensPartly && !this.#isStopped && isRetryable(error)) this.#producerOf(index);
+  }
+
   /** Adds partitions up to `count`, all or none. Lazy ones connect on first use. */
   async #grow(count: number, signal: AbortSignal | undefined): Promise<void> {
     const from = this.#topicMetadata.numPartitions;
@@ -182,7 +206,8 @@ export class PartitionedProducer<T> implements SendTarget {
     const current = this.#partitions.get(partitionIndex);
     if (current !== undefined && (!current.isStopped || current.hasFailed)) return current;
     const { numPartitions } = this.#topicMetadata;
-    if (!this.#isLazy || !Number.isInteger(partitionIndex) || partitionIndex < 0 || partitionIndex >= numPartitions) {
+    const startsLate = this.#isLazy || this.#opensPartly;
+    if (!startsLate || !Number.isInteger(partitionIndex) || partitionIndex < 0 || partitionIndex >= numPartitions) {
       return undefined;
     }
     return this.#startLazily(partitionIndex, current?.recorder);
@@ -193,7 +218,7 @@ export class PartitionedProducer<T> implements SendTarget {
     this.#partitions.set(partitionIndex, producer);
     producer.open().catch((error: unknown) => {
       this.#settings.context.logger.warn("failed to start a partition producer", { topic: producer.topic, error });
-      if (hasCode(error, "TOPIC_TERMINATED")) this.#onPartitionFailed(error);
+      this.#restart(partitionIndex, error);
     });
     return producer;
   }
@@ -214,10 +239,15 @@ export class PartitionedProducer<T> implements SendTarget {
     return maxPendingMessages === 0 ? share : Math.min(maxPendingMessages, share);
   }
 
-  /** A lazy partition's first connect does not count as reconnecting. */
   #reportState(error?: PulsarError): void {
-    const isReconnecting = this.#hasPartition(({ state }) => state === "reconnecting");
-    this.#settings.onState(isReconnecting ? "reconnecting" : "ready", error);
+    this.#isReconnecting = this.#hasPartition((producer) => this.#isWaiting(producer));
+    this.#settings.onState(this.#isReconnecting ? "reconnecting" : "ready", error);
+  }
+
+  /** Whether a partition waits for a broker. A lazy partition's first connect does not count. */
+  #isWaiting(producer: PartitionProducer<T> | undefined): boolean {
+    if (producer === undefined || producer.hasFailed) return false;
+    return this.#opensPartly ? producer.state !== "ready" : producer.state === "reconnecting";
   }
 
   /** The other partitions continue, including lazy ones that have not started. */

@@ -24,6 +24,9 @@ export const CPP_BATCHING: unique symbol = Symbol.for("pulsewire.usesCppBatching
 /** An internal option: a message with only an ordering key is routed by that key, which the Java client ignores. */
 export const ROUTES_BY_ORDERING_KEY: unique symbol = Symbol.for("pulsewire.routesByOrderingKey");
 
+/** An internal option: the producer opens even if some partitions have no broker. They connect when they can. */
+export const OPENS_PARTLY: unique symbol = Symbol.for("pulsewire.opensPartly");
+
 /** An internal option: the parts of the topic definition that the other options came from. */
 export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinition");
 
@@ -186,6 +189,7 @@ export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDef
   readonly usesCppBatching: boolean;
   readonly definition?: DefinitionParts | undefined;
   readonly routesByOrderingKey?: boolean | undefined;
+  readonly opensPartly?: boolean | undefined;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
   /** Returns the schema to attach with if the topic rejects `schema`. Every message must then set its own. */
@@ -251,6 +255,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     hasDefaultDelay: !reader.has("batchingMaxPublishDelayMs"),
     usesCppBatching: CPP_BATCHING in options,
     routesByOrderingKey: ROUTES_BY_ORDERING_KEY in options || undefined,
+    opensPartly: OPENS_PARTLY in options || undefined,
     definition: (options as { readonly [DEFINITION]?: DefinitionParts })[DEFINITION],
     memoryAccount: memoryAccountOf(options),
     maxPendingMessages,

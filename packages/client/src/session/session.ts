@@ -21,6 +21,7 @@ interface Attempt {
   readonly abort: AbortController;
   readonly redirect: Redirect | undefined;
   timer: Timer | undefined;
+  isBackingOff: boolean;
   /** Set once connected. */
   connection: Connection | undefined;
   isSettled: boolean;
@@ -177,6 +178,14 @@ export class Session {
     this.#onDisconnect(connection, reason, undefined, options.isExpected === true);
   }
 
+  /** Ends the current backoff, unless that would use up a limited number of attempts sooner. */
+  retryNow(): void {
+    const attempt = "attempt" in this.#state ? this.#state.attempt : undefined;
+    if (attempt?.isBackingOff !== true || (this.#options.backoff.maxReconnects ?? 0) > 0) return;
+    this.#options.clock.clearTimeout(attempt.timer);
+    this.#schedule(attempt);
+  }
+
   /** Ends the session with an error, e.g. for a terminated topic. Ignored once it is closing, closed or failed. */
   fail(error: PulsarError): void {
     const state = this.#state;
@@ -250,6 +259,7 @@ export class Session {
       abort: new AbortController(),
       redirect,
       timer: undefined,
+      isBackingOff: delayMs > 0,
       connection: undefined,
       isSettled: false,
     };
@@ -270,6 +280,7 @@ export class Session {
   }
 
   #schedule(attempt: Attempt): void {
+    attempt.isBackingOff = false;
     const waitMs = this.#state.kind === "reconnecting" ? this.#options.reconnectLimiter.reserve() : 0;
     if (waitMs > 0) attempt.timer = this.#options.clock.setTimeout(() => this.#run(attempt), waitMs, true);
     else this.#run(attempt);

@@ -51,7 +51,9 @@ export function validate<Output>(
   const result = check(value);
   if (isPromise(result)) {
     result.catch(() => {});
-    throw new TypeError(`the ${vendor} validator is asynchronous, but schemas require a synchronous one`);
+    // Zod answers an exception in a refinement by running again asynchronously.
+    const thrown = vendor === "zod" ? ". Or one of its refinements or transforms has thrown" : "";
+    throw new TypeError(`the ${vendor} validator is asynchronous, but schemas require a synchronous one${thrown}`);
   }
   if (result.issues === undefined) return result.value;
   const repaired = repair?.(result.issues);
