@@ -4,10 +4,12 @@ import { adaptPino, closeWorkers } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
 import { type AnyName, safeLogger, silentLogger, type TopicOption } from "@pulsewire/protocol/internal";
 import type { ErrorRequestHandler, RequestHandler } from "express";
-import { Availability } from "./broker/availability.ts";
+import { Availability, DEFAULT_CONNECT_TIMEOUT_MS } from "./broker/availability.ts";
+import { PartitionWaits } from "./broker/partition-waits.ts";
 import { ProducerPools } from "./broker/producer-pools.ts";
 import type { RouteProducerOptions } from "./broker/route-producers.ts";
 import { createLiveness, createReadiness, type ReadinessOptions } from "./health/health-routes.ts";
+import { RouteChecks } from "./health/route-checks.ts";
 import { Callbacks } from "./http/callbacks.ts";
 import { createErrorHandler } from "./http/handlers.ts";
 import { PendingRequests, streamBodySize } from "./http/pending-requests.ts";
@@ -55,9 +57,15 @@ export interface ExpressPulsarOptions {
    * streams, each have a quarter of it. Default: an eighth of the heap, from 64 to 512 MiB.
    */
   readonly maxPendingRequestBytes?: number | undefined;
-  /** Milliseconds to wait for a connection or reconnection before responding with 503. Default 900. */
+  /**
+   * Milliseconds to wait for a connection to the cluster before responding with 503. Default 900. If you set it, it also
+   * replaces `attachTimeoutMs` as the time after which a disconnected partition's keys get an immediate 503.
+   */
   readonly connectTimeoutMs?: number | undefined;
-  /** Timeout in milliseconds for opening a topic, including the connection and lookup. Default 10 000. */
+  /**
+   * Timeout in milliseconds for opening a topic, including the connection and lookup, and for a publish that waits for a
+   * moving topic. Default 10 000.
+   */
   readonly attachTimeoutMs?: number | undefined;
   /**
    * Milliseconds that a route waits for one of your callbacks, such as `authorize`, or for the idempotency store, before
@@ -66,7 +74,7 @@ export interface ExpressPulsarOptions {
    * It does not apply to `onError`, or to a `body` function that is still reading the request.
    */
   readonly callbackTimeoutMs?: number | undefined;
-  /** A logger, e.g. `console`. Without one, only probable mistakes are reported, as process warnings. */
+  /** A logger, e.g. `console`. Without one, failures and probable mistakes become process warnings. */
   readonly logger?: Logger | undefined;
 }
 
@@ -134,9 +142,10 @@ export interface ExpressPulsar extends AsyncDisposable {
   /** Creates a liveness probe, which responds with 200 unless the process needs a restart. */
   liveness(): RequestHandler;
   /**
-   * Creates a readiness probe, which responds with 200, or 503 with details. It opens no connections.
+   * Creates a readiness probe, which responds with 200, or 503 with details. Set `checkRoutes` to stop a bad deploy.
    *
-   * It fails during a shutdown, while a producer reconnects, and just after a request found no broker.
+   * It fails during a shutdown, while the credentials are refused, and while the routes need a broker and none answers.
+   * The first probe tries the credentials in the background.
    */
   readiness(options?: ReadinessOptions): RequestHandler;
   /** Sends client and `request.pulsar` errors as JSON with the matching status. Other errors go to `next`. */
@@ -175,7 +184,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     default: Math.floor(maxDecodedBytes() / 2),
     min: 1,
   });
-  const connectTimeoutMs = read.int32("connectTimeoutMs", 900);
+  const givenConnectTimeoutMs = read.int32("connectTimeoutMs", undefined);
   const attachTimeoutMs = read.int32("attachTimeoutMs", 10_000);
   const callbackTimeoutMs = read.int32("callbackTimeoutMs", 60_000);
   const givenLogger = read.anyObject("logger") ?? clientOptions?.logger ?? silentLogger;
@@ -184,22 +193,29 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   const logger = safeLogger(adaptPino(givenLogger));
   const callbacks = new Callbacks(callbackTimeoutMs, logger);
   const client = givenClient ?? new PulsarClient({ logger: givenLogger, ...clientOptions, serviceUrl });
+  const { log } = callbacks;
+  const stopWatching = log.watch(client);
+  const connectTimeoutMs = givenConnectTimeoutMs ?? DEFAULT_CONNECT_TIMEOUT_MS;
   const availability = new Availability(client, { connectTimeoutMs, attachTimeoutMs });
-  const producers = new ProducerPools(client, availability, {
-    producer: { sendTimeoutMs: 10_000, ...producer, maxPendingMessages: producer.maxPendingMessages ?? 1000 },
+  const pending = new PendingRequests(maxPendingBytes);
+  const maxPendingMessages = producer.maxPendingMessages ?? 1000;
+  const waitOptions = { attachTimeoutMs, givenConnectTimeoutMs, maxPendingMessages };
+  const waits = new PartitionWaits(client, availability, pending, waitOptions);
+  const producers = new ProducerPools(client, availability, waits, {
+    producer: { sendTimeoutMs: 10_000, ...producer, maxPendingMessages },
     sendTimeoutMs: producer.sendTimeoutMs === 0 ? undefined : producer.sendTimeoutMs,
     maxTopics,
-    connectTimeoutMs,
+    givenConnectTimeoutMs,
   });
   const lifecycle = new Lifecycle();
-  const health = { client, availability, producers, lifecycle, callbacks };
-  const pending = new PendingRequests(maxPendingBytes);
+  const checks = new RouteChecks(lifecycle, log);
+  const health = { client, availability, producers, lifecycle, callbacks, checks };
   // Separate limits, so that long polls and streams cannot block publishing or acknowledgements.
   const pulls = new PendingRequests(maxPendingBytes);
   const acknowledgements = new PendingRequests(maxPendingBytes / 4);
   const bodies = new PendingRequests(maxPendingBytes / 4, streamBodySize);
-  const pull = { client, availability, lifecycle, callbacks, pulls, acknowledgements };
-  const sse = { client, availability, lifecycle, logger, callbacks, bodies };
+  const pull = { client, availability, lifecycle, callbacks, pulls, acknowledgements, checks };
+  const sse = { client, availability, lifecycle, logger, callbacks, bodies, checks };
 
   let closing: Promise<void> | undefined;
   const forceClose = new AbortController();
@@ -212,6 +228,8 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     if (ownsClient) await client.close({ signal });
     else await Promise.race([producers.close(signal), expired]);
     availability.close();
+    stopWatching();
+    log.close();
   };
   const closeOnce = (given?: number): Promise<void> => {
     if (closing !== undefined && given === undefined) return closing;
@@ -225,8 +243,8 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   };
   return {
     client,
-    middleware: () => createMiddleware({ client, availability, producers, pending }),
-    publish: (given) => createPublishRoute(given, { producers, lifecycle, logger, callbacks, pending }),
+    middleware: () => createMiddleware({ client, availability, producers, pending, log }),
+    publish: (given) => createPublishRoute(given, { producers, lifecycle, logger, callbacks, pending, checks }),
     sse: Object.assign((given: SseOptions) => createSseRoute(resolveSseOptions(given), sse), {
       shared: (given: SharedSseOptions) => createSseRoute(resolveSharedSseOptions(given), sse),
     }),
@@ -240,7 +258,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
       }),
     liveness: () => createLiveness(health),
     readiness: (given = {}) => createReadiness(given, health),
-    errorHandler: createErrorHandler,
+    errorHandler: () => createErrorHandler(log),
     gracefulShutdown: (server, given = {}) =>
       prepareShutdown(server, given, {
         lifecycle,

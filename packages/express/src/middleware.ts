@@ -9,6 +9,7 @@ import { type RouteTopic, withFullName } from "./broker/route-topic.ts";
 import { fullTopicName } from "./broker/topic-name.ts";
 import type { PendingRequests } from "./http/pending-requests.ts";
 import { problemOf } from "./http/problem-of.ts";
+import type { RouteLog } from "./http/route-log.ts";
 import { whenClosed } from "./http/when-closed.ts";
 import { definedValue } from "./publish/defined-value.ts";
 import { requireExact } from "./publish/lossless-json.ts";
@@ -20,11 +21,18 @@ export interface MiddlewareParts {
   readonly availability: Availability;
   readonly producers: ProducerPools;
   readonly pending: PendingRequests;
+  readonly log: RouteLog;
 }
 
-export function createMiddleware({ client, availability, producers, pending }: MiddlewareParts): RequestHandler {
+export function createMiddleware({ client, availability, producers, pending, log }: MiddlewareParts): RequestHandler {
+  // The application's handler may catch the error and say nothing.
+  const report = (error: unknown): never => {
+    if (problemOf(error) !== undefined) log.report({ name: "request.pulsar" }, error);
+    throw error;
+  };
   const resolve = (topic: RouteTopic): RouteTopic => withFullName(topic, (name) => fullTopicName(name, true));
-  const producer = (async (topic: RouteTopic) => producers.shared.get(resolve(topic))) as RequestPulsar["producer"];
+  const getProducer = async (topic: RouteTopic): Promise<unknown> => producers.shared.get(resolve(topic));
+  const producer = ((topic: RouteTopic) => getProducer(topic).catch(report)) as RequestPulsar["producer"];
   return (request, response, next) => {
     const publish: RequestPulsar["publish"] = async (given, input, message, options) => {
       const topic = resolve(given);
@@ -41,8 +49,9 @@ export function createMiddleware({ client, availability, producers, pending }: M
       const { value, payload } = definedValue(topic, input);
       return send(value, payload);
     };
-    const reader: RequestPulsar["reader"] = (options) => openReader(options, response, { client, availability });
-    request.pulsar = { client, publish, producer, reader };
+    const reader: RequestPulsar["reader"] = (options) =>
+      openReader(options, response, { client, availability }).catch(report);
+    request.pulsar = { client, publish: (...args) => publish(...args).catch(report), producer, reader };
     next();
   };
 }

@@ -125,7 +125,7 @@ it("keeps a caller's text as text in the response and the log", async () => {
   const response = await publish({ authorize: ({ body }: Request) => ({ status: 503, reason: body[0] }) }, ["<b>\n%s"]);
   expect(response.headers.get("x-content-type-options")).toBe("nosniff");
   expect(await response.json()).toMatchObject({ detail: "<b>\n%s" });
-  expect(logs).toEqual(["<b>%0A%25s"]);
+  expect(logs).toEqual([expect.stringMatching(/ failed: <b>%0A%25s$/)]);
 });
 
 it("rejects large requests first at maxPendingRequestBytes, and recovers", async () => {

@@ -14,6 +14,7 @@ async function warningsOf(setup: Setup): Promise<readonly unknown[]> {
 }
 
 const topic = "orders";
+const unstored = "non-persistent://public/default/orders";
 
 it.each<[string, Setup]>([
   ["list each header", (pulsar) => pulsar.publish({ topic, propagate: ["ce-*"] })],
@@ -34,6 +35,11 @@ it.each<[string, Setup]>([
   ['such as "https://b.example"', (pulsar) => pulsar.websocket({ origins: ["b.example"] })],
   ['such as "https://c.example"', (pulsar) => pulsar.websocket({ origins: ["wss://c.example"] })],
   ["a fixed prefix", (pulsar) => pulsar.websocket({ path: "/:tenant/ws" })],
+  ["raise that too", (pulsar) => pulsar.publish({ topic, timeoutMs: 10_001 })],
+  ["only to validate", (pulsar) => pulsar.publish({ topic, invalidStatus: 400 })],
+  ["set producerName", (pulsar) => pulsar.publish({ topic, sequenceId: () => 1 })],
+  ["delays nothing", (pulsar) => pulsar.publish({ topic: unstored, deliverAfterMs: () => 1 })],
+  ["no earlier messages", (pulsar) => pulsar.sse({ topic: unstored, from: "earliest" })],
   ['write "SIGTERM"', (pulsar) => pulsar.gracefulShutdown(createServer(), { signals: ["TERM" as "SIGTERM"] })()],
 ])("warns at the start: %s", async (remedy, setup) => {
   expect(await warningsOf(setup)).toEqual([expect.stringContaining(remedy)]);
@@ -42,6 +48,8 @@ it.each<[string, Setup]>([
 it("does not warn about values that can match", async () => {
   const warnings = await warningsOf((pulsar) => {
     pulsar.publish({ topic, propagate: ["X-Trace", "ce_id", ":authority"], idempotency: {} });
+    pulsar.publish({ topic, timeoutMs: 10_000, sequenceId: () => 1, producerName: "p", deliverAfterMs: () => 1 });
+    pulsar.sse({ topic: [topic, unstored], from: "earliest" });
     pulsar.websocket({ path: "/", origins: ["http://[::1]:5173", "capacitor://localhost", "file://", "null"] });
   });
   expect(warnings).toEqual([]);

@@ -1,6 +1,11 @@
-import { type PulsarClient, PulsarError } from "@pulsewire/client";
+import { ConnectError, type PulsarClient, PulsarError } from "@pulsewire/client";
+import { refusesCredentials, retriedRefusalOf } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
+import type { HttpProblem } from "../http/http-problem.ts";
 import { unavailable } from "../http/problem-of.ts";
+import { ClusterCheck } from "./cluster-check.ts";
+
+export const DEFAULT_CONNECT_TIMEOUT_MS = 900;
 
 export interface AvailabilityOptions {
   /** Timeout for the first connection. */
@@ -18,20 +23,30 @@ interface Closable {
  * `connectTimeoutMs` before the next attempt.
  */
 export class Availability {
+  readonly cluster: ClusterCheck;
+  /** How long a lost connection or a refusal may last before requests stop waiting. */
+  readonly graceMs: number;
+  readonly #client: PulsarClient;
   readonly #options: AvailabilityOptions;
   readonly #stopListening: readonly (() => void)[];
   #connections = 0;
+  #handshakes = 0;
   /** Requests fail fast until this `performance.now()` time. */
   #unreachableUntil = 0;
 
   constructor(client: PulsarClient, options: AvailabilityOptions) {
+    this.#client = client;
     this.#options = options;
+    this.graceMs = Math.min(options.connectTimeoutMs, DEFAULT_CONNECT_TIMEOUT_MS);
+    this.cluster = new ClusterCheck(client, this.graceMs);
     // A client that is already in use has a connection.
     this.#connections = client.statistics().length > 0 ? 1 : 0;
     this.#stopListening = [
       client.on("connected", () => {
         this.#connections += 1;
+        this.#handshakes += 1;
         this.#unreachableUntil = 0;
+        this.cluster.error = undefined;
       }),
       // A client supplied by the user may lose a connection that was never counted.
       client.on("disconnected", () => {
@@ -48,6 +63,11 @@ export class Availability {
     return this.#connections;
   }
 
+  /** Whether a broker has ever accepted the credentials. */
+  get hasConnected(): boolean {
+    return this.#handshakes > 0 || this.#connections > 0;
+  }
+
   /** True if the brokers are known to be unreachable. */
   get isUnreachable(): boolean {
     return this.#connections === 0 && performance.now() < this.#unreachableUntil;
@@ -59,18 +79,38 @@ export class Availability {
    *
    * @param create should stop when its signal aborts. A late result is closed.
    * @param gone aborts when the caller stops waiting
+   * @param topic lets a timeout name what the broker has answered for it
    */
-  async attach<T extends Closable>(create: (signal: AbortSignal) => Promise<T>, gone?: AbortSignal): Promise<T> {
-    if (this.isUnreachable) throw unavailable();
+  async attach<T extends Closable>(
+    create: (signal: AbortSignal) => Promise<T>,
+    gone?: AbortSignal,
+    topic?: string,
+  ): Promise<T> {
     const { connectTimeoutMs, attachTimeoutMs } = this.#options;
+    const unreachable = (): HttpProblem =>
+      unavailable(new ConnectError(`no broker has answered within ${connectTimeoutMs} ms`));
+    if (this.isUnreachable) throw unreachable();
     const deadline = new AbortController();
     const onGone = (): void => deadline.abort(gone?.reason);
-    const connect = setTimeout(() => {
+    const handshakes = this.#handshakes;
+    let isOver = false;
+    const giveUpUnlessAnswered = async (): Promise<void> => {
       if (this.#connections > 0) return;
+      // The client drops a connection that reports a moving topic, but also one to a proxy without brokers.
+      if (this.#handshakes > handshakes) {
+        await this.cluster.run();
+        if (isOver || this.cluster.error === undefined) return;
+      }
       this.#unreachableUntil = performance.now() + connectTimeoutMs;
-      deadline.abort(unavailable());
-    }, connectTimeoutMs);
-    const attach = setTimeout(() => deadline.abort(unavailable()), attachTimeoutMs);
+      deadline.abort(unreachable());
+    };
+    const connect = setTimeout(() => void giveUpUnlessAnswered(), connectTimeoutMs);
+    const attach = setTimeout(() => {
+      const refusal = topic === undefined ? undefined : retriedRefusalOf(this.#client, topic);
+      deadline.abort(
+        unavailable(refusal ?? new ConnectError(`no broker has opened the topic within ${attachTimeoutMs} ms`)),
+      );
+    }, attachTimeoutMs);
     gone?.addEventListener("abort", onGone);
     if (gone?.aborted) onGone();
     const creating = create(deadline.signal);
@@ -79,9 +119,11 @@ export class Availability {
       return await untilAborted(deadline.signal, () => creating);
     } catch (error) {
       creating.then((late) => late.close()).catch(() => {});
+      if (refusesCredentials(error) && this.#connections === 0) this.cluster.error = error;
       // To the caller, an unresponsive broker is the same as an unreachable one.
-      throw PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? unavailable() : error;
+      throw PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? unavailable(error) : error;
     } finally {
+      isOver = true;
       clearTimeout(connect);
       clearTimeout(attach);
       gone?.removeEventListener("abort", onGone);

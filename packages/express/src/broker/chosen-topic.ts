@@ -4,6 +4,7 @@ import type { Request } from "express";
 import { type Decision, requireAllowed } from "../http/authorization.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
+import type { Origin } from "../http/route-log.ts";
 import type { OptionReader } from "../option-reader.ts";
 import { checkTopics } from "../unmatchable-options.ts";
 import { isTopicList, type RouteTopic, sharingKeyOf, withFullName } from "./route-topic.ts";
@@ -39,6 +40,18 @@ type Chosen = RouteTopic | readonly RouteTopic[];
 /** Returns the topics that a route's options name, so that they can be checked at the start. */
 export function knownTopics({ topic, allowTopics = [] }: TopicsOptions): readonly RouteTopic[] {
   return typeof topic === "function" ? allowTopics : fixedTopics(topic, allowTopics);
+}
+
+/** Returns the topics that every request of a route uses. */
+export function fixedTopicsOf({ topic, allowTopics }: TopicsOptions): readonly RouteTopic[] {
+  return typeof topic === "function" ? [] : fixedTopics(topic, allowTopics);
+}
+
+/** Describes a route for the log. @param kind such as "publish route" */
+export function originOf(kind: string, options: TopicsOptions): Origin {
+  const names = fixedTopicsOf(options).map(topicNameOf);
+  if (names.length > 0) return { name: `the ${kind} for ${names.join(", ")}` };
+  return { name: `a ${kind} with a topic function`, isTopicOpen: options.allowTopics === undefined };
 }
 
 /**

@@ -1,32 +1,41 @@
 import type { ProducerState, PulsarClient, Schema } from "@pulsewire/client";
-import { applyProducerDefinition, keyOrderOptions } from "@pulsewire/client/internal";
+import { applyProducerDefinition, keyOrderOptions, OPENS_PARTLY } from "@pulsewire/client/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { Availability } from "./availability.ts";
+import type { PartitionWaits } from "./partition-waits.ts";
 import { Publisher } from "./publisher.ts";
-import { RouteProducers, type RouteProducersOptions } from "./route-producers.ts";
+import { type CreateProducer, RouteProducers, type RouteProducersOptions } from "./route-producers.ts";
 
 /** Route options that require dedicated producers. */
 export interface ProducerOverrides {
   readonly schema?: Schema<unknown> | undefined;
   readonly name?: string | undefined;
+  readonly batchingEnabled?: boolean | undefined;
 }
 
-/** Owns the shared producer pool and the dedicated pools of routes that set a schema or producer name. */
+/** Owns the shared producer pool and the dedicated pools of routes that set their own producer options. */
 export class ProducerPools {
   readonly shared: RouteProducers<unknown>;
   /** Publishes through the shared pool. */
   readonly publisher: Publisher<unknown>;
   readonly #client: PulsarClient;
   readonly #availability: Availability;
+  readonly #waits: PartitionWaits;
   readonly #options: RouteProducersOptions;
   readonly #pools: RouteProducers<unknown>[] = [];
 
-  constructor(client: PulsarClient, availability: Availability, options: RouteProducersOptions) {
+  constructor(client: PulsarClient, availability: Availability, waits: PartitionWaits, options: RouteProducersOptions) {
+    this.#waits = waits;
     this.#client = client;
     this.#availability = availability;
     this.#options = options;
     this.shared = this.#addPool({});
-    this.publisher = new Publisher(this.shared, options.sendTimeoutMs);
+    this.publisher = this.#publisherOf(this.shared, undefined);
+  }
+
+  /** 0 for none. An option that is set to undefined gets the client's default. */
+  get sendTimeoutMs(): number {
+    return this.#options.producer.sendTimeoutMs ?? 30_000;
   }
 
   /** Producer state by topic. If a topic has several producers, one that is not ready takes precedence. */
@@ -38,10 +47,12 @@ export class ProducerPools {
     return states;
   }
 
-  /** Returns the shared publisher, or a dedicated one if a schema or name is set. */
-  publisherWith({ schema, name }: ProducerOverrides): Publisher<unknown> {
-    if (schema === undefined && name === undefined) return this.publisher;
-    return new Publisher(this.#addPool({ schema, name }), this.#options.sendTimeoutMs);
+  /** Returns the shared publisher, or a dedicated one if the route needs other producers. */
+  publisherWith({ schema, name, batchingEnabled }: ProducerOverrides): Publisher<unknown> {
+    const isBatchingOwn =
+      batchingEnabled !== undefined && batchingEnabled !== (this.#options.producer.batchingEnabled ?? true);
+    if (schema === undefined && name === undefined && !isBatchingOwn) return this.publisher;
+    return this.#publisherOf(this.#addPool({ schema, name, ...(isBatchingOwn && { batchingEnabled }) }), name);
   }
 
   /** @throws InvalidConfigurationError if the producers' options or the route's schema contradict the definition */
@@ -59,13 +70,21 @@ export class ProducerPools {
     await Promise.all(this.#pools.map((pool) => pool.close(signal)));
   }
 
+  #publisherOf(pool: RouteProducers<unknown>, name: string | undefined): Publisher<unknown> {
+    const { sendTimeoutMs, producer } = this.#options;
+    const isExclusive = name !== undefined || (producer.accessMode ?? "Shared") !== "Shared";
+    return new Publisher(pool, this.#waits, { sendTimeoutMs, isExclusive });
+  }
+
   #addPool(overrides: ProducerOverrides): RouteProducers<unknown> {
-    const pool = new RouteProducers<unknown>(this.#availability, this.#options, ({ topic, ...producer }, signal) => {
-      const options = { ...producer, ...overrides };
+    const producer = { ...this.#options.producer, ...overrides, [OPENS_PARTLY]: true };
+    const create: CreateProducer<unknown> = (options, signal) => {
+      const { topic } = options;
       // The client does the same for a definition.
       const keyOrder = typeof topic === "string" && keyOrderOptions({ ...options, topic });
-      return this.#client.createProducer<unknown, unknown>({ ...options, ...keyOrder, topic }, { signal });
-    });
+      return this.#client.createProducer<unknown, unknown>({ ...options, ...keyOrder }, { signal });
+    };
+    const pool = new RouteProducers<unknown>(this.#availability, { ...this.#options, producer }, create);
     this.#pools.push(pool);
     return pool;
   }

@@ -1,8 +1,10 @@
 import { type MessageId, type Producer, type ProducerMessage, PulsarError } from "@pulsewire/client";
-import { topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
+import { WHILE_DISCONNECTED } from "@pulsewire/client/internal";
+import { isScalable, topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
 import { HttpProblem } from "../http/http-problem.ts";
 import { problemOf, unavailable } from "../http/problem-of.ts";
 import { schemaMismatch } from "../publish/validation.ts";
+import type { PartitionWaits } from "./partition-waits.ts";
 import type { RouteProducers } from "./route-producers.ts";
 import type { RouteTopic } from "./route-topic.ts";
 
@@ -27,14 +29,28 @@ export interface PublishResult {
   readonly duplicate?: true;
 }
 
-/** Publishes on behalf of HTTP requests, failing fast instead of blocking. */
+export interface PublisherOptions {
+  /** The send timeout if the user set one. */
+  readonly sendTimeoutMs: number | undefined;
+  /** Whether only one process at a time can have the producer. */
+  readonly isExclusive: boolean;
+}
+
+/** Publishes on behalf of HTTP requests. It waits for a moving topic, but fails fast if waiting cannot help. */
 export class Publisher<T = Uint8Array> {
   readonly #producers: RouteProducers<T>;
-  readonly #sendTimeoutMs: number | undefined;
+  readonly #waits: PartitionWaits;
+  readonly #options: PublisherOptions;
 
-  constructor(producers: RouteProducers<T>, sendTimeoutMs: number | undefined) {
-    this.#sendTimeoutMs = sendTimeoutMs;
+  constructor(producers: RouteProducers<T>, waits: PartitionWaits, options: PublisherOptions) {
     this.#producers = producers;
+    this.#waits = waits;
+    this.#options = options;
+  }
+
+  /** Resolves once the broker has accepted a producer for the topic. An exclusive one is left to the first request. */
+  async check(topic: RouteTopic): Promise<unknown> {
+    return this.#options.isExclusive ? this.#producers.tryOut(topic) : this.#producers.get(topic, true);
   }
 
   /**
@@ -49,17 +65,23 @@ export class Publisher<T = Uint8Array> {
     message: MessageOptions = {},
     { timeoutMs }: PublishCallOptions = {},
   ): Promise<PublishResult> {
-    let deadline: ReturnType<typeof startDeadline> | undefined;
+    let deadline: Deadline | undefined;
     try {
-      const known = this.#producers.get(topic);
+      const name = topicNameOf(topic);
+      // A scalable topic's producer queues its messages, and cannot give one back.
+      const known = this.#producers.get(topic, !isScalable(name));
       const isConnecting = "then" in known;
-      // The producer's own send timeout does not cover its creation.
-      const limitMs = timeoutMs ?? (isConnecting ? this.#sendTimeoutMs : undefined);
+      // The producer's own send timeout does not cover the wait for a broker.
+      const mayWait = isConnecting || known.state !== "ready";
+      const limitMs = timeoutMs ?? (mayWait ? this.#options.sendTimeoutMs : undefined);
       if (limitMs !== undefined) deadline = startDeadline(limitMs);
       const outgoing = isConnecting ? copyOf({ ...message, value }) : { ...message, value };
       const producer = isConnecting ? await attached(known, deadline?.signal) : known;
-      const id = await producer.send(outgoing, deadline && { signal: deadline.signal });
-      return toResult(id, topicNameOf(topic), message.sequenceId);
+      const options =
+        producer.state === "ready"
+          ? deadline && { signal: deadline.signal }
+          : { signal: deadline?.signal, [WHILE_DISCONNECTED]: this.#waits.whileDisconnected(deadline) };
+      return toResult(await producer.send(outgoing, options), name, message.sequenceId);
     } catch (error) {
       if (PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION") throw schemaMismatch(error);
       throw problemOf(error, { ...mayHaveBeenStored(error) }) ?? error;
@@ -101,11 +123,17 @@ function mayHaveBeenStored(error: unknown): { readonly mayHaveBeenStored: true }
   return code === "TIMEOUT" || code === "ALREADY_CLOSED" ? { mayHaveBeenStored: true } : undefined;
 }
 
-function startDeadline(timeoutMs: number): { readonly signal: AbortSignal; readonly stop: () => void } {
+interface Deadline {
+  readonly signal: AbortSignal;
+  readonly timeoutMs: number;
+  stop(): void;
+}
+
+function startDeadline(timeoutMs: number): Deadline {
   const controller = new AbortController();
   const members = { mayHaveBeenStored: true };
   const timer = setTimeout(() => {
     controller.abort(new HttpProblem(504, "TIMEOUT", "The message service timed out.", { members }));
   }, timeoutMs);
-  return { signal: controller.signal, stop: () => clearTimeout(timer) };
+  return { signal: controller.signal, timeoutMs, stop: () => clearTimeout(timer) };
 }

@@ -13,8 +13,8 @@ export interface RouteProducersOptions {
   readonly maxTopics: number;
   /** The send timeout if the user set one. The default must not cut a longer `attachTimeoutMs` short. */
   readonly sendTimeoutMs: number | undefined;
-  /** How long a producer may be disconnected before requests are rejected. */
-  readonly connectTimeoutMs: number;
+  /** The user's `connectTimeoutMs`, which also limits how long a producer may be disconnected. */
+  readonly givenConnectTimeoutMs: number | undefined;
 }
 
 /** Rejects with the client's error or the signal's abort reason. */
@@ -45,8 +45,10 @@ export class RouteProducers<T = Uint8Array> {
   /**
    * Returns the producer for a full topic name. Fails with the client's error, or with an HttpProblem if no broker is
    * reachable or too many topics are in use.
+   *
+   * @param waitsForPartitions whether the caller limits the wait for a disconnected producer itself
    */
-  get(topic: RouteTopic): Producer<T> | Promise<Producer<T>> {
+  get(topic: RouteTopic, waitsForPartitions = false): Producer<T> | Promise<Producer<T>> {
     const key = sharingKeyOf(topic);
     const known = this.#producers.get(key);
     if (known === undefined) return this.#add(key, topic).get();
@@ -60,13 +62,18 @@ export class RouteProducers<T = Uint8Array> {
       this.#lastKey = key;
     }
     const { disconnectedMs } = known;
-    if (
-      disconnectedMs > 0 &&
-      (this.#availability.connections === 0 || disconnectedMs > this.#options.connectTimeoutMs)
-    ) {
-      throw unavailable();
+    if (disconnectedMs > 0 && !waitsForPartitions) {
+      const isOverdue = disconnectedMs > (this.#options.givenConnectTimeoutMs ?? Number.POSITIVE_INFINITY);
+      if (isOverdue || this.#availability.connections === 0) throw unavailable();
     }
     return known.get();
+  }
+
+  /** Opens and closes a producer that is not pooled, and cannot keep another instance's producer out. */
+  async tryOut(topic: RouteTopic): Promise<void> {
+    const options = { ...this.#options.producer, topic, accessMode: "Shared", name: undefined } as const;
+    const create = (signal: AbortSignal): Promise<Producer<T>> => this.#create(options, signal);
+    await (await this.#availability.attach(create, undefined, topicNameOf(topic))).close();
   }
 
   /** Waits for the producers that are being created. Never rejects. */
@@ -84,8 +91,9 @@ export class RouteProducers<T = Uint8Array> {
   #add(key: string, topic: RouteTopic): RouteProducer<T> {
     if (this.#producers.size >= this.#options.maxTopics) this.#evictIdle();
     const options = { ...this.#options.producer, topic };
-    const creating = this.#availability.attach((signal) => this.#create(options, signal));
-    const producer = new RouteProducer(topicNameOf(topic), creating, options.maxPendingMessages);
+    const name = topicNameOf(topic);
+    const creating = this.#availability.attach((signal) => this.#create(options, signal), undefined, name);
+    const producer = new RouteProducer(name, creating, options.maxPendingMessages);
     this.#producers.set(key, producer);
     this.#lastKey = key;
     // Lets the next request retry. This one gets the error through its own promise.

@@ -1,11 +1,14 @@
-import type { Producer, PulsarClient } from "@pulsewire/client";
-import type { Request, RequestHandler } from "express";
+import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
+import { refusesCredentials, retriedRefusalOf } from "@pulsewire/client/internal";
+import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
+import { unavailable } from "../http/problem-of.ts";
 import { isFunction, OptionReader } from "../option-reader.ts";
 import type { Lifecycle, LifecyclePhase } from "../shutdown/lifecycle.ts";
+import type { RouteChecks } from "./route-checks.ts";
 
 export interface HealthSources {
   readonly client: PulsarClient;
@@ -13,11 +16,20 @@ export interface HealthSources {
   readonly producers: ProducerPools;
   readonly lifecycle: Lifecycle;
   readonly callbacks: Callbacks;
+  readonly checks: RouteChecks;
 }
 
 /** Options for the readiness route. */
 export interface ReadinessOptions {
-  /** Whether the response names the topics that have a producer. A function decides per request. Default true. */
+  /**
+   * Connects at once, and keeps the instance unready until the broker has accepted the topic, grant and schema of each
+   * route with a fixed topic. Default false.
+   *
+   * A check does what the route's first request would, so it can create the topic, register the schema, or create a pull
+   * route's subscription. It sends and takes no message.
+   */
+  readonly checkRoutes?: boolean | undefined;
+  /** Whether the response names topics. A function decides per request. Default true. */
   readonly showTopics?: boolean | ((request: Request) => boolean | Promise<boolean>) | undefined;
 }
 
@@ -29,6 +41,11 @@ export interface Readiness {
   readonly connections: number;
   /** State of the routes' producers, by topic. Empty if `showTopics` hides them. */
   readonly producers: Readonly<Record<string, Producer<Uint8Array>["state"]>>;
+  /**
+   * What keeps the instance from using the cluster, if anything: error codes such as `AUTHENTICATION`, each followed by
+   * its topic if it has one. The log has the reasons.
+   */
+  readonly problems?: readonly string[] | undefined;
 }
 
 /** Responds with 503 only if the client was closed outside a shutdown, which requires a restart. */
@@ -40,30 +57,55 @@ export function createLiveness({ client, lifecycle }: HealthSources): RequestHan
   };
 }
 
-/** Responds with 200 unless the server is shutting down, brokers are unreachable or a producer is reconnecting. */
+/** Responds with 200 unless the server is shutting down, cannot use the cluster or has not passed its checks. */
 export function createReadiness(options: ReadinessOptions, sources: HealthSources): RequestHandler {
   const read = new OptionReader("readiness options", options);
   const isChoice = (value: unknown): boolean => typeof value === "boolean" || isFunction(value);
   const showTopics = read.checked("showTopics", isChoice, "true or false or a function") ?? true;
+  const checkRoutes = read.boolean("checkRoutes", false);
   read.finish();
-  return handle(async (request, response) => {
-    const isShown =
-      typeof showTopics === "function" ? await sources.callbacks.wait("showTopics", showTopics(request)) : showTopics;
-    const readiness = readinessOf(sources);
-    response.status(readiness.status === "ready" ? 200 : 503).set("Cache-Control", "no-store");
-    response.json(isShown === true ? readiness : { ...readiness, producers: {} });
-  });
+  const { client, availability, producers, lifecycle, callbacks, checks } = sources;
+  if (checkRoutes) checks.start();
+  const serve = async (request: Request, response: Response): Promise<void> => {
+    const shown =
+      typeof showTopics === "function" ? await callbacks.wait("showTopics", showTopics(request)) : showTopics;
+    const isOpen = (): boolean => client.state === "open" && lifecycle.phase === "open";
+    const error = isOpen() ? await clusterErrorOf(sources, checkRoutes) : undefined;
+    if (error !== undefined) callbacks.log.report({ name: "the readiness check" }, unavailable(error));
+    const problems = [
+      ...(error === undefined && !availability.isUnreachable ? [] : [error?.code ?? "CONNECT"]),
+      ...(checkRoutes ? checks.problems : []).map(({ topic, code }) => (shown === true ? `${code} ${topic}` : code)),
+    ];
+    const isReady = isOpen() && problems.length === 0;
+    if (isReady && checkRoutes) checks.finish();
+    const readiness: Readiness = {
+      status: isReady ? "ready" : "not ready",
+      phase: lifecycle.phase,
+      connections: availability.connections,
+      producers: shown === true ? Object.fromEntries(producers.states) : {},
+      ...(problems.length > 0 && { problems }),
+    };
+    response.status(isReady ? 200 : 503).set("Cache-Control", "no-store");
+    response.json(readiness);
+  };
+  return handle(serve, callbacks.log, { name: "the readiness route" });
 }
 
-function readinessOf({ client, availability, producers, lifecycle }: HealthSources): Readiness {
-  const { states } = producers;
-  // A failed producer (e.g. on a terminated topic) must not block traffic, because only a new request replaces it.
-  const isAttached = [...states.values()].every((state) => state !== "reconnecting");
-  const isReady = client.state === "open" && lifecycle.phase === "open" && !availability.isUnreachable && isAttached;
-  return {
-    status: isReady ? "ready" : "not ready",
-    phase: lifecycle.phase,
-    connections: availability.connections,
-    producers: Object.fromEntries(states),
-  };
+/** A lost or moving partition is no reason, because every instance would report it at once. */
+async function clusterErrorOf(
+  { client, availability, producers }: HealthSources,
+  isEager: boolean,
+): Promise<PulsarError | undefined> {
+  const { cluster } = availability;
+  const waiting = [...producers.states].filter(([, state]) => state === "reconnecting");
+  if (isEager || waiting.length > 0) {
+    await cluster.run();
+    // An old connection can outlive the credentials that opened it.
+    const refusals = waiting.map(([topic]) => retriedRefusalOf(client, topic));
+    return cluster.error ?? refusals.find((refusal) => refusal?.code === "AUTHENTICATION");
+  }
+  // An instance that has not needed a broker yet is ready without one, but not with credentials that are refused.
+  const refusal = refusesCredentials(cluster.error) ? cluster.error : undefined;
+  if (refusal !== undefined || !availability.hasConnected) void cluster.run();
+  return refusal;
 }

@@ -2,16 +2,19 @@ import type { Logger } from "@pulsewire/client";
 import { warnOnce } from "@pulsewire/protocol/internal";
 import type { Request, Response } from "express";
 import { HttpProblem } from "./http-problem.ts";
+import { RouteLog } from "./route-log.ts";
 import { whenClosed } from "./when-closed.ts";
 
 /** Limits how long requests wait for the application's callbacks. */
 export class Callbacks {
   readonly logger: Logger;
+  readonly log: RouteLog;
   readonly #timeoutMs: number;
 
   constructor(timeoutMs: number, logger: Logger) {
     this.#timeoutMs = timeoutMs;
     this.logger = logger;
+    this.log = new RouteLog(logger);
   }
 
   /**

@@ -1,9 +1,9 @@
 import { STATUS_CODES } from "node:http";
-import { type Logger, PulsarError } from "@pulsewire/client";
 import type { ErrorRequestHandler, NextFunction, Request, RequestHandler, Response } from "express";
 import type { HttpProblem } from "./http-problem.ts";
 import { toJsonText } from "./json-text.ts";
 import { problemOf } from "./problem-of.ts";
+import type { Origin, RouteLog } from "./route-log.ts";
 
 /** Sends an RFC 9457 problem details response. */
 export function sendProblem(request: Request, response: Response, problem: HttpProblem): void {
@@ -18,34 +18,31 @@ export function sendProblem(request: Request, response: Response, problem: HttpP
   response.status(status).type("application/problem+json").send(toJsonText(body));
 }
 
-/** Escapes the message, because the application may have built it from the caller's text. */
-export function logProblem({ message, cause }: HttpProblem, logger: Logger | undefined): void {
-  logger?.warn(message.replace(/[\p{Cc}\p{Zl}\p{Zp}%]/gu, encodeURIComponent), { error: cause });
-}
-
 /**
  * Wraps an async handler, because Express 4 leaves the request hanging on a rejection. Known errors become problem
  * responses; the rest go to the application's error handlers.
- *
- * @param logger gets the broker's reason for a 403 or 404, which the response omits
  */
-export function handle(run: (request: Request, response: Response) => Promise<void>, logger?: Logger): RequestHandler {
+export function handle(
+  run: (request: Request, response: Response) => Promise<void>,
+  log: RouteLog,
+  origin: Origin,
+): RequestHandler {
   return async (request, response, next) => {
     try {
       await run(request, response);
     } catch (error) {
-      const problem = problemOf(error);
-      if ((problem?.status === 403 || problem?.status === 404) && PulsarError.isPulsarError(problem.cause)) {
-        logProblem(problem, logger);
-      }
+      log.report(origin, error);
       sendError(error, request, response, next);
     }
   };
 }
 
 /** Handles errors from the client and this package, and passes others to `next`. */
-export function createErrorHandler(): ErrorRequestHandler {
-  return sendError;
+export function createErrorHandler(log: RouteLog): ErrorRequestHandler {
+  return (error, request, response, next) => {
+    if (problemOf(error) !== undefined) log.report({ name: "a request" }, error);
+    sendError(error, request, response, next);
+  };
 }
 
 function sendError(error: unknown, request: Request, response: Response, next: NextFunction): void {

@@ -18,6 +18,10 @@ export class PendingRequests {
     this.#maxBytes = maxBytes;
   }
 
+  get isHalfFull(): boolean {
+    return this.#bytes > this.#maxBytes / 2;
+  }
+
   /**
    * Counts the request, once however many calls overlap, until `work` settles. Rejects with a 429 HttpProblem, without
    * calling `work`, if there is no room.

@@ -52,10 +52,10 @@ export function problemOf(error: unknown, members?: Readonly<Record<string, unkn
   return new HttpProblem(status, error.code, detail, { headers, members, cause: error });
 }
 
-/** No broker is reachable. Nothing was sent. */
-export function unavailable(): HttpProblem {
+/** No broker serves the request. Nothing was sent. */
+export function unavailable(cause?: unknown): HttpProblem {
   const [status, detail, headers] = UNAVAILABLE;
-  return new HttpProblem(status, "CONNECT", detail, { headers });
+  return new HttpProblem(status, "CONNECT", detail, { headers, cause });
 }
 
 /** Nothing was sent. */

@@ -11,6 +11,7 @@ import {
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { isJsonSchema } from "../broker/route-topic.ts";
 import { toJsonText } from "../http/json-text.ts";
+import { applicationFaults } from "../http/route-log.ts";
 import { withDroppedDates } from "./dropped-dates.ts";
 import { findLeaf } from "./find-leaf.ts";
 import { invalidJson } from "./lossless-json.ts";
@@ -48,7 +49,12 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
     );
     return { value, source, payload: encodeWithKey?.(schema, value).payload ?? schema.encode(value) };
   } catch (cause) {
-    throw cause instanceof SyntaxError && given instanceof Uint8Array ? invalidJson(cause) : schemaMismatch(cause);
+    if (cause instanceof SyntaxError && given instanceof Uint8Array) throw invalidJson(cause);
+    const problem = schemaMismatch(cause);
+    // A validator reports a bad value as issues. Deep nesting overflows the stack.
+    const isCallers = errorsOf(cause) !== undefined || cause instanceof RangeError || cause instanceof SyntaxError;
+    if (validator !== undefined && !isCallers) applicationFaults.add(problem);
+    throw problem;
   }
 }
 

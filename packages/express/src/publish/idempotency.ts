@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { identityOfKey } from "@pulsewire/client/internal";
+import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import type { PublishResult } from "../broker/publisher.ts";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
@@ -7,6 +8,7 @@ import { HttpProblem } from "../http/http-problem.ts";
 import { isObject, OptionReader } from "../option-reader.ts";
 import { checkHeaderName } from "../unmatchable-options.ts";
 import { MemoryIdempotencyStore } from "./memory-idempotency-store.ts";
+import { hashOfRequest } from "./request-hash.ts";
 import { withRenewal } from "./with-renewal.ts";
 
 /** The stored state of an idempotent request. */
@@ -69,6 +71,8 @@ export class Idempotency {
   readonly header: string;
   readonly #scope: IdempotencyOptions["scope"];
   readonly #store: IdempotencyStore;
+  /** Holds the first fingerprint of each request. In memory, those must not evict the records of the keys. */
+  readonly #requests: IdempotencyStore;
   readonly #ttlMs: number;
   readonly #leaseMs: number;
   readonly #callbacks: Callbacks;
@@ -80,6 +84,7 @@ export class Idempotency {
     this.#scope = read.callback("scope");
     const store = read.anyObject("store");
     this.#store = store === undefined ? new MemoryIdempotencyStore() : checkedStore(store, callbacks);
+    this.#requests = store === undefined ? new MemoryIdempotencyStore() : this.#store;
     this.#ttlMs = read.int32("ttlMs", 86_400_000);
     this.#leaseMs = read.int32("leaseMs", 30_000);
     read.finish();
@@ -95,12 +100,18 @@ export class Idempotency {
     throw new TypeError(wrongResult("idempotency.scope", "a string or undefined", scope));
   }
 
+  /** Returns what identifies a retry of the request, if it has a key. A scope replaces the caller's credentials. */
+  hashOf(request: Request): string | undefined {
+    return request.get(this.header) === undefined ? undefined : hashOfRequest(request, this.#scope === undefined);
+  }
+
   /**
    * Publishes unless the key has been used. Rejects with an HttpProblem: 400 for an invalid key, 409 while the first
-   * request is in progress, 422 if its payload differed. If `publish` fails, releases the key and rethrows.
+   * request is in progress, 422 if that was another request. If `publish` fails, releases the key and rethrows.
    *
    * @param topic keys are scoped to the topic
    * @param scope from {@link scopeOf}
+   * @param requestHash from {@link hashOf}, if the same request may give another payload
    */
   async once(
     key: string,
@@ -108,11 +119,12 @@ export class Idempotency {
     payload: Uint8Array,
     publish: (messageIdentity: string) => Promise<PublishResult>,
     scope?: string,
+    requestHash?: string,
   ): Promise<IdempotentResult> {
     if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
-    const fingerprint = hashOf(payload);
     const unscoped = `${topic} ${key}`;
     const name = scope === undefined ? unscoped : `${unscoped} ${scope}`;
+    const fingerprint = await this.#firstFingerprint(name, requestHash, hashOf(payload));
     const earlier = scope === undefined ? undefined : await this.#findUnscoped(unscoped, topic, fingerprint);
     const known = earlier ?? (await this.#store.add(name, { fingerprint }, this.#leaseMs));
     if (known !== undefined) return this.#replay(known, fingerprint);
@@ -120,7 +132,10 @@ export class Idempotency {
     const id = identityOfKey("request", topic, JSON.stringify([scope, key, fingerprint]));
     let result: PublishResult;
     try {
-      const renew = (): Promise<void> => this.#store.set(name, { fingerprint }, this.#leaseMs);
+      const renew = (): Promise<void> =>
+        this.#store
+          .set(name, { fingerprint }, this.#leaseMs)
+          .catch((error: unknown) => this.#storeFailed(`renew an idempotency key for ${topic}`, error));
       result = await withRenewal(() => publish(id), renew, this.#leaseMs / 3);
     } catch (error) {
       await this.#release(name, topic);
@@ -130,9 +145,20 @@ export class Idempotency {
       await this.#store.set(name, { fingerprint, result }, this.#ttlMs);
     } catch (error) {
       // The message is stored, so report success. Retries get a 409 until the lease expires.
-      this.#callbacks.logger.error("failed to store the idempotency record", { topic, error });
+      this.#storeFailed(`store an idempotency record for ${topic}`, error);
     }
     return { result, isReplay: false };
+  }
+
+  /**
+   * Returns the fingerprint that this request had the first time. It has its own record, so that the record of the key
+   * keeps the format that stores and older instances know, and so that a retry after a failure keeps its `context.id`.
+   */
+  async #firstFingerprint(name: string, requestHash: string | undefined, fingerprint: string): Promise<string> {
+    if (requestHash === undefined) return fingerprint;
+    const ttlMs = Math.min(this.#ttlMs + this.#leaseMs, MAX_TIMER_MS);
+    const first = await this.#requests.add(`request ${hashOf(`${name} ${requestHash}`)}`, { fingerprint }, ttlMs);
+    return first?.fingerprint ?? fingerprint;
   }
 
   /** Finds the record of the same request from before the route had scopes. Stores can only be read through `add`. */
@@ -147,8 +173,12 @@ export class Idempotency {
     try {
       await this.#store.delete(name);
     } catch (error) {
-      this.#callbacks.logger.error("failed to release the idempotency key", { topic, error });
+      this.#storeFailed(`release an idempotency key for ${topic}`, error);
     }
+  }
+
+  #storeFailed(action: string, error: unknown): void {
+    this.#callbacks.log.failure("store failure", "PULSEWIRE_CALLBACK_FAILED", `failed to ${action}`, error);
   }
 
   #replay({ fingerprint, result }: IdempotencyRecord, given: string): IdempotentResult {

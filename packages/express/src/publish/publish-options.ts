@@ -79,12 +79,17 @@ export interface PublishOptions<Topic = string> {
    * Default: unique per process.
    */
   readonly producerName?: string | undefined;
+  /**
+   * Whether messages may share a batch. Turn it off if the topic has a transactional handler. Defaults to
+   * `producer.batchingEnabled`, and so to true.
+   */
+  readonly batchingEnabled?: boolean | undefined;
   /** Headers to copy to message properties, with lowercase names, e.g. `["traceparent"]`. No patterns. Default none. */
   readonly propagate?: readonly string[] | undefined;
   /** Maximum payload size. Larger payloads get a 413. Defaults to the broker's limit, minimum 1. */
   readonly maxBytes?: number | undefined;
   /**
-   * `receipt` responds once the message is stored. `none` responds immediately and reports failures only to `onError`.
+   * `receipt` responds once the message is stored. `none` responds immediately and reports failures only to `onError` and the log.
    * Both respond with 429 at `maxPendingRequestBytes`. Default `receipt`.
    */
   readonly wait?: "receipt" | "none" | undefined;
@@ -131,6 +136,7 @@ export function resolvePublishOptions(given: PublishOptions<RouteTopic>): Resolv
     deliverAfterMs: read.callback("deliverAfterMs"),
     sequenceId: read.callback("sequenceId"),
     producerName: read.text("producerName"),
+    batchingEnabled: read.has("batchingEnabled") ? read.boolean("batchingEnabled", true) : undefined,
     propagate: read.texts("propagate") ?? [],
     maxBytes: read.int32("maxBytes", undefined),
     wait,

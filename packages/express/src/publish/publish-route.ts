@@ -1,16 +1,19 @@
 import { InvalidConfigurationError, type Logger } from "@pulsewire/client";
 import { invalidOption, partsOf, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
-import { knownTopics, topicChooser } from "../broker/chosen-topic.ts";
+import { fixedTopicsOf, knownTopics, originOf, topicChooser } from "../broker/chosen-topic.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { Publisher, PublishResult } from "../broker/publisher.ts";
 import { isJsonSchema, type RouteTopic } from "../broker/route-topic.ts";
+import type { RouteChecks } from "../health/route-checks.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { utf8Json } from "../http/charset.ts";
-import { handle, logProblem } from "../http/handlers.ts";
+import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PendingRequests } from "../http/pending-requests.ts";
+import type { Origin } from "../http/route-log.ts";
 import { whenClosed } from "../http/when-closed.ts";
+import { checkPublishOptions } from "../ineffective-options.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { contentTypeOf, hasUnnamedFormat } from "./content-type.ts";
 import { type DefinedValue, definedValue } from "./defined-value.ts";
@@ -30,6 +33,7 @@ export interface PublishParts {
   readonly logger: Logger;
   readonly callbacks: Callbacks;
   readonly pending: PendingRequests;
+  readonly checks: RouteChecks;
 }
 
 interface Content extends Partial<DefinedValue> {
@@ -43,10 +47,11 @@ const ROUNDED =
 /** Creates a route that publishes one message per request. @throws InvalidConfigurationError */
 export function createPublishRoute(options: PublishOptions<RouteTopic>, parts: PublishParts): RequestHandler {
   const route = new PublishRoute(resolvePublishOptions(options), parts);
-  return handle((request, response) => route.serve(request, response), parts.logger);
+  return handle((request, response) => route.serve(request, response), parts.callbacks.log, route.origin);
 }
 
 class PublishRoute {
+  readonly origin: Origin;
   readonly #options: ResolvedPublishOptions;
   readonly #parts: PublishParts;
   readonly #publisher: Publisher<unknown>;
@@ -63,7 +68,13 @@ class PublishRoute {
     this.#idempotency = options.idempotency && new Idempotency(options.idempotency, parts.callbacks);
     this.#buildMessage = messageBuilder(options, this.#idempotency?.header, parts.callbacks);
     for (const topic of knownTopics(options)) this.#checkDefinition(topic);
-    this.#publisher = parts.producers.publisherWith({ schema: options.schema, name: options.producerName });
+    const { schema, producerName, batchingEnabled } = options;
+    this.#publisher = parts.producers.publisherWith({ schema, name: producerName, batchingEnabled });
+    checkPublishOptions(options, parts.producers.sendTimeoutMs, parts.logger);
+    this.origin = originOf("publish route", options);
+    for (const topic of fixedTopicsOf(options)) {
+      parts.checks.add({ name: this.origin.name, topic: topicNameOf(topic), open: () => this.#publisher.check(topic) });
+    }
   }
 
   async serve(request: Request, response: Response): Promise<void> {
@@ -74,7 +85,7 @@ class PublishRoute {
     try {
       result = await pending.hold(request, () => this.#publish(request, response));
     } catch (error) {
-      this.#reportError(error, request);
+      this.#notify(error, request);
       throw error;
     }
     if (result === undefined) return;
@@ -99,12 +110,16 @@ class PublishRoute {
     if (typeof this.#options.topic === "function") this.#checkDefinition(target);
     const topic = topicNameOf(target);
     if (this.#verification !== undefined) await this.#verification.requireValid(request);
+    const requestHash = this.#mayBuildOtherPayload ? this.#idempotency?.hashOf(request) : undefined;
     const { value, source, contentType } = await this.#contentOf(request, target);
     const message = await this.#buildMessage(request, contentType);
     const publish = (messageIdentity?: string): Promise<PublishResult> =>
       this.#publisher.publish(target, value, { ...message, messageIdentity }, { timeoutMs });
     if (wait === "none") {
-      this.#parts.pending.hold(request, publish).catch((error: unknown) => this.#reportError(error, request));
+      this.#parts.pending.hold(request, publish).catch((error: unknown) => {
+        this.#parts.callbacks.log.report({ ...this.origin, isAnswered: true }, error);
+        this.#notify(error, request);
+      });
       response.status(status).json({ topic });
       return undefined;
     }
@@ -112,9 +127,17 @@ class PublishRoute {
     if (this.#idempotency === undefined || key === undefined) return publish();
     const scope = await this.#idempotency.scopeOf(request);
     const bytes = source ?? (await this.#bytesOf(value));
-    const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope);
+    const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope, requestHash);
     if (isReplay) response.set("Idempotent-Replayed", "true");
     return result;
+  }
+
+  /** Whether a retry may get another payload, such as with a new id or the current time. */
+  get #mayBuildOtherPayload(): boolean {
+    const { body, validate, schema } = this.#options;
+    return (
+      typeof body === "function" || validate !== undefined || (schema !== undefined && "withOutput" in schema.encode)
+    );
   }
 
   /** @throws InvalidConfigurationError if an option contradicts the topic's definition */
@@ -174,11 +197,8 @@ class PublishRoute {
     return encodeValue(value, schema);
   }
 
-  #reportError(error: unknown, request: Request): void {
-    const { logger } = this.#parts;
-    if (!HttpProblem.isHttpProblem(error)) logger.error("publish route failed", { error });
-    else if (error.status >= 500 || error.code === "BODY_NOT_READ") logProblem(error, logger);
+  #notify(error: unknown, request: Request): void {
     const notify = async (): Promise<void> => this.#options.onError?.(error, request);
-    notify().catch((thrown: unknown) => logger.error("onError threw", { error: thrown }));
+    notify().catch((thrown: unknown) => this.#parts.callbacks.log.callbackFailure("onError", thrown));
   }
 }

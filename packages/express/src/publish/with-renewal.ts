@@ -1,6 +1,6 @@
 /**
- * Calls `renew` periodically while `work` runs, and waits for the last renewal before settling. A failed renewal is
- * ignored, since the next one replaces it.
+ * Calls `renew` periodically while `work` runs, and waits for the last renewal before settling. A failed renewal does
+ * not end the work, since the next one replaces it.
  */
 export async function withRenewal<T>(
   work: () => Promise<T>,

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { RouteTopic } from "../broker/route-topic.ts";
+import type { RouteChecks } from "../health/route-checks.ts";
 import { requireAllowed } from "../http/authorization.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
@@ -23,6 +24,7 @@ export interface PullParts extends Omit<PulledSubscriptionParts, "options"> {
   readonly callbacks: Callbacks;
   readonly pulls: PendingRequests;
   readonly acknowledgements: PendingRequests;
+  readonly checks: RouteChecks;
 }
 
 const MAX_MESSAGES = 100;
@@ -36,7 +38,9 @@ const LEAVING_WAIT_MS = 100;
  */
 export function createPullRoute(options: PullOptions<RouteTopic>, parts: PullParts): RequestHandler {
   const route = new PullRoute(resolvePullOptions(options), parts);
-  const serve = handle((request, response) => route.serve(request, response), parts.callbacks.logger);
+  const serve = handle((request, response) => route.serve(request, response), parts.callbacks.log, {
+    name: "a pull route",
+  });
   return (request, response, next) => {
     if (request.method === "POST") return serve(request, response, next);
     return next();
@@ -54,7 +58,10 @@ class PullRoute {
   /** Aborted when the shutdown begins, which completes pulls with an empty result. */
   readonly #ending: AbortController = new AbortController();
 
-  constructor(options: ResolvedPullOptions, { lifecycle, callbacks, pulls, acknowledgements, ...parts }: PullParts) {
+  constructor(
+    options: ResolvedPullOptions,
+    { lifecycle, callbacks, pulls, acknowledgements, checks, ...parts }: PullParts,
+  ) {
     this.#options = options;
     this.#lifecycle = lifecycle;
     this.#callbacks = callbacks;
@@ -65,6 +72,10 @@ class PullRoute {
       ([name, subscription]) => [name, new PulledSubscription(subscription, { ...parts, options })] as const,
     );
     this.#subscriptions = new Map(subscriptions);
+    for (const [name, subscription] of subscriptions) {
+      const { topic } = subscription.allowed;
+      checks.add({ name: `the pull route for "${name}" on ${topic}`, topic, open: () => subscription.check() });
+    }
     lifecycle.add({ leave: () => this.#leave(), close: () => this.#close() });
   }
 

@@ -6,7 +6,7 @@ import {
   PulsarError,
   type Schema,
 } from "@pulsewire/client";
-import { MEMORY_ACCOUNT } from "@pulsewire/client/internal";
+import { isOperatorFault, MEMORY_ACCOUNT, retriedRefusalOf } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
 import { onAbort, systemClock, topicNameOf, untilAborted, waitFor } from "@pulsewire/protocol/internal";
 import type { Availability } from "../broker/availability.ts";
@@ -56,7 +56,7 @@ export class PulledSubscription {
     if (signal.aborted) return;
     this.#pulling += 1;
     clearTimeout(this.#idle);
-    const { availability } = this.#parts;
+    const { client, availability } = this.#parts;
     const endsAt = performance.now() + waitMs;
     try {
       // A short poll still needs time to subscribe.
@@ -64,14 +64,22 @@ export class PulledSubscription {
       const consumer = await waitFor(this.#open(), { signal, timeoutMs, clock: systemClock, onTimeout: unavailable });
       const leftMs = (): number => Math.max(0, Math.floor(endsAt - performance.now()));
       if (await this.#waitForTurn(leftMs(), signal)) await this.#fill(into, consumer, leftMs(), signal);
-      // An empty result would hide the outage.
-      if (into.isEmpty && consumer.state === "reconnecting" && availability.connections === 0) throw unavailable();
+      if (into.isEmpty && consumer.state === "reconnecting") {
+        // An empty result would hide the outage or the refusal.
+        const refusal = retriedRefusalOf(client, this.allowed.topic);
+        if (availability.connections === 0 || isOperatorFault(refusal)) throw unavailable(refusal);
+      }
     } catch (error) {
       if (!signal.aborted && into.isEmpty) throw error;
     } finally {
       this.#pulling -= 1;
       this.#scheduleIdleClose();
     }
+  }
+
+  /** Subscribes and leaves again, without taking a message. */
+  async check(): Promise<void> {
+    await (await this.#subscribe({ startPaused: true })).close();
   }
 
   /** Rejects with the client's error. Resolves with false if the consumer is gone, so the message is redelivered. */
@@ -153,19 +161,23 @@ export class PulledSubscription {
     }
   }
 
-  #open(): Promise<Consumer<unknown>> {
-    if (this.#consumer !== undefined) return this.#consumer;
+  #subscribe(extra: object): Promise<Consumer<unknown>> {
     const { client, availability } = this.#parts;
     const options = {
       ...this.allowed,
+      ...extra,
       schema: this.#schema,
       subscriptionType: "Shared",
       receiverQueueSize: RECEIVER_QUEUE_SIZE,
       negativeAckRedeliveryDelayMs: REDELIVERY_DELAY_MS,
       maxPendingChunkedMessagesBytes: Math.floor(maxDecodedBytes()),
-      [MEMORY_ACCOUNT]: new QueueAccount(),
     } as const;
-    const opening = availability.attach((signal) => client.subscribe(options, { signal }));
+    return availability.attach((signal) => client.subscribe(options, { signal }), undefined, options.topic);
+  }
+
+  #open(): Promise<Consumer<unknown>> {
+    if (this.#consumer !== undefined) return this.#consumer;
+    const opening = this.#subscribe({ [MEMORY_ACCOUNT]: new QueueAccount() });
     this.#consumer = opening;
     const forget = (): void => {
       if (this.#consumer === opening) this.#consumer = undefined;

@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import type { Logger, Message, Schema } from "@pulsewire/client";
+import type { Message, Schema } from "@pulsewire/client";
 import { MemoryBudget } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Request, Response } from "express";
@@ -36,7 +36,6 @@ export interface EventStreamParts {
   readonly ending: AbortController;
   readonly options: ResolvedSseOptions;
   readonly callbacks: Callbacks;
-  readonly logger: Logger;
 }
 
 /** Sends one client's feed. Its position never passes a message unless that was sent, left out or reported as a gap. */
@@ -72,7 +71,7 @@ export class EventStream {
 
   /** Resolves with true at the end of the topic, and with false after a failure or once `ending` aborts. */
   async run(): Promise<boolean> {
-    const { options, ending, logger, topics } = this.#parts;
+    const { options, ending, callbacks } = this.#parts;
     ending.signal.addEventListener("abort", () => this.#events.prepareEnd());
     let isRenewal = false;
     const renew = (): void => {
@@ -86,7 +85,7 @@ export class EventStream {
       return true;
     } catch (error) {
       // On reconnect, the client either gets an error status or catches up.
-      if (error !== ENDING) logger.warn("event stream failed", { topics, error });
+      if (error !== ENDING) callbacks.log.report({ name: this.#name }, error);
       return false;
     } finally {
       clearTimeout(timer);
@@ -94,6 +93,10 @@ export class EventStream {
       if (isRenewal) this.#events.renew(this.#position, this.#position === this.#lastEventId);
       else this.#events.end(this.#position);
     }
+  }
+
+  get #name(): string {
+    return `an event stream of ${this.#parts.topics.join(", ")}`;
   }
 
   #opening(): string {
@@ -162,12 +165,14 @@ export class EventStream {
 
   /** Returns undefined without a definition. Ending the stream at an invalid message would resume at the same one. */
   #definedData(message: Message<unknown>): Buffer | Gap | undefined {
-    const { schema, logger } = this.#parts;
+    const { schema, callbacks } = this.#parts;
     try {
       return schema && definedData(message, schema);
     } catch (error) {
       const { topic, messageId } = message;
-      logger.warn("an event stream skipped an invalid message", { topic, messageId: messageId.toString(), error });
+      const id = messageId.toString();
+      const what = `an event stream skipped an invalid message, ${id} of ${topic}`;
+      callbacks.log.skipped(what, error, { topic, messageId: id });
       return new Gap("INVALID_VALUE");
     }
   }
@@ -195,9 +200,12 @@ export class EventStream {
   }
 
   async #sendGap(id: string, gap: Gap): Promise<void> {
-    const { logger, topics, start } = this.#parts;
+    const { callbacks, topics, start } = this.#parts;
     const isForeignId = start.kind === "resume" && !PartitionKeys.occurIn(start.id);
-    if (gap.code === "TOO_LARGE") logger.warn("a message is too large for an event stream", { topics, id });
+    if (gap.code === "TOO_LARGE" || gap.code === "UNREADABLE") {
+      const what = `${this.#name} skipped a message before the event id ${id}`;
+      callbacks.log.skipped(what, gap.detail, { topics, id });
+    }
     // An id from another library is a supported way to start, so only clients that ask get an event.
     const isEvent = gap.code !== "UNKNOWN_POSITION" || !isForeignId || this.#hasPositionEvents;
     await this.#events.write(isEvent ? formatGap(id, gap) : `${formatComment(gap.detail)}\n`);
@@ -223,8 +231,8 @@ export class EventStream {
   }
 
   readonly #evict = (): void => {
-    const { logger, topics, ending } = this.#parts;
-    logger.warn("closed an event stream at the memory limit", { topics });
+    const { callbacks, ending } = this.#parts;
+    callbacks.log.evicted(this.#name);
     ending.abort(ENDING);
     this.#events.destroy();
   };

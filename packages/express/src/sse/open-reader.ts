@@ -11,6 +11,7 @@ import { anySignal, isScalable } from "@pulsewire/protocol/internal";
 import { isPersistent } from "../broker/topic-name.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { tooMany } from "../http/problem-of.ts";
+import type { RouteLog } from "../http/route-log.ts";
 import { MAX_EVENT_BYTES } from "./event-data.ts";
 import { SkippedEntries } from "./gaps.ts";
 import { upgradeEventId } from "./legacy-event-id.ts";
@@ -47,6 +48,7 @@ export interface OpenReaderOptions {
   readonly receiverQueueSizeBytes: number;
   readonly isShared: boolean;
   readonly logger: Logger;
+  readonly log: RouteLog;
   readonly signal: AbortSignal;
 }
 
@@ -58,12 +60,12 @@ interface Opening extends OpenReaderOptions {
 
 /** Opens a reader that counts against the process's memory budget, and closes if it is evicted. */
 export async function openReader(start: StreamStart, options: OpenReaderOptions): Promise<OpenedReader> {
-  const { topics, isShared, logger } = options;
+  const { topics, isShared, logger, log } = options;
   const partitionsByTopic = await findPartitions(options);
   const evicted = new AbortController();
   let reader: Reader<unknown> | undefined;
   const account = MemoryBudget.shared.open(() => {
-    logger.warn("closed the reader of an event stream at the memory limit", { topics });
+    log.evicted(`the reader of an event stream of ${topics.join(", ")}`);
     evicted.abort(tooMany(503, "The server is at its memory limit."));
     void reader?.close();
   });

@@ -3,14 +3,16 @@ import { SharedFeeds } from "@pulsewire/client/internal";
 import { topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
-import { knownTopics, topicsChooser } from "../broker/chosen-topic.ts";
+import { fixedTopicsOf, knownTopics, originOf, topicsChooser } from "../broker/chosen-topic.ts";
 import { type RouteTopic, schemaOf, sharingKeyOf } from "../broker/route-topic.ts";
+import type { RouteChecks } from "../health/route-checks.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PendingRequests } from "../http/pending-requests.ts";
 import { problemOf, tooMany } from "../http/problem-of.ts";
 import { whenClosed } from "../http/when-closed.ts";
+import { checkSseOptions } from "../ineffective-options.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { EndedStreams } from "./ended-streams.ts";
 import { ENDING, EventStream } from "./event-stream.ts";
@@ -33,13 +35,20 @@ export interface SseParts {
   readonly logger: Logger;
   readonly callbacks: Callbacks;
   readonly bodies: PendingRequests;
+  readonly checks: RouteChecks;
 }
 
 /** Creates a server-sent events route. By default each client gets a reader that closes on disconnect. */
 export function createSseRoute(options: ResolvedSseOptions, parts: SseParts): RequestHandler {
   const route = new SseRoute(options, parts);
   const followers = new Followers();
-  return handle(async (request, response) => {
+  checkSseOptions(options, parts.logger);
+  const origin = originOf("stream route", options);
+  const { log } = parts.callbacks;
+  for (const topic of fixedTopicsOf(options)) {
+    parts.checks.add({ name: origin.name, topic: topicNameOf(topic), open: () => tryReading(topic, parts) });
+  }
+  const serve = async (request: Request, response: Response): Promise<void> => {
     try {
       await parts.bodies.hold(request, () =>
         followers.replace(request, response, () => route.serve(request, response)),
@@ -47,9 +56,18 @@ export function createSseRoute(options: ResolvedSseOptions, parts: SseParts): Re
     } catch (error) {
       const problem = problemOf(error);
       if (problem === undefined || !shouldRetryLater(request, response, problem)) throw error;
+      log.report(origin, error);
       respondRetryLater(request, response, problem, options.retryMs);
     }
-  }, parts.logger);
+  };
+  return handle(serve, log, origin);
+}
+
+async function tryReading(topic: RouteTopic, { client, availability }: SseParts): Promise<void> {
+  const name = topicNameOf(topic);
+  const options = { topic: name, schema: schemaOf([topic]), startMessageId: "latest", receiverQueueSize: 1 } as const;
+  const reader = await availability.attach((signal) => client.createReader(options, { signal }), undefined, name);
+  await reader.close();
 }
 
 class SseRoute {
@@ -105,8 +123,8 @@ class SseRoute {
       response.status(200).type("text/event-stream").end();
       return;
     }
-    const { callbacks, logger } = this.#parts;
-    const parts = { request, response, topics, schema, start, ending, options: this.#options, callbacks, logger };
+    const { callbacks } = this.#parts;
+    const parts = { request, response, topics, schema, start, ending, options: this.#options, callbacks };
     const feed = await this.#open(chosen, start, ending.signal);
     try {
       if (this.#ended.has(topics, feed.id)) response.status(204).end();
@@ -141,11 +159,19 @@ class SseRoute {
   }
 
   #read(chosen: readonly RouteTopic[], start: StreamStart, ending: AbortSignal, isShared = false): Promise<ReaderFeed> {
-    const { client, availability, logger } = this.#parts;
+    const { client, availability, logger, callbacks } = this.#parts;
     const { receiverQueueSize, receiverQueueSizeBytes } = this.#options;
     const source = { client, topics: chosen.map(topicNameOf), schema: schemaOf(chosen) };
     return availability.attach(async (signal) => {
-      const options = { ...source, receiverQueueSize, receiverQueueSizeBytes, isShared, logger, signal };
+      const options = {
+        ...source,
+        receiverQueueSize,
+        receiverQueueSizeBytes,
+        isShared,
+        logger,
+        log: callbacks.log,
+        signal,
+      };
       return new ReaderFeed(await openReader(start, options), ending, isShared);
     }, ending);
   }

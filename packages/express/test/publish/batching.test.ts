@@ -67,3 +67,15 @@ it.each([
   await Promise.all(["a", "b"].map((key) => post(url, { key })));
   expect(new Set((await readMessages(pulsar.client, topic, 2)).map(entryOf)).size).toBe(entries);
 });
+
+it("stores each message by itself on a route without batching, beside a route that batches", async () => {
+  const topic = broker.topic();
+  const producer = { batchingMaxMessages: 2, batchingMaxPublishDelayMs: 600_000 };
+  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, producer });
+  const app = express().use(express.json());
+  app.post("/alone", pulsar.publish({ topic, batchingEnabled: false })).post("/batched", pulsar.publish({ topic }));
+  const { url } = await serve(app);
+  for (const path of ["alone", "batched"]) await Promise.all([post(`${url}/${path}`, {}), post(`${url}/${path}`, {})]);
+  const messages = await readMessages(pulsar.client, topic, 4);
+  expect(messages.map(({ messageId }) => messageId.batchIndex)).toEqual([-1, -1, 0, 1]);
+});

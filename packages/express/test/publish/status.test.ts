@@ -91,7 +91,8 @@ it("forwards rejections from respond and logs rejections from onError", async ()
   const { url } = await serve(app);
   expect((await post(`${url}/respond`, {})).status).toBe(500);
   expect((await post(`${url}/error`, {})).status).toBe(403);
-  await vi.waitFor(() => expect(error.mock.calls.map(([text]) => text)).toEqual(["onError threw"]), 30_000);
+  const printed = [expect.stringMatching(/^the publish route .* a fault/), "onError failed: a fault of the program"];
+  await vi.waitFor(() => expect(error.mock.calls.map(([text]) => text)).toEqual(printed), 30_000);
 });
 
 it("returns 202 immediately with wait: none and reports failures to onError", async () => {

@@ -1,0 +1,43 @@
+import { ConnectError, type PulsarClient, type PulsarError } from "@pulsewire/client";
+
+/** Longer than callers wait, so that a slow refusal of the credentials is still seen. */
+const CHECK_TIMEOUT_MS = 3000;
+
+/** Asks whether the cluster answers, and remembers why it does not. */
+export class ClusterCheck {
+  /** The latest result. Undefined if the cluster answered, or has not been asked. */
+  error: PulsarError | undefined;
+  readonly #client: PulsarClient;
+  readonly #waitMs: number;
+  #running: Promise<void> | undefined;
+
+  /** @param waitMs how long a cluster may take before it counts as unreachable */
+  constructor(client: PulsarClient, waitMs: number) {
+    this.#client = client;
+    this.#waitMs = waitMs;
+  }
+
+  /** Updates `error` within `waitMs`, and at once if the client has a connection. Never rejects. */
+  run(): Promise<void> {
+    this.#running ??= new Promise((resolve) => {
+      const timer = setTimeout(() => {
+        this.error ??= new ConnectError(`no broker has answered within ${this.#waitMs} ms`);
+        resolve();
+      }, this.#waitMs);
+      void this.#ask().then((error) => {
+        clearTimeout(timer);
+        this.#running = undefined;
+        this.error = error;
+        resolve();
+      });
+    });
+    return this.#running;
+  }
+
+  async #ask(): Promise<PulsarError | undefined> {
+    // The application's client may be a mock, or come from an older release.
+    const report = await this.#client.checkReadiness?.({ timeoutMs: CHECK_TIMEOUT_MS });
+    // A closing client still sends its pending messages.
+    return report?.clusterError?.code === "ALREADY_CLOSED" ? undefined : report?.clusterError;
+  }
+}

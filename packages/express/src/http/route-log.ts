@@ -1,0 +1,90 @@
+import type { Logger, PulsarClient } from "@pulsewire/client";
+import { isOperatorFault, OperatorLog, onRetriedRefusal } from "@pulsewire/client/internal";
+import type { HttpProblem } from "./http-problem.ts";
+import { problemOf } from "./problem-of.ts";
+
+/** Problems whose status blames the caller, although the application's own code has thrown. */
+export const applicationFaults: WeakSet<HttpProblem> = new WeakSet();
+
+/** Where a failure happened. */
+export interface Origin {
+  /** Starts a sentence, such as "the publish route for orders". */
+  readonly name: string;
+  /** Whether callers can name any topic, so that a missing one is their mistake. */
+  readonly isTopicOpen?: boolean | undefined;
+  /** Whether the caller has already been told of a success. */
+  readonly isAnswered?: boolean | undefined;
+}
+
+/** Prints the routes' failures, except for a caller's own mistakes. */
+export class RouteLog extends OperatorLog {
+  readonly #logger: Logger;
+  /** An error can pass a route and then `errorHandler()`. */
+  readonly #seen: WeakSet<object> = new WeakSet();
+
+  constructor(logger: Logger) {
+    super("the Express routes", logger);
+    this.#logger = logger;
+  }
+
+  /** Also prints what keeps an idle producer or an open stream from reconnecting. Returns a function that stops that. */
+  watch(client: PulsarClient): () => void {
+    return onRetriedRefusal(client, (topic, error) => {
+      // After a lost connection, the broker may hold the previous registration for a moment.
+      if (!error.code.endsWith("_BUSY")) this.refusal(`could not reconnect to ${topic}`, error);
+    });
+  }
+
+  /** Prints why a stream could not send a message. */
+  skipped(what: string, reason: unknown, fields: Readonly<Record<string, unknown>>): void {
+    this.failure("skipped message", "PULSEWIRE_SKIPPED_MESSAGE", what, reason, { level: "warn", fields });
+  }
+
+  /** @param what such as "an event stream of news" */
+  evicted(what: string): void {
+    const remedy = "raise --max-old-space-size, or allow fewer streams";
+    this.failure("eviction", "PULSEWIRE_REQUEST_FAILED", `closed ${what} at the memory limit`, remedy, {
+      level: "warn",
+    });
+  }
+
+  report({ name, isTopicOpen, isAnswered }: Origin, error: unknown): void {
+    if (typeof error === "object" && error !== null) {
+      if (this.#seen.has(error)) return;
+      this.#seen.add(error);
+    }
+    const what = isAnswered ? `${name} lost a message that it had accepted` : `${name} failed`;
+    const problem = problemOf(error);
+    const { cause = error } = problem ?? {};
+    if (problem?.code === "TOPIC_NOT_FOUND" && isTopicOpen && !isAnswered) return;
+    if (isOperatorFault(cause)) this.refusal(what, cause);
+    else if (problem === undefined ? !hasCallersStatus(error) : applicationFaults.has(problem)) {
+      this.failure("exception", "PULSEWIRE_CALLBACK_FAILED", what, cause);
+    } else if (isAnswered || (problem !== undefined && isServersProblem(problem))) {
+      const reason = problem === undefined ? error : (problem.cause ?? escaped(problem.message));
+      this.failure("failed request", "PULSEWIRE_REQUEST_FAILED", what, reason, {
+        level: isAnswered ? "error" : "warn",
+      });
+    } else if (problem?.code === "BODY_NOT_READ") {
+      // The caller's type may be wrong just as well, so only a logger gets this.
+      this.#logger.warn(problem.message, {});
+    }
+  }
+}
+
+/** Express's convention, which libraries such as http-errors follow. */
+function hasCallersStatus(error: unknown): boolean {
+  const { status, statusCode }: { readonly status?: unknown; readonly statusCode?: unknown } = Object(error);
+  const given = status ?? statusCode;
+  return typeof given === "number" && given >= 400 && given < 500;
+}
+
+/** A shutdown is deliberate, and a callback's timeout has its own warning. */
+function isServersProblem({ status, code }: HttpProblem): boolean {
+  return status >= 500 && code !== "ALREADY_CLOSED" && code !== "CALLBACK_TIMEOUT";
+}
+
+/** The application may have built a problem's message from the caller's text, and `console` reads `%` as a format. */
+function escaped(message: string): string {
+  return message.replace(/[\p{Cc}\p{Zl}\p{Zp}%]/gu, encodeURIComponent);
+}
