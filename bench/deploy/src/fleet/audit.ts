@@ -1,4 +1,5 @@
 import type { Row, Table, Update } from "../services/contract.ts";
+import type { Load } from "./load.ts";
 
 export interface Audit {
   readonly table: Table;
@@ -13,8 +14,12 @@ export interface Audit {
   readonly failures: readonly string[];
 }
 
-/** Compares a table with the events that the callers saw accepted. */
-export function audit(table: Table, accepted: readonly Update[], rows: readonly Row[]): Audit {
+/** Compares each table with the events that the callers saw accepted. */
+export function auditTables({ orders, jobs }: Load["accepted"], rows: readonly Row[]): Audit[] {
+  return [audit("orders", orders, rows), audit("invoices", orders, rows), audit("jobs", jobs, rows)];
+}
+
+function audit(table: Table, accepted: readonly Update[], rows: readonly Row[]): Audit {
   const rowsOf = (step: Row["step"]): Row[] => rows.filter((row) => row.table === table && row.step === step);
   const writesByKey = new Map<string, Row[]>();
   for (const row of rowsOf("written")) writesByKey.set(row.key, [...(writesByKey.get(row.key) ?? []), row]);

@@ -1,6 +1,5 @@
 import { Agent, type IncomingMessage, type RequestOptions, request } from "node:http";
 import { text } from "node:stream/consumers";
-import { CALL_TIMEOUT_MS } from "../services/contract.ts";
 import type { Instance, Service } from "./instance.ts";
 
 // The readiness probe that docs/operations.md shows.
@@ -8,32 +7,42 @@ const PROBE_PERIOD_MS = 2000;
 const PROBE_TIMEOUT_MS = 2000;
 const FAILURE_THRESHOLD = 2;
 
+/** The longest that the balancer takes to drop an instance that is no longer ready. */
+export const DROP_DELAY_MS = FAILURE_THRESHOLD * PROBE_PERIOD_MS + PROBE_TIMEOUT_MS;
+
 /**
  * Sends each call to the next ready instance, over keep-alive connections, and never retries. It learns that an
  * instance is leaving only from its readiness probe.
  */
 export class Balancer {
+  /** The failed probe behind each removal of a ready instance. */
+  readonly drops: string[] = [];
   /** Closes idle connections before Node's servers do, after 5 s, because a call could race with that. */
   readonly #agent = new Agent({ keepAlive: true, timeout: 4000 });
   /** The least recently used instance comes first. */
   readonly #ready = new Set<Instance>();
   readonly #probes = new Map<Instance, NodeJS.Timeout>();
+  readonly #callTimeoutMs: number;
+
+  constructor(callTimeoutMs: number) {
+    this.#callTimeoutMs = callTimeoutMs;
+  }
 
   add(instance: Instance): void {
     let failures = 0;
-    const probe = async (): Promise<void> => {
+    const check = async (): Promise<void> => {
       try {
-        await send(instance, { path: "/readyz", agent: false }, PROBE_TIMEOUT_MS);
+        await probe(instance);
         failures = 0;
         this.#ready.add(instance);
-      } catch {
+      } catch (error) {
         failures += 1;
-        if (failures >= FAILURE_THRESHOLD) this.#ready.delete(instance);
+        if (failures >= FAILURE_THRESHOLD && this.#ready.delete(instance)) this.drops.push((error as Error).message);
       }
     };
     this.#probes.set(
       instance,
-      setInterval(() => void probe(), PROBE_PERIOD_MS),
+      setInterval(() => void check(), PROBE_PERIOD_MS),
     );
   }
 
@@ -52,13 +61,18 @@ export class Balancer {
     this.#ready.delete(instance);
     this.#ready.add(instance);
     const post = body && { method: "POST", headers: { "Content-Type": "application/json" } };
-    return await send(instance, { path, agent: this.#agent, ...post }, CALL_TIMEOUT_MS, body);
+    return await send(instance, { path, agent: this.#agent, ...post }, this.#callTimeoutMs, body);
   }
 
   close(): void {
     for (const timer of this.#probes.values()) clearInterval(timer);
     this.#agent.destroy();
   }
+}
+
+/** Rejects unless the instance reports that it is ready. */
+export async function probe(instance: Instance): Promise<void> {
+  await send(instance, { path: "/readyz", agent: false }, PROBE_TIMEOUT_MS);
 }
 
 async function send(

@@ -1,5 +1,5 @@
-import { PulsarAdmin } from "@pulsewire/admin";
-import { defaultSettings, type Standalone, startStandalone } from "@pulsewire/apache-pulsar";
+import type { PulsarAdmin } from "@pulsewire/admin";
+import { defaultSettings, type Settings, type Standalone, startStandalone } from "@pulsewire/apache-pulsar";
 import { until } from "./until.ts";
 
 export interface BrokerOptions {
@@ -9,13 +9,17 @@ export interface BrokerOptions {
 }
 
 export function startBroker({ partitions, jvmArgs }: BrokerOptions): Promise<Standalone> {
+  return startStandalone({ jvmArgs, config: brokerSettings(partitions) });
+}
+
+/** Returns Pulsar's defaults, with this number of partitions for automatically created topics. */
+export function brokerSettings(partitions: number): Settings {
   const policy = partitions > 0 && { allowAutoTopicCreationType: "partitioned", defaultNumPartitions: partitions };
-  return startStandalone({ jvmArgs, config: { ...defaultSettings, ...policy } });
+  return { ...defaultSettings, ...policy };
 }
 
 /** Resolves once every event is acknowledged, so that no redelivery can still change the database. */
-export async function waitUntilHandled({ adminUrl }: Standalone, { partitions }: BrokerOptions): Promise<void> {
-  await using admin = new PulsarAdmin({ serviceUrl: adminUrl });
+export async function waitUntilHandled(admin: PulsarAdmin, { partitions }: BrokerOptions): Promise<void> {
   // The handler of `orders` publishes to `invoices`, so that comes later.
   for (const topic of ["jobs", "orders", "invoices"]) {
     const isEmpty = async (): Promise<boolean> => {

@@ -1,15 +1,13 @@
 // Runs one rolling deploy under load, for both the test and the benchmark.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Table } from "../services/contract.ts";
-import { type Audit, audit } from "./audit.ts";
+import { CALL_TIMEOUT_MS, type Table } from "../services/contract.ts";
+import { type Audit, auditTables } from "./audit.ts";
 import { type BrokerOptions, startBroker, waitUntilHandled } from "./broker.ts";
 import { Database } from "./database.ts";
 import { Fleet } from "./fleet.ts";
-import type { Exit, Instance, Service, StopSignal } from "./instance.ts";
+import type { Exit, Instance, StopSignal } from "./instance.ts";
 import { type Call, Load } from "./load.ts";
 import { until } from "./until.ts";
-
-const INSTANCES: readonly Service[] = ["hybrid", "hybrid", "hybrid", "express", "express", "worker", "worker"];
 
 export interface DeployOptions extends BrokerOptions {
   readonly signal: StopSignal;
@@ -31,8 +29,9 @@ export interface Outcome {
 export async function deploy(options: DeployOptions): Promise<Outcome> {
   await using broker = await startBroker(options);
   using database = new Database();
-  await using fleet = new Fleet({ serviceUrl: broker.serviceUrl, databaseFile: database.file }, options.log);
-  const oldInstances = await Promise.all(INSTANCES.map((service) => fleet.start(service)));
+  const settings = { serviceUrl: broker.serviceUrl, databaseFile: database.file, callTimeoutMs: CALL_TIMEOUT_MS };
+  await using fleet = new Fleet(settings, options.log);
+  const oldInstances = await fleet.startAll();
 
   await using load = new Load(fleet.balancer);
   await sleep(options.warmUpMs);
@@ -50,11 +49,9 @@ export async function deploy(options: DeployOptions): Promise<Outcome> {
   await sleep(options.steadyMs);
   await load.stop();
 
-  await waitUntilHandled(broker, options);
+  await waitUntilHandled(broker.admin, options);
   fleet.assertNoneCrashed();
-  const rows = database.read();
-  const { orders, jobs } = load.accepted;
-  const tables = [audit("orders", orders, rows), audit("invoices", orders, rows), audit("jobs", jobs, rows)];
+  const tables = auditTables(load.accepted, database.read());
   return { calls: load.calls.filter(({ phase }) => phase !== "warm-up"), exits, tables };
 }
 

@@ -4,18 +4,26 @@ import { Balancer } from "./balancer.ts";
 import { type Exit, Instance, type Service, type StopSignal } from "./instance.ts";
 import { until } from "./until.ts";
 
-type SharedSettings = Omit<Settings, "name" | "port">;
+const INSTANCES: readonly Service[] = ["hybrid", "hybrid", "hybrid", "express", "express", "worker", "worker"];
+
+export type SharedSettings = Omit<Settings, "name" | "port">;
 
 /** Owns the services' processes and their balancer. */
 export class Fleet {
-  readonly balancer = new Balancer();
+  readonly balancer: Balancer;
   readonly #instances: Instance[] = [];
   readonly #settings: SharedSettings;
   readonly #log: (line: string) => void;
 
   constructor(settings: SharedSettings, log: (line: string) => void) {
+    this.balancer = new Balancer(settings.callTimeoutMs);
     this.#settings = settings;
     this.#log = log;
+  }
+
+  /** Starts the first instances of every service. */
+  startAll(): Promise<Instance[]> {
+    return Promise.all(INSTANCES.map((service) => this.start(service)));
   }
 
   /** Resolves once the balancer has found the new instance ready. */
@@ -41,6 +49,11 @@ export class Fleet {
     await until(`the balancer to drop ${instance.name}`, () => !this.balancer.isReady(instance));
     this.balancer.stopProbing(instance);
     return exit;
+  }
+
+  /** Whether the balancer has every instance that was started. */
+  get isReady(): boolean {
+    return this.#instances.every((instance) => this.balancer.isReady(instance));
   }
 
   assertNoneCrashed(): void {

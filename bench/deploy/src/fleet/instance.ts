@@ -37,9 +37,13 @@ export class Instance {
     }
   }
 
+  get isRunning(): boolean {
+    return this.#status === null;
+  }
+
   /** Throws if the process has ended without being stopped. */
   assertNotCrashed(): void {
-    if (this.#status !== null && !this.#child.killed) throw new Error(`${this.name} crashed with ${this.#status}`);
+    if (!this.isRunning && !this.#child.killed) throw new Error(`${this.name} crashed with ${this.#status}`);
   }
 
   /** Sends the signal, and SIGKILL after the grace period, as Kubernetes does. */

@@ -5,13 +5,15 @@ import type { Balancer } from "./balancer.ts";
 const KEYS_PER_BURST = 8;
 const VERSIONS_PER_KEY = 3;
 
-/** A deploy alternates between `starting` a new instance and `stopping` an old one. */
-export type Phase = "warm-up" | "before" | "starting" | "stopping" | "after";
+/** A deploy alternates between `starting` a new instance and `stopping` an old one. A cluster has a `fault` instead. */
+export type Phase = "warm-up" | "before" | "starting" | "stopping" | "fault" | "after";
 
 export interface Call {
   readonly kind: "publish" | "request" | "stream";
   /** The phase in which the call began. */
   readonly phase: Phase;
+  /** The message key of an update to `orders`. */
+  readonly key: string | undefined;
   readonly latencyMs: number;
   readonly error: string | undefined;
 }
@@ -43,6 +45,14 @@ export class Load {
     await this.#publish("jobs", { key: `job-${this.#nextId++}`, version: 1 });
   }
 
+  /** Runs `action`, and waits for the calls that are running when it ends. Returns the calls that ended meanwhile. */
+  async callsDuring(action: () => Promise<unknown>): Promise<Call[]> {
+    const from = this.calls.length;
+    await action();
+    await Promise.all(this.#running);
+    return this.calls.slice(from);
+  }
+
   /** Resolves once the running calls have ended. */
   async stop(): Promise<void> {
     for (const timer of this.#timers) clearInterval(timer);
@@ -72,7 +82,7 @@ export class Load {
   }
 
   #publish(route: "orders" | "jobs", update: Update): Promise<boolean> {
-    return this.#record("publish", async () => {
+    return this.#record("publish", route === "orders" ? update.key : undefined, async () => {
       await this.#balancer.call("express", `/${route}`, update);
       this.accepted[route].push(update);
     });
@@ -80,21 +90,21 @@ export class Load {
 
   #get(kind: Call["kind"], route: string, expected: (id: number) => string): Promise<boolean> {
     const id = this.#nextId++;
-    return this.#record(kind, async () => {
+    return this.#record(kind, undefined, async () => {
       const body = await this.#balancer.call("hybrid", `/${route}/${id}`);
       if (body !== expected(id)) throw new Error(`expected ${expected(id)}, got ${body}`);
     });
   }
 
   /** Resolves with whether the call succeeded. */
-  async #record(kind: Call["kind"], call: () => Promise<void>): Promise<boolean> {
+  async #record(kind: Call["kind"], key: Call["key"], call: () => Promise<void>): Promise<boolean> {
     const { phase } = this;
     const startedAt = performance.now();
     const error = await call().then(
       () => undefined,
       ({ message }: Error) => message,
     );
-    this.calls.push({ kind, phase, latencyMs: performance.now() - startedAt, error });
+    this.calls.push({ kind, phase, key, latencyMs: performance.now() - startedAt, error });
     return error === undefined;
   }
 }

@@ -1,3 +1,4 @@
+import type { Audit } from "./audit.ts";
 import type { Outcome } from "./deploy.ts";
 import type { Call } from "./load.ts";
 
@@ -12,14 +13,20 @@ export function failuresOf(calls: readonly Call[]): string[] {
 }
 
 export function summarize({ calls, exits, tables }: Outcome): string {
-  const failed = calls.filter(({ error }) => error !== undefined);
-  const slowest = calls.reduce((a, b) => (b.latencyMs > a.latencyMs ? b : a));
   return [
-    `calls: ${failed.length} of ${calls.length} failed, slowest ${slowest.latencyMs.toFixed(0)} ms (${slowest.kind}, ${slowest.phase})`,
-    ...tables.map(
-      ({ table, accepted, lost, stale, repeats, failures }) =>
-        `${table}: ${accepted} accepted, ${lost.length} lost, ${stale.length} stale keys, ${repeats} repeats, ${failures.length} handler errors`,
-    ),
+    `calls: ${summarizeCalls(calls)}`,
+    ...tables.map(summarizeTable),
     `exits: ${exits.map(({ instance, afterMs }) => `${instance} ${afterMs} ms`).join(", ")}`,
   ].join("\n");
+}
+
+export function summarizeCalls(calls: readonly Call[]): string {
+  if (calls.length === 0) return "none";
+  const failed = calls.filter(({ error }) => error !== undefined);
+  const slowest = calls.reduce((a, b) => (b.latencyMs > a.latencyMs ? b : a));
+  return `${failed.length} of ${calls.length} failed, slowest ${slowest.latencyMs.toFixed(0)} ms (${slowest.kind}, ${slowest.phase})`;
+}
+
+export function summarizeTable({ table, accepted, lost, stale, repeats, failures }: Audit): string {
+  return `${table}: ${accepted} accepted, ${lost.length} lost, ${stale.length} stale keys, ${repeats} repeats, ${failures.length} handler errors`;
 }

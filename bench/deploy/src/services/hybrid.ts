@@ -16,8 +16,8 @@ import {
   PulsarServer,
 } from "@pulsewire/nestjs";
 import { firstValueFrom, type Observable, of, timeout, toArray } from "rxjs";
-import { CALL_TIMEOUT_MS, JOB_MS, LAME_DUCK_MS, type Update } from "./contract.ts";
-import { settings } from "./settings.ts";
+import { JOB_MS, LAME_DUCK_MS, type Update } from "./contract.ts";
+import { authentication, schema, settings } from "./settings.ts";
 import { durationMsOf, store } from "./store.ts";
 
 @Controller()
@@ -28,7 +28,7 @@ class Handlers {
     this.#proxy = proxy;
   }
 
-  @PulsarEvent("orders", { ordering: "key" })
+  @PulsarEvent("orders", { ordering: "key", schema })
   async onOrder(@Payload() update: Update): Promise<void> {
     await store("orders", update, async () => {
       await sleep(durationMsOf(update));
@@ -40,7 +40,7 @@ class Handlers {
   async onJob(@Payload() job: Update): Promise<void> {
     await store("jobs", job, async () => {
       await sleep(JOB_MS);
-      await firstValueFrom(this.#proxy.send("orders.price", job.key).pipe(timeout(CALL_TIMEOUT_MS)));
+      await firstValueFrom(this.#proxy.send("orders.price", job.key).pipe(timeout(settings.callTimeoutMs)));
     });
   }
 
@@ -82,12 +82,12 @@ class Routes {
   }
 }
 
-const { serviceUrl, port } = settings;
+const clientOptions = { serviceUrl: settings.serviceUrl, authentication };
 
 @Module({
   imports: [
-    PulsarModule.forRoot({ client: { serviceUrl }, lameDuckMs: LAME_DUCK_MS }),
-    ClientsModule.register([{ name: "SHOP", customClass: PulsarClientProxy, options: { client: { serviceUrl } } }]),
+    PulsarModule.forRoot({ client: clientOptions, lameDuckMs: LAME_DUCK_MS }),
+    ClientsModule.register([{ name: "SHOP", customClass: PulsarClientProxy, options: { client: clientOptions } }]),
   ],
   controllers: [Handlers, Routes],
 })
@@ -95,8 +95,13 @@ class AppModule {}
 
 const app = await NestFactory.create(AppModule, { logger: ["warn", "error"] });
 const client = app.get<PulsarClient>(getPulsarClientToken());
-const strategy = new PulsarServer({ client, subscription: "shop", subscriptionInitialPosition: "Earliest" });
+const strategy = new PulsarServer({
+  client,
+  subscription: "shop",
+  subscriptionInitialPosition: "Earliest",
+  startup: "background",
+});
 app.connectMicroservice({ strategy }, { inheritAppConfig: true });
 app.enableShutdownHooks();
 await app.startAllMicroservices();
-await app.listen(port, "127.0.0.1");
+await app.listen(settings.port, "127.0.0.1");

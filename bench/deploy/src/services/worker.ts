@@ -3,14 +3,14 @@ import { createServer } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarClient, Schema } from "@pulsewire/client";
 import type { Update } from "./contract.ts";
-import { settings } from "./settings.ts";
+import { authentication, schema, settings } from "./settings.ts";
 import { durationMsOf, store } from "./store.ts";
 
-const client = new PulsarClient({ serviceUrl: settings.serviceUrl });
+const client = new PulsarClient({ serviceUrl: settings.serviceUrl, authentication });
 await client.createWorker({
   topic: "invoices",
   subscription: "billing",
-  schema: Schema.json<Update>(),
+  schema: schema ?? Schema.json<Update>(),
   ordering: "key",
   concurrency: 8,
   handler: (update) => store("invoices", update, () => sleep(durationMsOf(update))),

@@ -1,13 +1,9 @@
-import { checkRequirements, isStrict, quickStart } from "@pulsewire/apache-pulsar";
+import { quickStart } from "@pulsewire/apache-pulsar";
 import { describe, expect, it, type TestContext } from "vitest";
 import { deploy, type Outcome } from "../../src/fleet/deploy.ts";
 import type { StopSignal } from "../../src/fleet/instance.ts";
 import { failuresOf, summarize } from "../../src/fleet/summary.ts";
-
-const { problems } = isStrict() ? { problems: [] } : await checkRequirements();
-const skipped = problems.length === 0 ? "" : ` (skipped: ${problems.join("; ")})`;
-/** A fault can affect thousands of keys. The summary has the counts. */
-const EXAMPLES = 5;
+import { EXAMPLES, skipped } from "./support.ts";
 
 async function run(context: TestContext, signal: StopSignal, partitions: number): Promise<Outcome> {
   const lines: string[] = [];
