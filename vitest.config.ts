@@ -145,8 +145,8 @@ export default defineConfig({
         testTimeout: 300_000,
       }),
       project("apps", "apps/start", { include: ["test/end-to-end/*.test.ts"], isolate: true, maxWorkers: 2 }),
-      // The first test may download Apache Pulsar.
-      project("deploy", "bench/deploy", { include: real, testTimeout: 1_200_000 }),
+      // The first test may download Apache Pulsar. Each file needs the whole CPU.
+      project("deploy", "bench/deploy", { include: real, maxWorkers: 1, testTimeout: 1_200_000 }),
       project("go", "tools/go-client-suite", { include: real, globalSetup, maxConcurrency: 8 }),
       project("launcher", "tools/apache-pulsar", { include: real, maxWorkers: 2, testTimeout: 180_000 }),
     ],
