@@ -39,7 +39,7 @@ export function createApp(pulsar: ExpressPulsar, worker: PulsarClientProxy): Exp
   });
 
   app.get("/livez", pulsar.liveness());
-  app.get("/readyz", pulsar.readiness());
+  app.get("/readyz", pulsar.readiness({ checkRoutes: true }));
   app.use(pulsar.errorHandler());
   return app;
 }

@@ -146,7 +146,7 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> {
   /**
    * How messages without a key are routed: round-robin, to one random partition for the producer's lifetime, or by
    * `messageRouter`. Default "RoundRobinPartition", or "CustomPartition" if `messageRouter` is set. Without a router,
-   * keyed messages are always routed by hash.
+   * keyed messages are always routed by hash. Round-robin routing passes over a partition that is reconnecting.
    */
   readonly messageRoutingMode?: MessageRoutingMode | undefined;
   /** Chooses each message's partition. If it throws, `send()` rejects. */
