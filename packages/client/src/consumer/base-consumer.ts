@@ -13,6 +13,7 @@ import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { ConsumerStatisticsRecorder } from "../statistics/consumer-statistics.ts";
 import { waitBeforeClose } from "./close-wait.ts";
 import type { Consumer, ConsumerEvents, ConsumerState, ReceiveOptions } from "./consumer.ts";
+import { describeFailure } from "./consumer-problems.ts";
 import { type DiagnosedConsumer, isReceiveObserved, receiveWithDiagnostics } from "./diagnostics.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
 import { ignoreRejection } from "./promises.ts";
@@ -46,6 +47,7 @@ export abstract class BaseConsumer<T> {
   #intercepted: MessageQueue<Message<T>> | undefined;
   #batches: BatchReceiver<T> | undefined;
   #listener: Pick<MessageTaker, "stop"> | undefined;
+  #failure: PulsarError | undefined;
   #listenerStopped: Promise<void> | undefined;
   readonly #createTimeoutError = (timeoutMs: number): PulsarError => {
     this.#recorder.totals.receiveFailed += 1;
@@ -68,11 +70,21 @@ export abstract class BaseConsumer<T> {
   /** The state until `close()` is called. */
   protected abstract get openState(): ConsumerState;
 
+  /** The {@link problem} of a consumer that has neither failed nor begun to close. */
+  protected abstract get openProblem(): string | undefined;
+
   /** Flushes, detaches and releases everything. Called once, also after a failure. Never rejects. */
   protected abstract shutDown(error: PulsarError): Promise<void>;
 
   get state(): ConsumerState {
     return this.#closeState ?? this.openState;
+  }
+
+  /** Why the consumer cannot do its job until an operator acts. Not part of the public interfaces. */
+  get problem(): string | undefined {
+    if (this.#closeState !== undefined) return undefined;
+    if (this.state === "failed") return describeFailure(this.#failure);
+    return this.openProblem ?? takerOf(this.#options.messageListener)?.problem;
   }
 
   /** Resolves once the consumer has closed or failed. */
@@ -204,7 +216,10 @@ export abstract class BaseConsumer<T> {
   /** Reports a change of {@link openState}, unless the consumer is closing. */
   protected reportState(change: ConsumerEvents["stateChange"]): void {
     if (this.#closeState !== undefined) return;
-    if (change.state === "failed") this.#ended.resolve();
+    if (change.state === "failed") {
+      this.#failure = change.error;
+      this.#ended.resolve();
+    }
     this.#emitter.emit("stateChange", change);
   }
 

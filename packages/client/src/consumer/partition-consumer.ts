@@ -5,6 +5,7 @@ import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
+import { isOperatorFault } from "../monitoring/operator-faults.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import { registerConsumerSchema } from "../schema/register-schema.ts";
 import { UntypedTopicFallback } from "../schema/untyped-topic.ts";
@@ -29,6 +30,7 @@ import type {
   SeekArgument,
   UnsubscribeOptions,
 } from "./consumer.ts";
+import { describeRefusal } from "./consumer-problems.ts";
 import type { DeadLetters } from "./dead-letter/dead-letters.ts";
 import { checkDelay, ReconsumeLater } from "./dead-letter/reconsume-later.ts";
 import { publishAcknowledged } from "./diagnostics.ts";
@@ -85,6 +87,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   #resubscribeTimer: Timer | undefined;
   /** Set from {@link resubscribe} until the session notices. */
   #hasReturnedMessages = false;
+  /** Set while the latest attempt to subscribe again has failed for a reason that needs an operator. */
+  #refusal: PulsarError | undefined;
 
   constructor(settings: PartitionConsumerOptions<T>) {
     const { options, context, owner } = settings;
@@ -96,6 +100,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       onClosedByBroker: (connection, redirect) => this.#onClosedByBroker(connection, redirect),
       onReady: (connection) => this.#onReady(connection),
       onDisconnected: (error) => this.#onDisconnected(error),
+      onAttemptFailed: (error) => this.#onAttemptFailed(error),
       onFailed: (error) => this.#onFailed(error),
     });
     const acks = new AckTracker(partition, (ledger, entry) => this.#deliveries.negativeAcks.delete(ledger, entry));
@@ -151,6 +156,10 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     return state === "reconnecting" && this.#resubscribeTimer !== undefined ? "ready" : state;
   }
 
+  protected get openProblem(): string | undefined {
+    return this.#refusal === undefined ? this.#deliveries.deadLetters?.problem : describeRefusal(this.#refusal);
+  }
+
   get isActive(): boolean {
     return this.#isActive;
   }
@@ -201,6 +210,10 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   get deadLetterTopic(): string | undefined {
     return this.#partition.options.deadLetterPolicy?.deadLetterTopic;
+  }
+
+  get retryTopic(): string | undefined {
+    return this.#partition.options.deadLetterPolicy?.retryLetterTopic;
   }
 
   async storeDeadLetter(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
@@ -491,7 +504,12 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     await this.#position.onSubscribed(connection, request);
   }
 
+  #onAttemptFailed(error: PulsarError): void {
+    this.#refusal = isOperatorFault(error) ? error : undefined;
+  }
+
   #onReady(connection: Connection): void {
+    this.#refusal = undefined;
     this.#partition.connection = connection;
     this.#receiverQueue.attach(connection.maxMessageSizeBytes);
     if (this.#resubscribeTimer === undefined) this.reportState({ state: "ready" });

@@ -47,6 +47,11 @@ export interface Closable {
   /** Set for consumers. */
   readonly subscription?: string | undefined;
   readonly state: SessionStateName;
+  /**
+   * Why a consumer or worker cannot do its job until an operator acts. Continues a sentence that starts with its name. Not
+   * part of the public interfaces.
+   */
+  readonly problem?: string | undefined;
   /** Resolves once it has closed or failed. Not part of the public interfaces. */
   readonly ended: Promise<void>;
   /** Set for a worker. Resolves when the application calls `close()`. Not part of the public interfaces. */

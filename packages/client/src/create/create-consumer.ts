@@ -157,9 +157,9 @@ async function createPatternConsumer<T>(
     context,
     onTopics: (names, isPoll) => {
       topics.update(names, isPoll);
-      consumer.onTopicsListed(true);
+      consumer.onTopicsListed();
     },
-    onPollFailed: () => consumer.onTopicsListed(false),
+    onPollFailed: (error) => consumer.onTopicsListed(error),
   });
   await consumer.open(async () => topics.addFirst(await discovery.first(signal), signal), discovery);
   return consumer;

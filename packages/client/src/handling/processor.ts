@@ -54,6 +54,15 @@ export class Processor {
     return this.#subscribed?.state.isTerminated === true;
   }
 
+  /**
+   * Why this handler cannot do its job, with the remedy: it has failed, is refused its subscription, or is stuck on a
+   * refused retry or dead letter. Continues a sentence that starts with the handler's name. Undefined for a move, a lost
+   * partition or an outage, and without a consumer. Also see {@link isTerminated}.
+   */
+  get problem(): string | undefined {
+    return this.#subscribed === undefined ? undefined : (this.#subscribed.state.problem ?? this.#scheduler.problem);
+  }
+
   get isCallingHandler(): boolean {
     return this.#scheduler.isCallingHandler;
   }

@@ -70,6 +70,10 @@ export class Scheduler implements MessageTaker {
     return this.#workload.source !== undefined;
   }
 
+  get problem(): string | undefined {
+    return this.#settlement.refused.problem;
+  }
+
   get followsException(): boolean {
     return followsException(this.#workload);
   }

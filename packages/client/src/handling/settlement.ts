@@ -1,10 +1,12 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
+import { deadLetterTopicOf, isNonPersistent, retryTopicOf } from "@pulsewire/protocol/internal";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
 import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
 import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
+import { type Copy, RefusedCopies } from "../consumer/dead-letter/refused-copies.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
+import { retriedRefusalOf } from "../core/retried-refusals.ts";
 import type { Message } from "../message.ts";
 import { type Failure, isFinal, type Outcome } from "./calls/outcome.ts";
 import { AttemptHistory } from "./jobs/attempt-history.ts";
@@ -22,6 +24,7 @@ const MIN_NACK_DELAY_MS = 100;
 export class Settlement {
   readonly held: HeldMessages;
   readonly history: AttemptHistory;
+  readonly refused: RefusedCopies;
   readonly #plan: HandlingPlan;
   readonly #services: Services;
   readonly #keepsOrder: boolean;
@@ -37,6 +40,15 @@ export class Settlement {
     this.#advice = new BreakerAdvice(plan, services.reports);
     this.held = new HeldMessages(plan.options, services.clock, (partition, message) => this.#send(partition, message));
     this.history = new AttemptHistory(plan, services.clock);
+    this.refused = new RefusedCopies({
+      clock: services.clock,
+      retriedRefusalOf: (topic) => retriedRefusalOf(services.client, topic),
+      // A refused retry that has returned would have had to wait for its delay anyway.
+      held: (kind) =>
+        this.held.jobs
+          .filter(({ state, entry }) => !entry.isLost && (kind === "dead letter" || state !== "delayed"))
+          .map(({ received }) => received),
+    });
   }
 
   /** Acts on an attempt's outcome, unless the handler has settled the job. Never rejects. */
@@ -58,6 +70,7 @@ export class Settlement {
   ack(job: Job): Promise<void> | undefined {
     if (!this.#claim(job)) return undefined;
     this.#advice.onHandled();
+    this.refused.onFinished(job.received);
     this.#services.statistics.count(job.message, "handled");
     return this.#acknowledge(job);
   }
@@ -132,9 +145,11 @@ export class Settlement {
     const { reports, statistics } = this.#services;
     const { received, entry } = job;
     if (options.deadLetter === false || !this.#claim(job)) return job.isSettled;
+    const topic = deadLetterTopic ?? deadLetterTopicOf(received.topic, options.subscription);
+    const store = (): Promise<void> => entry.partition.incoming.storeDeadLetter(received, reasonProperty(reason));
     job.resetValue();
     try {
-      await entry.partition.incoming.storeDeadLetter(received, reasonProperty(reason));
+      await this.#watch(job, "dead letter", topic, store());
     } catch (error) {
       job.isSettled = false;
       statistics.held += 1;
@@ -144,7 +159,7 @@ export class Settlement {
     this.history.onCopied(job);
     void this.#acknowledge(job);
     statistics.count(job.message, "deadLettered");
-    reports.onDeadLetter(received, deadLetterTopic ?? deadLetterTopicOf(received.topic, options.subscription), reason);
+    reports.onDeadLetter(received, topic, reason);
     return true;
   }
 
@@ -189,14 +204,21 @@ export class Settlement {
     this.#claim(job);
     // `reconsumeLater` adds one to this count, and the copy then has the number of failed attempts.
     const properties = { [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(job.attempt - 2) };
+    const { consumer, incoming } = job.entry.partition;
+    const topic = incoming.retryTopic ?? retryTopicOf(job.received.topic, consumer.subscription);
     try {
-      await job.entry.partition.consumer.reconsumeLater(job.received, delayMs, { properties });
+      await this.#watch(job, "retry", topic, consumer.reconsumeLater(job.received, delayMs, { properties }));
       this.history.onCopied(job);
     } catch (error) {
       job.entry.expectRedelivery();
       this.history.remember(job);
       throw error;
     }
+  }
+
+  #watch(job: Job, kind: Copy["kind"], topic: string, storing: Promise<void>): Promise<void> {
+    const copy = { kind, topic, backoffMs: this.#backoffMs(job), delivery: job.entry };
+    return this.refused.watch(job.received, copy, storing);
   }
 
   #postpone(job: Job, delayMs: number, via: Retry["via"] = "process", usedAttempts: number = 1): void {

@@ -124,8 +124,9 @@ export function ignoreTopicError(error: unknown): void {
   if (!TOPIC_ERRORS.has(error.code) && !NAMESPACE_NOT_SERVED.test(error.message)) throw error;
 }
 
-function attachmentOf({ topic, name, subscription, state }: Closable): AttachmentHealth {
-  return { topic, name, subscription, isHealthy: state === "ready", state };
+function attachmentOf({ topic, name, subscription, state, problem }: Closable): AttachmentHealth {
+  const health = { topic, name, subscription, isHealthy: state === "ready", state };
+  return problem === undefined ? health : { ...health, isHealthy: false, problem };
 }
 
 async function measure(clock: Clock, signal: AbortSignal, work: () => Promise<unknown>): Promise<HealthCheck> {

@@ -53,6 +53,6 @@ async function askCluster(timeoutMs: number, sources: ReadinessSources): Promise
   }
 }
 
-function problemsOf({ topic, subscription, state }: Closable): readonly string[] {
-  return subscription !== undefined && state === "failed" ? [`${topic}, ${subscription}: ${state}`] : [];
+function problemsOf({ topic, subscription, problem }: Closable): readonly string[] {
+  return problem === undefined ? [] : [`subscription "${subscription}" on ${topic} ${problem}`];
 }

@@ -27,6 +27,11 @@ export interface AttachmentHealth {
   readonly isHealthy: boolean;
   /** `ready` when it is attached. */
   readonly state: SessionStateName;
+  /**
+   * Set if a worker or consumer has failed, is refused its subscription, or is stuck on a refused retry or dead letter.
+   * Gives the reason and the remedy.
+   */
+  readonly problem?: string | undefined;
 }
 
 /** The result of a health check. */

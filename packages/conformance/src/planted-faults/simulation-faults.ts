@@ -87,8 +87,8 @@ const IN_THE_WORKER: readonly Change[] = [
   {
     name: "a message becomes two dead letters",
     file: "client/src/handling/settlement.ts",
-    find: "await entry.partition.incoming.storeDeadLetter(",
-    replace: "for (const _ of [1, 2]) await entry.partition.incoming.storeDeadLetter(",
+    find: 'await this.#watch(job, "dead letter",',
+    replace: 'for (const _ of [1, 2]) await this.#watch(job, "dead letter",',
   },
   {
     name: "a message is lost if the broker refuses its dead letter",

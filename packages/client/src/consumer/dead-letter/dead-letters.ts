@@ -18,6 +18,7 @@ import { SchemaPropertyCache } from "../../schema/schema-property.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
 import type { NegativeAcks } from "../acknowledgement/negative-acks.ts";
 import { EntryMap, type EntryPosition, MessageMap } from "../entry-map.ts";
+import { redeliveryDelayMs } from "../options/redelivery-backoff.ts";
 import { randomName } from "../options/resolve-consumer-options.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { entriesOf, ReceivedMessage } from "../receiving/received-message.ts";
@@ -28,6 +29,7 @@ import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { findSchema } from "./dead-letter-schema.ts";
 import { listenerFailures, reasonProperty } from "./failure-reason.ts";
 import { publicationProperty } from "./publication.ts";
+import { type Copy, RefusedCopies } from "./refused-copies.ts";
 import { isRetryPartition } from "./retry-topics.ts";
 
 /** Limit on entries with a locally tracked redelivery count. */
@@ -56,7 +58,10 @@ export class DeadLetters<T> {
   readonly #deadLetters: DeadLetterProducer;
   /** Entries whose dead letter failed. They are redelivered even if the rest of their batch is dead-lettered. */
   readonly #failed: EntryMap<true> = new EntryMap();
+  readonly #retryTopic: string;
   readonly #retryLetters: DeadLetterProducer;
+  /** Undefined for a worker, which knows better when a message returns. */
+  readonly #refused: RefusedCopies | undefined;
   /** Producers recognise a schema by its identity. */
   readonly #carriedSchemas: SchemaPropertyCache<SchemaInfo> = new SchemaPropertyCache((info) => info);
 
@@ -74,7 +79,16 @@ export class DeadLetters<T> {
     const { topic, subscription } = partition.options;
     this.#deadLetterTopic = policy.deadLetterTopic ?? deadLetterTopicOf(topic, subscription);
     this.#deadLetters = this.#createProducer(this.#deadLetterOptions(policy));
+    this.#retryTopic = policy.retryLetterTopic ?? retryTopicOf(topic, subscription);
     this.#retryLetters = this.#createProducer(this.#retryLetterOptions(policy));
+    const { clock, refusals } = partition.context;
+    if (partition.taker !== undefined) return;
+    this.#refused = new RefusedCopies({ clock, retriedRefusalOf: (name) => refusals?.find(name) });
+  }
+
+  /** See {@link RefusedCopies.problem}. */
+  get problem(): string | undefined {
+    return this.#refused?.problem;
   }
 
   /**
@@ -169,9 +183,14 @@ export class DeadLetters<T> {
     };
     const copy = copyMessage(message, origin, extraProperties);
     if (times > this.#maxRedeliverCount) {
-      await this.#deadLetters.send(copy, message, schema);
+      await this.#watch(message, "dead letter", this.#deadLetters.send(copy, message, schema));
       this.#logExhausted(message);
-    } else await this.#retryLetters.send({ ...copy, deliverAfterMs: delayMs }, message, schema);
+    } else
+      await this.#watch(
+        message,
+        "retry",
+        this.#retryLetters.send({ ...copy, deliverAfterMs: delayMs }, message, schema),
+      );
   }
 
   /** Publishes a message to the dead letter topic. Rejects like {@link sendLater}. */
@@ -180,7 +199,15 @@ export class DeadLetters<T> {
     const schema = await this.#schemaOf(message);
     const copy = copyMessage(message, this.#originOf(withoutSegment(message.topic)), properties);
     const { [PUBLICATION_PROPERTY]: _, ...kept }: Record<string, string> = copy.properties ?? {};
-    await this.#deadLetters.send({ ...copy, properties: kept }, message, schema);
+    await this.#watch(message, "dead letter", this.#deadLetters.send({ ...copy, properties: kept }, message, schema));
+  }
+
+  #watch(message: Message<T>, kind: Copy["kind"], storing: Promise<void>): Promise<void> {
+    if (this.#refused === undefined) return storing;
+    const { negativeAckRedeliveryBackoff: backoff, negativeAckRedeliveryDelayMs: delayMs } = this.#partition.options;
+    const backoffMs = backoff === undefined ? delayMs : redeliveryDelayMs(backoff, message.redeliveryCount);
+    const topic = kind === "retry" ? this.#retryTopic : this.#deadLetterTopic;
+    return this.#refused.watch(message, { kind, topic, backoffMs }, storing);
   }
 
   #originOf(topic: string): MessageOrigin {
@@ -300,12 +327,11 @@ export class DeadLetters<T> {
   }
 
   #retryLetterOptions(policy: DeadLetterPolicy): ProducerOptions {
-    const { topic, subscription } = this.#partition.options;
     return {
       batchingEnabled: false,
       chunkingEnabled: true,
       ...policy.retryLetterProducer,
-      topic: policy.retryLetterTopic ?? retryTopicOf(topic, subscription),
+      topic: this.#retryTopic,
     };
   }
 

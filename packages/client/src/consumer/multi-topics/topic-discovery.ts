@@ -20,7 +20,7 @@ export interface TopicDiscoveryOptions {
    * @param isPoll true after a periodic poll, when failed topics should be retried
    */
   readonly onTopics: (names: ReadonlySet<string>, isPoll: boolean) => void;
-  readonly onPollFailed: () => void;
+  readonly onPollFailed: (error: unknown) => void;
 }
 
 // A poll is repeated if a watcher update arrives while it is in flight.
@@ -62,7 +62,7 @@ export class TopicDiscovery implements TopicUpdates {
       check: (signal) => this.#poll(signal).finally(() => this.#watch(signal)),
       onError: (error) => {
         context.logger.warn("failed to list the topics for a pattern", { namespace: pattern.namespace, error });
-        this.#options.onPollFailed();
+        this.#options.onPollFailed(error);
       },
     });
     this.#polls.start();

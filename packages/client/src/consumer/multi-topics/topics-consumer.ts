@@ -11,6 +11,7 @@ import {
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { isOperatorFault } from "../../monitoring/operator-faults.ts";
 import type { CallOptions } from "../../options/call-options.ts";
 import { nameOfAdded } from "../../schema/definition-schema.ts";
 import { type ConsumerStatistics, sumConsumerStatistics } from "../../statistics/consumer-statistics.ts";
@@ -21,6 +22,7 @@ import type {
   Acknowledgeable,
   AcknowledgeOptions,
   Consumer,
+  ConsumerEvents,
   ConsumerState,
   NegativeAcknowledgeOptions,
   ReconsumeLaterOptions,
@@ -28,6 +30,7 @@ import type {
   UnsubscribeOptions,
 } from "../consumer.ts";
 import type { ConsumerContext } from "../consumer-context.ts";
+import { describeRefusal } from "../consumer-problems.ts";
 import { ConsumerInterception } from "../interceptors.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { fullName } from "../options/topic-selection.ts";
@@ -78,6 +81,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   #updates: TopicUpdates | undefined;
   #lastState: ConsumerState = "connecting";
   #failure: PulsarError | undefined;
+  /** The latest error of a retry topic or pattern that has no partition consumer to report it. */
+  #attachError: unknown;
   #isOpen = false;
   readonly #onWaiting = (): void => {
     for (const partition of this.#set.all) partition.onWaiting();
@@ -116,6 +121,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
       onChange: (error) => this.#onChange(error),
       onLastFailed: (error) => this.#fail(error),
       emit: (name, event) => {
+        if (name === "topicFailed") this.#attachError = (event as ConsumerEvents["topicFailed"]).error;
         // One partition may skip an entry while another still connects.
         if (this.#isOpen || name === "unreadableMessage" || name === "chunksDiscarded") this.emitter.emit(name, event);
       },
@@ -155,6 +161,13 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     return this.#set.areAllReady && !this.#isPatternUnavailable && !this.#isRetryTopicLost ? "ready" : "reconnecting";
   }
 
+  protected get openProblem(): string | undefined {
+    const error = this.#attachError;
+    if (isOperatorFault(error) && (this.#isRetryTopicLost || this.#isPatternUnavailable)) return describeRefusal(error);
+    for (const { problem } of this.#set.all) if (problem !== undefined) return problem;
+    return undefined;
+  }
+
   get #isRetryTopicLost(): boolean {
     const topic = this.#retryTopic;
     return topic !== undefined && this.#set.partitionsOf(topic).length === 0;
@@ -165,7 +178,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     const topic = this.#retryTopic;
     if (topic === undefined || !this.#isRunning || !this.#isRetryTopicLost) return;
     this.#restoreTimer ??= this.#clock.setTimeout(() => {
-      const again = (): void => {
+      const again = (error?: unknown): void => {
+        this.#attachError = error;
         this.#restoreTimer = undefined;
         this.#restoreRetryTopic();
       };
@@ -180,9 +194,10 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     return this.#cannotListTopics || [...this.topics.values()].includes("failed");
   }
 
-  /** Call after each attempt to list a pattern's topics. Not part of the public API. */
-  onTopicsListed(isListed: boolean): void {
-    this.#cannotListTopics = !isListed;
+  /** Call after each attempt to list a pattern's topics, with its error. Not part of the public API. */
+  onTopicsListed(error?: unknown): void {
+    this.#cannotListTopics = error !== undefined;
+    this.#attachError = error ?? this.#attachError;
     this.#onChange(undefined);
   }
 

@@ -8,6 +8,8 @@ export interface IncomingPartition<T> {
   readonly queuedBytes: number;
   /** Undefined if the dead letter topic has the partition's default name. */
   readonly deadLetterTopic?: string | undefined;
+  /** Undefined if the retry topic has the partition's default name. */
+  readonly retryTopic?: string | undefined;
   /** Lets the broker send more messages, as if the queued ones had been received. */
   prefetchMore(): void;
   /** Exempts a message that has left the queue from the ack timeout and the dead letter policy until {@link handOver}. */

@@ -20,6 +20,8 @@ export interface MessageTaker {
   readonly growsQueue: boolean;
   /** Undefined if the taker wants nothing from retry topics that its options do not name. */
   readonly leftovers?: LeftoverTaker | undefined;
+  /** Why the taker is stuck, if it is. */
+  readonly problem?: string | undefined;
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void;
   /** Called when the consumer closes. Resolves once the started work has ended. */
   stop(timeoutMs: number): Promise<void>;

@@ -1,5 +1,7 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerState } from "../../consumer/consumer.ts";
+import { describeFailure } from "../../consumer/consumer-problems.ts";
+import type { Closable } from "../../core/client-context.ts";
 import { retriedRefusalOf } from "../../core/retried-refusals.ts";
 import { type PulsarError, TopicTerminatedError } from "../../errors.ts";
 import type { HandlingReports } from "./handling-reports.ts";
@@ -7,7 +9,8 @@ import type { HandlingReports } from "./handling-reports.ts";
 /** A disconnect of this length gets a warning. A topic that moves to another broker is normally back sooner. */
 const WARN_AFTER_MS = 5000;
 
-type WatchedConsumer = Consumer<unknown> & { readonly endOfInput?: "terminated" | "lost" | undefined };
+type WatchedConsumer = Consumer<unknown> &
+  Pick<Closable, "problem"> & { readonly endOfInput?: "terminated" | "lost" | undefined };
 
 /**
  * Derives the state of a worker or NestJS handler from its consumer, and warns of outages. The state is `failed` once no
@@ -46,6 +49,10 @@ export class HandlingState {
   /** Whether the state is only `failed` because the consumer has read its terminated topics to their end. */
   get isTerminated(): boolean {
     return this.#consumer.endOfInput === "terminated" && this.#consumer.state !== "failed";
+  }
+
+  get problem(): string | undefined {
+    return this.current === "failed" ? describeFailure(this.#failure()) : this.#consumer.problem;
   }
 
   #update(cause?: PulsarError): void {
