@@ -5,6 +5,7 @@ import type { ClientContext, Closable } from "./core/client-context.ts";
 import type { KeepAlive } from "./core/keep-alive.ts";
 import { AlreadyClosedError, TimeoutError } from "./errors.ts";
 import type { ClusterSwitch } from "./failover/cluster-switch.ts";
+import { operatorLogOf } from "./monitoring/background-faults.ts";
 import type { CallOptions } from "./options/call-options.ts";
 import type { CloseClientOptions } from "./options/close-options.ts";
 import type { PeriodicCheck } from "./session/periodic-check.ts";
@@ -62,7 +63,7 @@ export class ClientShutdown {
     try {
       await serviceUrlProvider?.close();
     } catch (error) {
-      context.logger.error("the service URL provider failed to close", { error });
+      operatorLogOf(context.logger).callbackFailure("serviceUrlProvider.close", error);
     }
   }
 

@@ -8,7 +8,7 @@ import {
   type Random,
   systemClock,
   type TopicOption,
-  TypedEmitter,
+  type TypedEmitter,
   untilAborted,
 } from "@pulsewire/protocol/internal";
 import { ClientShutdown, requireOpen, signalOf } from "./client-shutdown.ts";
@@ -20,6 +20,7 @@ import type { Consumer, Seekable } from "./consumer/consumer.ts";
 import type { ConsumerContext } from "./consumer/consumer-context.ts";
 import type { MultiTopicsConsumer } from "./consumer/multi-topics/multi-topics-consumer.ts";
 import type { ConsumerOptions, MultiTopicsConsumerOptions } from "./consumer/options/consumer-options.ts";
+import { warnOfIgnoredOptions } from "./consumer/options/ignored-options.ts";
 import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-options.ts";
 import { withCallerStack } from "./core/caller-stack.ts";
 import type { Closable } from "./core/client-context.ts";
@@ -33,6 +34,7 @@ import { createTableView } from "./create/create-table-view.ts";
 import type { ClusterLinkOptions } from "./failover/cluster-link.ts";
 import { ClusterSwitch } from "./failover/cluster-switch.ts";
 import { probeCluster } from "./failover/probe-cluster.ts";
+import { createEmitter } from "./monitoring/background-faults.ts";
 import { connectionClosed, connectionOpened } from "./monitoring/channels.ts";
 import { checkHealth } from "./monitoring/check-health.ts";
 import { checkReadiness } from "./monitoring/check-readiness.ts";
@@ -153,6 +155,8 @@ export class PulsarClient {
   readonly #closables: Set<Closable> = new Set();
   /** No call rejects when a worker fails, so health checks report it until the application closes or replaces it. */
   readonly #workers: Set<ClosableWorker> = new Set();
+  /** The same holds for a `messageListener`, but only for readiness. */
+  #failedListeners: readonly Closable[] = [];
   readonly #creating: Set<Promise<Closable>> = new Set();
   readonly #transactions: Transactions;
   /** Held by calls that create a resource, by open consumers, readers and table views, and by `close()`. */
@@ -171,7 +175,7 @@ export class PulsarClient {
     const { defaults, logger, backoff, operationTimeoutMs, serviceUrlProvider, statsIntervalMs } = this.#options;
     const clock = environment.clock ?? systemClock;
     const random = environment.random ?? Math.random;
-    this.#emitter = new TypedEmitter(logger);
+    this.#emitter = createEmitter(logger);
     this.#keepAlive = new KeepAlive(clock);
     let connectionId = 1;
     const linkOptions: ClusterLinkOptions = {
@@ -301,12 +305,11 @@ export class PulsarClient {
     return this.#create(
       call,
       this.#shutdown.closing,
-      async (context, signal) =>
-        createConsumer(
-          resolveConsumerOptions(applyDefinition("consumer options", options), context.random),
-          context,
-          signal,
-        ),
+      async (context, signal) => {
+        const resolved = resolveConsumerOptions(applyDefinition("consumer options", options), context.random);
+        warnOfIgnoredOptions(resolved, context.logger);
+        return createConsumer(resolved, context, signal);
+      },
       options?.subscription,
     );
   }
@@ -457,14 +460,17 @@ export class PulsarClient {
    * and consumers can do their job. Unlike {@link checkHealth}, it ignores a topic that is moving or has lost its
    * broker, because every instance would report that at once.
    *
-   * Without a connection, it opens one. The call only rejects with InvalidConfigurationError.
+   * Without a connection, it opens one. Readers, table views and producers do not count. A failed worker or
+   * `messageListener` counts until you close it or subscribe again. The call only rejects with InvalidConfigurationError
+   * or the signal's reason.
    */
-  async checkReadiness(options: CheckReadinessOptions = {}): Promise<ReadinessReport> {
+  async checkReadiness(given?: CheckReadinessOptions): Promise<ReadinessReport> {
+    const options = callOptions("checkReadiness()", given, this.#options.logger);
     return checkReadiness(options, {
       context: this.#context,
       closing: this.#shutdown.closing,
       isConnected: () => this.#connections > 0,
-      attachments: () => this.#attachments(),
+      attachments: () => [...this.#attachments(), ...this.#failedListeners],
     });
   }
 
@@ -546,6 +552,7 @@ export class PulsarClient {
       const closable = await creating;
       this.#closables.add(closable);
       this.#trackIfWorker(closable);
+      this.#updateFailedListeners(closable);
       if (!("send" in closable)) this.#keepAlive.hold(closable);
       void closable.ended.then(() => this.#untrack(closable));
       // If the client closed in the meantime, close() is waiting for this resource and will close it.
@@ -580,7 +587,16 @@ export class PulsarClient {
     void dismissed.then(() => this.#workers.delete(worker as ClosableWorker));
   }
 
+  /** @param latest replaces an earlier consumer of its subscription */
+  #updateFailedListeners(latest: Closable): void {
+    const others = this.#failedListeners.filter(
+      ({ topic, subscription }) => subscription !== latest.subscription || topic !== latest.topic,
+    );
+    this.#failedListeners = [...others, latest].filter(({ hasFailedListener }) => hasFailedListener);
+  }
+
   #untrack(closable: Closable): void {
+    if (closable.hasFailedListener) this.#updateFailedListeners(closable);
     this.#keepAlive.release(closable);
     const isKnown = this.#closables.delete(closable);
     if (isKnown && this.#emitter.hasListeners("finalStatistics")) {

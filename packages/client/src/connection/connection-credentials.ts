@@ -1,6 +1,7 @@
 import { encodeCommand, type FeatureFlags } from "@pulsewire/protocol";
 import { anySignal, type Timer } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../errors.ts";
+import { reportFailedRenewal } from "../monitoring/background-faults.ts";
 import type { AuthenticationRequest } from "../security/auth/authentication.ts";
 import { notifyRejected, requestAuthData } from "../security/auth/request-credentials.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "../util/client-version.ts";
@@ -94,7 +95,7 @@ export class ConnectionCredentials {
       if (epoch === this.#epoch) connection.write(frame);
     } catch (error) {
       if (epoch !== this.#epoch) return;
-      logger.warn("failed to refresh credentials, retrying", { error });
+      reportFailedRenewal(logger, "failed to refresh credentials, retrying", { error });
       this.#retryTimer = clock.setTimeout(() => this.refresh(challenge, connection), RETRY_MS);
     } finally {
       clock.clearTimeout(deadline);

@@ -1,4 +1,4 @@
-import { Deferred, type Listener, rejected, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, type Listener, rejected, type TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import {
   AlreadyClosedError,
@@ -9,6 +9,7 @@ import {
   TimeoutError,
 } from "../errors.ts";
 import type { Message } from "../message.ts";
+import { createEmitter, operatorLogOf } from "../monitoring/background-faults.ts";
 import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { ConsumerStatisticsRecorder } from "../statistics/consumer-statistics.ts";
 import { waitBeforeClose } from "./close-wait.ts";
@@ -61,7 +62,7 @@ export abstract class BaseConsumer<T> {
     this.#options = options;
     this.#context = context;
     this.#hasParent = hasParent;
-    this.#emitter = new TypedEmitter(context.logger);
+    this.#emitter = createEmitter(context.logger);
     this.#recorder = new ConsumerStatisticsRecorder(context.clock);
   }
 
@@ -82,9 +83,15 @@ export abstract class BaseConsumer<T> {
 
   /** Why the consumer cannot do its job until an operator acts. Not part of the public interfaces. */
   get problem(): string | undefined {
-    if (this.#closeState !== undefined) return undefined;
+    if (this.#closing !== undefined) return undefined;
     if (this.state === "failed") return describeFailure(this.#failure);
     return this.openProblem ?? takerOf(this.#options.messageListener)?.problem;
+  }
+
+  /** Whether a durable subscription's `messageListener` has stopped, and `close()` was not called. Not public. */
+  get hasFailedListener(): boolean {
+    const isOpen = this.#closing === undefined && this.#options.subscriptionMode === "Durable";
+    return isOpen && this.state === "failed" && this.#listener instanceof ListenerLoop;
   }
 
   /** Resolves once the consumer has closed or failed. */
@@ -219,8 +226,16 @@ export abstract class BaseConsumer<T> {
     if (change.state === "failed") {
       this.#failure = change.error;
       this.#ended.resolve();
+      if (this.#listener instanceof ListenerLoop && !this.#emitter.hasListeners("stateChange")) {
+        this.reportLoss(`the listener on ${this.topic} gets no more messages`, change.error);
+      }
     }
     this.#emitter.emit("stateChange", change);
+  }
+
+  /** Prints a failure that neither a call nor an event can report. */
+  protected reportLoss(what: string, error: unknown): void {
+    operatorLogOf(this.#context.logger).failure("failed subscription", "PULSEWIRE_CONSUMER_FAILED", what, error);
   }
 
   protected get emitter(): TypedEmitter<ConsumerEvents> {

@@ -1,6 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import type { Logger } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
+import { reportCallbackFailure } from "../monitoring/background-faults.ts";
 import { guarded } from "../util/guarded.ts";
 import type { Acknowledgeable, Consumer } from "./consumer.ts";
 import { ignoreRejection } from "./promises.ts";
@@ -113,7 +114,12 @@ export class ConsumerInterception<T> {
   }
 
   readonly #report = (error: unknown): void => {
-    const { topic, name: consumerName } = this.#consumer;
-    this.#logger.error("an interceptor failed", { topic, consumerName, error });
+    const { topic, name } = this.#consumer;
+    reportCallbackFailure(
+      this.#logger,
+      "interceptor",
+      `an interceptor of consumer "${name}" on ${topic} failed`,
+      error,
+    );
   };
 }

@@ -52,6 +52,8 @@ export interface Closable {
    * part of the public interfaces.
    */
   readonly problem?: string | undefined;
+  /** Whether its `messageListener` has stopped, and it was not closed. Not part of the public interfaces. */
+  readonly hasFailedListener?: boolean | undefined;
   /** Resolves once it has closed or failed. Not part of the public interfaces. */
   readonly ended: Promise<void>;
   /** Set for a worker. Resolves when the application calls `close()`. Not part of the public interfaces. */

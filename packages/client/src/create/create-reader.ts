@@ -2,6 +2,7 @@ import { isScalable } from "@pulsewire/protocol/internal";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
+import { PEEKS } from "../consumer/receiving/ignored-delays.ts";
 import { temporarySubscription } from "../consumer/subscription/role-prefix.ts";
 import { ConsumerReader } from "../reader/consumer-reader.ts";
 import type { Reader } from "../reader/reader.ts";
@@ -113,12 +114,14 @@ function toConsumerOptions<T>(
     keyHashRanges,
     hasGeneratedName,
     memoryAccount,
+    peeks,
     ...shared
   } = options;
   return resolveConsumerOptions<T>(
     {
       ...shared,
       ...(memoryAccount && { [MEMORY_ACCOUNT]: memoryAccount }),
+      ...(peeks && { [PEEKS]: true }),
       topic,
       ...(hasGeneratedName
         ? temporarySubscription(subscriptionName)

@@ -147,6 +147,8 @@ export abstract class BaseLookup {
         const isBusy = HOST_BUSY.has(error.code);
         if (!isBusy && !HOST_FAILED.has(error.code)) throw error;
         hosts.onFailed(call.host);
+        // The other hosts would fail at once too, which would bring the next call back to this one.
+        if (call.signal?.aborted) throw error;
         if (isBusy) {
           const delayMs = delays.next();
           // Only overload is retried here. ServiceNotReady may be specific to the topic, so the caller retries it.

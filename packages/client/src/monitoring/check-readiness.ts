@@ -1,7 +1,9 @@
-import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
+import { anySignal, MAX_TIMER_MS, untilAborted } from "@pulsewire/protocol/internal";
+import { reportsOutage } from "../connection/outage.ts";
 import type { ClientContext, Closable } from "../core/client-context.ts";
-import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
+import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import { OptionReader } from "../options/option-reader.ts";
+import { parseTopic } from "../topics/topic-partitions.ts";
 import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "./check-health.ts";
 import type { CheckReadinessOptions, ReadinessReport } from "./health-report.ts";
 import { explainFault } from "./operator-faults.ts";
@@ -12,7 +14,7 @@ export interface ReadinessSources {
   /** Aborts when the client starts to close. */
   readonly closing: AbortSignal;
   isConnected(): boolean;
-  /** The open producers, consumers and readers, and the failed workers. */
+  /** The open producers, consumers and readers, and the failed workers and listeners. */
   attachments(): readonly Closable[];
 }
 
@@ -23,8 +25,16 @@ export async function checkReadiness(
 ): Promise<ReadinessReport> {
   const options = new OptionReader("checkReadiness options", given);
   const timeoutMs = options.integer("timeoutMs", { default: 1000, min: 1, max: MAX_TIMER_MS });
+  const signal = options.value(
+    "signal",
+    undefined,
+    (value): value is AbortSignal => value instanceof AbortSignal,
+    "an AbortSignal",
+  );
   options.finish();
-  const found = sources.isConnected() || sources.closing.aborted ? undefined : await askCluster(timeoutMs, sources);
+  signal?.throwIfAborted();
+  const isKnown = sources.isConnected() || sources.closing.aborted;
+  const found = isKnown ? undefined : await untilAborted(signal, () => askCluster(timeoutMs, sources));
   if (sources.closing.aborted) {
     const clusterError = new AlreadyClosedError("the client is closed");
     return { isReady: false, problems: [clusterError.message], clusterError };
@@ -44,10 +54,15 @@ async function askCluster(timeoutMs: number, sources: ReadinessSources): Promise
     true,
   );
   try {
-    await lookup.partitions(ANY_TOPIC, { signal: deadline.signal, autoCreate: false }).catch(ignoreTopicError);
+    const signal = anySignal(deadline.signal, sources.closing);
+    // An older broker may create the topic that it is asked about, but never for the name of a partition.
+    const partition = parseTopic(ANY_TOPIC).partition(0).toString();
+    await lookup.partitions(partition, { signal, autoCreate: false }).catch(ignoreTopicError);
     return undefined;
   } catch (error) {
-    return sources.isConnected() && PulsarError.isPulsarError(error) ? undefined : toPulsarError(error);
+    const failure = toPulsarError(error);
+    // A proxy accepts connections even when it has no broker.
+    return sources.isConnected() && !reportsOutage(failure) ? undefined : failure;
   } finally {
     clock.clearTimeout(timer);
   }

@@ -71,4 +71,6 @@ export interface ReadinessReport {
 export interface CheckReadinessOptions {
   /** Milliseconds to wait for a broker if the client has no connection. Default 1000, minimum 1. */
   readonly timeoutMs?: number | undefined;
+  /** Aborts the check, which rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
 }

@@ -29,13 +29,20 @@ export const CALL_OPTIONS = {
   "client.close()": ["drain", "timeoutMs", "signal"],
   "worker.close()": ["drain", "timeoutMs", "signal"],
   "checkHealth()": ["timeoutMs", "topics", "allowMissingTopics", "signal"],
+  "checkReadiness()": ["timeoutMs", "signal"],
   "a transaction": ["timeoutMs", "scalable"],
 } as const;
 
 const OPTIONS: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(CALL_OPTIONS));
 
 /** These reject unknown options themselves, so those are passed on. */
-const STRICT: ReadonlySet<string> = new Set(["client.close()", "worker.close()", "checkHealth()", "a transaction"]);
+const STRICT: ReadonlySet<string> = new Set([
+  "client.close()",
+  "worker.close()",
+  "checkHealth()",
+  "checkReadiness()",
+  "a transaction",
+]);
 
 const NONE = Object.freeze({});
 

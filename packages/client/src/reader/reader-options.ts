@@ -3,6 +3,7 @@ import { isScalable } from "@pulsewire/protocol/internal";
 import { type MessageLimits, readMessageLimits } from "../consumer/options/message-limits.ts";
 import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
+import { peeks } from "../consumer/receiving/ignored-delays.ts";
 import { areHashRanges, type StickyHashRange } from "../consumer/subscription/key-shared-policy.ts";
 import { hasGeneratedName } from "../consumer/subscription/role-prefix.ts";
 import { OptionReader } from "../options/option-reader.ts";
@@ -139,6 +140,7 @@ export interface ResolvedReaderOptions<T>
   readonly start: ReaderStart;
   /** Whether the user chose neither the subscription's name nor its prefix. */
   readonly hasGeneratedName: boolean;
+  readonly peeks?: boolean | undefined;
   readonly memoryAccount?: MemoryAccount | undefined;
 }
 
@@ -164,6 +166,7 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     subscriptionName: readSubscriptionName(read, random),
     hasGeneratedName:
       hasGeneratedName(options) || !(read.has("subscriptionName") || read.has("subscriptionRolePrefix")),
+    peeks: peeks(options),
     memoryAccount: memoryAccountOf(options),
     receiverQueueSize: read.integer("receiverQueueSize", { default: 1000, min: 1 }),
     receiverQueueSizeBytes: read.integer("receiverQueueSizeBytes", { default: 64 * 1024 * 1024, min: 1 }),

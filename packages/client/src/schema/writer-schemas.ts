@@ -1,6 +1,7 @@
 import type { MessageMetadata, SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { SchemaSerializationError } from "../errors.ts";
+import { reportIfRefused } from "../monitoring/background-faults.ts";
 import { retry } from "../session/retry.ts";
 import { isFinal } from "../session/retry-policy.ts";
 import { waitForSchema } from "./prepare-schema.ts";
@@ -85,7 +86,7 @@ export class WriterSchemas<T> {
       const found = await retry(() => lookup.schema(topic, version), { ...this.#options, timeoutMs });
       if (found !== undefined) return await this.#decoderFor(found.info);
     } catch (error) {
-      logger.warn("failed to load the writer schema", { topic, version: numberOf(version), error });
+      reportIfRefused(logger, "failed to load the writer schema", topic, { topic, version: numberOf(version), error });
       throw error;
     }
     const message = `the broker no longer has version ${numberOf(version)} of the topic's schema`;

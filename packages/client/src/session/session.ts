@@ -3,8 +3,12 @@ import type { BrokerUrls, Connection, LinkHandler } from "../connection/connecti
 import { isUnreachable } from "../connection/outage.ts";
 import type { ClientContext, SessionStateName } from "../core/client-context.ts";
 import { AlreadyClosedError, NotConnectedError, PulsarError, TimeoutError, UnknownServerError } from "../errors.ts";
+import { operatorLogOf } from "../monitoring/background-faults.ts";
 import { isFinal } from "./retry-policy.ts";
 import type { Attachment, Redirect, SessionKind } from "./session-types.ts";
+
+/** For this many attempts, the broker may only be holding the session's own previous registration. */
+const BUSY_ATTEMPTS = 6;
 
 export interface SessionOptions
   extends Pick<
@@ -63,6 +67,7 @@ export class Session {
   #epoch = 0;
   #disconnects = 0;
   #hasBeenReady = false;
+  #reportedCode: string | undefined;
   #lastDelayMs = 0;
   /** Whether the current attempt or attachment followed a redirect. */
   #wasRedirected = false;
@@ -362,6 +367,7 @@ export class Session {
     }
     const state = this.#state;
     this.#hasBeenReady = true;
+    this.#reportedCode = undefined;
     this.#enter({ kind: "ready", connection, since: this.#options.clock.monotonicNow() });
     this.#notify(() => this.#options.attachment.onReady(connection));
     if (state.kind === "connecting") state.opening.result.resolve();
@@ -411,7 +417,17 @@ export class Session {
     // An error such as a revoked permission may need an operator.
     const level = error.retryable ? "info" : "warn";
     logger[level]("failed to attach, retrying", { topic, kind, delayMs, code: error.code, error: error.message });
+    if (state.kind === "reconnecting") this.#reportRefusal(error);
     this.#startAttempt(delayMs, redirect);
+  }
+
+  /** No call rejects while a session reconnects, so a refusal is printed, once until the session is ready again. */
+  #reportRefusal(error: PulsarError): void {
+    const { topic, kind, logger } = this.#options;
+    const isBusy = error.code === "PRODUCER_BUSY" || error.code === "CONSUMER_BUSY";
+    if (error.code === this.#reportedCode || (isBusy && this.#backoff.count < BUSY_ATTEMPTS)) return;
+    const what = `the ${kind} on ${topic} is refused and keeps trying to reconnect`;
+    if (operatorLogOf(logger).refusal(what, error)) this.#reportedCode = error.code;
   }
 
   #followsImmediately(redirect: Redirect | undefined): boolean {

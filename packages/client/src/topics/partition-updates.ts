@@ -1,5 +1,7 @@
 import type { ClientContext } from "../core/client-context.ts";
+import { reportIfRefused } from "../monitoring/background-faults.ts";
 import { PeriodicCheck } from "../session/periodic-check.ts";
+import { hasCode } from "../util/has-code.ts";
 
 export interface PartitionUpdatesOptions {
   readonly topic: string;
@@ -24,7 +26,12 @@ export class PartitionUpdates extends PeriodicCheck {
         const count = await context.lookup.partitions(topic, { signal, autoCreate: false });
         if (count > known() && !signal.aborted) await onMore(count, signal);
       },
-      onError: (error) => context.logger.warn("failed to update partitions", { topic, error }),
+      onError: (error) => {
+        const text = "failed to update partitions";
+        // Producers and consumers report a deleted topic themselves.
+        if (hasCode(error, "TOPIC_NOT_FOUND")) context.logger.warn(text, { topic, error });
+        else reportIfRefused(context.logger, text, topic, { topic, error });
+      },
     });
   }
 }

@@ -1,10 +1,11 @@
 import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
-import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+import { refusalIn } from "../consumer/dead-letter/refused-copies.ts";
 import { publishedPlaceOf } from "../handling/jobs/as-published.ts";
 import type { FailedAttempt, HandlingReports } from "../handling/reports/handling-reports.ts";
 import type { Message } from "../message.ts";
 import { FailureLog } from "../monitoring/failure-log.ts";
+import { explainFault } from "../monitoring/operator-faults.ts";
 import type { WorkerEvents } from "./worker.ts";
 
 /** Emits a worker's events and logs its failures. Without a logger or a listener, they become process warnings. */
@@ -80,7 +81,7 @@ export class WorkerReports implements HandlingReports {
   }
 
   #onError(kind: string, topic: string, text: string, error: unknown): void {
-    const reason = failureReasonOf(error);
+    const reason = explainFault(refusalIn(error) ?? error);
     if (!this.#failures.record(kind, reason)) return;
     this.#log("error", "PULSEWIRE_WORKER_ERROR", topic, `${text}: ${reason}`, { error });
   }

@@ -36,6 +36,7 @@ test("lists exactly the options that each call declares", () => {
     readonly "client.close()": Names<PulsarClient["close"]>;
     readonly "worker.close()": Names<Worker["close"]>;
     readonly "checkHealth()": Names<PulsarClient["checkHealth"]>;
+    readonly "checkReadiness()": Names<PulsarClient["checkReadiness"]>;
     readonly "a transaction": keyof TransactionOptions;
   }>();
 });

@@ -11,6 +11,7 @@ import { oauth2 } from "./security/oauth2.ts";
 import { passwords } from "./security/passwords.ts";
 import { proxies } from "./security/proxies.ts";
 import { pulsarClient } from "./security/pulsar-client.ts";
+import { readiness } from "./security/readiness.ts";
 import { sessions } from "./security/sessions.ts";
 import { tls } from "./security/tls.ts";
 import { tokens } from "./security/tokens.ts";
@@ -22,6 +23,7 @@ onProfile("a broker with TLS, tokens, certificates and passwords", "secured", (b
     tokens,
     clusterProbe,
     deadLetterGrants,
+    readiness,
     expiry,
     oauth2,
     passwords,

@@ -9,9 +9,10 @@ import {
   warnOnce,
   withoutSegment,
 } from "@pulsewire/protocol/internal";
-import { InvalidMessageError, MemoryBufferIsFullError, PulsarError, type PulsarErrorCode } from "../../errors.ts";
+import { InvalidMessageError, MemoryBufferIsFullError, PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { asStored, PUBLICATION_PROPERTY } from "../../message-identity.ts";
+import { operatorLogOf } from "../../monitoring/background-faults.ts";
 import { MESSAGE_OVERHEAD_BYTES } from "../../producer/outgoing-message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import { SchemaPropertyCache } from "../../schema/schema-property.ts";
@@ -29,7 +30,7 @@ import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { findSchema } from "./dead-letter-schema.ts";
 import { listenerFailures, reasonProperty } from "./failure-reason.ts";
 import { publicationProperty } from "./publication.ts";
-import { type Copy, RefusedCopies } from "./refused-copies.ts";
+import { type Copy, RefusedCopies, refusalIn } from "./refused-copies.ts";
 import { isRetryPartition } from "./retry-topics.ts";
 
 /** Limit on entries with a locally tracked redelivery count. */
@@ -283,14 +284,13 @@ export class DeadLetters<T> {
     });
   }
 
-  /** A missing permission, topic, subscription or schema needs an operator, so it is reported even without a logger. */
   #logFailure(error: unknown): void {
     const { logger } = this.#partition.context;
     const { topic } = this.#partition.options;
-    if (logger === silentLogger && error instanceof PulsarError && NEEDS_OPERATOR.includes(error.code)) {
-      const text = `messages are redelivered until they can be stored in ${this.#deadLetterTopic}: ${error.message}`;
-      warnOnce(logger, "PULSEWIRE_DEAD_LETTER_FAILED", text);
-    } else logger.warn("failed to publish a dead letter", { topic, error: describeError(error) });
+    const refusal = refusalIn(error);
+    const what = `messages are redelivered until they can be stored in ${this.#deadLetterTopic}`;
+    if (refusal === undefined) logger.warn("failed to publish a dead letter", { topic, error: describeError(error) });
+    else operatorLogOf(logger).failure("refused dead letter", "PULSEWIRE_DEAD_LETTER_FAILED", what, refusal);
   }
 
   /** A logger gets a line per message. Without one, only the first is reported. */
@@ -349,10 +349,3 @@ function isMessage<T>(value: Message<T>): value is ReceivedMessage<T> {
 function describeError(error: unknown): string {
   return error instanceof PulsarError ? `${error.code}: ${error.message}` : String(error);
 }
-
-const NEEDS_OPERATOR: readonly PulsarErrorCode[] = [
-  "AUTHORIZATION",
-  "TOPIC_NOT_FOUND",
-  "NOT_ALLOWED",
-  "INCOMPATIBLE_SCHEMA",
-];

@@ -4,7 +4,6 @@ import {
   isScalable,
   javaRetryTopicOf,
   parentTopicOf,
-  reasonOf,
   retryTopicOf,
   sharedDeadLetterTopicOf,
   untilAborted,
@@ -12,6 +11,7 @@ import {
 import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { wholeTopicOf } from "../../message-identity.ts";
+import { explainFault } from "../../monitoring/operator-faults.ts";
 import { PeriodicCheck } from "../../session/periodic-check.ts";
 import { findPartitions, parseTopic } from "../../topics/topic-partitions.ts";
 import { hasCode } from "../../util/has-code.ts";
@@ -183,7 +183,7 @@ export class LeftoverRetries<T> {
       if (signal.aborted || !PulsarError.isPulsarError(error) || error.retryable) throw error;
       // Without the subscription no message waits, and a busy one has another consumer.
       if (["TOPIC_NOT_FOUND", "SUBSCRIPTION_NOT_FOUND", "CONSUMER_BUSY"].includes(error.code)) return;
-      this.#warn(topic, `cannot read the retry topic ${topic}, where messages may be waiting: ${reasonOf(error)}`);
+      this.#warn(topic, `cannot read the retry topic ${topic}, where messages may be waiting: ${explainFault(error)}`);
     }
   }
 

@@ -10,19 +10,22 @@ const REDELIVERY_MARGIN_MS = 5000;
 const MAX_RECORDS = 1000;
 
 /** One attempt to store a message's retry or dead letter. */
-export interface Copy {
+export interface Copy<Failure = never> {
   readonly kind: "retry" | "dead letter";
   readonly topic: string;
   /** The time until the message is redelivered, if the attempt fails. */
   readonly backoffMs: number;
   /** The delivery that is copied. */
   readonly delivery?: { readonly isLost: boolean };
+  /** Set if the handler has said that another attempt cannot help. */
+  readonly fatalFailure?: Failure | undefined;
 }
 
-interface Refusal {
-  readonly copy: Copy;
+interface Refusal<Failure> {
+  readonly copy: Copy<Failure>;
   readonly error: PulsarError;
   readonly untilMs: number;
+  readonly fatalFailure: Failure | undefined;
 }
 
 interface RefusedCopiesOptions {
@@ -37,11 +40,11 @@ interface RefusedCopiesOptions {
  * Decides whether a consumer is stuck on a retry or dead letter that the broker refuses. It is, until the topic accepts
  * a copy, or the message is finished or no longer returns. An outage is no refusal.
  */
-export class RefusedCopies {
+export class RefusedCopies<Failure = never> {
   readonly #options: RefusedCopiesOptions;
   /** By message identity, which survives a trip through the retry topic. */
-  readonly #refusals: Map<string, Refusal> = new Map();
-  readonly #pending: Set<Copy> = new Set();
+  readonly #refusals: Map<string, Refusal<Failure>> = new Map();
+  readonly #pending: Set<Copy<Failure>> = new Set();
   #cleanUpAtMs = 0;
 
   constructor(options: RefusedCopiesOptions) {
@@ -70,8 +73,13 @@ export class RefusedCopies {
     return undefined;
   }
 
+  /** Returns the failure after which a message's dead letter was refused, if the handler must not run again. */
+  fatalFailureOf(message: Message<unknown>): Failure | undefined {
+    return this.#refusals.size === 0 ? undefined : this.#refusals.get(identityOf(message))?.fatalFailure;
+  }
+
   /** Settles like `storing`. */
-  async watch(message: Message<unknown>, copy: Copy, storing: Promise<void>): Promise<void> {
+  async watch(message: Message<unknown>, copy: Copy<Failure>, storing: Promise<void>): Promise<void> {
     this.#pending.add(copy);
     try {
       await storing;
@@ -96,19 +104,24 @@ export class RefusedCopies {
     this.#cleanUpAtMs = nowMs + REDELIVERY_MARGIN_MS;
   }
 
-  #onFailed(message: Message<unknown>, copy: Copy, failure: unknown): void {
-    // A send that has timed out names the refusal as its cause.
-    const error = [failure, (failure as Error | undefined)?.cause].find(isOperatorFault);
+  #onFailed(message: Message<unknown>, copy: Copy<Failure>, failure: unknown): void {
+    const error = refusalIn(failure);
     if (error === undefined) return;
     const id = identityOf(message);
     const untilMs = this.#options.clock.monotonicNow() + copy.backoffMs + REDELIVERY_MARGIN_MS;
     this.#cleanUpAtMs = Math.max(this.#cleanUpAtMs, untilMs);
+    const fatalFailure = copy.fatalFailure ?? this.#refusals.get(id)?.fatalFailure;
     this.#refusals.delete(id);
-    this.#refusals.set(id, { copy, error, untilMs });
+    this.#refusals.set(id, { copy, error, untilMs, fatalFailure });
     if (this.#refusals.size > MAX_RECORDS) this.#refusals.delete(this.#refusals.keys().next().value ?? "");
   }
 }
 
-function describe({ kind, topic }: Copy, error: PulsarError): string {
+/** Returns the refusal behind a failed send. One that has timed out names it as its cause. */
+export function refusalIn(failure: unknown): PulsarError | undefined {
+  return [failure, (failure as Error | undefined)?.cause].find(isOperatorFault);
+}
+
+function describe({ kind, topic }: Copy<unknown>, error: PulsarError): string {
   return `is stuck on a ${kind} that ${topic} refuses: ${explainFault(error)}`;
 }

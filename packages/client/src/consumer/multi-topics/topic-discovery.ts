@@ -1,6 +1,7 @@
 import { TopicName, topicListHash } from "@pulsewire/protocol";
 import type { ClientContext } from "../../core/client-context.ts";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
+import { reportIfRefused } from "../../monitoring/background-faults.ts";
 import { PeriodicCheck } from "../../session/periodic-check.ts";
 import { retry } from "../../session/retry.ts";
 import { hasCode } from "../../util/has-code.ts";
@@ -61,7 +62,8 @@ export class TopicDiscovery implements TopicUpdates {
       intervalMs: discoveryPeriodMs,
       check: (signal) => this.#poll(signal).finally(() => this.#watch(signal)),
       onError: (error) => {
-        context.logger.warn("failed to list the topics for a pattern", { namespace: pattern.namespace, error });
+        const { namespace } = pattern;
+        reportIfRefused(context.logger, "failed to list the topics for a pattern", namespace, { namespace, error });
         this.#options.onPollFailed(error);
       },
     });

@@ -121,7 +121,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
       onChange: (error) => this.#onChange(error),
       onLastFailed: (error) => this.#fail(error),
       emit: (name, event) => {
-        if (name === "topicFailed") this.#attachError = (event as ConsumerEvents["topicFailed"]).error;
+        if (name === "topicFailed") this.#onTopicFailed(event as ConsumerEvents["topicFailed"]);
         // One partition may skip an entry while another still connects.
         if (this.#isOpen || name === "unreadableMessage" || name === "chunksDiscarded") this.emitter.emit(name, event);
       },
@@ -434,6 +434,14 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   #requireOpen(): void {
     if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
+  }
+
+  #onTopicFailed({ topic, error }: ConsumerEvents["topicFailed"]): void {
+    this.#attachError = error;
+    // If no topic is left, the consumer fails, and that is reported instead.
+    const isRunning = this.#isOpen && (!this.#set.isEmpty || this.#options.selection.kind === "pattern");
+    if (!isRunning || !isOperatorFault(error) || this.emitter.hasListeners("topicFailed")) return;
+    this.reportLoss(`subscription "${this.subscription}" gets no messages from ${topic}`, error);
   }
 
   /** Called when the last topic fails. */

@@ -11,6 +11,7 @@ import { DEFAULT_MAX_RECONSUME_TIMES, readDeadLetterPolicy } from "../dead-lette
 import type { ConsumerInterceptor } from "../interceptors.ts";
 import { PATTERN_COMPILER, type PatternCompiler } from "../multi-topics/topics-pattern.ts";
 import { type ResolvedBatchReceivePolicy, readBatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
+import { peeks } from "../receiving/ignored-delays.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
 import type { PrefetchBudget } from "../receiving/prefetch-budget.ts";
 import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE } from "../subscription/key-shared-policy.ts";
@@ -43,6 +44,8 @@ interface Computed {
   readonly prefetchBudget?: PrefetchBudget | undefined;
   /** Set if a server consumes for one of its callers. */
   readonly memoryAccount?: MemoryAccount | undefined;
+  /** Set for a reader that is meant to get delayed messages at once. */
+  readonly peeks?: boolean | undefined;
   /** Set if Pulsewire made up the subscription's name. */
   readonly hasGeneratedName?: boolean | undefined;
 }
@@ -77,6 +80,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     selection,
     subscription: read.requiredText("subscription"),
     hasGeneratedName: hasGeneratedName(options),
+    peeks: peeks(options),
     memoryAccount: memoryAccountOf(options),
     subscriptionType: read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, "Exclusive"),
     subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], "Latest"),

@@ -1,5 +1,6 @@
 import { type CommandMessage, encodeCommand, MessageId, type MessageIdData } from "@pulsewire/protocol";
-import { reasonOf } from "@pulsewire/protocol/internal";
+import { reasonOf, silentLogger } from "@pulsewire/protocol/internal";
+import { operatorLogOf } from "../../monitoring/background-faults.ts";
 import { messageReceived, type ReceivedDiagnostics } from "../../monitoring/channels.ts";
 import type { BatchIndexCheck } from "../acknowledgement/batch-index-check.ts";
 import type { Deliveries } from "../acknowledgement/deliveries.ts";
@@ -12,6 +13,7 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import { AsyncQueue } from "./async-queue.ts";
 import { ChunkCollector } from "./chunk-collector.ts";
 import { EntryDecoder, type EntrySink } from "./entry-decoder.ts";
+import { ignoresDelays, warnIfEarly } from "./ignored-delays.ts";
 import { evicted, type ParkedFrame, ParkedFrames, permitsOfFrame } from "./parked-frames.ts";
 import { Permits, permitsOfRawEntry } from "./permits.ts";
 import { QueueMemory } from "./queue-memory.ts";
@@ -57,6 +59,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   #lastTaken: { readonly messageId: MessageId } | undefined;
   /** The last decoded entry. All its messages have been queued or dropped. */
   #lastDecoded: MessageIdData | undefined;
+  #watchesDelays: boolean;
   hasReadChunks = false;
 
   constructor(
@@ -69,6 +72,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.#deliveries = deliveries;
     this.#parked = new ParkedFrames(partition);
     const { options, clock, autoAcknowledge } = partition;
+    this.#watchesDelays = ignoresDelays(partition);
     this.filterFrom(start);
     // A batch that is being collected has its own limit.
     const queuedBytes = (): number => (this.#releasedEarly > 0 ? 0 : this.#queuedBytes);
@@ -358,6 +362,10 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     const { context, source, emitter } = this.#partition;
     const isAcknowledged = validationError !== undefined;
     context.logger.warn("failed to read a message", { topic: source.topic, error: error.message, isAcknowledged });
+    // A worker prints this itself.
+    if (context.logger === silentLogger && !isAcknowledged && this.#partition.taker === undefined) {
+      operatorLogOf(context.logger).refusal(`failed to read a message from ${source.topic}`, error);
+    }
     const messageId = new MessageId(ledger, entry, source.partitionIndex);
     emitter.emit("unreadableMessage", { messageId, error, isAcknowledged });
   }
@@ -372,6 +380,10 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     if (messageReceived.hasSubscribers) {
       const { topic, subscription, consumerName } = this.#partition.options;
       messageReceived.publish({ topic, subscription, consumerName, message } satisfies ReceivedDiagnostics);
+    }
+    if (this.#watchesDelays) {
+      const { metadata } = ReceivedMessage.entryOf(message);
+      if (metadata.deliverAtTime !== undefined) this.#watchesDelays = !warnIfEarly(this.#partition, metadata);
     }
     this.#deliveries.onDelivered(message);
     this.#queuedBytes -= message.size;

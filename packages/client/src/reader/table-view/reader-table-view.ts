@@ -1,7 +1,8 @@
-import { isPromise, type Listener, onAbort, printAs, TypedEmitter } from "@pulsewire/protocol/internal";
+import { isPromise, type Listener, onAbort, printAs, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, SchemaSerializationError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { createEmitter, reportCallbackFailure } from "../../monitoring/background-faults.ts";
 import { callOptions } from "../../options/call-options.ts";
 import type { ConsumerStatistics } from "../../statistics/consumer-statistics.ts";
 import type { Reader, ReaderState } from "../reader.ts";
@@ -38,7 +39,7 @@ export class ReaderTableView<T> implements TableView<T> {
     this.name = reader.name;
     this.#reader = reader;
     this.#context = context;
-    this.#emitter = new TypedEmitter(logger);
+    this.#emitter = createEmitter(logger);
     this.#progress = new ReadProgress(reader, clock, timeoutMs);
     if (unreadableMessageListener !== undefined) this.#emitter.on("unreadableMessage", unreadableMessageListener);
     reader.on("stateChange", (event) => this.#emitter.emit("stateChange", event));
@@ -213,7 +214,7 @@ export class ReaderTableView<T> implements TableView<T> {
   }
 
   #onActionFailed(error: unknown): void {
-    this.#context.logger.error("a listener failed", { event: "change", error });
+    reportCallbackFailure(this.#context.logger, "listener", 'a "change" listener failed', error);
   }
 }
 

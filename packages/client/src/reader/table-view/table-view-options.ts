@@ -55,7 +55,7 @@ export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random:
   const isPersistent = parseTopic(options.topic).isPersistent;
   return {
     // Brokers reject readCompacted on non-persistent topics.
-    reader: { ...reader, readCompacted: isPersistent },
+    reader: { ...reader, readCompacted: isPersistent, peeks: true },
     isPersistent,
     unreadableMessageListener: listener,
   };

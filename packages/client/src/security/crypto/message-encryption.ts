@@ -2,6 +2,7 @@ import { type BatchPayload, type CommandSend, encodeSendFrame, type MessageMetad
 import type { Logger, Timer } from "@pulsewire/protocol/internal";
 import { reasonOf } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, CryptoError, InvalidConfigurationError } from "../../errors.ts";
+import { reportFailedRenewal } from "../../monitoring/background-faults.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { bytesOf, type FrameEncryption } from "./frame-encryption.ts";
 import type { KeyRequestOptions } from "./key-request.ts";
@@ -142,7 +143,12 @@ export class MessageEncryption implements FrameEncryption {
       const message = `the data key expired and could not be renewed: ${reasonOf(error)}`;
       this.#failure = new CryptoError(message, { topic, cause: error });
     }
-    logger.warn("failed to renew the data key", { topic, error: reasonOf(error), isSpent, cryptoFailureAction });
+    reportFailedRenewal(logger, "failed to renew the data key", {
+      topic,
+      error: reasonOf(error),
+      isSpent,
+      cryptoFailureAction,
+    });
     this.#renewIn(RENEWAL_RETRY_MS);
   }
 }

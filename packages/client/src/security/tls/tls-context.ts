@@ -1,6 +1,7 @@
 import type { ConnectionOptions, SecureContext } from "node:tls";
 import { type Logger, reasonOf, silentLogger, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
 import { AuthenticationError } from "../../errors.ts";
+import { reportFailedRenewal } from "../../monitoring/background-faults.ts";
 import { crypto, net, tls as nodeTls, util } from "../../util/on-demand.cjs";
 import { type PemSource, readPem } from "./pem-source.ts";
 import type { TlsIdentity } from "./tls-identity.ts";
@@ -73,7 +74,7 @@ export class TlsContext {
       const error = new AuthenticationError(`failed to load TLS certificates: ${reasonOf(cause)}`, { cause });
       if (this.#last === undefined) throw error;
       // The certificate and key may briefly mismatch during a rotation.
-      this.#logger.warn("failed to reload TLS certificates, keeping the previous ones", { error });
+      reportFailedRenewal(this.#logger, "failed to reload TLS certificates, keeping the previous ones", { error });
       return this.#last.context;
     }
   }

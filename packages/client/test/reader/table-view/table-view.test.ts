@@ -147,7 +147,7 @@ describe("change notifications", () => {
     ];
     expect(changes).toEqual(expected);
     expect(all).toEqual([{ key: "a", value: "1" }, { key: "b", value: "2" }, ...expected]);
-    expect(fixture.logged).toEqual(["a listener failed", "a listener failed", "a listener failed"]);
+    expect(fixture.logged).toEqual(Array(3).fill('a "change" listener failed: not today'));
     stop();
     await fixture.deliver(keyed(5, "a", "5"));
     expect([changes.length, all.length]).toEqual([3, 6]);

@@ -1,7 +1,7 @@
 import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
-import { failureReasonOf } from "../../../consumer/dead-letter/failure-reason.ts";
 import type { ReceivedEntry } from "../../../consumer/receiving/received-message.ts";
 import type { Message } from "../../../message.ts";
+import { explainFault } from "../../../monitoring/operator-faults.ts";
 import { DUPLICATE, type Outcome } from "../../calls/outcome.ts";
 import type { HeldEntry } from "../../jobs/held-entry.ts";
 import type { Call, Job, Jobs } from "../../jobs/job.ts";
@@ -178,7 +178,7 @@ export class CrashGuard implements Rule, CrashLogMember {
     const { reports, statistics, clock } = this.#context.services;
     if (clock.monotonicNow() - this.#warnedAtMs < 60_000) return;
     this.#warnedAtMs = clock.monotonicNow();
-    const text = `cannot count crashes in ${crashTopicOf(this.#context.plan)}: ${failureReasonOf(error)}`;
+    const text = `cannot count crashes in ${crashTopicOf(this.#context.plan)}: ${explainFault(error)}`;
     reports.onWarning(statistics.topic, "PULSEWIRE_WORKER_ERROR", text);
   }
 
