@@ -1,12 +1,18 @@
 // Finds the handlers that will not work as written, when a server starts.
 import { type Server, Transport } from "@nestjs/microservices";
+import { providerHandlersOf } from "../nest-patches/provider-handlers.ts";
 import { declaredHandlersOf } from "../nest-patches/watch-controllers.ts";
 import type { Registration } from "../server/plan-consumers.ts";
+import { PULSAR_TRANSPORT } from "../transport.ts";
 import { contextAdvice } from "./contexts.ts";
 import { handlerPatternAdvice } from "./patterns.ts";
 
 const NO_HANDLERS =
   "the server has no handlers, so it receives nothing; list their classes in a module's controllers, and check that their decorators name no other transport";
+const STACKED =
+  "only the top handler decorator counts; give one decorator an array of topics, or use a method for each";
+const OTHER_TRANSPORT_ID =
+  "gets no messages, because the server has its own transportId; remove that option, or pass the id to @EventPattern or @MessagePattern";
 
 /** Returns the warnings to log. */
 export function handlerWarnings(server: Server, registrations: readonly Registration[], namespace: string): string[] {
@@ -14,14 +20,32 @@ export function handlerWarnings(server: Server, registrations: readonly Registra
   for (const { topic, isEvent, options } of registrations) {
     const advice = options.enabled === false ? undefined : handlerPatternAdvice(topic, namespace, isEvent);
     if (advice !== undefined) warnings.add(`handler for ${topic}: ${advice}`);
+    const unused = unusedOptionAdvice(options, isEvent);
+    if (unused !== undefined) warnings.add(`handler for ${topic}: ${unused}`);
   }
-  for (const { name, transport, isServed, parameterTypes } of declaredHandlersOf(server)) {
+  for (const { type, method } of providerHandlersOf(server)) {
+    warnings.add(
+      `${type}.${method}: gets no messages, because ${type} is a provider; move the method to a class with @Controller() that a module lists in its controllers`,
+    );
+  }
+  for (const { name, transport, isServed, hasLostPatterns, parameterTypes } of declaredHandlersOf(server)) {
+    if (hasLostPatterns) warnings.add(`${name}: ${STACKED}`);
     if (transport === undefined || transport === server.transportId) {
       const advice = contextAdvice(parameterTypes);
       if (advice !== undefined) warnings.add(`${name}: ${advice}`);
     } else if (typeof transport === "number" && transport !== Transport.GRPC && !isServed) {
       warnings.add(`${name}: gets no Pulsar messages; remove Transport.${Transport[transport]} from its decorator`);
+    } else if (transport === PULSAR_TRANSPORT && !isServed) {
+      warnings.add(`${name}: ${OTHER_TRANSPORT_ID}`);
     }
   }
   return [...warnings];
+}
+
+/** Only looks at a handler's own options, because the server's defaults may be meant for other handlers. */
+function unusedOptionAdvice({ ackMode, nonRetriable }: Registration["options"], isEvent: boolean): string | undefined {
+  if (ackMode !== "manual") return undefined;
+  if (!isEvent)
+    return 'ackMode: "manual" has no effect on requests, which are acknowledged after their reply; remove it';
+  return nonRetriable && 'nonRetriable has no effect with ackMode: "manual"; call deadLetter() on the context instead';
 }

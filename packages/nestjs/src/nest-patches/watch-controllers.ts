@@ -1,5 +1,6 @@
 import type { Server } from "@nestjs/microservices";
 import { ListenersController } from "@nestjs/microservices/listeners-controller.js";
+import { hasLostPatterns } from "../server/decorators.ts";
 
 /** A decorated method of a controller, for any transport. */
 export interface DeclaredHandler {
@@ -8,6 +9,8 @@ export interface DeclaredHandler {
   readonly transport: Server["transportId"];
   /** Whether this process has a server for that transport and controller. */
   readonly isServed: boolean;
+  /** Whether one handler decorator has replaced another on the method. */
+  readonly hasLostPatterns: boolean;
   /** Empty without `emitDecoratorMetadata`. */
   readonly parameterTypes: readonly unknown[];
 }
@@ -45,6 +48,7 @@ export function declaredHandlersOf(server: Server): DeclaredHandler[] {
       name: `${instance.constructor.name}.${methodKey}`,
       transport,
       isServed: transportsByClass.get(instance.constructor)?.has(transport) === true,
+      hasLostPatterns: hasLostPatterns(Reflect.get(instance, methodKey)),
       parameterTypes: Reflect.getMetadata("design:paramtypes", instance, methodKey) ?? [],
     })),
   );
