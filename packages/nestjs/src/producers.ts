@@ -82,6 +82,11 @@ export class Producers {
     }
   }
 
+  /** Rejects unless the destination accepts a producer. */
+  check(to: Destination): Promise<void> {
+    return this.use(to, () => {});
+  }
+
   /** Whether {@link use} can start without waiting. */
   has(to: Destination): boolean {
     const entry = this.#entries.get(keyOf(to));

@@ -1,11 +1,16 @@
 import { inspect } from "node:util";
 import { HttpException } from "@nestjs/common";
 import { RpcException } from "@nestjs/microservices";
-import { failureMessageOf, failureReasonOf } from "@pulsewire/client/internal";
+import { explainFault, failureMessageOf, failureReasonOf, isOperatorFault } from "@pulsewire/client/internal";
 
 /** Describes any thrown value and its causes. Never throws. */
 export function reasonOf(error: unknown): string {
   return failureReasonOf(error, detailsOf);
+}
+
+/** Like {@link reasonOf}, with the remedy if an operator must act. */
+export function explain(error: unknown): string {
+  return isOperatorFault(error) ? explainFault(error) : reasonOf(error);
 }
 
 /** Leaves out the causes, which a remote caller must not see. Never throws. */

@@ -5,6 +5,7 @@ import { RunningCall } from "@pulsewire/client/internal";
 import { AsyncManualClock } from "@pulsewire/protocol/internal";
 import { afterAll, beforeAll, expect, it, type TestContext, vi } from "vitest";
 import { StreamControl } from "../src/client/stream-control.ts";
+import { operatorLogOf } from "../src/refusals.ts";
 import { ControlTopic } from "../src/server/control-topic.ts";
 import { StreamWatchdog } from "../src/server/stream-watchdog.ts";
 
@@ -23,7 +24,7 @@ async function startStream(test: TestContext, ageMs: number, requestTimeoutMs?: 
   const call = Object.assign(new RunningCall(0), { startedAtMs: clock.monotonicNow() - ageMs });
   const request = { "pw-id": "id", ...(requestTimeoutMs && { "pw-timeout": String(requestTimeoutMs) }) };
   new StreamWatchdog(control, call, request, clock).onReply();
-  return { clock, control, call, caller: new StreamControl(client, clock) };
+  return { clock, control, call, caller: new StreamControl(client, operatorLogOf("the proxy", new Logger()), clock) };
 }
 
 it("continues a stream during heartbeats and ends it at most 32 s after the last", async (test) => {

@@ -1,8 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { Logger } from "@nestjs/common";
 import type { Producer } from "@pulsewire/client";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { ReplyWriter } from "../src/server/reply-writer.ts";
 
 setFlagsFromString("--expose-gc");
@@ -15,7 +14,7 @@ it("does not retain the receipts of stored replies", async () => {
     ids.push(new WeakRef(id));
     return id;
   };
-  const writer = new ReplyWriter({ send } as unknown as Producer<unknown>, "request", 10, () => ({}));
+  const writer = new ReplyWriter({ send } as unknown as Producer<unknown>, "request", 10, () => ({}), vi.fn());
   for (const value of [1, 2, 3, 4]) {
     writer.next(value);
     await new Promise((resolve) => setImmediate(resolve));
@@ -32,12 +31,11 @@ it("does not retain the receipts of stored replies", async () => {
     .toEqual([]);
 });
 
-it("logs the error that a reply throws while it is encoded, and keeps its text from the caller", async () => {
-  const log = vi.spyOn(Logger.prototype, "error").mockImplementation(() => {});
-  onTestFinished(() => log.mockRestore());
+it("reports the error that a reply throws while it is encoded, and keeps its text from the caller", async () => {
+  const log = vi.fn();
   const sent: unknown[] = [];
   const send = async ({ value }: { value: Uint8Array }) => sent.push(JSON.parse(Buffer.from(value).toString()));
-  const writer = new ReplyWriter({ send } as unknown as Producer<unknown>, "request", 10, () => ({}));
+  const writer = new ReplyWriter({ send } as unknown as Producer<unknown>, "request", 10, () => ({}), log);
   writer.next({
     toJSON() {
       throw new Error("no connection to db.internal");
@@ -45,13 +43,13 @@ it("logs the error that a reply throws while it is encoded, and keeps its text f
   });
   await writer.end();
   expect(sent).toEqual([{ status: "error", message: "failed to encode the reply" }]);
-  expect(log.mock.calls).toEqual([["failed to encode a reply: no connection to db.internal"]]);
+  expect(log.mock.calls).toEqual([[new Error("no connection to db.internal")]]);
 });
 
 it("replies with the bytes that a reused buffer had when it was emitted", async () => {
   const sent: string[] = [];
   const send = async ({ value }: { value: Uint8Array }) => sent.push(Buffer.from(value).toString());
-  const writer = new ReplyWriter({ send } as unknown as Producer<unknown>, "request", 10, () => ({}));
+  const writer = new ReplyWriter({ send } as unknown as Producer<unknown>, "request", 10, () => ({}), vi.fn());
   const buffer = Buffer.alloc(1);
   for (const text of ["a", "b"]) writer.next(buffer.fill(text));
   await writer.end();

@@ -1,7 +1,15 @@
-import { type AnyDefinition, isNonPersistent, isRecord, type Resolved } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  isDefinition,
+  isNonPersistent,
+  isRecord,
+  type Resolved,
+  topicNameOf,
+} from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
-import { OptionReader } from "../option-reader.ts";
-import type { ProducerSettings, SettingsOf } from "../producers.ts";
+import { checkDefinition } from "../definitions.ts";
+import { isString, OptionReader } from "../option-reader.ts";
+import type { Destination, ProducerSettings, SettingsOf } from "../producers.ts";
 import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { defaultBatching, hasBatchOption } from "./default-batching.ts";
@@ -21,6 +29,12 @@ export interface PulsarClientProxyOptions<Topic = string> {
    * `ClientsModule`, the application then fails to start. Default false: connects on the first event or request.
    */
   readonly eagerConnect?: boolean | undefined;
+  /**
+   * The definitions or topic names that this proxy sends to. `PulsarHealthIndicator.isReady()` is `down` until the broker
+   * has accepted a producer for each, which checks its topic, grant and schema. A request's definition also checks the
+   * reply topic. List a topic as your calls name it, because a name does not have its definition's schema. Default none.
+   */
+  readonly checkRoutes?: readonly (string | AnyDefinition)[] | undefined;
   /** Milliseconds that `send()` waits for each reply, including time spent connecting. Default 30 000, minimum 1. */
   readonly requestTimeoutMs?: number | undefined;
   /**
@@ -64,7 +78,12 @@ export interface PulsarClientProxyOptions<Topic = string> {
 }
 
 export interface ResolvedProxyOptions
-  extends Resolved<Omit<PulsarClientProxyOptions, "producer" | "producers">, "replyTopic" | "declareTopics"> {
+  extends Resolved<
+    Omit<PulsarClientProxyOptions, "producer" | "producers" | "checkRoutes">,
+    "replyTopic" | "declareTopics"
+  > {
+  /** The destinations in `checkRoutes`. */
+  readonly routes: readonly Destination[];
   /** The full names of the topics in `producers`. */
   readonly producerTopics: readonly string[];
   readonly settingsOf: SettingsOf;
@@ -88,7 +107,13 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   const replyTopic = read.text("replyTopic");
   // Not `replies`: that is the non-durable subscription, which Pulsar rejects if a durable one has its name.
   const replySubscription = read.text("replySubscription") ?? "caller";
+  const checkRoutes = read.value("checkRoutes", [], areRoutes, "an array of definitions or topic names");
   read.finish();
+  const routes = checkRoutes.map((pattern): Destination => {
+    const topic = topicOfPattern(topicNameOf(pattern), namespace);
+    checkDefinition(pattern, topic);
+    return isDefinition(pattern) ? { topic, definition: pattern } : { topic };
+  });
   const { client } = options;
   const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
   const settingsOf: SettingsOf = (topic, definition) => {
@@ -108,6 +133,7 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
     replyTopic,
     replySubscription,
     declareTopics,
+    routes,
     producerTopics: [...byTopic.keys()],
     settingsOf,
     hasSchema,
@@ -122,6 +148,10 @@ function withDefaults(topic: string, settings: ProducerSettings): ProducerSettin
   const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption(settings));
   const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
   return { ...settings, ...defaultBatching(topic, settings), blockIfQueueFull, maxPendingMessages };
+}
+
+function areRoutes(value: unknown): value is readonly (string | AnyDefinition)[] {
+  return Array.isArray(value) && value.every((route) => isString(route) || isDefinition(route));
 }
 
 function areSettings(value: unknown): value is Readonly<Record<string, ProducerSettings>> {

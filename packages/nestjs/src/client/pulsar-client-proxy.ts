@@ -2,7 +2,7 @@ import { promisify } from "node:util";
 import { Logger } from "@nestjs/common";
 import { ClientProxy, type ReadPacket, type WritePacket } from "@nestjs/microservices";
 import { type MessageId, type PulsarClient, PulsarError, TimeoutError, TopicNotFoundError } from "@pulsewire/client";
-import { inRootContext } from "@pulsewire/client/internal";
+import { inRootContext, type OperatorLog } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   formatJson,
@@ -16,6 +16,7 @@ import { connectable, defer, firstValueFrom, lastValueFrom, Observable, Subject 
 import { openConnection } from "../connection.ts";
 import { publishEvent, trackEvents } from "../context/handler-transaction.ts";
 import { checkDefinition } from "../definitions.ts";
+import { HEALTH, type HealthSource } from "../health-source.ts";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
 import { nestedOptionProblems } from "../migration/options.ts";
 import { senderPatternAdvice } from "../migration/patterns.ts";
@@ -24,7 +25,9 @@ import { requireNestMember } from "../nest-version.ts";
 import { announce, announceRequest } from "../outgoing.ts";
 import { type Destination, Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
+import { operatorLogOf, refusalOf } from "../refusals.ts";
 import { DeclaringClient } from "../topics/client-topics.ts";
+import { watchProducers } from "../watched-attacher.ts";
 import { decodeReply } from "../wire/defined-payload.ts";
 import { encodePayload } from "../wire/payload.ts";
 import { isReserved } from "../wire/properties.ts";
@@ -39,6 +42,7 @@ import { EventPublisher } from "./event-publisher.ts";
 import { PulsarRecord, type PulsarRecordOptions, toRecord, withOwnBytes } from "./pulsar-record.ts";
 import { type PendingRequest, ReplyConsumer } from "./reply-consumer.ts";
 import { replyTopicOf } from "./reply-topic.ts";
+import { type Route, RouteChecks } from "./route-checks.ts";
 
 // Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTurn = promisify(setImmediate);
@@ -65,6 +69,7 @@ interface Open {
   readonly producers: Producers;
   readonly events: EventPublisher;
   readonly replies: ReplyConsumer;
+  readonly log: OperatorLog;
   /** Removes the status listeners. */
   readonly unwatch: () => void;
 }
@@ -85,6 +90,10 @@ export class PulsarClientProxy extends ClientProxy {
   readonly #logger: Logger = new Logger(PulsarClientProxy.name);
   readonly #advice: Advice = new Advice(this.#logger);
   readonly #listeners: Set<(failure: PulsarSendError) => void> = new Set();
+  /** Replaced when the proxy reopens, because a closed log no longer limits repeats. */
+  #log: OperatorLog = operatorLogOf("the proxy", this.#logger);
+  /** Set by the first readiness probe. */
+  #routeChecks: RouteChecks | undefined;
   #open: Open | undefined;
   #closing: Promise<void> | undefined;
   #isDispatching = false;
@@ -98,6 +107,16 @@ export class PulsarClientProxy extends ClientProxy {
     requireNestMember(this, "status");
     this.#options = resolveProxyOptions(options);
     for (const problem of nestedOptionProblems(options)) this.#logger.warn(formatProblem(problem));
+    if (options.replySubscription !== undefined && options.replyTopic === undefined) {
+      this.#logger.warn("replySubscription has no effect without replyTopic; set both, or neither");
+    }
+    const health: HealthSource = {
+      startChecks: () => this.#startChecks(),
+      client: () => this.#open?.client,
+      recheck: () => Promise.all([this.#open?.replies.recheck(), this.#routeChecks?.run()]),
+      problems: () => [this.#open?.replies.problem ?? [], this.#routeChecks?.problems ?? []].flat(),
+    };
+    Object.defineProperty(this, HEALTH, { value: health });
     // Code for Nest's Kafka client calls this at the start, but replies need no setup here.
     if (!("subscribeToResponseOf" in this)) Object.assign(this, { subscribeToResponseOf: () => {} });
     // Nest calls this hook on providers. It is not a declared method, which would conflict with a subclass's own.
@@ -106,10 +125,25 @@ export class PulsarClientProxy extends ClientProxy {
     }
     if (this.#options.replyTopic !== undefined && !("onApplicationBootstrap" in this)) {
       Object.assign(this, { onApplicationBootstrap: () => void this.#opened() });
-      // An application may only close a proxy that it has used. This connection would then keep the process alive.
-      const onApplicationShutdown = (): Promise<void> | undefined => (this.#isUsed ? undefined : this.close());
-      if (!("onApplicationShutdown" in this)) Object.assign(this, { onApplicationShutdown });
     }
+    // An application may only close a proxy that it has used. The connection for `replyTopic` or for a readiness probe
+    // would then keep the process alive.
+    const onApplicationShutdown = (): Promise<void> | undefined =>
+      this.#isUsed || this.#open === undefined ? undefined : this.close();
+    if (!("onApplicationShutdown" in this)) Object.assign(this, { onApplicationShutdown });
+  }
+
+  /** A proxy that the application has closed stays closed. */
+  #startChecks(): void {
+    if (this.#routeChecks !== undefined || this.#closing !== undefined) return;
+    const { producers, replies, log } = this.#opened();
+    const { routes, replyTopic } = this.#options;
+    const checks = routes.map((to): Route => ({ topic: to.topic, check: async () => producers.check(to) }));
+    // Any other proxy may only emit events, and then needs no grant for a reply topic.
+    if (replyTopic !== undefined || routes.some(({ definition }) => definition?.kind === "request")) {
+      checks.push({ topic: replies.topic, check: () => replies.open() });
+    }
+    this.#routeChecks = new RouteChecks(checks, log);
   }
 
   /** Creates the client. With `eagerConnect`, also waits for the broker, and rejects if it is unreachable. */
@@ -136,6 +170,7 @@ export class PulsarClientProxy extends ClientProxy {
     await nextTurn();
     const open = this.#open;
     this.#open = undefined;
+    this.#routeChecks = undefined;
     // A repeated call must also wait, or the process could exit with events pending.
     const closing = Promise.all([this.#closing, open && this.#close(open)]);
     this.#closing = closing.then(
@@ -149,6 +184,7 @@ export class PulsarClientProxy extends ClientProxy {
     await Promise.all([open.replies.close(), open.events.flush().then(() => open.producers.close())]);
     open.declaring?.close();
     open.unwatch();
+    open.log.close();
     if (open.isOwned) await open.client.close();
     this._status$.next("closed");
   }
@@ -207,7 +243,7 @@ export class PulsarClientProxy extends ClientProxy {
     const isMissing = (pattern ?? null) === null || (data ?? null) === null;
     const receipt = new Subject<TResult>();
     const fail = (error: unknown): void => {
-      this.#onSendError(pattern, error);
+      this.#onSendError(pattern, error, receipt.observed);
       receipt.error(error);
     };
     if (isMissing) super.emit(pattern, data).subscribe({ error: fail });
@@ -343,15 +379,23 @@ export class PulsarClientProxy extends ClientProxy {
     });
   }
 
-  /** Errors thrown by listeners are only logged. */
-  #onSendError(pattern: unknown, error: unknown): void {
+  /**
+   * Errors thrown by listeners are only logged.
+   *
+   * @param isObserved whether the caller gets the error. An invalid value is then left to the caller.
+   */
+  #onSendError(pattern: unknown, error: unknown, isObserved = false): void {
     const topic = this.#nameOf(pattern);
-    this.#logger.error(`failed to publish an event to ${topic}: ${reasonOf(error)}`);
+    const what = `failed to publish an event to ${topic}`;
+    const isLeftToCaller = isObserved && PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION";
+    if (!isLeftToCaller && !this.#log.refusal(what, refusalOf(error))) {
+      this.#log.failure("failed event", "PULSEWIRE_SEND_FAILED", what, error);
+    }
     for (const listener of this.#listeners) {
       try {
         listener({ topic, error });
       } catch (error) {
-        this.#logger.error(`sendError listener threw: ${reasonOf(error)}`);
+        this.#log.callbackFailure("sendError listener", error);
       }
     }
   }
@@ -371,7 +415,7 @@ export class PulsarClientProxy extends ClientProxy {
 
   /** Skips a request that ends while connecting. Never rejects: the request's callback gets the error. */
   async #request(
-    { replies, producers }: Open,
+    { replies, producers, log }: Open,
     to: Destination,
     packet: ReadPacket,
     request: PendingRequest,
@@ -397,6 +441,7 @@ export class PulsarClientProxy extends ClientProxy {
       );
       request.isStored = true;
     } catch (error) {
+      log.refusal(`failed to send a request to ${topic}`, refusalOf(explainRequestError(error, topic)));
       fail(error);
     }
   }
@@ -457,13 +502,20 @@ export class PulsarClientProxy extends ClientProxy {
     const { declareTopics } = this.#options;
     const declaring = declareTopics && new DeclaringClient(client, declareTopics, this.#options, this.#logger);
     const attacher = declaring?.attacher ?? client;
-    const producers = new Producers(attacher, maxProducers, settingsOf);
+    if (this.#closing !== undefined) this.#log = operatorLogOf("the proxy", this.#logger);
+    const log = this.#log;
+    const watching = watchProducers(attacher, client, (topic, error) =>
+      log.refusal(`cannot publish to ${topic}`, error),
+    );
+    const producers = new Producers(watching, maxProducers, settingsOf);
     const events = new EventPublisher(producers, settingsOf);
-    const replies = new ReplyConsumer(attacher, replyTopicOf(this.#options, client), client);
+    const replies = new ReplyConsumer(attacher, replyTopicOf(this.#options, client), client, log);
     // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
     if (replyTopic !== undefined) {
       replies.open().catch((error: unknown) => {
-        if (this.#open?.replies === replies) this.#logger.warn(`cannot receive replies yet: ${reasonOf(error)}`);
+        // The consumer has printed a refusal.
+        if (this.#open?.replies !== replies || refusalOf(error) !== undefined) return;
+        this.#logger.warn(`cannot receive replies yet: ${reasonOf(error)}`);
       });
     }
     const watched = [
@@ -473,7 +525,7 @@ export class PulsarClientProxy extends ClientProxy {
     const unwatch = (): void => {
       for (const off of watched) off();
     };
-    return { client, isOwned, declaring, producers, events, replies, unwatch };
+    return { client, isOwned, declaring, producers, events, replies, log, unwatch };
   }
 }
 

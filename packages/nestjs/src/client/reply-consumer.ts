@@ -15,14 +15,17 @@ import {
 } from "@pulsewire/client";
 import {
   BusyMap,
+  explainFault,
   inRootContext,
   neverCloses,
+  type OperatorLog,
   requiredPrefixOf,
   retriedRefusalOf,
   temporarySubscription,
 } from "@pulsewire/client/internal";
 import { isNonPersistent, now } from "@pulsewire/protocol/internal";
 import type { Attacher } from "../connection.ts";
+import { refusalOf, watchReconnects } from "../refusals.ts";
 import { decodeReply, hasNoValue } from "../wire/defined-payload.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
@@ -72,14 +75,46 @@ export class ReplyConsumer {
   readonly #control: StreamControl;
   readonly #answeredTopics: Set<string> = new Set();
   readonly #closing: AbortController = new AbortController();
+  readonly #log: OperatorLog;
   #consumer: Promise<Consumer<Uint8Array>> | undefined;
+  /** The refusal that has ended the last subscribe or consumer. */
+  #openRefusal: PulsarError | undefined;
 
-  constructor(attacher: Attacher, replyTopic: ReplyTopic, client: PulsarClient) {
+  constructor(attacher: Attacher, replyTopic: ReplyTopic, client: PulsarClient, log: OperatorLog) {
+    this.#log = log;
     this.#attacher = attacher;
     this.#client = client;
     this.#replyTopic = replyTopic;
-    this.#control = new StreamControl(attacher);
+    this.#control = new StreamControl(attacher, log);
     this.topic = replyTopic.topic;
+  }
+
+  /** Why no reply can arrive, if the broker refuses the reply topic. */
+  get problem(): string | undefined {
+    const refusal =
+      this.#openRefusal ?? this.#topicRefusal(retriedRefusalOf(this.#client, this.topic) ?? this.#check.refusal);
+    return refusal && `replies on ${this.topic} are refused: ${explainFault(refusal)}`;
+  }
+
+  /** Tries again what the broker has refused. Never rejects. */
+  async recheck(): Promise<void> {
+    if (this.#openRefusal !== undefined) await this.open().catch(() => {});
+    else if (this.#topicRefusal(this.#check.refusal) !== undefined) await this.#checkProducers();
+  }
+
+  /** A limit on producers may refuse only this caller's test producer. */
+  #topicRefusal(error: unknown): PulsarError | undefined {
+    const refusal = refusalOf(error);
+    return refusal?.code === "PRODUCER_BUSY" ? undefined : refusal;
+  }
+
+  async #checkProducers(): Promise<void> {
+    await this.#check.run();
+    this.#report(this.#topicRefusal(this.#check.refusal));
+  }
+
+  #report(refusal: PulsarError | undefined): void {
+    this.#log.refusal(`cannot receive replies on ${this.topic}`, refusal);
   }
 
   /** Subscribes once. If that fails, rejects and retries on the next call. */
@@ -183,18 +218,27 @@ export class ReplyConsumer {
         throw error;
       });
       // The next request resubscribes, e.g. after the topic was deleted.
-      consumer.on("stateChange", ({ state }) => {
+      consumer.on("stateChange", ({ state, error }) => {
         if (state !== "failed") return;
         this.isOpen = false;
-        this.#consumer = undefined;
+        this.#onEnded(error);
       });
-      await this.#check.run();
+      this.#openRefusal = undefined;
+      watchReconnects(this.#client, consumer, (refusal) => this.#report(refusal));
+      await this.#checkProducers();
       this.isOpen = consumer.state !== "failed";
       return consumer;
     } catch (error) {
-      this.#consumer = undefined;
-      throw explainOpenError(error, this.#replyTopic);
+      const explained = explainOpenError(error, this.#replyTopic);
+      this.#onEnded(explained);
+      throw explained;
     }
+  }
+
+  #onEnded(error: unknown): void {
+    this.#consumer = undefined;
+    this.#openRefusal = refusalOf(error);
+    this.#report(this.#openRefusal);
   }
 
   async #subscribe(isDurable: boolean): Promise<Consumer<Uint8Array>> {

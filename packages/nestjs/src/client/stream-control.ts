@@ -1,8 +1,10 @@
 import { Logger } from "@nestjs/common";
 import { type Producer, PulsarError } from "@pulsewire/client";
+import { explainFault, type OperatorLog } from "@pulsewire/client/internal";
 import { type Clock, systemClock } from "@pulsewire/protocol/internal";
 import type { Attacher } from "../connection.ts";
 import { Producers } from "../producers.ts";
+import { refusalOf } from "../refusals.ts";
 import { heartbeatTimeoutMs } from "../wire/heartbeats.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 
@@ -13,27 +15,31 @@ const HEARTBEATS_PER_TIMEOUT = 4;
 export class StreamControl {
   /** False once the broker has rejected a heartbeat, so that later requests do not promise any. */
   canSendHeartbeats = true;
+  readonly #log: OperatorLog;
   readonly #clock: Clock;
   /** Caches nothing, so that the broker can delete the control topics of services that have exited. */
   readonly #producers: Producers;
   /** Requests with a cancellation in flight. */
   readonly #cancelling: Set<string> = new Set();
 
-  constructor(client: Attacher, clock: Clock = systemClock) {
+  constructor(client: Attacher, log: OperatorLog, clock: Clock = systemClock) {
+    this.#log = log;
     this.#clock = clock;
     this.#producers = new Producers(client, 0, () => ({}));
   }
 
   /** Rejects unless the topic accepts a producer. */
   tryProducer(topic: string): Promise<void> {
-    return this.#producers.use({ topic }, () => {});
+    return this.#producers.check({ topic });
   }
 
   /** Never rejects: the next reply triggers another attempt. */
   async cancel(topic: string, id: string): Promise<void> {
     if (this.#cancelling.has(id)) return;
     this.#cancelling.add(id);
-    await this.#producers.use({ topic }, (producer) => send(producer, PROPERTIES.id, id)).catch(() => {});
+    await this.#producers
+      .use({ topic }, (producer) => send(producer, PROPERTIES.id, id))
+      .catch((error: unknown) => this.#log.refusal(`cannot cancel a reply stream through ${topic}`, refusalOf(error)));
     this.#cancelling.delete(id);
   }
 
@@ -50,7 +56,9 @@ export class StreamControl {
       } catch (error) {
         if (isPending() && this.canSendHeartbeats && PulsarError.isPulsarError(error) && !error.retryable) {
           this.canSendHeartbeats = false;
-          new Logger("PulsarClientProxy").warn(`cannot send reply stream heartbeats to ${topic}: ${error.message}`);
+          new Logger("PulsarClientProxy").warn(
+            `cannot send reply stream heartbeats to ${topic}: ${explainFault(error)}`,
+          );
         }
         await pause();
       }

@@ -1,17 +1,25 @@
-import type { ModuleRef } from "@nestjs/core";
+import { Logger } from "@nestjs/common";
+import { type ModuleRef, ModulesContainer } from "@nestjs/core";
 import type { PulsarClient } from "@pulsewire/client";
+import { explainFault, type OperatorLog, refusesCredentials } from "@pulsewire/client/internal";
+import { type HealthSource, healthOf } from "../health-source.ts";
+import { messageOf } from "../reason-of.ts";
+import { operatorLogOf } from "../refusals.ts";
 import type { PulsarConsumerState } from "../server/managed-consumer.ts";
+import { resolvesWithin } from "../server/resolves-within.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import type { ApplicationServers } from "./application-servers.ts";
 import { getPulsarClientToken } from "./tokens.ts";
 
 const SHUTTING_DOWN = "the application is shutting down";
+/** Within the second that Kubernetes gives a probe. A slower check continues, and a later probe gets its result. */
+const RECHECK_WAIT_MS = 500;
 
 /** Options for a health check. */
 export interface PulsarHealthOptions {
   /** Connection name. Defaults to the unnamed connection. */
   readonly connection?: string | undefined;
-  /** Milliseconds to wait for a response before reporting `down`. Default 5000, minimum 1. */
+  /** Milliseconds to wait for a response before reporting `down`. Default 1000 for `isReady()` and 5000 for `isHealthy()`, minimum 1. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -19,12 +27,13 @@ export interface PulsarHealthOptions {
 export type PulsarHealthResult = Record<string, { status: "up" | "down"; problems?: string[] }>;
 
 /**
- * Reports the health of a connection and the application's `PulsarServer`s over existing connections. Works standalone
- * or with `HealthCheckService.check()` in `@nestjs/terminus` 11 and later.
+ * Reports the health of a connection, the application's `PulsarServer`s, and the `PulsarClientProxy`s that are providers.
+ * Works standalone or with `HealthCheckService.check()` in `@nestjs/terminus` 11 and later.
  */
 export class PulsarHealthIndicator {
   readonly #modules: ModuleRef;
   readonly #servers: ApplicationServers;
+  readonly #log: OperatorLog = operatorLogOf("the readiness check", new Logger("PulsarHealthIndicator"));
 
   constructor(modules: ModuleRef, servers: ApplicationServers) {
     this.#modules = modules;
@@ -32,32 +41,49 @@ export class PulsarHealthIndicator {
   }
 
   /**
-   * Readiness check: the service and each topic's broker respond, and all producers and consumers are connected,
-   * including those of the servers. It is `down` until every server has started, and during shutdown. Paused and stopped
-   * handlers and open circuit breakers do not affect it.
+   * Readiness check: the instance can do its job. The first call connects every client, and checks each proxy's
+   * `checkRoutes` and `replyTopic`. It is `down`:
+   *
+   * - until those checks have passed and every server has started, and during shutdown
+   * - while a client reaches no broker, or its credentials are refused
+   * - while a handler or worker has failed, is refused its subscription, or is stuck on a refused retry or dead letter
+   * - while the broker refuses a proxy's reply topic, or all of a server's replies
+   *
+   * It ignores what would take every instance out at once: a moving topic, a lost partition, an open circuit breaker, and
+   * a later refusal of a topic that the instance only publishes to.
+   *
+   * @param key name of the result
+   */
+  async isReady(key: string = "pulsar", options: PulsarHealthOptions = {}): Promise<PulsarHealthResult> {
+    return this.#check(key, options, async (client, sources) => {
+      for (const source of sources) source.startChecks?.();
+      const reports = await Promise.all(
+        [...new Set([client, ...clientsOf(sources)])].map((each) =>
+          each.checkReadiness({ timeoutMs: options.timeoutMs }),
+        ),
+      );
+      for (const { clusterError } of reports) this.#log.refusal("cannot connect to the cluster", clusterError);
+      return reports.flatMap(({ problems }) => problems);
+    });
+  }
+
+  /**
+   * Strict check, for diagnosis and alerts: the service and each topic's broker respond, and all producers and consumers
+   * are connected, including those of the servers. It is also `down` until every server has started, during shutdown, and
+   * for the refusals that {@link isReady} reports. It does not start a proxy. Paused and stopped handlers and open
+   * circuit breakers do not affect it.
    *
    * @param key name of the result
    */
   async isHealthy(key: string = "pulsar", options: PulsarHealthOptions = {}): Promise<PulsarHealthResult> {
-    if (this.#servers.isShuttingDown) return toResult(key, [SHUTTING_DOWN]);
-    const client = this.#modules.get<PulsarClient>(getPulsarClientToken(options.connection), { strict: false });
-    const consumers = this.#consumers();
-    const problems = consumers.filter(({ state }) => state !== "ready").map(describe);
-    problems.push(...this.#servers.all.flatMap((server) => internalsOf(server)?.whyNotReady() ?? []));
-    const belongsToServer = (topic: string, subscription: string | undefined): boolean =>
-      consumers.some((consumer) => consumer.topic === topic && consumer.subscription === subscription);
-    try {
-      const { service, topics, attachments } = await client.checkHealth({ timeoutMs: options.timeoutMs });
-      if (!service.isHealthy) problems.push(`service: ${service.error?.message}`);
-      for (const { topic, isHealthy, error } of topics) if (!isHealthy) problems.push(`${topic}: ${error?.message}`);
-      for (const { topic, name, subscription, isHealthy, state } of attachments) {
-        if (!isHealthy && !belongsToServer(topic, subscription)) problems.push(`${topic}, ${name}: ${state}`);
-      }
-    } catch (error) {
-      problems.push(error instanceof Error ? error.message : String(error));
-    }
-    // Shutdown can begin while the broker is asked.
-    return toResult(key, this.#servers.isShuttingDown ? [SHUTTING_DOWN] : problems);
+    return this.#check(key, options, async (client, sources) => {
+      const others = [...new Set(clientsOf(sources))].filter((each) => each !== client);
+      const found = await Promise.all([
+        this.#diagnose(client, options),
+        ...others.map((each) => credentialProblemsOf(each, options)),
+      ]);
+      return found.flat();
+    });
   }
 
   /**
@@ -71,9 +97,71 @@ export class PulsarHealthIndicator {
     return toResult(key, failed.map(describe));
   }
 
+  /** Runs `checkClients` first, so that it can start a source's checks. Then adds what the sources report. */
+  async #check(
+    key: string,
+    { connection, timeoutMs }: PulsarHealthOptions,
+    checkClients: (client: PulsarClient, sources: readonly HealthSource[]) => Promise<readonly string[]>,
+  ): Promise<PulsarHealthResult> {
+    if (this.#servers.isShuttingDown) return toResult(key, [SHUTTING_DOWN]);
+    const client = this.#modules.get<PulsarClient>(getPulsarClientToken(connection), { strict: false });
+    const sources = this.#sources();
+    const waitMs = Math.min(timeoutMs ?? RECHECK_WAIT_MS, RECHECK_WAIT_MS);
+    const [ofClients] = await Promise.all([
+      checkClients(client, sources).catch((error: unknown) => [messageOf(error)]),
+      resolvesWithin(Promise.all(sources.map((source) => source.recheck())), waitMs),
+    ]);
+    // Shutdown can begin while the broker is asked.
+    if (this.#servers.isShuttingDown) return toResult(key, [SHUTTING_DOWN]);
+    const problems = [
+      ...sources.flatMap((source) => source.problems()),
+      ...this.#servers.all.flatMap((server) => internalsOf(server)?.whyNotReady() ?? []),
+      ...ofClients,
+    ];
+    return toResult(key, [...new Set(problems)]);
+  }
+
+  async #diagnose(client: PulsarClient, { timeoutMs }: PulsarHealthOptions): Promise<string[]> {
+    const consumers = this.#consumers();
+    const problems = consumers.filter(({ state }) => state !== "ready").map(describe);
+    const belongsToServer = (topic: string, subscription: string | undefined): boolean =>
+      consumers.some((consumer) => consumer.topic === topic && consumer.subscription === subscription);
+    try {
+      const { service, topics, attachments } = await client.checkHealth({ timeoutMs });
+      if (!service.isHealthy) problems.push(`service: ${service.error?.message}`);
+      for (const { topic, isHealthy, error } of topics) if (!isHealthy) problems.push(`${topic}: ${error?.message}`);
+      for (const { topic, name, subscription, isHealthy, state, problem } of attachments) {
+        if (!isHealthy && !belongsToServer(topic, subscription))
+          problems.push(`${topic}, ${name}: ${problem ?? state}`);
+      }
+    } catch (error) {
+      problems.push(messageOf(error));
+    }
+    return problems;
+  }
+
+  #sources(): HealthSource[] {
+    const modules = [...this.#modules.get(ModulesContainer, { strict: false }).values()];
+    const providers = modules.flatMap((module) =>
+      [...module.providers.values()].map(({ instance }): unknown => instance),
+    );
+    return [...new Set([...this.#servers.all, ...providers])].flatMap((each) => healthOf(each) ?? []);
+  }
+
   #consumers(): readonly PulsarConsumerState[] {
     return this.#servers.all.flatMap((server) => server.consumers);
   }
+}
+
+function clientsOf(sources: readonly HealthSource[]): PulsarClient[] {
+  return sources.flatMap((source) => source.client() ?? []);
+}
+
+/** Ignores outages, because the client may belong to another cluster, which has a check of its own. */
+async function credentialProblemsOf(client: PulsarClient, { timeoutMs }: PulsarHealthOptions): Promise<string[]> {
+  // The client may come from an older copy of the package.
+  const report = await (client as Partial<PulsarClient>).checkReadiness?.({ timeoutMs });
+  return refusesCredentials(report?.clusterError) ? [explainFault(report.clusterError)] : [];
 }
 
 function describe({ topic, subscription, state }: PulsarConsumerState): string {

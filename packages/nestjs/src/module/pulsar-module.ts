@@ -3,6 +3,7 @@ import { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { ProducerOptions, PulsarClient, ReaderOptions, TableViewOptions } from "@pulsewire/client";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
+import { operatorLogOf, watchReconnects } from "../refusals.ts";
 import { isTemporary } from "../server/startup.ts";
 import { PulsarConnectionModule } from "./connection-module.ts";
 import type { PulsarModuleAsyncOptions, PulsarModuleOptions, ResolvedModuleOptions } from "./connection-options.ts";
@@ -76,7 +77,10 @@ function provide(feature: PulsarFeature<string | TopicDefinition>, connection: s
   const inject = [getPulsarClientToken(connection), { token: DECLARED_TOPICS, optional: true }];
   const useFactory = async (client: PulsarClient): Promise<unknown> => {
     try {
-      return await create(client);
+      const created = await create(client);
+      const log = operatorLogOf("an injected producer or reader", new Logger(PulsarModule.name));
+      watchReconnects(client, created, (error) => log.refusal(`cannot reconnect to ${created.topic}`, error));
+      return created;
     } catch (error) {
       const advice = 'to start without it, send through PulsarClientProxy and give PulsarServer startup: "background"';
       if (isTemporary(error)) new Logger(PulsarModule.name).warn(`forFeature() needs the broker; ${advice}`);
@@ -89,7 +93,7 @@ function provide(feature: PulsarFeature<string | TopicDefinition>, connection: s
 function factoryFor(
   feature: PulsarFeature<string | TopicDefinition>,
   connection: string | undefined,
-): readonly [token: symbol, create: (client: PulsarClient) => Promise<unknown>] {
+): readonly [token: symbol, create: (client: PulsarClient) => Promise<{ readonly topic: string }>] {
   if ("producer" in feature) {
     const { producer } = feature;
     return [getProducerToken(producer.topic, connection), (client) => client.createProducer(producer)];

@@ -10,6 +10,7 @@ import {
   withoutDomain,
 } from "@pulsewire/protocol/internal";
 import { isString, type OptionReader } from "../option-reader.ts";
+import { watchReconnects } from "../refusals.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import { topicOfPattern, WITHOUT_DOMAIN } from "../wire/topic-of-pattern.ts";
 
@@ -119,6 +120,14 @@ export class ControlTopic {
     await this.#consumer?.close();
   }
 
+  /** A service works without this topic, but a consumer that stays refused would make its client unready. */
+  #onRefusedLater(error: PulsarError): void {
+    this.#consumer?.close().catch(() => {});
+    this.#opened = undefined;
+    this.#refusedAtMs = monotonicNow();
+    this.#onFailed(error);
+  }
+
   async #subscribe(): Promise<void> {
     const { signal } = this.#closing;
     const messageListener = (message: Message<Uint8Array>, consumer: Consumer<Uint8Array>): Promise<void> => {
@@ -144,6 +153,7 @@ export class ControlTopic {
         { signal: anySignal(signal, refused.signal) },
       );
       this.#refusedAtMs = undefined;
+      watchReconnects(this.#client, this.#consumer, (error) => this.#onRefusedLater(error));
       this.#consumer.on("stateChange", ({ state }) => {
         this.epoch += 1;
         if (state === "failed") this.#opened = undefined;

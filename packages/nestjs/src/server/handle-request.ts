@@ -7,6 +7,7 @@ import { PROPERTIES } from "../wire/properties.ts";
 import type { ControlTopic } from "./control-topic.ts";
 import { replyOf, thrownOf } from "./outcome.ts";
 import { ReplyWriter } from "./reply-writer.ts";
+import type { ServerReports } from "./server-reports.ts";
 import { CancelledError, StreamWatchdog } from "./stream-watchdog.ts";
 
 export interface RequestCall {
@@ -19,8 +20,7 @@ export interface RequestCall {
   readonly maxPendingReplies: number;
   readonly controlTopic: ControlTopic;
   readonly running: RunningCall;
-  /** Called if the replies could not be stored. The caller is gone or will time out. */
-  readonly onReplyFailed: (error: unknown) => void;
+  readonly reports: Pick<ServerReports, "onReplyStored" | "onReplyFailed" | "onInvalidReply">;
 }
 
 /**
@@ -28,7 +28,7 @@ export interface RequestCall {
  * handler asks for a retry and has attempts left.
  */
 export async function handleRequest(call: RequestCall): Promise<Outcome> {
-  const { context, replies, maxPendingReplies, controlTopic, running, onReplyFailed } = call;
+  const { context, replies, maxPendingReplies, controlTopic, running, reports } = call;
   const { [PROPERTIES.id]: id, [PROPERTIES.replyTo]: replyTo } = context.getProperties();
   if (id === undefined || replyTo === undefined) return { kind: "fatal", reason: "the request has no reply topic" };
   let watchdog: StreamWatchdog | undefined;
@@ -37,11 +37,16 @@ export async function handleRequest(call: RequestCall): Promise<Outcome> {
       watchdog ??= new StreamWatchdog(controlTopic, running, context.getProperties());
       return watchdog.onReply();
     };
+    const onInvalid = (error: unknown): void => reports.onInvalidReply(error);
     return await replies.use({ topic: replyTo }, (producer) =>
-      answer(call, new ReplyWriter(producer, id, maxPendingReplies, streamProperties, call.replySchema)),
+      answer(
+        call,
+        replyTo,
+        new ReplyWriter(producer, id, maxPendingReplies, streamProperties, onInvalid, call.replySchema),
+      ),
     );
   } catch (error) {
-    onReplyFailed(error);
+    reports.onReplyFailed(replyTo, error);
     // The caller is gone and its reply topic was deleted.
     if (PulsarError.isPulsarError(error) && error.code === "TOPIC_NOT_FOUND") return DONE;
     return { kind: "failed", reason: `reply topic unavailable: ${reasonOf(error)}`, delayMs: undefined };
@@ -51,7 +56,11 @@ export async function handleRequest(call: RequestCall): Promise<Outcome> {
 }
 
 /** Never rejects. */
-async function answer({ handle, context, running, onReplyFailed }: RequestCall, writer: ReplyWriter): Promise<Outcome> {
+async function answer(
+  { handle, context, running, reports }: RequestCall,
+  replyTo: string,
+  writer: ReplyWriter,
+): Promise<Outcome> {
   let answered: Promise<void>;
   try {
     await handle((value) => writer.next(value));
@@ -69,8 +78,9 @@ async function answer({ handle, context, running, onReplyFailed }: RequestCall, 
   }
   try {
     await answered;
+    reports.onReplyStored(replyTo);
   } catch (error) {
-    onReplyFailed(error);
+    reports.onReplyFailed(replyTo, error);
     // Leaves the request to another instance.
     if (isShutdown(running.reason)) return ABANDONED;
   }

@@ -236,7 +236,7 @@ export class MessageDispatch implements Dispatch {
             throw error;
           }
         },
-        onReplyFailed: (error) => reports.onReplyFailed(message, error),
+        reports,
       }),
     );
   }

@@ -11,6 +11,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import { type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
+import { HEALTH, type HealthSource } from "../health-source.ts";
 import { handlerWarnings } from "../migration/handlers.ts";
 import { unknownTransportOption } from "../migration/options.ts";
 import { wrapExceptionFilters } from "../nest-patches/exception-filters.ts";
@@ -19,9 +20,9 @@ import { watchControllers } from "../nest-patches/watch-controllers.ts";
 import { watchMicroservices } from "../nest-patches/watch-microservices.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { Producers } from "../producers.ts";
-import { reasonOf } from "../reason-of.ts";
 import { declaringStep } from "../topics/server-topics.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
+import { watchProducers } from "../watched-attacher.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { fullPattern } from "../wire/topics-pattern.ts";
 import { checkHandlerConfigs, configureHandlers } from "./configure-handlers.ts";
@@ -32,6 +33,7 @@ import { readsNonPersistent } from "./handling-plan.ts";
 import { type ConsumerServices, ManagedConsumer, type PulsarConsumerState } from "./managed-consumer.ts";
 import { type ConsumerPlan, planConsumers, type Registration } from "./plan-consumers.ts";
 import { PulsarHandlers } from "./pulsar-handlers.ts";
+import { ReplyHealth } from "./reply-health.ts";
 import { RequestDeadlines } from "./request-deadlines.ts";
 import { INTERNALS, type ServerInternals, type SetupStep } from "./server-internals.ts";
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
@@ -78,6 +80,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #controls: Map<string, HandlerControl> = new Map();
   readonly #rates: Map<string, RateLimit> = new Map();
   readonly #replies: Producers;
+  /** Caches nothing, so each check asks the broker. */
+  readonly #replyChecks: Producers;
   readonly #controlTopic: ControlTopic;
   readonly #deadlines: RequestDeadlines;
   readonly #stopping: AbortController = new AbortController();
@@ -108,19 +112,28 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#shutdown = new ServerShutdown(this.#consumers, this.logger, this.#options.drainTimeoutMs);
     this.#handlerDefaults = options;
     this.transportId = this.#options.transportId;
+    const replyHealth = new ReplyHealth((topic) => this.#replyChecks.check({ topic }));
+    this.#reports = new ServerReports(new Logger(PulsarServer.name), replyHealth);
     const { declareTopics } = this.#options;
     if (declareTopics !== undefined) {
-      this.#setupSteps.push(declaringStep(declareTopics, this.#options, this.#startup, this.logger));
+      this.#setupSteps.push(declaringStep(declareTopics, this.#options, this.#startup, this.logger, this.#reports));
     }
     this.#connection = openConnection(options.client);
-    this.#reports = new ServerReports(new Logger(PulsarServer.name));
     const { client } = this.#connection;
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
-    this.#replies = new Producers(client, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
+    const watched = watchProducers(client, client, (topic, error) => this.#reports.onReplyFailed(topic, error));
+    this.#replies = new Producers(watched, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
+    this.#replyChecks = new Producers(client, 0, () => settings);
     this.#controlTopic = new ControlTopic(client, controlTopicDeclaration(this.#options).topic, (error) =>
       this.#reports.onCancellationUnavailable(this.#controlTopic.topic, error),
     );
     this.#deadlines = new RequestDeadlines(client, this.#controlTopic, (topic) => this.#reports.onCallerSilent(topic));
+    const health: HealthSource = {
+      client: () => client,
+      recheck: () => replyHealth.recheck(),
+      problems: () => [...this.#consumers, replyHealth].flatMap(({ problem }) => problem ?? []),
+    };
+    Object.defineProperty(this, HEALTH, { value: health });
   }
 
   /** Called by Nest for each handler pattern. Handlers are invoked independently rather than chained. */
@@ -307,14 +320,20 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     try {
       this.onProcessingEndHook?.(this.transportId ?? PULSAR_TRANSPORT, context);
     } catch (error) {
-      this.logger.error(`onProcessingEndHook threw: ${reasonOf(error)}`);
+      this.#reports.onEndHookFailed(error);
     }
   }
 
   async #close(): Promise<void> {
     this.#stopping.abort(new StoppingError("the server is closed"));
     await this.drain();
-    const isClosed = await this.#shutdown.close([this.#replies, this.#deadlines, this.#controlTopic]);
+    const isClosed = await this.#shutdown.close([
+      this.#replies,
+      this.#replyChecks,
+      this.#deadlines,
+      this.#controlTopic,
+    ]);
+    this.#reports.flush();
     if (this.#connection.isOwned) await this.#connection.client.close({ drain: isClosed });
     this._status$.next("closed");
   }

@@ -1,6 +1,5 @@
-import { Logger } from "@nestjs/common";
 import { type Producer, PulsarError, type Schema } from "@pulsewire/client";
-import { messageOf, reasonOf } from "../reason-of.ts";
+import { messageOf } from "../reason-of.ts";
 import { encodeReply, isInvalidValue } from "../wire/defined-payload.ts";
 import { copyBytes, encodePayload, type Payload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
@@ -17,6 +16,7 @@ export class ReplyWriter {
   readonly #maxPending: number;
   readonly #streamProperties: () => Readonly<Record<string, string>>;
   readonly #schema: Schema<unknown> | undefined;
+  readonly #onInvalid: (error: unknown) => void;
   #pending = 0;
   #held: Payload | undefined;
   /** Set when a value could not be sent. The caller gets this error as the final reply. */
@@ -30,6 +30,7 @@ export class ReplyWriter {
   /**
    * @param maxPending maximum replies awaiting a receipt
    * @param streamProperties returns the properties for a non-final reply
+   * @param onInvalid gets the error of a value that cannot be encoded
    * @param schema validates the replies of a definition
    */
   constructor(
@@ -37,8 +38,10 @@ export class ReplyWriter {
     id: string,
     maxPending: number,
     streamProperties: () => Readonly<Record<string, string>>,
+    onInvalid: (error: unknown) => void,
     schema?: Schema<unknown>,
   ) {
+    this.#onInvalid = onInvalid;
     this.#schema = schema;
     this.#producer = producer;
     this.#id = id;
@@ -54,7 +57,7 @@ export class ReplyWriter {
     try {
       this.#held = this.#schema === undefined ? encodePayload(copyBytes(value)) : encodeReply(value, this.#schema);
     } catch (error) {
-      new Logger("PulsarServer").error(`failed to encode a reply: ${reasonOf(error)}`);
+      this.#onInvalid(error);
       if (this.#schema !== undefined && isInvalidValue(error)) return this.#break(`invalid reply: ${error.message}`);
       // The error may come from the application's getter or `toJSON`, so the caller must not see its text.
       return this.#break("failed to encode the reply");

@@ -2,9 +2,10 @@ import { EventEmitter } from "node:events";
 import type { LoggerService } from "@nestjs/common";
 import type { Consumer, ConsumerStateChange, Message, MessageId } from "@pulsewire/client";
 import { type FailedAttempt, FailureLog, type HandlingReports, publishedPlaceOf } from "@pulsewire/client/internal";
-import { systemClock } from "@pulsewire/protocol/internal";
+import { escapeControls, systemClock } from "@pulsewire/protocol/internal";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
-import { reasonOf } from "../reason-of.ts";
+import { explain } from "../reason-of.ts";
+import type { ReplyHealth } from "./reply-health.ts";
 
 /** Fields common to server events about a message. */
 export interface PulsarMessageEvent {
@@ -44,33 +45,44 @@ export const failureLogs: WeakMap<object, FailureLog> = new WeakMap();
 export class ServerReports implements HandlingReports {
   readonly advice: Advice;
   readonly #logger: LoggerService;
+  readonly #replies: ReplyHealth;
   readonly #emitter: EventEmitter;
   readonly #failures: FailureLog;
   readonly #afterStateChange: (() => void) | undefined;
 
   constructor(
     logger: LoggerService,
+    replies: ReplyHealth,
     name = "the server",
     emitter: EventEmitter = new EventEmitter(),
     afterStateChange?: () => void,
   ) {
     this.advice = new Advice(logger);
     this.#logger = logger;
+    this.#replies = replies;
     this.#emitter = emitter;
     this.#afterStateChange = afterStateChange;
-    this.#failures = new FailureLog(systemClock, (text) => logger.error(`${name} ${text} [PULSEWIRE_FAILURE_SUMMARY]`));
+    this.#failures = new FailureLog(systemClock, (text) =>
+      logger.error(escapeControls(`${name} ${text} [PULSEWIRE_FAILURE_SUMMARY]`)),
+    );
   }
 
   /** Returns reports with their own log limits, so that one consumer's failures cannot hide another's. */
   forConsumer(topic: string, subscription: string, afterStateChange: () => void): ServerReports {
-    return new ServerReports(this.#logger, `consumer "${subscription}" for ${topic}`, this.#emitter, afterStateChange);
+    const name = `consumer "${subscription}" for ${topic}`;
+    return new ServerReports(this.#logger, this.#replies, name, this.#emitter, afterStateChange);
+  }
+
+  /** Prints the pending summaries. */
+  flush(): void {
+    this.#failures.flush();
   }
 
   /** Starts to report the failures that never reach a handler. */
   onSubscribed(consumer: Consumer<unknown>): void {
     failureLogs.set(consumer, this.#failures);
     consumer.on("unreadableMessage", ({ error }) =>
-      this.#log("error", "unreadable message", `a message from ${consumer.topic} could not be read`, reasonOf(error)),
+      this.#log("error", "unreadable message", `a message from ${consumer.topic} could not be read`, explain(error)),
     );
   }
 
@@ -102,7 +114,7 @@ export class ServerReports implements HandlingReports {
 
   onDeadLetterFailed(message: Message<unknown>, error: unknown): void {
     const text = `${describeMessage(message)} could not be dead-lettered and will be retried`;
-    this.#log("error", "unstored dead letter", text, reasonOf(error));
+    this.#log("error", "unstored dead letter", text, explain(error));
   }
 
   onExhausted(message: Message<unknown>, reason: string): void {
@@ -115,7 +127,7 @@ export class ServerReports implements HandlingReports {
 
   onSwallowedError(message: Message<unknown>, explanation: string, error: unknown): void {
     const text = `${describeMessage(message)} failed but is acknowledged, because ${explanation}`;
-    this.#log("warn", "acknowledged failure", text, reasonOf(error));
+    this.#log("warn", "acknowledged failure", text, explain(error));
   }
 
   onUnsettled(message: Message<unknown>): void {
@@ -123,8 +135,29 @@ export class ServerReports implements HandlingReports {
     this.#logger.warn?.(`${describeMessage(message)}: ${advice} (logged once)`);
   }
 
-  onReplyFailed(message: Message<unknown>, error: unknown): void {
-    this.#logger.debug?.(`${describeMessage(message)}: failed to reply: ${reasonOf(error)}`);
+  onReplyStored(replyTopic: string): void {
+    this.#replies.onStored(replyTopic);
+  }
+
+  /** Unless the broker has refused the reply, the caller is gone or will time out. */
+  onReplyFailed(replyTopic: string, error: unknown): void {
+    const text = `failed to reply to ${replyTopic}`;
+    const refusal = this.#replies.onFailed(replyTopic, error);
+    if (refusal === undefined) this.#logger.debug?.(escapeControls(`${text}: ${explain(error)}`));
+    else this.#log("error", "refused reply attempt", text, `${explain(refusal)} [PULSEWIRE_REFUSED]`);
+  }
+
+  onInvalidReply(error: unknown): void {
+    this.#log("error", "encoding failure", "failed to encode a reply", explain(error));
+  }
+
+  onEndHookFailed(error: unknown): void {
+    this.#log("error", "hook error", "onProcessingEndHook threw", explain(error));
+  }
+
+  /** Reports a step of the start that is about to be repeated. */
+  onStartDelayed(text: string, error: unknown): void {
+    this.#log("warn", "failed start attempt", text, explain(error));
   }
 
   onCallerSilent(replyTopic: string): void {
@@ -135,12 +168,12 @@ export class ServerReports implements HandlingReports {
   onCancellationUnavailable(topic: string, error: unknown): void {
     const advice =
       "check the brokers' enableNonPersistentTopics, create it as a partitioned topic and grant access to it, or some abandoned reply streams never end";
-    this.#logger.warn?.(`the control topic ${topic} is unavailable; ${advice}: ${reasonOf(error)}`);
+    this.#logger.warn?.(`the control topic ${topic} is unavailable; ${advice}: ${explain(error)}`);
   }
 
   onSettleFailed(topic: string, error: unknown): void {
     const text = `a message from ${topic} could not be settled and will be redelivered`;
-    this.#log("error", "unsettled message", text, reasonOf(error));
+    this.#log("error", "unsettled message", text, explain(error));
   }
 
   onWarning(topic: string, code: string, text: string): void {
@@ -148,12 +181,12 @@ export class ServerReports implements HandlingReports {
   }
 
   onConsumerFailed(topic: string, subscription: string, error: unknown): void {
-    this.#log("error", "lost topic", `consumer for ${topic} can get no more messages`, reasonOf(error));
+    this.#log("error", "lost topic", `consumer for ${topic} can get no more messages`, explain(error));
     this.#emit("consumerFailed", { topic, subscription, error });
   }
 
   #log(level: "warn" | "error", kind: string, text: string, reason: string): void {
-    if (this.#failures.record(kind, reason)) this.#logger[level]?.(`${text}: ${reason}`);
+    if (this.#failures.record(kind, reason)) this.#logger[level]?.(escapeControls(`${text}: ${reason}`));
   }
 
   /** Errors thrown by listeners are only logged. */
@@ -161,7 +194,7 @@ export class ServerReports implements HandlingReports {
     try {
       this.#emitter.emit(event, value);
     } catch (error) {
-      this.#log("error", "listener error", `listener for "${event}" threw`, reasonOf(error));
+      this.#log("error", "listener error", `listener for "${event}" threw`, explain(error));
     }
   }
 }

@@ -1,12 +1,12 @@
 import type { LoggerService } from "@nestjs/common";
 import { PulsarError, type TopicDeclaration } from "@pulsewire/client";
 import { requiredTopicsOf } from "@pulsewire/client/internal";
-import { messageOf } from "../reason-of.ts";
 import { controlTopicDeclaration } from "../server/control-topic.ts";
 import { handlingPlanOf } from "../server/handling-plan.ts";
 import type { ConsumerPlan } from "../server/plan-consumers.ts";
 import type { SetupStep } from "../server/server-internals.ts";
 import type { ResolvedServerOptions } from "../server/server-options.ts";
+import type { ServerReports } from "../server/server-reports.ts";
 import { repeat, type Startup } from "../server/startup.ts";
 import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
 
@@ -34,6 +34,7 @@ export function declaringStep(
   options: ResolvedServerOptions,
   startup: Startup,
   logger: LoggerService,
+  reports: ServerReports,
 ): SetupStep {
   const declare: SetupStep = async (plans, signal) => {
     await declareTopics(admin, handlerTopicsOf(plans, options), logger, signal);
@@ -47,7 +48,7 @@ export function declaringStep(
   };
   return async (plans, signal) => {
     warnOfPatterns(plans, logger);
-    const warn = (error: unknown): void => logger.warn(`topics not declared yet: ${messageOf(error)}`);
+    const warn = (error: unknown): void => reports.onStartDelayed("topics not declared yet", error);
     await repeat(() => declare(plans, signal), startup.retriesStart, warn, signal);
   };
 }

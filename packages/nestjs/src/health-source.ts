@@ -1,0 +1,24 @@
+import type { PulsarClient } from "@pulsewire/client";
+
+/** A global symbol, because a server or proxy may come from another copy of the package. */
+export const HEALTH: unique symbol = Symbol.for("pulsewire.nestjs.health");
+
+/** What a server or proxy reports to `PulsarHealthIndicator`. The probes drive its checks, so it needs no traffic to recover. */
+export interface HealthSource {
+  /** Starts the checks that a new instance must pass once. Only a readiness probe calls it. */
+  startChecks?(): void;
+  /** Undefined while a proxy is closed or unused. */
+  client(): PulsarClient | undefined;
+  /** Tries again what has failed. Never rejects, but may take as long as the client's `operationTimeoutMs`. */
+  recheck(): Promise<unknown>;
+  /** Returns each reason why it cannot do its job. A moving or lost topic is not one. */
+  problems(): readonly string[];
+}
+
+/** Returns undefined unless the value is a `PulsarServer` or `PulsarClientProxy`. */
+export function healthOf(value: unknown): HealthSource | undefined {
+  // Some libraries provide objects that throw when an unknown property is read.
+  return typeof value === "object" && value !== null
+    ? Object.getOwnPropertyDescriptor(value, HEALTH)?.value
+    : undefined;
+}

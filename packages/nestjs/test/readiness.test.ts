@@ -1,0 +1,376 @@
+// @module-tag slow
+import { createHmac, randomBytes, randomUUID } from "node:crypto";
+import { Controller, Logger, Module, type ModuleMetadata } from "@nestjs/common";
+import { NestFactory } from "@nestjs/core";
+import { ClientsModule, Payload } from "@nestjs/microservices";
+import { PulsarAdmin } from "@pulsewire/admin";
+import { useEmbeddedBroker } from "@pulsewire/broker/testing";
+import { AuthorizationError, PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
+import { AsyncManualClock } from "@pulsewire/protocol/internal";
+import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
+import { firstValueFrom } from "rxjs";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { z } from "zod";
+import {
+  PulsarClientProxy,
+  type PulsarClientProxyOptions,
+  PulsarDeadLetterException,
+  PulsarEvent,
+  PulsarHealthIndicator,
+  PulsarModule,
+  PulsarRecord,
+  PulsarRequest,
+  PulsarServer,
+} from "../src/index.ts";
+import { ControlTopic } from "../src/server/control-topic.ts";
+import { ReplyHealth } from "../src/server/reply-health.ts";
+
+const secretKey = randomBytes(32);
+const pulsar = useEmbeddedBroker(
+  { beforeAll, afterAll },
+  { authentication: { token: { secretKey } }, authorization: { superUserRoles: ["admin"] } },
+);
+const WAIT = { timeout: 20_000, interval: 10 };
+const ALWAYS = Number.POSITIVE_INFINITY;
+
+function tokenOf(role: string, key: Buffer = secretKey): string {
+  const parts = [{ alg: "HS256" }, { sub: role }].map((part) =>
+    Buffer.from(JSON.stringify(part)).toString("base64url"),
+  );
+  return `${parts.join(".")}.${createHmac("sha256", key).update(parts.join(".")).digest("base64url")}`;
+}
+
+function optionsOf(role: string, token = (): string => tokenOf(role)) {
+  return {
+    serviceUrl: pulsar.serviceUrl,
+    authentication: new TokenAuthentication(token),
+    backoff: { initialMs: 5, maxMs: 20 },
+    logger: { debug() {}, info() {}, warn() {}, error() {} },
+  };
+}
+
+/** Returns a role without grants, and the means to change them. */
+function createRole() {
+  const role = randomUUID();
+  const { authentication } = optionsOf("admin");
+  const admin = new PulsarAdmin({ serviceUrl: pulsar.webServiceUrl, authentication });
+  const feeder = new PulsarClient(optionsOf("admin"));
+  onTestFinished(() => Promise.all([admin.close(), feeder.close()]).then(() => {}));
+  return {
+    admin,
+    feeder,
+    client: optionsOf(role),
+    grant: (topic: string) => admin.topics.grantPermission(topic, role, ["produce", "consume"]),
+    async revoke(topic: string): Promise<void> {
+      await admin.topics.revokePermissions(topic, role);
+      await pulsar.faults.unload(topic);
+    },
+    async createTopic(): Promise<string> {
+      const topic = pulsar.topic();
+      await admin.topics.createNonPartitionedTopic(topic);
+      return topic;
+    },
+  };
+}
+
+/** The module has a client of its own, which never has a problem. */
+async function start(metadata: ModuleMetadata, server?: PulsarServer) {
+  @Module({ ...metadata, imports: [PulsarModule.forRoot({ client: optionsOf("admin") }), ...(metadata.imports ?? [])] })
+  class AppModule {}
+  const lines: string[] = [];
+  const log = (line: unknown): void => void lines.push(String(line));
+  const logger = { log() {}, warn: log, error: log };
+  const service = server && (await NestFactory.createMicroservice(AppModule, { strategy: server, logger }));
+  const app = service ?? (await NestFactory.createApplicationContext(AppModule, { logger }));
+  onTestFinished(() => app.close().then(() => Logger.overrideLogger(false)));
+  await service?.listen();
+  const health = app.get(PulsarHealthIndicator);
+  const problemsOf = async (check: "isReady" | "isHealthy" | "isAlive", timeoutMs?: number): Promise<string> =>
+    (await health[check]("p", { timeoutMs }))["p"]?.problems?.join("\n") ?? "up";
+  return {
+    app,
+    lines,
+    printed: () => lines.join("\n"),
+    ready: () => problemsOf("isReady"),
+    healthy: (timeoutMs?: number) => problemsOf("isHealthy", timeoutMs),
+    alive: () => problemsOf("isAlive"),
+  };
+}
+
+async function startCaller(options: PulsarClientProxyOptions) {
+  const imports = [
+    ClientsModule.register([{ name: "PULSAR", customClass: PulsarClientProxy, options: { ...options } }]),
+  ];
+  const started = await start({ imports });
+  return { ...started, proxy: started.app.get<PulsarClientProxy>("PULSAR") };
+}
+
+/** Starts a service that answers requests, and dead-letters events. */
+async function startService({ client, createTopic, grant, feeder }: ReturnType<typeof createRole>) {
+  const topic = await createTopic();
+  await grant(topic);
+  @Controller()
+  class Orders {
+    @PulsarRequest(topic)
+    echo(@Payload() value: unknown): unknown {
+      return value;
+    }
+
+    @PulsarEvent(topic)
+    reject(): void {
+      throw new PulsarDeadLetterException("a bad order");
+    }
+  }
+  const retry = { maxAttempts: 2, minDelayMs: 20, maxDelayMs: 20, onExhausted: "ack" } as const;
+  const server = new PulsarServer({ client, subscription: "s", retry, drainTimeoutMs: 0 });
+  const started = await start({ controllers: [Orders] }, server);
+  const producer = await feeder.createProducer({ topic });
+  const send = (properties = {}) => producer.send({ value: Buffer.from("1"), properties });
+  const request = (replyTopic: string) => send({ "pw-kind": "req", "pw-id": "1", "pw-reply-to": replyTopic });
+  const idle = () => pulsar.topics.get(topic).waitForBacklog("s", 0);
+  return { ...started, topic, server, send, request, idle };
+}
+
+describe("a new caller", () => {
+  it("is not ready until its token is accepted", async () => {
+    let key = randomBytes(32);
+    const { ready, healthy, alive, printed } = await startCaller({
+      client: optionsOf("", () => tokenOf("admin", key)),
+    });
+    await expect.poll(ready, WAIT).toContain("give this instance credentials");
+    expect([await healthy(), printed()]).toEqual(
+      Array(2).fill(expect.stringContaining("give this instance credentials")),
+    );
+    expect(await alive()).toBe("up");
+    key = secretKey;
+    await expect.poll(ready, WAIT).toBe("up");
+  });
+
+  it("is not ready until it has each route's grant, and stays ready if it loses one", async () => {
+    const { client, createTopic, grant, revoke } = createRole();
+    const topic = await createTopic();
+    const { ready, healthy, printed } = await startCaller({ client, checkRoutes: [topic] });
+    expect([await healthy(), printed()]).toEqual(["up", ""]);
+    await expect.poll(ready, WAIT).toMatch(/grant the role "produce"/u);
+    expect(printed()).toContain(`cannot use ${topic}`);
+    await grant(topic);
+    await expect.poll(ready, WAIT).toBe("up");
+    await revoke(topic);
+    await expect.poll(printed, WAIT).toContain(`cannot publish to ${topic}`);
+    expect(await ready()).toBe("up");
+  });
+
+  it("is not ready with a refused schema or a missing topic", async () => {
+    const { feeder } = createRole();
+    const orders = defineTopic({ name: pulsar.topic(), schema: Schema.int32 });
+    await feeder.createProducer({ topic: orders.name, schema: Schema.string });
+    const missing = pulsar.topic();
+    const fault = pulsar.faults.incoming("PRODUCER", { topic: missing, times: ALWAYS }).refuse("TopicNotFound");
+    const { ready } = await startCaller({ client: optionsOf("admin"), checkRoutes: [orders, missing] });
+    await expect.poll(ready, WAIT).toMatch(/schema.*\n.*create the topic/iu);
+    fault.remove();
+    await expect.poll(ready, WAIT).not.toContain(missing);
+    expect(await ready()).toContain(orders.name);
+  });
+
+  it("needs a reply topic only for a request's definition", async () => {
+    const { client, createTopic, grant } = createRole();
+    const name = await createTopic();
+    await grant(name);
+    await expect.poll((await startCaller({ client, checkRoutes: [name] })).ready, WAIT).toBe("up");
+    const request = defineRequest({ name, validator: z.number(), reply: z.number() });
+    await expect
+      .poll((await startCaller({ client, checkRoutes: [request] })).ready, WAIT)
+      .toMatch(/reply-.* are refused/u);
+  });
+
+  it("is closed with its application if only a probe has used it", async () => {
+    const proxy = new PulsarClientProxy({ client: optionsOf("admin"), checkRoutes: [pulsar.topic()] });
+    const { app, ready } = await start({ providers: [{ provide: "PULSAR", useValue: proxy }] });
+    await expect.poll(ready, WAIT).toBe("up");
+    await app.close();
+    expect([await firstValueFrom(proxy.status), await ready()]).toEqual(["closed", "the application is shutting down"]);
+  });
+
+  it("rejects an invalid checkRoutes", () => {
+    const options = { client: optionsOf("admin"), checkRoutes: true as never };
+    expect(() => new PulsarClientProxy(options)).toThrow(/checkRoutes.*an array of definitions or topic names/u);
+  });
+});
+
+describe("a running caller", () => {
+  it("is down while its reply topic is refused, and recovers without a request", async () => {
+    const { client, createTopic, grant, revoke } = createRole();
+    const replyTopic = await createTopic();
+    const { ready, healthy, lines, printed } = await startCaller({ client, replyTopic });
+    for (const refuse of [async () => {}, revoke]) {
+      await refuse(replyTopic);
+      for (const check of [healthy, ready])
+        await expect.poll(check, WAIT).toContain(`replies on ${replyTopic} are refused`);
+      await expect.poll(printed, WAIT).toMatch(/cannot receive replies on .*grant/u);
+      await grant(replyTopic);
+      for (const check of [healthy, ready]) await expect.poll(check, WAIT).toBe("up");
+      lines.length = 0;
+    }
+  });
+
+  it("prints refused events and requests with a remedy and a limit, but not an invalid value", async () => {
+    const { client, createTopic, grant } = createRole();
+    const [topic, replyTopic, own] = [await createTopic(), await createTopic(), await createTopic()];
+    await Promise.all([replyTopic, own].map(grant));
+    const { proxy, lines, printed } = await startCaller({ client, replyTopic });
+    const numbers = defineTopic({ name: own, validator: z.object({ n: z.number() }) });
+    await expect(proxy.publishTo(numbers, { n: "one" as never })).rejects.toMatchObject({
+      code: "SCHEMA_SERIALIZATION",
+    });
+    expect(lines).toEqual([]);
+    proxy.emit(numbers, { n: "one" });
+    await expect.poll(() => lines.splice(0), WAIT).toEqual([expect.stringContaining("failed to publish an event")]);
+    await expect(firstValueFrom(proxy.send(topic, 1))).rejects.toMatchObject({ code: "AUTHORIZATION" });
+    await Promise.allSettled(Array.from({ length: 14 }, () => firstValueFrom(proxy.emit(topic, 1))));
+    await proxy.close();
+    expect(lines).toHaveLength(11);
+    expect(printed()).toMatch(/^failed to send a request.*grant.*\nfailed to publish.*grant.*had 5 more/su);
+  });
+
+  it("prints a refusal of an injected producer", async () => {
+    const topic = pulsar.topic();
+    const { printed, ready } = await start({ imports: [PulsarModule.forFeature([{ producer: { topic } }])] });
+    pulsar.faults.incoming("PRODUCER", { topic, times: ALWAYS }).refuse("NotAllowedError");
+    await pulsar.faults.unload(topic);
+    await expect.poll(printed, WAIT).toMatch(/cannot reconnect to .*change the options/u);
+    expect(await ready()).toBe("up");
+  });
+});
+
+describe("a service", () => {
+  it("is down while its replies are refused, and recovers without a request", async () => {
+    const role = createRole();
+    const { request, ready, healthy, alive, printed, topic, idle } = await startService(role);
+    const [first, second] = [await role.createTopic(), await role.createTopic()];
+    await role.grant(`${topic}-s-DLQ`);
+    await request(first);
+    await idle();
+    for (const check of [ready, healthy]) expect(await check()).toContain(`replies to ${first} are refused`);
+    expect(printed()).toMatch(/failed to reply to .*grant/u);
+    expect(await alive()).toBe("up");
+    await Promise.all([first, second].map(role.grant));
+    for (const check of [healthy, ready]) await expect.poll(check, WAIT).toBe("up");
+
+    await Promise.all([first, second].map(request));
+    await idle();
+    await Promise.all([first, second].map(role.revoke));
+    await expect.poll(ready, WAIT).toContain("are refused");
+    await role.grant(second);
+    await expect.poll(ready, WAIT).toBe("up");
+  });
+
+  it("stays up if one caller's reply topic is refused or gone", async () => {
+    const role = createRole();
+    const { request, ready, healthy, printed, topic, idle } = await startService(role);
+    const [good, refused, gone] = [await role.createTopic(), await role.createTopic(), await role.createTopic()];
+    await Promise.all([good, gone, `${topic}-s-DLQ`].map(role.grant));
+    pulsar.faults.incoming("PRODUCER", { topic: gone, times: ALWAYS }).refuse("TopicNotFound");
+    for (const replyTopic of [gone, good, refused]) {
+      await request(replyTopic);
+      await idle();
+      expect([await ready(), await healthy()]).toEqual(["up", "up"]);
+    }
+    expect([refused, gone].map((each) => printed().includes(each))).toEqual([true, false]);
+  });
+
+  it("is down while it is stuck on a dead letter or refused its subscription", async () => {
+    const role = createRole();
+    const { send, ready, healthy, alive, topic, printed } = await startService(role);
+    const steps = [
+      [send, "is stuck on a dead letter", `${topic}-s-DLQ`],
+      [() => role.revoke(topic), "is refused its subscription", topic],
+    ] as const;
+    for (const [cause, problem, missingGrant] of steps) {
+      await cause();
+      for (const check of [ready, healthy]) await expect.poll(check, WAIT).toContain(problem);
+      expect(await alive()).toBe("up");
+      await role.grant(missingGrant);
+      for (const check of [ready, healthy]) await expect.poll(check, WAIT).toBe("up");
+    }
+    expect(printed()).toMatch(/could not be dead-lettered.*grant/u);
+  });
+
+  it("recovers if it is refused its subscription after a long pause", { tags: "long" }, async () => {
+    const role = createRole();
+    const { server, ready, alive, topic } = await startService(role);
+    const handler = server.handlers.get("Orders.echo");
+    handler.pause();
+    await expect.poll(() => server.consumers, WAIT).toEqual([]);
+    await role.revoke(topic);
+    handler.resume();
+    await expect.poll(ready, WAIT).toContain("cannot subscribe");
+    expect(await alive()).toBe("up");
+    await role.grant(topic);
+    await expect.poll(() => handler.state, WAIT).toBe("running");
+    expect(await ready()).toBe("up");
+  });
+
+  it("stays ready if it loses its control topic", async () => {
+    const { feeder } = createRole();
+    const topic = `non-${pulsar.topic()}`;
+    const errors: unknown[] = [];
+    const control = new ControlTopic(feeder, topic, (error) => errors.push(error));
+    await control.open();
+    pulsar.faults.incoming("SUBSCRIBE", { topic, times: ALWAYS }).refuse("AuthorizationError");
+    pulsar.faults.closeConsumers(topic);
+    await expect.poll(() => errors, WAIT).toMatchObject([{ code: "AUTHORIZATION" }]);
+    expect([control.isRefused, await feeder.checkReadiness()]).toMatchObject([true, { isReady: true }]);
+  });
+
+  it("forgets a refused caller after five minutes", async () => {
+    const clock = new AsyncManualClock();
+    const error = new AuthorizationError("denied");
+    const replies = new ReplyHealth(() => Promise.reject(error), clock);
+    replies.onFailed("replies", error);
+    for (const [ms, problem] of [
+      [299_999, expect.any(String)],
+      [1, undefined],
+    ]) {
+      await clock.advance(ms);
+      await replies.recheck();
+      expect(replies.problem).toEqual(problem);
+    }
+  });
+});
+
+it("stays ready with a lost partition, and serves the other partitions' keys", async () => {
+  const { admin, feeder } = createRole();
+  const topic = pulsar.topic();
+  await admin.topics.createPartitionedTopic(topic, 3);
+  const producer = await feeder.createProducer({ topic });
+  const keys: string[] = [];
+  for (let n = 0; keys.length < 5; n++) {
+    if ((await producer.send({ key: `k${n}`, value: Buffer.from("0") })).partitionIndex !== 0) keys.push(`k${n}`);
+  }
+  @Controller()
+  class Orders {
+    @PulsarRequest(topic)
+    echo(@Payload() value: unknown): unknown {
+      return value;
+    }
+  }
+  const client = optionsOf("admin");
+  const proxy = new PulsarClientProxy({ client, checkRoutes: [topic] });
+  onTestFinished(() => proxy.close());
+  const server = new PulsarServer({ client, subscription: "s" });
+  const providers = [{ provide: "PULSAR", useValue: proxy }];
+  const { ready, healthy, printed } = await start({ controllers: [Orders], providers }, server);
+  await expect.poll(ready, WAIT).toBe("up");
+
+  pulsar.faults.refuseLookups({ topic: `${topic}-partition-0`, times: ALWAYS });
+  await pulsar.faults.unload(`${topic}-partition-0`);
+  await expect.poll(() => healthy(100), WAIT).toContain("reconnecting");
+  expect(await ready()).toBe("up");
+  for (const caller of [proxy]) {
+    await Promise.all(keys.map((key) => firstValueFrom(caller.emit(topic, new PulsarRecord(key, { key })))));
+    const replies = keys.map((key) => firstValueFrom(caller.send(topic, new PulsarRecord(key, { key }))));
+    expect(await Promise.all(replies)).toEqual(keys);
+  }
+  expect(printed()).toBe("");
+});
