@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { AlreadyClosedError, type Producer, type ProducerOptions } from "@pulsewire/client";
-import { inRootContext } from "@pulsewire/client/internal";
+import { inRootContext, OPENS_PARTLY } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   type DefinitionParts,
@@ -25,6 +25,7 @@ export type SettingsOf = (topic: string, definition?: AnyDefinition) => Producer
 const definitionIds: WeakMap<DefinitionParts, string> = new WeakMap();
 
 interface Entry {
+  readonly topic: string;
   readonly created: Promise<Producer<unknown>>;
   /** Undefined until created. */
   producer: Producer<unknown> | undefined;
@@ -93,6 +94,11 @@ export class Producers {
     return entry?.producer !== undefined && entry.blockers === 0 && !hasEnded(entry.producer);
   }
 
+  /** Whether a producer for the topic is open or connecting. */
+  publishesTo(topic: string): boolean {
+    return [...this.#entries.values()].some((entry) => entry.topic === topic);
+  }
+
   /** Sends the open batches, including those of producers that are still connecting. */
   flush(): void {
     for (const { ready } of this.#entries.values()) ready.then((producer) => producer.flush()).catch(() => {});
@@ -119,11 +125,12 @@ export class Producers {
   }
 
   #create(key: string, { topic, definition }: Destination): Entry {
-    const settings = this.#settingsOf(topic, definition);
+    // A lost partition must only fail its own keys, also on the first call.
+    const settings = { ...this.#settingsOf(topic, definition), [OPENS_PARTLY]: true };
     const { signal } = this.#closing;
     // The producer outlives the call that first needs it.
     const created = inRootContext(() => this.#client.createProducer({ ...settings, topic }, { signal }));
-    const entry: Entry = { created, producer: undefined, ready: created, blockers: 0, users: 0, usedAtMs: 0 };
+    const entry: Entry = { topic, created, producer: undefined, ready: created, blockers: 0, users: 0, usedAtMs: 0 };
     created.then(
       (producer) => {
         entry.producer = producer;

@@ -1,14 +1,8 @@
 // Finds and prints the refusals that an operator must fix. The client decides which errors those are.
 import type { LoggerService } from "@nestjs/common";
-import { type Producer, PulsarError } from "@pulsewire/client";
-import { inRootContext, isOperatorFault, OperatorLog, retriedRefusalOf } from "@pulsewire/client/internal";
-import { type LogFields, systemClock, type Timer } from "@pulsewire/protocol/internal";
-
-const POLL_MS = 500;
-
-type Attachment = Pick<Producer<unknown>, "topic"> & {
-  on?(event: "stateChange", listener: (change: { readonly state: string }) => void): unknown;
-};
+import { PulsarError } from "@pulsewire/client";
+import { isOperatorFault, OperatorLog, onRetriedRefusal } from "@pulsewire/client/internal";
+import { type LogFields, withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 
 /** Returns a log that prints through Nest. @param source starts each summary */
 export function operatorLogOf(source: string, logger: LoggerService): OperatorLog {
@@ -22,23 +16,17 @@ export function refusalOf(error: unknown): PulsarError | undefined {
   return isOperatorFault(cause) ? cause : undefined;
 }
 
-/** Reports the first refusal of a topic that the client retries, which no event shows. Returns a function that stops. */
-export function pollRefusal(client: object, topic: string, onRefused: (error: PulsarError) => void): () => void {
-  let timer: Timer | undefined;
-  const poll = (): void => {
-    const refusal = refusalOf(retriedRefusalOf(client, topic));
-    if (refusal === undefined) timer = systemClock.setTimeout(poll, POLL_MS);
-    else onRefused(refusal);
-  };
-  timer = inRootContext(() => systemClock.setTimeout(poll, POLL_MS));
-  return () => systemClock.clearTimeout(timer);
-}
-
-/** Reports one refusal for each reconnect of a producer, consumer or reader. A test's mock may have no events. */
-export function watchReconnects(client: object, attachment: Attachment, onRefused: (error: PulsarError) => void): void {
-  let stop: (() => void) | undefined;
-  attachment.on?.("stateChange", ({ state }) => {
-    stop?.();
-    stop = state === "reconnecting" ? pollRefusal(client, attachment.topic, onRefused) : undefined;
+/**
+ * Reports each refusal that the client retries, as after a revoked grant. A send would only time out, much later.
+ * Returns a function that stops.
+ *
+ * @param onRefused gets the topic without its partition
+ */
+export function watchRefusals(client: object, onRefused: (topic: string, error: PulsarError) => void): () => void {
+  return onRetriedRefusal(client, (topic, error) => {
+    // After a lost connection, the broker may hold the previous registration for a moment.
+    if (!isOperatorFault(error) || error.code.endsWith("_BUSY")) return;
+    // The listener may close a consumer whose session is still handling this error.
+    queueMicrotask(() => onRefused(withoutPartitionSuffix(topic), error));
   });
 }

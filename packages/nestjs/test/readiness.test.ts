@@ -367,7 +367,9 @@ it("stays ready with a lost partition, and serves the other partitions' keys", a
   await pulsar.faults.unload(`${topic}-partition-0`);
   await expect.poll(() => healthy(100), WAIT).toContain("reconnecting");
   expect(await ready()).toBe("up");
-  for (const caller of [proxy]) {
+  const unused = new PulsarClientProxy({ client });
+  onTestFinished(() => unused.close());
+  for (const caller of [proxy, unused]) {
     await Promise.all(keys.map((key) => firstValueFrom(caller.emit(topic, new PulsarRecord(key, { key })))));
     const replies = keys.map((key) => firstValueFrom(caller.send(topic, new PulsarRecord(key, { key }))));
     expect(await Promise.all(replies)).toEqual(keys);

@@ -25,9 +25,8 @@ import { requireNestMember } from "../nest-version.ts";
 import { announce, announceRequest } from "../outgoing.ts";
 import { type Destination, Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
-import { operatorLogOf, refusalOf } from "../refusals.ts";
+import { operatorLogOf, refusalOf, watchRefusals } from "../refusals.ts";
 import { DeclaringClient } from "../topics/client-topics.ts";
-import { watchProducers } from "../watched-attacher.ts";
 import { decodeReply } from "../wire/defined-payload.ts";
 import { encodePayload } from "../wire/payload.ts";
 import { isReserved } from "../wire/properties.ts";
@@ -70,7 +69,7 @@ interface Open {
   readonly events: EventPublisher;
   readonly replies: ReplyConsumer;
   readonly log: OperatorLog;
-  /** Removes the status listeners. */
+  /** Removes the listeners from the client. */
   readonly unwatch: () => void;
 }
 
@@ -504,10 +503,7 @@ export class PulsarClientProxy extends ClientProxy {
     const attacher = declaring?.attacher ?? client;
     if (this.#closing !== undefined) this.#log = operatorLogOf("the proxy", this.#logger);
     const log = this.#log;
-    const watching = watchProducers(attacher, client, (topic, error) =>
-      log.refusal(`cannot publish to ${topic}`, error),
-    );
-    const producers = new Producers(watching, maxProducers, settingsOf);
+    const producers = new Producers(attacher, maxProducers, settingsOf);
     const events = new EventPublisher(producers, settingsOf);
     const replies = new ReplyConsumer(attacher, replyTopicOf(this.#options, client), client, log);
     // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
@@ -521,6 +517,10 @@ export class PulsarClientProxy extends ClientProxy {
     const watched = [
       client.on("connected", () => this._status$.next("connected")),
       client.on("disconnected", () => this._status$.next("disconnected")),
+      watchRefusals(client, (topic, error) => {
+        if (topic === replies.topic) log.refusal(`cannot receive replies on ${topic}`, error);
+        else if (producers.publishesTo(topic)) log.refusal(`cannot publish to ${topic}`, error);
+      }),
     ];
     const unwatch = (): void => {
       for (const off of watched) off();

@@ -25,7 +25,7 @@ import {
 } from "@pulsewire/client/internal";
 import { isNonPersistent, now } from "@pulsewire/protocol/internal";
 import type { Attacher } from "../connection.ts";
-import { refusalOf, watchReconnects } from "../refusals.ts";
+import { refusalOf } from "../refusals.ts";
 import { decodeReply, hasNoValue } from "../wire/defined-payload.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
@@ -102,10 +102,10 @@ export class ReplyConsumer {
     else if (this.#topicRefusal(this.#check.refusal) !== undefined) await this.#checkProducers();
   }
 
-  /** A limit on producers may refuse only this caller's test producer. */
+  /** A busy topic may refuse only this caller's test producer, or still hold its consumer from a lost connection. */
   #topicRefusal(error: unknown): PulsarError | undefined {
     const refusal = refusalOf(error);
-    return refusal?.code === "PRODUCER_BUSY" ? undefined : refusal;
+    return refusal?.code.endsWith("_BUSY") ? undefined : refusal;
   }
 
   async #checkProducers(): Promise<void> {
@@ -224,7 +224,6 @@ export class ReplyConsumer {
         this.#onEnded(error);
       });
       this.#openRefusal = undefined;
-      watchReconnects(this.#client, consumer, (refusal) => this.#report(refusal));
       await this.#checkProducers();
       this.isOpen = consumer.state !== "failed";
       return consumer;

@@ -3,7 +3,7 @@ import { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { ProducerOptions, PulsarClient, ReaderOptions, TableViewOptions } from "@pulsewire/client";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
-import { operatorLogOf, watchReconnects } from "../refusals.ts";
+import { operatorLogOf, watchRefusals } from "../refusals.ts";
 import { isTemporary } from "../server/startup.ts";
 import { PulsarConnectionModule } from "./connection-module.ts";
 import type { PulsarModuleAsyncOptions, PulsarModuleOptions, ResolvedModuleOptions } from "./connection-options.ts";
@@ -72,14 +72,29 @@ function root(options: PulsarModuleAsyncOptions<PulsarConnection | PulsarModuleO
   };
 }
 
+/** A test's mock may have no events. */
+interface Feature {
+  readonly topic: string;
+  on?(event: "stateChange", listener: (change: { readonly state: string }) => void): unknown;
+}
+
+function printRefusals(client: PulsarClient, feature: Feature): void {
+  const log = operatorLogOf("forFeature()", new Logger(PulsarModule.name));
+  const unwatch = watchRefusals(client, (topic, error) => {
+    if (topic === feature.topic) log.refusal(`cannot reconnect to ${topic}`, error);
+  });
+  feature.on?.("stateChange", ({ state }) => {
+    if (state === "failed" || state === "closed") unwatch();
+  });
+}
+
 function provide(feature: PulsarFeature<string | TopicDefinition>, connection: string | undefined): FactoryProvider {
   const [provide, create] = factoryFor(feature, connection);
   const inject = [getPulsarClientToken(connection), { token: DECLARED_TOPICS, optional: true }];
   const useFactory = async (client: PulsarClient): Promise<unknown> => {
     try {
       const created = await create(client);
-      const log = operatorLogOf("an injected producer or reader", new Logger(PulsarModule.name));
-      watchReconnects(client, created, (error) => log.refusal(`cannot reconnect to ${created.topic}`, error));
+      printRefusals(client, created);
       return created;
     } catch (error) {
       const advice = 'to start without it, send through PulsarClientProxy and give PulsarServer startup: "background"';
@@ -93,7 +108,7 @@ function provide(feature: PulsarFeature<string | TopicDefinition>, connection: s
 function factoryFor(
   feature: PulsarFeature<string | TopicDefinition>,
   connection: string | undefined,
-): readonly [token: symbol, create: (client: PulsarClient) => Promise<{ readonly topic: string }>] {
+): readonly [token: symbol, create: (client: PulsarClient) => Promise<Feature>] {
   if ("producer" in feature) {
     const { producer } = feature;
     return [getProducerToken(producer.topic, connection), (client) => client.createProducer(producer)];

@@ -10,7 +10,7 @@ import {
   withoutDomain,
 } from "@pulsewire/protocol/internal";
 import { isString, type OptionReader } from "../option-reader.ts";
-import { watchReconnects } from "../refusals.ts";
+import { watchRefusals } from "../refusals.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import { topicOfPattern, WITHOUT_DOMAIN } from "../wire/topic-of-pattern.ts";
 
@@ -153,9 +153,12 @@ export class ControlTopic {
         { signal: anySignal(signal, refused.signal) },
       );
       this.#refusedAtMs = undefined;
-      watchReconnects(this.#client, this.#consumer, (error) => this.#onRefusedLater(error));
+      const unwatch = watchRefusals(this.#client, (topic, error) => {
+        if (topic === this.topic && this.#consumer?.state === "reconnecting") this.#onRefusedLater(error);
+      });
       this.#consumer.on("stateChange", ({ state }) => {
         this.epoch += 1;
+        if (state === "failed" || state === "closed") unwatch();
         if (state === "failed") this.#opened = undefined;
       });
     } catch (error) {

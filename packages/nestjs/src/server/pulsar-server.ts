@@ -20,9 +20,9 @@ import { watchControllers } from "../nest-patches/watch-controllers.ts";
 import { watchMicroservices } from "../nest-patches/watch-microservices.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { Producers } from "../producers.ts";
+import { watchRefusals } from "../refusals.ts";
 import { declaringStep } from "../topics/server-topics.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
-import { watchProducers } from "../watched-attacher.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { fullPattern } from "../wire/topics-pattern.ts";
 import { checkHandlerConfigs, configureHandlers } from "./configure-handlers.ts";
@@ -87,6 +87,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #stopping: AbortController = new AbortController();
   readonly #startup: Startup;
   readonly #shutdown: ServerShutdown;
+  readonly #unwatch: () => void;
   #gate: StartGate | undefined;
   #isListening = false;
   #closed: Promise<void> | undefined;
@@ -121,13 +122,15 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#connection = openConnection(options.client);
     const { client } = this.#connection;
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
-    const watched = watchProducers(client, client, (topic, error) => this.#reports.onReplyFailed(topic, error));
-    this.#replies = new Producers(watched, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
+    this.#replies = new Producers(client, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
     this.#replyChecks = new Producers(client, 0, () => settings);
     this.#controlTopic = new ControlTopic(client, controlTopicDeclaration(this.#options).topic, (error) =>
       this.#reports.onCancellationUnavailable(this.#controlTopic.topic, error),
     );
     this.#deadlines = new RequestDeadlines(client, this.#controlTopic, (topic) => this.#reports.onCallerSilent(topic));
+    this.#unwatch = watchRefusals(client, (topic, error) => {
+      if (this.#replies.publishesTo(topic)) this.#reports.onReplyFailed(topic, error);
+    });
     const health: HealthSource = {
       client: () => client,
       recheck: () => replyHealth.recheck(),
@@ -333,6 +336,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       this.#deadlines,
       this.#controlTopic,
     ]);
+    this.#unwatch();
     this.#reports.flush();
     if (this.#connection.isOwned) await this.#connection.client.close({ drain: isClosed });
     this._status$.next("closed");
