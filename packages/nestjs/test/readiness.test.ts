@@ -61,11 +61,11 @@ function createRole() {
     feeder,
     client: optionsOf(role),
     grant: (topic: string) => admin.topics.grantPermission(topic, role, ["produce", "consume"]),
-    async revoke(topic: string): Promise<void> {
+    revoke: async (topic: string): Promise<void> => {
       await admin.topics.revokePermissions(topic, role);
       await pulsar.faults.unload(topic);
     },
-    async createTopic(): Promise<string> {
+    createTopic: async (): Promise<string> => {
       const topic = pulsar.topic();
       await admin.topics.createNonPartitionedTopic(topic);
       return topic;
@@ -121,7 +121,7 @@ async function startService({ client, createTopic, grant, feeder }: ReturnType<t
       throw new PulsarDeadLetterException("a bad order");
     }
   }
-  const retry = { maxAttempts: 2, minDelayMs: 20, maxDelayMs: 20, onExhausted: "ack" } as const;
+  const retry = { maxAttempts: 2, minDelayMs: 20, maxDelayMs: 20 };
   const server = new PulsarServer({ client, subscription: "s", retry, drainTimeoutMs: 0 });
   const started = await start({ controllers: [Orders] }, server);
   const producer = await feeder.createProducer({ topic });
@@ -212,6 +212,20 @@ describe("a running caller", () => {
       for (const check of [healthy, ready]) await expect.poll(check, WAIT).toBe("up");
       lines.length = 0;
     }
+  });
+
+  it("recovers once its deleted reply topic is back", async () => {
+    const { admin, createTopic } = createRole();
+    const replyTopic = await createTopic();
+    await admin.topics.createSubscription(replyTopic, "caller", "earliest");
+    const { ready } = await startCaller({ client: optionsOf("admin"), replyTopic });
+    await expect.poll(ready, WAIT).toBe("up");
+    const fault = pulsar.faults.incoming("SUBSCRIBE", { topic: replyTopic, times: ALWAYS }).refuse("TopicNotFound");
+    pulsar.faults.closeConsumers(replyTopic);
+    await expect.poll(ready, WAIT).toContain("does not exist");
+    await admin.topics.deleteSubscription(replyTopic, "caller");
+    fault.remove();
+    await expect.poll(ready, WAIT).toBe("up");
   });
 
   it("prints refused events and requests with a remedy and a limit, but not an invalid value", async () => {

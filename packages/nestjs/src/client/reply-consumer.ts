@@ -222,6 +222,8 @@ export class ReplyConsumer {
         if (state !== "failed") return;
         this.isOpen = false;
         this.#onEnded(error);
+        // The client is unready until a failed listener is closed, and the next one may use another subscription.
+        consumer.close().catch(() => {});
       });
       this.#openRefusal = undefined;
       await this.#checkProducers();
