@@ -109,8 +109,8 @@ export const TEST_FAULTS: readonly Fault[] = [
   },
   {
     name: "a NestJS application keeps new connections alive during its shutdown",
-    file: "nestjs/src/module/http-requests.ts",
-    find: "if (this.#isLeaving) response.shouldKeepAlive = false;",
+    file: "client/src/util/server-connections.ts",
+    find: "if (!this.#keepsAlive) closeAfterLast(pipeline);",
     replace: "",
     caughtBy: "nestjs/test/shutdown.test.ts",
   },

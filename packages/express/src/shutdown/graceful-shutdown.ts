@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Logger } from "@pulsewire/client";
-import type { ClosingServer } from "@pulsewire/client/internal";
+import { type ClosingServer, explainFault, ServerConnections } from "@pulsewire/client/internal";
+import { reportEach } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../option-reader.ts";
 import { checkSignal } from "../unmatchable-options.ts";
 import type { Lifecycle } from "./lifecycle.ts";
-import { type HttpServer, ServerConnections } from "./server-connections.ts";
+import type { HttpServer } from "./server-connections.ts";
 import { onSignals } from "./signals.ts";
 
 /** Options for `gracefulShutdown`. */
@@ -51,7 +52,8 @@ export function prepareShutdown(
   const lameDuckMs = read.int32("lameDuckMs", 0, 0);
   read.finish();
   for (const signal of signals ?? []) checkSignal(signal, logger);
-  const connections = new ServerConnections(server);
+  const connections = new ServerConnections();
+  connections.watch(server);
   let ending: Promise<void> | undefined;
 
   const run = async (): Promise<void> => {
@@ -59,10 +61,10 @@ export function prepareShutdown(
     const left = (): number => Math.max(1, Math.floor(endsAt - performance.now()));
     const closeServer = async (): Promise<void> => {
       // Without the delay, callers would reconnect just as the listener closes, and be reset.
-      if (lameDuckMs > 0) connections.stopKeepAlive();
+      if (lameDuckMs > 0) connections.endKeepAlive();
       await sleep(Math.min(lameDuckMs, timeoutMs));
       lifecycle.endStreams(left());
-      await connections.close(left());
+      await connections.close(server, left());
     };
     lifecycle.leave();
     const ended = closeServer();
@@ -72,7 +74,9 @@ export function prepareShutdown(
   };
   const shutdown = (): Promise<void> => {
     ending ??= run()
-      .catch((error: unknown) => logger.error("shutdown failed", { error }))
+      .catch((error: unknown) =>
+        reportEach(logger, "error", "PULSEWIRE_SHUTDOWN_FAILED", `shutdown failed: ${explainFault(error)}`, { error }),
+      )
       // Last, because a second signal without a listener kills the process.
       .finally(stopListening);
     return ending;
