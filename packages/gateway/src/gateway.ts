@@ -2,7 +2,7 @@ import { setMaxListeners } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import type { Logger } from "@pulsewire/client";
+import type { Logger, ReadinessReport } from "@pulsewire/client";
 import { MemoryBudget } from "@pulsewire/client/internal";
 import { warnOnce } from "@pulsewire/protocol/internal";
 import {
@@ -14,8 +14,11 @@ import {
 import { WebSocketServer } from "ws";
 import { type ClientLease, type ClientPool, PerCredentialClientPool, singleClientPool } from "./clients/client-pool.ts";
 import { readCredentials } from "./clients/credentials.ts";
+import { passesCredentials, usesOwnCredentials } from "./clients/own-credentials.ts";
+import { WatchedClients } from "./faults/watched-clients.ts";
 import { openHandler } from "./handlers/open-handler.ts";
 import type { SessionHandler } from "./handlers/session-handler.ts";
+import { warnOfConflicts } from "./options/conflicting-options.ts";
 import type { GatewayOptions } from "./options/gateway-options.ts";
 import { type ResolvedGatewayOptions, resolveGatewayOptions } from "./options/resolve-gateway-options.ts";
 import { closeWebSocket } from "./peer/close-web-socket.ts";
@@ -24,6 +27,7 @@ import { openSessionMemory, type SessionMemory } from "./peer/session-memory.ts"
 import { WebSocketSession } from "./peer/web-socket-session.ts";
 import { checkInternals } from "./peer/ws-internals.ts";
 import { ReaderFeeds } from "./readers/reader-feeds.ts";
+import { Readiness } from "./readiness.ts";
 import { StatisticsRequests } from "./statistics/statistics-requests.ts";
 import { TopicSessions } from "./statistics/topic-sessions.ts";
 import { requireAuthorized, runCallback } from "./upgrade/callbacks.ts";
@@ -53,6 +57,8 @@ export class WebSocketGateway implements AsyncDisposable {
   readonly #options: ResolvedGatewayOptions;
   readonly #logger: Logger;
   readonly #clients: ClientPool;
+  readonly #watched: WatchedClients;
+  readonly #readiness: Readiness;
   readonly #budget: MemoryBudget;
   readonly #feeds: ReaderFeeds;
   readonly #server: WebSocketServer;
@@ -72,12 +78,15 @@ export class WebSocketGateway implements AsyncDisposable {
   /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: GatewayOptions) {
     this.#options = resolveGatewayOptions(options);
-    const { client, logger, maxTextFrameSizeBytes, servesStatistics } = this.#options;
+    warnOfConflicts(this.#options);
+    const { client, logger, operatorLog, maxTextFrameSizeBytes, servesStatistics } = this.#options;
     if (servesStatistics) this.#statistics = new StatisticsRequests(this.#topics, this.#options);
     // Each pending upgrade adds a listener.
     setMaxListeners(0, this.#ending.signal);
     this.#logger = logger;
     this.#clients = typeof client === "function" ? new PerCredentialClientPool(client) : singleClientPool(client);
+    this.#watched = new WatchedClients(operatorLog);
+    this.#readiness = new Readiness(client, this.#clients, operatorLog, this.#ending.signal);
     const { maxTotalBufferedBytes, maxBufferedBytes } = this.#options;
     this.#budget = maxTotalBufferedBytes === undefined ? MemoryBudget.shared : new MemoryBudget(maxTotalBufferedBytes);
     this.#feeds = new ReaderFeeds({ budget: this.#budget, maxBufferedBytes, forceClose: this.#forceClose.signal });
@@ -97,6 +106,17 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 
   /**
+   * Answers a readiness probe, and connects if necessary. The gateway is not ready while no broker can be reached, while
+   * the broker refuses its own credentials, and after {@link close}. The state of a topic or a session does not count.
+   *
+   * A client factory is called without credentials. If it throws, only {@link close} counts. The report may name a
+   * broker's address, so don't show it to callers.
+   */
+  checkReadiness(): Promise<ReadinessReport> {
+    return this.#readiness.check();
+  }
+
+  /**
    * Handles an HTTP server's `upgrade` event for any path: opens a session or responds with an error page. Takes
    * ownership of the socket. Never throws.
    *
@@ -107,7 +127,7 @@ export class WebSocketGateway implements AsyncDisposable {
     socket.on("error", destroySocket);
     const opening = this.#upgrade(request, socket, head, names).catch((error: unknown) => {
       // Another WebSocket server may have taken the socket, for example.
-      logFailedHandshake(this.#logger, error);
+      logFailedHandshake(this.#options.operatorLog, error);
       socket.destroy();
     });
     this.#opening.add(opening);
@@ -166,7 +186,7 @@ export class WebSocketGateway implements AsyncDisposable {
     } catch (error) {
       watch.stop();
       const refusal = refusalOf(error, endpoint.kind === "reader", typeof this.#options.client !== "function");
-      logRefusal(this.#logger, error, { path, status: refusal.status, isCancelled: watch.signal.aborted });
+      logRefusal(this.#options, error, { path, status: refusal.status, isCancelled: watch.signal.aborted });
       const closeCode = closeCodeOfRefusal(refusal, query, live !== undefined);
       if (closeCode === undefined) refuseUpgrade(socket, refusal);
       else
@@ -178,7 +198,7 @@ export class WebSocketGateway implements AsyncDisposable {
 
   /** Authorises the request and opens its handler. Releases everything on failure. */
   async #open({ request, endpoint, given, query, replaced, signal }: PendingUpgrade): Promise<OpenedHandler> {
-    const { maxSessions, maxBufferedBytes, cryptoKeyReader } = this.#options;
+    const { client: source, maxSessions, maxBufferedBytes, cryptoKeyReader } = this.#options;
     if (this.#closing !== undefined) throw refused(503, "the service is shutting down");
     if (this.#sessions.size + this.#opening.size >= maxSessions) throw refused(503, "too many sessions");
     const handshake = checkHandshake(request);
@@ -194,13 +214,14 @@ export class WebSocketGateway implements AsyncDisposable {
     const interruptions = new Interruptions();
     const { onRefused, onEvicted } = callbacksOf(interruptions, this.#logger);
     const lease = (until: AbortSignal): Promise<ClientLease> => this.#clients.lease(credentials, onRefused, until);
-    const { client, release } = await runCallback("the client factory", lease, this.#options, signal);
+    const isPassed = passesCredentials(source);
+    const { client, release } = await runCallback("client factory", lease, this.#options, signal, isPassed);
     const memory = openSessionMemory(this.#budget, maxBufferedBytes, onEvicted);
     try {
       this.#interruptions.add(interruptions);
       memory.account.addFixed(SESSION_BYTES);
       const options = {
-        client,
+        ...this.#watched.of(client, usesOwnCredentials(source, credentials)),
         query,
         memory,
         feeds: this.#feeds,
@@ -266,6 +287,7 @@ export class WebSocketGateway implements AsyncDisposable {
     await this.#feeds.close();
     await this.#clients.close(this.#forceClose.signal);
     clearTimeout(timer);
+    this.#options.operatorLog.close();
   }
 }
 

@@ -62,8 +62,11 @@ export class FakeClient {
   onSend: () => Promise<MessageId> = async () => new MessageId(1, this.sent.length - 1);
   /** Awaited before a producer, consumer or reader opens. */
   ready: (signal: AbortSignal) => Promise<unknown> = async () => {};
-  /** Emits the producer's `stateChange` event. */
-  changeState: StateChange = () => {};
+  readonly #stateListeners: StateChange[] = [];
+  /** Emits the producers' `stateChange` event. */
+  readonly changeState: StateChange = (change) => {
+    for (const listener of this.#stateListeners) listener(change);
+  };
 
   readonly #create = async <T>(created: object, { signal }: { readonly signal?: AbortSignal } = {}): Promise<T> => {
     await this.ready(signal ?? new AbortController().signal);
@@ -86,9 +89,7 @@ export class FakeClient {
             this.sent.push(message);
             return this.onSend();
           },
-          on: (_name: string, listener: StateChange) => {
-            this.changeState = listener;
-          },
+          on: (_name: string, listener: StateChange) => this.#stateListeners.push(listener),
         },
         call,
       ),

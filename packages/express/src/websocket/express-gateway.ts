@@ -1,8 +1,8 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import type { Logger } from "@pulsewire/client";
-import { adaptPino } from "@pulsewire/client/internal";
+import { type Logger, PulsarError } from "@pulsewire/client";
+import { adaptPino, OperatorLog } from "@pulsewire/client/internal";
 import {
   type GatewayClient,
   type GatewayOptions,
@@ -11,7 +11,7 @@ import {
   type SessionRequest,
   WebSocketGateway,
 } from "@pulsewire/gateway";
-import { isPromise, nearestName, reportEach, safeLogger, warnOnce } from "@pulsewire/protocol/internal";
+import { isPromise, nearestName, safeLogger, warnOnce } from "@pulsewire/protocol/internal";
 import { type Decision, requireAllowed } from "../http/authorization.ts";
 import { wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -79,6 +79,7 @@ export class ExpressGateway {
   readonly #origins: ReadonlySet<string> | undefined;
   readonly #counts: SessionCounts;
   readonly #logger: Logger;
+  readonly #log: OperatorLog;
   readonly #gateway: WebSocketGateway;
   /** Requests with a rejected name. The gateway responds, so that clients can tell the rejection from a proxy's. */
   readonly #unmapped: WeakMap<IncomingMessage, Refusal> = new WeakMap();
@@ -109,7 +110,9 @@ export class ExpressGateway {
     this.#logger = options.logger ? safeLogger(adaptPino(options.logger)) : logger;
     checkPathPrefix(this.#path, this.#logger);
     for (const origin of origins ?? []) checkOrigin(origin, this.#logger);
-    lifecycle.add({ end: (timeoutMs) => this.#gateway.close({ timeoutMs }) });
+    warnOfIgnored(given, this.#logger);
+    this.#log = new OperatorLog("the WebSocket gateway", this.#logger);
+    lifecycle.add({ end: (timeoutMs) => this.#gateway.close({ timeoutMs }).then(() => this.#log.close()) });
   }
 
   /** Number of open sessions. */
@@ -148,7 +151,7 @@ export class ExpressGateway {
       request.url = mapTopic && names ? mappedTarget(target, names) : target;
     } catch (error) {
       const isProblem = HttpProblem.isHttpProblem(error);
-      if (!isProblem) reportEach(this.#logger, "error", "PULSEWIRE_CALLBACK_FAILED", "mapTopic threw", { error });
+      if (!isProblem) this.#log.callbackFailure("mapTopic", error);
       const [status, reason] = isProblem ? [error.status, error.message] : [500, "Internal Server Error"];
       this.#unmapped.set(request, { status, reason });
       request.url = target;
@@ -190,7 +193,14 @@ export class ExpressGateway {
     }
     const unmapped = this.#unmapped.get(request);
     if (unmapped !== undefined) return unmapped;
-    if (!this.#counts.add(request)) return { status: 429, reason: "too many sessions from this client" };
+    try {
+      if (!this.#counts.add(request)) return { status: 429, reason: "too many sessions from this client" };
+    } catch (error) {
+      // A PulsarError chooses the status. For any other, the gateway would name `authorize` as the callback that failed.
+      if (PulsarError.isPulsarError(error)) throw error;
+      this.#log.callbackFailure("clientAddress", error);
+      return { status: 500, reason: "internal error" };
+    }
     // The gateway rejects invalid paths itself.
     if (endpoint === undefined || names === undefined) return undefined;
     try {
@@ -204,6 +214,14 @@ export class ExpressGateway {
       return { status: error.status, reason: error.message };
     }
   }
+}
+
+function warnOfIgnored(given: WebSocketOptions & Pick<GatewayOptions, "servesStatistics">, logger: Logger): void {
+  const warn = (message: string): void => warnOnce(logger, "PULSEWIRE_IGNORED_OPTION", `websocket(): ${message}`);
+  if (given.clientAddress !== undefined && given.maxSessionsPerAddress === undefined) {
+    warn("clientAddress limits nothing without maxSessionsPerAddress: set both");
+  }
+  if (given.servesStatistics === true) warn("servesStatistics is ignored: it needs a standalone gateway");
 }
 
 function isPath(value: unknown): boolean {

@@ -28,5 +28,6 @@ Limits and monitoring
 
   --help, --version
 
+GET /readyz is the readiness probe.
 Press Ctrl-C to shut down gracefully, and again to force quit.
 `;

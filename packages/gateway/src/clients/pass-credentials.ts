@@ -7,6 +7,7 @@ import {
 } from "@pulsewire/client";
 import type { Credentials } from "./credentials.ts";
 import type { ClientFactory } from "./gateway-client.ts";
+import { PASSES_CREDENTIALS } from "./own-credentials.ts";
 
 /** Options for the clients created by {@link passCredentials}. */
 export type PassCredentialsOptions = ClientSettings & {
@@ -24,12 +25,13 @@ export type PassCredentialsOptions = ClientSettings & {
 export function passCredentials(options: PassCredentialsOptions): ClientFactory {
   // Validates the options up front, without connecting.
   void new PulsarClient(options).close();
-  return (credentials, { onRefused }) => {
+  const create: ClientFactory = (credentials, { onRefused }) => {
     // Malformed credentials must not fall back to the gateway's own.
     const isAnonymous = credentials.authorization === undefined;
     const authentication = isAnonymous ? options.authentication : toAuthentication(credentials, onRefused);
     return new PulsarClient({ ...options, authentication });
   };
+  return Object.assign(create, { [PASSES_CREDENTIALS]: { hasOwnCredentials: options.authentication !== undefined } });
 }
 
 function toAuthentication({ authorization = "" }: Credentials, onRefused: () => void): Authentication | undefined {

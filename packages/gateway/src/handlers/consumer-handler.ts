@@ -10,6 +10,7 @@ import { DeliveredIds } from "../delivery/delivered-ids.ts";
 import { DeliveryLoop } from "../delivery/delivery-loop.ts";
 import { PullWindow } from "../delivery/pull-window.ts";
 import { PushWindow } from "../delivery/push-window.ts";
+import type { ClientFaults } from "../faults/client-faults.ts";
 import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 import { closeCodeOf } from "./close-code.ts";
@@ -46,6 +47,7 @@ export interface ConsumerHandlerOptions {
   readonly account: MemoryAccount;
   /** Aborted to close without waiting for the broker. */
   readonly forceClose: AbortSignal;
+  readonly faults: ClientFaults;
 }
 
 /** Delivers a subscription's messages and handles the client's commands. */
@@ -94,7 +96,7 @@ export class ConsumerHandler implements SessionHandler {
         this.#countIds();
         if (messageId.batchSize > this.#largestBatch) this.#largestBatch = messageId.batchSize;
       },
-      onFailed: (error) => endAfterReadFailure(peer, error),
+      onFailed: (error) => endAfterReadFailure(peer, error, this.#options.faults),
     });
     this.#loop.run();
   }
@@ -226,6 +228,7 @@ export class ConsumerHandler implements SessionHandler {
       await this.#consumer.unsubscribe();
       this.#isUnsubscribed = true;
     } catch (error) {
+      this.#options.faults.onRequestFailed("unsubscribe", error);
       this.#peer?.end(1011, javaExceptionText(error));
     }
     this.#isUnsubscribing = false;

@@ -15,7 +15,7 @@ import type { OpenHandlerOptions } from "./open-handler.ts";
 /** Creates a session's consumer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openConsumer(
   names: SessionNames,
-  { client, query, memory, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
+  { client, faults, query, memory, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
   const settings = { ...toSettings(parameters, names), cryptoKeyReader };
@@ -26,6 +26,7 @@ export async function openConsumer(
     reportsNull: query.get("reportNull") === "true",
     account: memory.account,
     forceClose,
+    faults,
     isMultiTopic: false,
   });
 }
@@ -33,7 +34,7 @@ export async function openConsumer(
 /** Like {@link openConsumer}, for a topic list or pattern. */
 export async function openMultiTopicConsumer(
   names: SessionNames,
-  { client, query, memory, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
+  { client, faults, query, memory, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
   const settings = { ...toSettings(parameters, names), cryptoKeyReader };
@@ -53,6 +54,7 @@ export async function openMultiTopicConsumer(
     reportsNull: query.get("reportNull") === "true",
     account: memory.account,
     forceClose,
+    faults,
     isMultiTopic: true,
   });
 }

@@ -1,6 +1,7 @@
 import type { CryptoKeyReader, Logger } from "@pulsewire/client";
 import type { SessionNames, WebSocketEndpoint } from "@pulsewire/protocol/websocket";
 import type { GatewayClient } from "../clients/gateway-client.ts";
+import type { ClientFaults } from "../faults/client-faults.ts";
 import type { SessionMemory } from "../peer/session-memory.ts";
 import type { ReaderFeeds } from "../readers/reader-feeds.ts";
 import { openConsumer, openMultiTopicConsumer } from "./open-consumer.ts";
@@ -10,6 +11,7 @@ import type { SessionHandler } from "./session-handler.ts";
 
 export interface OpenHandlerOptions {
   readonly client: GatewayClient;
+  readonly faults: ClientFaults;
   readonly query: URLSearchParams;
   readonly memory: SessionMemory;
   readonly feeds: ReaderFeeds;

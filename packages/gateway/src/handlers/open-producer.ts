@@ -12,7 +12,7 @@ const MAX_KEY_NAMES = 100;
 /** Creates a session's producer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openProducer(
   topic: string,
-  { client, query, memory, cryptoKeyReader, signal, forceClose, logger }: OpenHandlerOptions,
+  { client, faults, query, memory, cryptoKeyReader, signal, forceClose, logger }: OpenHandlerOptions,
 ): Promise<ProducerHandler> {
   const given = parseProducerParameters(query);
   const encryption = given.encryptionKeys === undefined ? undefined : parseEncryptionKeys(given.encryptionKeys);
@@ -50,5 +50,5 @@ export async function openProducer(
   };
   const producer = await client.createProducer(options, { signal });
   const wrappedKeys = isEncrypted ? toDataKeys(encryption.keys) : undefined;
-  return new ProducerHandler({ producer, account: memory.account, wrappedKeys, forceClose, logger });
+  return new ProducerHandler({ producer, account: memory.account, wrappedKeys, forceClose, faults, logger });
 }

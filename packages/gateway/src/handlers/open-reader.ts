@@ -8,7 +8,7 @@ import { parseStart, parseStartAfter } from "./reader-start.ts";
 /** Creates a session's reader with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openReader(
   topic: string,
-  { client, query, memory, feeds, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
+  { client, faults, query, memory, feeds, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
 ): Promise<ReaderHandler> {
   const {
     receiverQueueSize = MAX_RECEIVER_QUEUE_SIZE,
@@ -36,6 +36,7 @@ export async function openReader(
       forceClose,
     },
     feeds,
+    faults,
   );
   try {
     const { reader, gaps } = await handler.start(requested, !list || query.get("morePositions") !== "true", signal);

@@ -1,6 +1,7 @@
 import type { Logger, Producer, ProducerMessage, ValueEncryption } from "@pulsewire/client";
 import type { MemoryAccount } from "@pulsewire/client/internal";
 import { formatReceipt, formatSendError, type Publish, parsePublish } from "@pulsewire/protocol/websocket";
+import type { ClientFaults } from "../faults/client-faults.ts";
 import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 import { readEncryption, type WrappedKeys } from "./client-encryption.ts";
@@ -21,6 +22,7 @@ export interface ProducerHandlerOptions {
   readonly wrappedKeys: WrappedKeys | undefined;
   /** Aborted to close without waiting for pending messages. */
   readonly forceClose: AbortSignal;
+  readonly faults: ClientFaults;
   readonly logger: Logger;
 }
 
@@ -34,6 +36,7 @@ export class ProducerHandler implements SessionHandler {
   readonly #account: MemoryAccount;
   readonly #wrappedKeys: WrappedKeys | undefined;
   readonly #forceClose: AbortSignal;
+  readonly #faults: ClientFaults;
   readonly #onIgnoredField: ReturnType<typeof ignoredFieldWarner>;
   #peer: Peer | undefined;
   #published = 0;
@@ -43,11 +46,12 @@ export class ProducerHandler implements SessionHandler {
   #isStopped = false;
   readonly #onSettled: (() => void)[] = [];
 
-  constructor({ producer, account, wrappedKeys, forceClose, logger }: ProducerHandlerOptions) {
+  constructor({ producer, account, wrappedKeys, forceClose, faults, logger }: ProducerHandlerOptions) {
     this.#producer = producer;
     this.#account = account;
     this.#wrappedKeys = wrappedKeys;
     this.#forceClose = forceClose;
+    this.#faults = faults;
     this.#onIgnoredField = ignoredFieldWarner(logger, producer.topic);
   }
 
@@ -120,7 +124,10 @@ export class ProducerHandler implements SessionHandler {
         this.#published += 1;
         this.#reply(peer, formatReceipt(messageId.toBase64(), context), size);
       },
-      (error: unknown) => this.#reply(peer, formatSendError(8, javaExceptionText(error), context), size),
+      (error: unknown) => {
+        this.#faults.onRequestFailed("publish", error);
+        this.#reply(peer, formatSendError(8, javaExceptionText(error), context), size);
+      },
     );
   }
 

@@ -6,6 +6,7 @@ import {
   parseReaderCommand,
 } from "@pulsewire/protocol/websocket";
 import { ReaderDelivery } from "../delivery/reader-delivery.ts";
+import type { ClientFaults } from "../faults/client-faults.ts";
 import type { Peer } from "../peer/peer.ts";
 import type { OwnReader, ReaderSettings } from "../readers/own-reader.ts";
 import type { ReaderFeeds } from "../readers/reader-feeds.ts";
@@ -21,6 +22,7 @@ import type { SessionHandler } from "./session-handler.ts";
 export class ReaderHandler implements SessionHandler, SessionListener {
   readonly kind = "reader";
   readonly #reader: SessionReader;
+  readonly #faults: ClientFaults;
   readonly #windowSize: number;
   /** Reports from before the upgrade. */
   readonly #unsent: string[] = [];
@@ -28,7 +30,8 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   #peer: Peer | undefined;
   #delivery: ReaderDelivery | undefined;
 
-  constructor(settings: ReaderSettings, feeds: ReaderFeeds) {
+  constructor(settings: ReaderSettings, feeds: ReaderFeeds, faults: ClientFaults) {
+    this.#faults = faults;
     this.#reader = new SessionReader(settings, feeds, this);
     this.#windowSize = settings.receiverQueueSize;
   }
@@ -71,7 +74,7 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   }
 
   onReadFailed(error: unknown): void {
-    endAfterReadFailure(this.#peer, error);
+    endAfterReadFailure(this.#peer, error, this.#faults);
   }
 
   onText(text: string): void {

@@ -80,6 +80,6 @@ export interface GatewayOptions {
    * Exposes topics, subscriptions, client addresses and message counts to anyone `authorize` allows. Default false.
    */
   readonly servesStatistics?: boolean | undefined;
-  /** A logger such as `console`. Without one, only probable mistakes are reported, as process warnings. */
+  /** A logger such as `console`. Without one, probable mistakes and failures that need an operator are process warnings. */
   readonly logger?: Logger | undefined;
 }

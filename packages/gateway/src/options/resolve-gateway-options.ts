@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "@pulsewire/client";
-import { adaptPino } from "@pulsewire/client/internal";
+import { adaptPino, OperatorLog } from "@pulsewire/client/internal";
 import {
   BaseOptionReader,
   MAX_TIMER_MS,
@@ -13,7 +13,7 @@ import type { GatewayOptions } from "./gateway-options.ts";
 export type ResolvedGatewayOptions = Resolved<
   GatewayOptions,
   "authorize" | "cryptoKeyReader" | "maxTotalBufferedBytes"
->;
+> & { readonly operatorLog: OperatorLog };
 type Option<K extends keyof GatewayOptions> = NonNullable<GatewayOptions[K]>;
 
 class OptionReader extends BaseOptionReader {
@@ -30,7 +30,7 @@ export function resolveGatewayOptions(given: GatewayOptions): ResolvedGatewayOpt
     given[name] === null
       ? (options.value(name, null, (value) => value === null, "null") ?? fallback)
       : options.integer(name, { default: fallback, min, max: MAX_TIMER_MS });
-  const resolved: ResolvedGatewayOptions = {
+  const resolved: Omit<ResolvedGatewayOptions, "operatorLog"> = {
     client: options.required("client", given.client, isClient, "a PulsarClient or a function that returns one"),
     authorize: options.value("authorize", undefined, isAuthorize, "a function"),
     cryptoKeyReader: options.value(
@@ -54,7 +54,7 @@ export function resolveGatewayOptions(given: GatewayOptions): ResolvedGatewayOpt
   };
   // Rejects unknown options. A misspelt `authorize` would disable authorisation.
   options.finish();
-  return Object.freeze(resolved);
+  return Object.freeze({ ...resolved, operatorLog: new OperatorLog("the WebSocket gateway", resolved.logger) });
 }
 
 function isSize(value: unknown): value is number {

@@ -1,36 +1,46 @@
 import { type Logger, PulsarError } from "@pulsewire/client";
-import { anySignal, reportEach, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
+import { anySignal, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
 import type { SessionRequest } from "../options/gateway-options.ts";
 import type { ResolvedGatewayOptions } from "../options/resolve-gateway-options.ts";
+import { refusalOf } from "./error-status.ts";
 import { RefusedError, type UpgradeRejection } from "./refusal.ts";
 
 /**
  * Waits for the application's code until `callbackTimeoutMs`, and logs its failure.
  *
  * @param call must reject with its signal's reason once that is aborted
+ * @param parsesCredentials whether an InvalidConfigurationError can only come from the caller's credentials
  */
 export async function runCallback<T>(
   name: string,
   call: (signal: AbortSignal) => Promise<T>,
-  { callbackTimeoutMs, logger }: ResolvedGatewayOptions,
+  { callbackTimeoutMs, operatorLog }: ResolvedGatewayOptions,
   cancelled?: AbortSignal,
+  parsesCredentials = false,
 ): Promise<T> {
   const deadline = new AbortController();
   const timer = setTimeout(() => {
-    reportEach(logger, "error", "PULSEWIRE_CALLBACK_TIMEOUT", `${name} timed out after ${callbackTimeoutMs} ms`);
+    const what = `${name} timed out after ${callbackTimeoutMs} ms`;
+    operatorLog.failure(`${name} timeout`, "PULSEWIRE_CALLBACK_TIMEOUT", what, "fix it, or raise callbackTimeoutMs");
     deadline.abort(new RefusedError({ status: 503, reason: "the server timed out" }));
   }, callbackTimeoutMs).unref();
   const signal = cancelled === undefined ? deadline.signal : anySignal(cancelled, deadline.signal);
   try {
     return await call(signal);
   } catch (error) {
+    if (signal.aborted) throw error;
+    if (!rejectsCaller(error, parsesCredentials)) operatorLog.callbackFailure(name, error);
     // A PulsarError chooses the status, such as 401 for an AuthenticationError.
-    if (signal.aborted || PulsarError.isPulsarError(error)) throw error;
-    reportEach(logger, "error", "PULSEWIRE_CALLBACK_FAILED", `${name} failed`, { error });
-    throw new RefusedError({ status: 500, reason: "internal error" });
+    throw PulsarError.isPulsarError(error) ? error : new RefusedError({ status: 500, reason: "internal error" });
   } finally {
     clearTimeout(timer);
   }
+}
+
+/** Whether a callback threw in order to reject the caller with a 4xx status. */
+function rejectsCaller(error: unknown, parsesCredentials: boolean): boolean {
+  if (!PulsarError.isPulsarError(error)) return false;
+  return error.code === "INVALID_CONFIGURATION" ? parsesCredentials : refusalOf(error, false).status < 500;
 }
 
 /** Rejects unless `authorize` allows the request. */

@@ -1,6 +1,8 @@
-import { type Logger, PulsarError } from "@pulsewire/client";
-import { escapeControls, reasonOf, reportEach, warnOnce } from "@pulsewire/protocol/internal";
+import { PulsarError } from "@pulsewire/client";
+import type { OperatorLog } from "@pulsewire/client/internal";
+import { escapeControls, reasonOf, warnOnce } from "@pulsewire/protocol/internal";
 import { ProtocolError } from "@pulsewire/protocol/websocket";
+import type { ResolvedGatewayOptions } from "../options/resolve-gateway-options.ts";
 import { RefusedError } from "./refusal.ts";
 
 interface RefusedUpgrade {
@@ -9,15 +11,18 @@ interface RefusedUpgrade {
   readonly isCancelled: boolean;
 }
 
-/** Logs what any caller can cause at the debug level, and the server's own faults as errors. */
-export function logRefusal(logger: Logger, error: unknown, { path, status, isCancelled }: RefusedUpgrade): void {
+/** Logs a refusal at the debug level, and a bug as an error. `ClientFaults` prints the broker's refusals. */
+export function logRefusal(
+  { logger, operatorLog }: ResolvedGatewayOptions,
+  error: unknown,
+  { path, status, isCancelled }: RefusedUpgrade,
+): void {
   if (PulsarError.isPulsarError(error)) {
-    if (error.code === "CRYPTO") warnOnce(logger, "PULSEWIRE_CALLBACK_FAILED", `cryptoKeyReader: ${error.message}`);
     if (error.code === "MEMORY_BUFFER_IS_FULL") {
       warnOnce(logger, "PULSEWIRE_TOO_MANY_SESSIONS", `${error.message}: raise --max-old-space-size`);
     }
   } else if (!(isCancelled || error instanceof RefusedError || ProtocolError.isProtocolError(error))) {
-    logFailedHandshake(logger, error);
+    logFailedHandshake(operatorLog, error);
     return;
   }
   // Given an Error, `console` would print the caller's line breaks and escape sequences.
@@ -25,6 +30,6 @@ export function logRefusal(logger: Logger, error: unknown, { path, status, isCan
   logger.debug("WebSocket session refused", fields);
 }
 
-export function logFailedHandshake(logger: Logger, error: unknown): void {
-  reportEach(logger, "error", "PULSEWIRE_HANDSHAKE_FAILED", "a WebSocket handshake failed", { error });
+export function logFailedHandshake(log: OperatorLog, error: unknown): void {
+  log.failure("handshake failure", "PULSEWIRE_HANDSHAKE_FAILED", "a WebSocket handshake failed", error);
 }

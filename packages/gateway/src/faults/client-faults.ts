@@ -1,0 +1,50 @@
+import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
+import { isOperatorFault, type OperatorLog } from "@pulsewire/client/internal";
+
+/** A caller gets these from any credentials, and cannot change their cause. */
+const NEVER_THE_CALLERS: readonly PulsarErrorCode[] = ["TLS", "PRODUCER_BLOCKED_QUOTA_EXCEEDED"];
+/** Sessions compete for the names and subscriptions that they chose. */
+const IN_USE: readonly PulsarErrorCode[] = ["PRODUCER_BUSY", "PRODUCER_FENCED", "CONSUMER_BUSY"];
+/** A caller can ask for these. They are the operator's only if they hit a session that was working. */
+const WRONG_REQUEST: readonly PulsarErrorCode[] = [
+  "TOPIC_NOT_FOUND",
+  "SUBSCRIPTION_NOT_FOUND",
+  "TOPIC_TERMINATED",
+  "NOT_ALLOWED",
+];
+
+/** Prints the errors of one Pulsar client that the operator must fix, and none that a caller has caused. */
+export class ClientFaults {
+  readonly #log: OperatorLog;
+  readonly #hasOwnCredentials: boolean;
+
+  /** @param hasOwnCredentials false if the broker sees a caller's credentials */
+  constructor(log: OperatorLog, hasOwnCredentials: boolean) {
+    this.#log = log;
+    this.#hasOwnCredentials = hasOwnCredentials;
+  }
+
+  /** For the error of something that a caller asked for. @param action completes "could not" */
+  onRequestFailed(action: string, error: unknown): void {
+    if (isOperatorFault(error) && !WRONG_REQUEST.includes(error.code)) this.onInterrupted(action, error);
+  }
+
+  /** For an error that no request has caused. Returns whether it is the operator's. */
+  onInterrupted(action: string, error: unknown): boolean {
+    if (!isOperatorFault(error) || IN_USE.includes(error.code)) return false;
+    if (error.code === "CRYPTO") {
+      this.#log.callbackFailure("cryptoKeyReader", error);
+      return true;
+    }
+    if (!this.#hasOwnCredentials && !NEVER_THE_CALLERS.includes(error.code)) return false;
+    // The client's remedy names options that the gateway does not have.
+    const hint = error.code === "INCOMPATIBLE_SCHEMA" ? " (it has no schema, so the topic must not require one)" : "";
+    return this.#log.refusal(`the WebSocket gateway could not ${action}${hint}`, error);
+  }
+
+  /** For an error that ends a session. A PulsarError is printed at its source, and any other is a bug. */
+  onSessionFailed(error: unknown): void {
+    if (PulsarError.isPulsarError(error)) return;
+    this.#log.failure("session failure", "PULSEWIRE_SESSION_FAILED", "a WebSocket session failed", error);
+  }
+}

@@ -1,0 +1,21 @@
+import { warnOnce } from "@pulsewire/protocol/internal";
+import type { ResolvedGatewayOptions } from "./resolve-gateway-options.ts";
+
+/** Warns of valid options that cannot work together. */
+export function warnOfConflicts(options: ResolvedGatewayOptions): void {
+  const { pingIntervalMs, sessionIdleTimeoutMs, maxTextFrameSizeBytes, maxTotalBufferedBytes, logger } = options;
+  const warn = (message: string): void => warnOnce(logger, "PULSEWIRE_IGNORED_OPTION", message);
+  if (pingIntervalMs > sessionIdleTimeoutMs) {
+    warn(
+      `pingIntervalMs (${pingIntervalMs}) cannot keep a quiet session open, because sessionIdleTimeoutMs ` +
+        `(${sessionIdleTimeoutMs}) closes it first: ping more often, or raise the timeout`,
+    );
+  }
+  // A pending publish holds both its text and its decoded message.
+  if (maxTotalBufferedBytes !== undefined && maxTotalBufferedBytes < 2 * maxTextFrameSizeBytes) {
+    warn(
+      `maxTextFrameSizeBytes (${maxTextFrameSizeBytes}) allows messages that close their session at ` +
+        `maxTotalBufferedBytes (${maxTotalBufferedBytes}): make the total more than twice as large as a message`,
+    );
+  }
+}
