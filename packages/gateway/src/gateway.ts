@@ -287,7 +287,9 @@ export class WebSocketGateway implements AsyncDisposable {
     await this.#feeds.close();
     await this.#clients.close(this.#forceClose.signal);
     clearTimeout(timer);
-    this.#options.operatorLog.close();
+    const { client, operatorLog } = this.#options;
+    if (typeof client !== "function") this.#watched.release(client);
+    operatorLog.close();
   }
 }
 

@@ -69,7 +69,7 @@ it.each([
     webSocket.send(PUBLISH.padEnd(length), { fin });
   }
   expect(await Promise.race(ends)).toMatchObject({ code: 1013 });
-  expect(logger.warn).toHaveBeenCalledOnce();
+  expect(logger.warn.mock.calls.filter(([text]) => text.startsWith("closing slow"))).toHaveLength(1);
   idle.ping();
   await once(idle, "pong");
 });

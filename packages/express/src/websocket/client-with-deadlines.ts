@@ -12,13 +12,10 @@ export function clientWithDeadlines(client: PulsarClient, availability: Availabi
     });
   const subscribe = (options: ConsumerOptions<unknown>, call?: CallOptions): Promise<unknown> =>
     attach((signal) => client.subscribe(options, { signal }), call?.signal);
-  const methods: GatewayClient = {
+  return {
     createProducer: (options, call) => attach((signal) => client.createProducer(options, { signal }), call?.signal),
     createReader: (options, call) => attach((signal) => client.createReader(options, { signal }), call?.signal),
     subscribe: subscribe as GatewayClient["subscribe"],
-    checkReadiness: (options) => client.checkReadiness(options),
     close: (options) => client.close(options),
   };
-  // The gateway reads the refusals that the client is retrying from one of its properties.
-  return Object.assign(Object.create(client), methods);
 }

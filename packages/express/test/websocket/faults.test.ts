@@ -20,7 +20,7 @@ const fail = (): never => {
 async function start(options: WebSocketOptions = {}) {
   const lines: string[] = [];
   const log = (message: string): void => void lines.push(message);
-  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
+  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger: { ...silentLogger, error: log } });
   const { server, url } = await serve(express());
   pulsar.websocket({ ...options, logger: { ...silentLogger, warn: log, error: log } }).attach(server);
   addCleanup(() => broker.faults.clear());
@@ -49,7 +49,7 @@ it("prints a refused reconnect", async () => {
   await open("reader", "revoked");
   broker.faults.refuseLookups({ topic: "revoked", error: "AuthorizationError", times: Infinity });
   await broker.faults.unload("revoked");
-  await vi.waitFor(() => expect(lines[0]).toMatch(/could not keep a reader connected: .*revoked.*grant/), WAIT);
+  await vi.waitFor(() => expect(lines[0]).toMatch(/could not reconnect to .*revoked.*grant/), WAIT);
 });
 
 it("prints that the key reader has no key for a message", async () => {
@@ -68,7 +68,7 @@ it("publishes the keys of other partitions while one has no broker, and waits wi
   const { lines, open } = await start();
   const producer = await open("producer", "moving");
   const replies: unknown[] = [];
-  producer.on("message", (data) => replies.push(JSON.parse(String(data))));
+  producer.on("message", (data: Buffer) => replies.push(JSON.parse(String(data))));
   const outage = broker.faults.refuseLookups({ topic: "moving-partition-0", times: Infinity });
   await broker.faults.unload("moving-partition-0");
   await outage.hit();
@@ -80,6 +80,16 @@ it("publishes the keys of other partitions while one has no broker, and waits wi
   await vi.waitUntil(() => replies.length === 2, WAIT);
   expect(replies).toMatchObject(["1", "0"].map((context) => ({ result: "ok", context })));
   expect(lines).toEqual([]);
+});
+
+it("opens a producer while one partition has no broker", async () => {
+  await new PulsarAdmin({ serviceUrl: broker.webServiceUrl }).topics.createPartitionedTopic("lost", 2);
+  const { open } = await start();
+  broker.faults.refuseLookups({ topic: "lost-partition-0", times: Infinity });
+  const producer = await open("producer", "lost");
+  producer.send(JSON.stringify({ payload: "", key: "1" }));
+  const [reply] = await once(producer, "message");
+  expect(JSON.parse(String(reply))).toMatchObject({ result: "ok" });
 });
 
 it.each([

@@ -29,17 +29,15 @@ export class ClientFaults {
     if (isOperatorFault(error) && !WRONG_REQUEST.includes(error.code)) this.onInterrupted(action, error);
   }
 
-  /** For an error that no request has caused. Returns whether it is the operator's. */
-  onInterrupted(action: string, error: unknown): boolean {
-    if (!isOperatorFault(error) || IN_USE.includes(error.code)) return false;
-    if (error.code === "CRYPTO") {
-      this.#log.callbackFailure("cryptoKeyReader", error);
-      return true;
+  /** For an error that no request has caused. */
+  onInterrupted(action: string, error: unknown): void {
+    if (!isOperatorFault(error) || IN_USE.includes(error.code)) return;
+    if (error.code === "CRYPTO") this.#log.callbackFailure("cryptoKeyReader", error);
+    else if (this.#hasOwnCredentials || NEVER_THE_CALLERS.includes(error.code)) {
+      // The client's remedy names options that the gateway does not have.
+      const hint = error.code === "INCOMPATIBLE_SCHEMA" ? " (it has no schema, so the topic must not require one)" : "";
+      this.#log.refusal(`the WebSocket gateway could not ${action}${hint}`, error);
     }
-    if (!this.#hasOwnCredentials && !NEVER_THE_CALLERS.includes(error.code)) return false;
-    // The client's remedy names options that the gateway does not have.
-    const hint = error.code === "INCOMPATIBLE_SCHEMA" ? " (it has no schema, so the topic must not require one)" : "";
-    return this.#log.refusal(`the WebSocket gateway could not ${action}${hint}`, error);
   }
 
   /** For an error that ends a session. A PulsarError is printed at its source, and any other is a bug. */

@@ -1,8 +1,7 @@
 import type { CallOptions, Consumer, ConsumerOptions, ProducerOptions, ReaderOptions } from "@pulsewire/client";
-import type { OperatorLog } from "@pulsewire/client/internal";
+import { type OperatorLog, onRetriedRefusal } from "@pulsewire/client/internal";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import { ClientFaults } from "./client-faults.ts";
-import { RetryWatch } from "./retry-watch.ts";
 
 /** A client that prints the operator's faults of everything it opens. */
 export interface WatchedClient {
@@ -13,25 +12,12 @@ export interface WatchedClient {
 type Kind = "producer" | "consumer" | "reader";
 
 /** A test double may have no events. */
-type Attachment = Pick<Consumer<unknown>, "topic"> & Partial<Pick<Consumer<unknown>, "on" | "topics">>;
-
-interface AttachOptions {
-  readonly topic?: unknown;
-  readonly topics?: readonly unknown[] | undefined;
-  readonly cryptoKeyReader?: unknown;
-}
-
-interface Watch {
-  readonly client: GatewayClient;
-  readonly faults: ClientFaults;
-  readonly retries: RetryWatch;
-}
+type Attachment = Partial<Pick<Consumer<unknown>, "on">>;
 
 /** Wraps each client once, because readers share a feed only if they have the same client. */
 export class WatchedClients {
   readonly #log: OperatorLog;
-  readonly #retries: RetryWatch = new RetryWatch();
-  readonly #watched: WeakMap<GatewayClient, WatchedClient> = new WeakMap();
+  readonly #watched: WeakMap<GatewayClient, WatchedClient & { readonly stop: () => void }> = new WeakMap();
 
   constructor(log: OperatorLog) {
     this.#log = log;
@@ -41,60 +27,48 @@ export class WatchedClients {
     let watched = this.#watched.get(client);
     if (watched === undefined) {
       const faults = new ClientFaults(this.#log, hasOwnCredentials);
-      watched = { client: wrap({ client, faults, retries: this.#retries }), faults };
+      // No event or rejection reports a refusal that the client keeps retrying, such as a revoked grant.
+      const stop = onRetriedRefusal(client, (topic, error) => faults.onInterrupted(`attach to ${topic}`, error));
+      watched = { client: wrap(client, faults), faults, stop };
       this.#watched.set(client, watched);
     }
-    return watched;
+    return { client: watched.client, faults: watched.faults };
+  }
+
+  /** Call for a client that outlives the gateway. */
+  release(client: GatewayClient): void {
+    this.#watched.get(client)?.stop();
   }
 }
 
-function wrap(watch: Watch): GatewayClient {
-  const { client } = watch;
+function wrap(client: GatewayClient, faults: ClientFaults): GatewayClient {
   return {
     createProducer: (options: ProducerOptions, call?: CallOptions) =>
-      open(watch, "producer", options, client.createProducer(options, call)),
+      watch(client.createProducer(options, call), "producer", faults, false),
     subscribe: (options: ConsumerOptions<unknown>, call?: CallOptions) =>
-      open(watch, "consumer", options, client.subscribe(options, call)),
+      watch(client.subscribe(options, call), "consumer", faults, options.cryptoKeyReader !== undefined),
     createReader: (options: ReaderOptions, call?: CallOptions) =>
-      open(watch, "reader", options, client.createReader(options, call)),
+      watch(client.createReader(options, call), "reader", faults, options.cryptoKeyReader !== undefined),
     close: (options) => client.close(options),
   } as GatewayClient;
 }
 
-async function open<T>(watch: Watch, kind: Kind, options: AttachOptions, opening: Promise<T>): Promise<T> {
-  const { client, faults, retries } = watch;
-  const action = `open a ${kind}`;
-  // The caller may give up before the client does, and then gets no reason.
-  retries.add(options, {
-    client,
-    topics: () => (options.topics ?? [options.topic]).filter((topic) => typeof topic === "string"),
-    onRefusal: (error) => faults.onInterrupted(action, error),
-  });
+/** @param decrypts false if an encrypted message is for the caller to decrypt */
+async function watch<T>(opening: Promise<T>, kind: Kind, faults: ClientFaults, decrypts: boolean): Promise<T> {
   try {
     const opened = await opening;
-    listen(watch, kind, opened as Attachment, options.cryptoKeyReader !== undefined);
+    listen(opened as Attachment, kind, faults, decrypts);
     return opened;
   } catch (error) {
-    faults.onRequestFailed(action, error);
+    faults.onRequestFailed(`open a ${kind}`, error);
     throw error;
-  } finally {
-    retries.delete(options);
   }
 }
 
-function listen(watch: Watch, kind: Kind, attachment: Attachment, hasKeys: boolean): void {
-  attachment.on?.("stateChange", ({ state, error }) => {
-    const onRefusal = (refusal: unknown): boolean => watch.faults.onInterrupted(`keep a ${kind} connected`, refusal);
-    if (onRefusal(error) || state !== "reconnecting") watch.retries.delete(attachment);
-    else watch.retries.add(attachment, { client: watch.client, topics: () => topicsOf(attachment), onRefusal });
-  });
+function listen(attachment: Attachment, kind: Kind, faults: ClientFaults, decrypts: boolean): void {
+  attachment.on?.("stateChange", ({ error }) => faults.onInterrupted(`keep a ${kind} connected`, error));
   if (kind === "producer") return;
   // The topics of a pattern come and go.
-  attachment.on?.("topicFailed", ({ error }) => watch.faults.onRequestFailed("subscribe to a topic", error));
-  // Without keys, an encrypted message is for the caller to decrypt.
-  if (hasKeys) attachment.on?.("unreadableMessage", ({ error }) => watch.faults.onInterrupted("read a message", error));
-}
-
-function topicsOf({ topic, topics }: Attachment): Iterable<string> {
-  return topics?.keys() ?? [topic];
+  attachment.on?.("topicFailed", ({ error }) => faults.onRequestFailed("subscribe to a topic", error));
+  if (decrypts) attachment.on?.("unreadableMessage", ({ error }) => faults.onInterrupted("read a message", error));
 }

@@ -1,4 +1,4 @@
-import { MEMORY_ACCOUNT } from "@pulsewire/client/internal";
+import { MEMORY_ACCOUNT, OPENS_PARTLY } from "@pulsewire/client/internal";
 import { parseEncryptionKeys, parseProducerParameters } from "@pulsewire/protocol/websocket";
 import { RefusedError } from "../upgrade/refusal.ts";
 import { placeholderEncryption, toDataKeys } from "./client-encryption.ts";
@@ -35,6 +35,8 @@ export async function openProducer(
     topic,
     [MEMORY_ACCOUNT]: memory.account,
     name: given.producerName,
+    // A name that is in use on any partition must fail the handshake.
+    ...(given.producerName === undefined ? { [OPENS_PARTLY]: true } : {}),
     sendTimeoutMs: given.sendTimeoutMillis,
     compressionType: isEncrypted ? undefined : given.compressionType,
     hashingScheme: given.hashingScheme ?? ("JavaStringHash" as const),

@@ -27,8 +27,8 @@ export interface ProducerHandlerOptions {
 }
 
 /**
- * Publishes the client's messages and replies once to each. Replies are in publish order, except that immediate
- * failures are reported right away.
+ * Publishes the client's messages and replies once to each. A partition's replies are in publish order, except that
+ * immediate failures are reported right away.
  */
 export class ProducerHandler implements SessionHandler {
   readonly kind = "producer";

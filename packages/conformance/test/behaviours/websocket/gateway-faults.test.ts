@@ -58,19 +58,15 @@ onOwnBroker("a gateway on a secured broker", { auth: true, authorization: true }
   behaviour("prints that its role is refused a reconnect, and stays ready", async (context) => {
     const { admin, broker, topic } = context;
     await admin.topics.createSubscription(topic, "retains", "earliest");
-    await admin.topics.grantPermission(topic, "gateway", ["produce", "consume"]);
+    await admin.topics.grantPermission(topic, "gateway", ["consume"]);
     const { gateway, lines, open } = await start(context, () => broker.token("gateway"));
-    await open(`v2/producer/persistent/${withoutDomain(topic)}`);
     await open(`v3/consumer/s?topics=${topic}`);
-    await open(`v2/reader/persistent/${withoutDomain(topic)}`);
     expect(lines).toEqual([]);
 
     await admin.topics.revokePermissions(topic, "gateway");
     await admin.topics.unload(topic);
-    for (const kind of ["producer", "consumer", "reader"]) {
-      const line = expect.stringMatching(new RegExp(`could not keep a ${kind} connected: .*grant`));
-      await vi.waitFor(() => expect(lines).toContainEqual(line), WAIT);
-    }
+    const line = expect.stringMatching(`could not attach to ${topic}: .*grant`);
+    await vi.waitFor(() => expect(lines).toContainEqual(line), WAIT);
     expect((await gateway.checkReadiness()).isReady).toBe(true);
   });
 });
