@@ -5,7 +5,7 @@ import type { ClientContext, Closable } from "./core/client-context.ts";
 import type { KeepAlive } from "./core/keep-alive.ts";
 import { AlreadyClosedError, TimeoutError } from "./errors.ts";
 import type { ClusterSwitch } from "./failover/cluster-switch.ts";
-import { operatorLogOf } from "./monitoring/background-faults.ts";
+import { operatorLogOf } from "./faults/background-faults.ts";
 import type { CallOptions } from "./options/call-options.ts";
 import type { CloseClientOptions } from "./options/close-options.ts";
 import type { PeriodicCheck } from "./session/periodic-check.ts";

@@ -194,7 +194,6 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   const callbacks = new Callbacks(callbackTimeoutMs, logger);
   const client = givenClient ?? new PulsarClient({ logger: givenLogger, ...clientOptions, serviceUrl });
   const { log } = callbacks;
-  const stopWatching = log.watch(client);
   const connectTimeoutMs = givenConnectTimeoutMs ?? DEFAULT_CONNECT_TIMEOUT_MS;
   const availability = new Availability(client, { connectTimeoutMs, attachTimeoutMs });
   const pending = new PendingRequests(maxPendingBytes);
@@ -228,7 +227,6 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     if (ownsClient) await client.close({ signal });
     else await Promise.race([producers.close(signal), expired]);
     availability.close();
-    stopWatching();
     log.close();
   };
   const closeOnce = (given?: number): Promise<void> => {

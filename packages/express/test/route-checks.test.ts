@@ -121,7 +121,7 @@ it.each([
   await vi.waitFor(async () => expect(await status()).toBeLessThan(300), SOON);
   await locked.admin.topics.revokePermissions("orders", "shop");
   await locked.broker.faults.unload("orders");
-  await vi.waitFor(() => expect(lines[0]).toMatch(`PULSEWIRE_REFUSED could not reconnect to ${ORDERS}`), SOON);
+  await vi.waitFor(() => expect(lines[0]).toMatch(new RegExp(`^PULSEWIRE_REFUSED .* ${ORDERS} is refused`)), SOON);
   expect(await status()).toBe(503);
   expect((await probe()).status).toBe(200);
   await locked.admin.topics.grantPermission("orders", "shop", ["produce", "consume"]);

@@ -1,7 +1,7 @@
 import { encodeCommand, type FeatureFlags } from "@pulsewire/protocol";
 import { anySignal, type Timer } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../errors.ts";
-import { reportFailedRenewal } from "../monitoring/background-faults.ts";
+import { reportFailedRenewal } from "../faults/background-faults.ts";
 import type { AuthenticationRequest } from "../security/auth/authentication.ts";
 import { notifyRejected, requestAuthData } from "../security/auth/request-credentials.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "../util/client-version.ts";

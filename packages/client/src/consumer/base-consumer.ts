@@ -9,7 +9,7 @@ import {
   TimeoutError,
 } from "../errors.ts";
 import type { Message } from "../message.ts";
-import { createEmitter, operatorLogOf } from "../monitoring/background-faults.ts";
+import { createEmitter, operatorLogOf } from "../faults/background-faults.ts";
 import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { ConsumerStatisticsRecorder } from "../statistics/consumer-statistics.ts";
 import { waitBeforeClose } from "./close-wait.ts";

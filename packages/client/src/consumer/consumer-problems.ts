@@ -1,6 +1,6 @@
-import { withConsumeGrant } from "../core/missing-grant.ts";
+import { withConsumeGrant } from "../faults/missing-grant.ts";
 import type { PulsarError } from "../errors.ts";
-import { explainFault } from "../monitoring/operator-faults.ts";
+import { explainFault } from "../faults/operator-faults.ts";
 
 /** Continues a sentence that starts with the name of a failed consumer. */
 export function describeFailure(error: PulsarError | undefined): string {

@@ -1,6 +1,6 @@
 import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
-import { isOperatorFault, refusesCredentials } from "../monitoring/operator-faults.ts";
+import { isOperatorFault, refusesCredentials } from "../faults/operator-faults.ts";
 
 /** A registered symbol, because the client may come from another copy of this package. */
 export const RETRIED_REFUSALS: unique symbol = Symbol.for("pulsewire.retriedRefusals");

@@ -1,6 +1,6 @@
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
-import { withMissingGrant } from "../core/missing-grant.ts";
+import { withMissingGrant } from "../faults/missing-grant.ts";
 import { PartitionProducer } from "../producer/partition-producer.ts";
 import { PartitionedProducer } from "../producer/partitioned-producer.ts";
 import type { ProducerSettings, ResolvedProducerOptions } from "../producer/producer-options.ts";

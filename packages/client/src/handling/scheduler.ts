@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Clock } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
-import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+import { failureReasonOf } from "../faults/failure-reason.ts";
 import { isListenerObserved } from "../consumer/diagnostics.ts";
 import type { Incoming } from "../consumer/receiving/incoming.ts";
 import type { Invalidation, MessageTaker } from "../consumer/receiving/message-taker.ts";

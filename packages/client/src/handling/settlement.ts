@@ -1,7 +1,7 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { deadLetterTopicOf, isNonPersistent, retryTopicOf } from "@pulsewire/protocol/internal";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
-import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
+import { reasonProperty } from "../faults/failure-reason.ts";
 import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
 import { type Copy, RefusedCopies } from "../consumer/dead-letter/refused-copies.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";

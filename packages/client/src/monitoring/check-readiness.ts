@@ -6,7 +6,7 @@ import { OptionReader } from "../options/option-reader.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
 import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "./check-health.ts";
 import type { CheckReadinessOptions, ReadinessReport } from "./health-report.ts";
-import { explainFault } from "./operator-faults.ts";
+import { explainFault } from "../faults/operator-faults.ts";
 
 /** The parts of a client that decide its readiness. */
 export interface ReadinessSources {

@@ -1,5 +1,5 @@
 import { type Span, SpanStatusCode } from "@opentelemetry/api";
-import { failureMessageOf } from "../consumer/dead-letter/failure-reason.ts";
+import { failureMessageOf } from "../faults/failure-reason.ts";
 import { errorType, isError } from "./error-type.ts";
 
 export function recordFailure(span: Span, error: unknown): void {

@@ -1,5 +1,6 @@
 import { TopicName } from "@pulsewire/protocol";
 import { InvalidMessageError, type PulsarError } from "../errors.ts";
+import { reportIfRefused } from "../faults/background-faults.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import {
   type ProducerStatistics,
@@ -217,7 +218,8 @@ export class PartitionedProducer<T> implements SendTarget {
     const producer = this.#createPartition(partitionIndex, this.#topicMetadata.numPartitions, recorder);
     this.#partitions.set(partitionIndex, producer);
     producer.open().catch((error: unknown) => {
-      this.#settings.context.logger.warn("failed to start a partition producer", { topic: producer.topic, error });
+      const { topic } = producer;
+      reportIfRefused(this.#settings.context.logger, "failed to start a partition producer", topic, { topic, error });
       this.#restart(partitionIndex, error);
     });
     return producer;

@@ -1,5 +1,5 @@
 import { type CompressionCodec, compressionRegistry, type MessageId } from "@pulsewire/protocol";
-import { Deferred, type Listener, onAbort, printAs, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, type Listener, onAbort, printAs, type TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import {
   AlreadyClosedError,
@@ -8,6 +8,7 @@ import {
   NotSupportedError,
   type PulsarError,
 } from "../errors.ts";
+import { createEmitter, reportCallbackFailure } from "../faults/background-faults.ts";
 import { callOptions } from "../options/call-options.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { MessageEncryption } from "../security/crypto/message-encryption.ts";
@@ -89,7 +90,7 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
     this.#options = options;
     this.#context = context;
     this.#encryption = encryption;
-    this.#emitter = new TypedEmitter(context.logger);
+    this.#emitter = createEmitter(context.logger);
     this.#target = createTarget({
       options: encryption === undefined ? options : { ...options, encryption },
       context,
@@ -237,7 +238,7 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
   /** Runs an interceptor's hook and logs any error or rejection. Returns undefined if it throws. */
   #guard<R>(call: () => R): R | undefined {
     return guarded(call, (error) => {
-      this.#context.logger.error("an interceptor failed", { topic: this.topic, producerName: this.name, error });
+      reportCallbackFailure(this.#context.logger, "interceptor", `an interceptor on ${this.topic} failed`, error);
     });
   }
 

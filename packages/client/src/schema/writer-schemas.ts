@@ -1,7 +1,7 @@
 import type { MessageMetadata, SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { SchemaSerializationError } from "../errors.ts";
-import { reportIfRefused } from "../monitoring/background-faults.ts";
+import { reportIfRefused } from "../faults/background-faults.ts";
 import { retry } from "../session/retry.ts";
 import { isFinal } from "../session/retry-policy.ts";
 import { waitForSchema } from "./prepare-schema.ts";

@@ -3,7 +3,7 @@ import type { BrokerUrls, Connection, LinkHandler } from "../connection/connecti
 import { isUnreachable } from "../connection/outage.ts";
 import type { ClientContext, SessionStateName } from "../core/client-context.ts";
 import { AlreadyClosedError, NotConnectedError, PulsarError, TimeoutError, UnknownServerError } from "../errors.ts";
-import { operatorLogOf } from "../monitoring/background-faults.ts";
+import { operatorLogOf } from "../faults/background-faults.ts";
 import { isFinal } from "./retry-policy.ts";
 import type { Attachment, Redirect, SessionKind } from "./session-types.ts";
 

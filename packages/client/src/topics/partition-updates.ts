@@ -1,5 +1,5 @@
 import type { ClientContext } from "../core/client-context.ts";
-import { reportIfRefused } from "../monitoring/background-faults.ts";
+import { reportIfRefused } from "../faults/background-faults.ts";
 import { PeriodicCheck } from "../session/periodic-check.ts";
 import { hasCode } from "../util/has-code.ts";
 

@@ -5,7 +5,7 @@ import type { Connection } from "../connection/connection.ts";
 import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
 import type { ClientContext } from "../core/client-context.ts";
-import { withMissingGrant } from "../core/missing-grant.ts";
+import { withMissingGrant } from "../faults/missing-grant.ts";
 import { AlreadyClosedError, NotAllowedError, PulsarError, TimeoutError, UnknownServerError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import { hasCode } from "../util/has-code.ts";

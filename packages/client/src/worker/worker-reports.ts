@@ -4,8 +4,8 @@ import { refusalIn } from "../consumer/dead-letter/refused-copies.ts";
 import { publishedPlaceOf } from "../handling/jobs/as-published.ts";
 import type { FailedAttempt, HandlingReports } from "../handling/reports/handling-reports.ts";
 import type { Message } from "../message.ts";
-import { FailureLog } from "../monitoring/failure-log.ts";
-import { explainFault } from "../monitoring/operator-faults.ts";
+import { FailureLog } from "../faults/failure-log.ts";
+import { explainFault } from "../faults/operator-faults.ts";
 import type { WorkerEvents } from "./worker.ts";
 
 /** Emits a worker's events and logs its failures. Without a logger or a listener, they become process warnings. */

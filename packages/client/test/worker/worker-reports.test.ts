@@ -1,6 +1,6 @@
 import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
-import { failureReasonOf, reasonProperty } from "../../src/consumer/dead-letter/failure-reason.ts";
+import { failureReasonOf, reasonProperty } from "../../src/faults/failure-reason.ts";
 import { ConnectError } from "../../src/errors.ts";
 import { WorkerReports } from "../../src/worker/worker-reports.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";

@@ -1,5 +1,5 @@
-import type { Logger, PulsarClient } from "@pulsewire/client";
-import { isOperatorFault, OperatorLog, onRetriedRefusal } from "@pulsewire/client/internal";
+import type { Logger } from "@pulsewire/client";
+import { isOperatorFault, OperatorLog } from "@pulsewire/client/internal";
 import type { HttpProblem } from "./http-problem.ts";
 import { problemOf } from "./problem-of.ts";
 
@@ -25,14 +25,6 @@ export class RouteLog extends OperatorLog {
   constructor(logger: Logger) {
     super("the Express routes", logger);
     this.#logger = logger;
-  }
-
-  /** Also prints what keeps an idle producer or an open stream from reconnecting. Returns a function that stops that. */
-  watch(client: PulsarClient): () => void {
-    return onRetriedRefusal(client, (topic, error) => {
-      // After a lost connection, the broker may hold the previous registration for a moment.
-      if (!error.code.endsWith("_BUSY")) this.refusal(`could not reconnect to ${topic}`, error);
-    });
   }
 
   /** Prints why a stream could not send a message. */

@@ -11,7 +11,7 @@ import {
 import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { wholeTopicOf } from "../../message-identity.ts";
-import { explainFault } from "../../monitoring/operator-faults.ts";
+import { explainFault } from "../../faults/operator-faults.ts";
 import { PeriodicCheck } from "../../session/periodic-check.ts";
 import { findPartitions, parseTopic } from "../../topics/topic-partitions.ts";
 import { hasCode } from "../../util/has-code.ts";

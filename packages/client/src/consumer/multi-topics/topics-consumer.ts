@@ -11,7 +11,7 @@ import {
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import { isOperatorFault } from "../../monitoring/operator-faults.ts";
+import { isOperatorFault } from "../../faults/operator-faults.ts";
 import type { CallOptions } from "../../options/call-options.ts";
 import { nameOfAdded } from "../../schema/definition-schema.ts";
 import { type ConsumerStatistics, sumConsumerStatistics } from "../../statistics/consumer-statistics.ts";

@@ -4,7 +4,7 @@ import type { Message } from "../../message.ts";
 import { BusyMap } from "../../util/busy-map.ts";
 import { newScope } from "../../util/root-context.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
-import { failureReasonOf, listenerFailures } from "../dead-letter/failure-reason.ts";
+import { failureReasonOf, listenerFailures } from "../../faults/failure-reason.ts";
 import { callListener } from "../diagnostics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { Incoming } from "./incoming.ts";

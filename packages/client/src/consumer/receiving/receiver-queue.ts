@@ -1,6 +1,6 @@
 import { type CommandMessage, encodeCommand, MessageId, type MessageIdData } from "@pulsewire/protocol";
 import { reasonOf, silentLogger } from "@pulsewire/protocol/internal";
-import { operatorLogOf } from "../../monitoring/background-faults.ts";
+import { operatorLogOf } from "../../faults/background-faults.ts";
 import { messageReceived, type ReceivedDiagnostics } from "../../monitoring/channels.ts";
 import type { BatchIndexCheck } from "../acknowledgement/batch-index-check.ts";
 import type { Deliveries } from "../acknowledgement/deliveries.ts";

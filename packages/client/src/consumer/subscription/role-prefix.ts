@@ -1,4 +1,4 @@
-import { requiredPrefixOf } from "../../core/missing-grant.ts";
+import { requiredPrefixOf } from "../../faults/missing-grant.ts";
 
 /**
  * An option that marks a subscription name as made up by Pulsewire, so that it may get the role as a prefix. It is a

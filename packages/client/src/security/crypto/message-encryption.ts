@@ -2,7 +2,7 @@ import { type BatchPayload, type CommandSend, encodeSendFrame, type MessageMetad
 import type { Logger, Timer } from "@pulsewire/protocol/internal";
 import { reasonOf } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, CryptoError, InvalidConfigurationError } from "../../errors.ts";
-import { reportFailedRenewal } from "../../monitoring/background-faults.ts";
+import { reportFailedRenewal } from "../../faults/background-faults.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { bytesOf, type FrameEncryption } from "./frame-encryption.ts";
 import type { KeyRequestOptions } from "./key-request.ts";

@@ -1,7 +1,7 @@
 import type { ConnectionOptions, SecureContext } from "node:tls";
 import { type Logger, reasonOf, silentLogger, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
 import { AuthenticationError } from "../../errors.ts";
-import { reportFailedRenewal } from "../../monitoring/background-faults.ts";
+import { reportFailedRenewal } from "../../faults/background-faults.ts";
 import { crypto, net, tls as nodeTls, util } from "../../util/on-demand.cjs";
 import { type PemSource, readPem } from "./pem-source.ts";
 import type { TlsIdentity } from "./tls-identity.ts";

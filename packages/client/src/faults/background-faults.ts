@@ -1,6 +1,6 @@
 // Prints the failures that no call can reject with.
 import { type LogFields, type Logger, silentLogger, TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
-import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+import { failureReasonOf } from "./failure-reason.ts";
 import { OperatorLog } from "./operator-log.ts";
 
 const logs: WeakMap<Logger, OperatorLog> = new WeakMap();

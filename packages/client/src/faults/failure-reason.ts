@@ -1,4 +1,4 @@
-import { util } from "../../util/on-demand.cjs";
+import { util } from "../util/on-demand.cjs";
 
 /** Why a message's listener failed, for its dead letter. */
 export const listenerFailures: WeakMap<object, string> = new WeakMap();

@@ -1,7 +1,7 @@
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { afterEach, expect, it, vi } from "vitest";
 import { AuthorizationError, ConnectError } from "../../src/errors.ts";
-import { createEmitter, reportFailedRenewal, reportIfRefused } from "../../src/monitoring/background-faults.ts";
+import { createEmitter, reportFailedRenewal, reportIfRefused } from "../../src/faults/background-faults.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -1,5 +1,5 @@
-import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
-import { namesMissingGrant } from "../core/missing-grant.ts";
+import { failureReasonOf } from "./failure-reason.ts";
+import { namesMissingGrant } from "./missing-grant.ts";
 import { PulsarError, type PulsarErrorCode } from "../errors.ts";
 
 /** The errors that last until an operator acts. A remedy is undefined if the error's message already has one. */
