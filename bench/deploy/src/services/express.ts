@@ -6,7 +6,7 @@ import { authentication, schema, settings } from "./settings.ts";
 
 const pulsar = createPulsar({ serviceUrl: settings.serviceUrl, clientOptions: { authentication } });
 const app = express();
-app.get("/readyz", pulsar.readiness());
+app.get("/readyz", pulsar.readiness({ checkRoutes: true }));
 app.post(
   "/orders",
   express.json(),

@@ -67,7 +67,7 @@ class Routes {
 
   @Get("readyz")
   async readiness(): Promise<void> {
-    const result = await this.#health.isHealthy();
+    const result = await this.#health.isReady();
     if (result["pulsar"]?.status !== "up") throw new ServiceUnavailableException(result);
   }
 

@@ -18,9 +18,8 @@ await client.createWorker({
 
 const server = createServer((_request, response) => {
   void client
-    .checkHealth({ timeoutMs: 2000 })
-    .catch(() => undefined)
-    .then((health) => response.writeHead(health?.isHealthy ? 200 : 503).end());
+    .checkReadiness()
+    .then(({ isReady, problems }) => response.writeHead(isReady ? 200 : 503).end(JSON.stringify(problems)));
 }).listen(settings.port, "127.0.0.1");
 
 for (const signal of ["SIGTERM", "SIGINT"]) {
