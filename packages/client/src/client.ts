@@ -25,7 +25,6 @@ import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-opti
 import { withCallerStack } from "./core/caller-stack.ts";
 import type { Closable } from "./core/client-context.ts";
 import { KeepAlive } from "./core/keep-alive.ts";
-import { withConsumeGrant, withLookupGrant } from "./faults/missing-grant.ts";
 import { RETRIED_REFUSALS, RetriedRefusals } from "./core/retried-refusals.ts";
 import { createConsumer } from "./create/create-consumer.ts";
 import { createProducer } from "./create/create-producer.ts";
@@ -35,6 +34,7 @@ import type { ClusterLinkOptions } from "./failover/cluster-link.ts";
 import { ClusterSwitch } from "./failover/cluster-switch.ts";
 import { probeCluster } from "./failover/probe-cluster.ts";
 import { createEmitter } from "./faults/background-faults.ts";
+import { withConsumeGrant, withLookupGrant } from "./faults/missing-grant.ts";
 import { connectionClosed, connectionOpened } from "./monitoring/channels.ts";
 import { checkHealth } from "./monitoring/check-health.ts";
 import { checkReadiness } from "./monitoring/check-readiness.ts";

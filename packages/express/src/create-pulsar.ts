@@ -20,8 +20,8 @@ import { createPublishRoute } from "./publish/publish-route.ts";
 import type { PullOptions } from "./pull/pull-options.ts";
 import { createPullRoute } from "./pull/pull-route.ts";
 import { type GracefulShutdownOptions, prepareShutdown } from "./shutdown/graceful-shutdown.ts";
+import type { HttpServer } from "./shutdown/http-server.ts";
 import { Lifecycle } from "./shutdown/lifecycle.ts";
-import type { HttpServer } from "./shutdown/server-connections.ts";
 import {
   resolveSharedSseOptions,
   resolveSseOptions,

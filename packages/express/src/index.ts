@@ -20,7 +20,7 @@ export type { PullOptions, PullSubscription } from "./pull/pull-options.ts";
 export type { RequestPulsar } from "./request-pulsar.ts";
 // Shutdown
 export type { GracefulShutdownOptions } from "./shutdown/graceful-shutdown.ts";
-export type { HttpServer } from "./shutdown/server-connections.ts";
+export type { HttpServer } from "./shutdown/http-server.ts";
 // Streams
 export type { SharedSseOptions, SseOptions } from "./sse/sse-options.ts";
 export type { ExpressGateway, WebSocketOptions } from "./websocket/express-gateway.ts";

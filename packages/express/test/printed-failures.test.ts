@@ -34,7 +34,7 @@ const defined = (name: string, more = {}) => defineTopic({ name, validator: Orde
 const refusedSchema: Route = (pulsar, topic) => pulsar.publish({ topic: defined(topic) });
 const handler =
   (run: (request: express.Request, topic: string) => Promise<unknown>): Route =>
-  (pulsar, topic) => [pulsar.middleware(), (request, _, next) => void run(request, topic).catch(next)];
+  (pulsar, topic) => [pulsar.middleware(), async (request) => void (await run(request, topic))];
 
 it.each<[string, Route]>([
   ["a publish route", refusedSchema],

@@ -9,7 +9,7 @@ const ORDERS = Array.from({ length: PARTITIONS }, (_, index) => `orders-partitio
 
 /** Returns a key's partition under the default `JavaStringHash`. A failed call has no receipt that would name it. */
 export function partitionOf(key: string): number {
-  const hash = [...key].reduce((sum, character) => Math.imul(sum, 31) + character.charCodeAt(0), 0);
+  const hash = key.split("").reduce((sum, character) => Math.imul(sum, 31) + character.charCodeAt(0), 0);
   return (hash & 0x7fff_ffff) % PARTITIONS;
 }
 

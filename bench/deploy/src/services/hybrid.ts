@@ -83,11 +83,14 @@ class Routes {
 }
 
 const clientOptions = { serviceUrl: settings.serviceUrl, authentication };
+const checkRoutes = ["invoices", "orders.price", "orders.history"];
 
 @Module({
   imports: [
     PulsarModule.forRoot({ client: clientOptions, lameDuckMs: LAME_DUCK_MS }),
-    ClientsModule.register([{ name: "SHOP", customClass: PulsarClientProxy, options: { client: clientOptions } }]),
+    ClientsModule.register([
+      { name: "SHOP", customClass: PulsarClientProxy, options: { client: clientOptions, checkRoutes } },
+    ]),
   ],
   controllers: [Handlers, Routes],
 })

@@ -8,8 +8,8 @@ import {
   type PulsarErrorContext,
   TimeoutError,
 } from "../errors.ts";
-import type { Message } from "../message.ts";
 import { createEmitter, operatorLogOf } from "../faults/background-faults.ts";
+import type { Message } from "../message.ts";
 import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { ConsumerStatisticsRecorder } from "../statistics/consumer-statistics.ts";
 import { waitBeforeClose } from "./close-wait.ts";

@@ -1,5 +1,5 @@
-import { withConsumeGrant } from "../faults/missing-grant.ts";
 import type { PulsarError } from "../errors.ts";
+import { withConsumeGrant } from "../faults/missing-grant.ts";
 import { explainFault } from "../faults/operator-faults.ts";
 
 /** Continues a sentence that starts with the name of a failed consumer. */

@@ -1,7 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import type { Logger } from "@pulsewire/protocol/internal";
-import type { Message } from "../message.ts";
 import { reportCallbackFailure } from "../faults/background-faults.ts";
+import type { Message } from "../message.ts";
 import { guarded } from "../util/guarded.ts";
 import type { Acknowledgeable, Consumer } from "./consumer.ts";
 import { ignoreRejection } from "./promises.ts";

@@ -3,9 +3,9 @@ import { printAs, type Timer, untilAborted } from "@pulsewire/protocol/internal"
 import type { Connection } from "../connection/connection.ts";
 import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
+import { isOperatorFault } from "../faults/operator-faults.ts";
 import type { Message } from "../message.ts";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
-import { isOperatorFault } from "../faults/operator-faults.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import { registerConsumerSchema } from "../schema/register-schema.ts";
 import { UntypedTopicFallback } from "../schema/untyped-topic.ts";

@@ -1,6 +1,6 @@
+import { PulsarError, type PulsarErrorCode } from "../errors.ts";
 import { failureReasonOf } from "./failure-reason.ts";
 import { namesMissingGrant } from "./missing-grant.ts";
-import { PulsarError, type PulsarErrorCode } from "../errors.ts";
 
 /** The errors that last until an operator acts. A remedy is undefined if the error's message already has one. */
 const REMEDIES: Readonly<Partial<Record<PulsarErrorCode, string | undefined>>> = {

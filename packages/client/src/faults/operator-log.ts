@@ -1,4 +1,11 @@
-import { type Clock, type LogFields, type Logger, reportEach, systemClock } from "@pulsewire/protocol/internal";
+import {
+  type Clock,
+  escapeControls,
+  type LogFields,
+  type Logger,
+  reportEach,
+  systemClock,
+} from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import { FailureLog } from "./failure-log.ts";
 import { explainFault, isOperatorFault } from "./operator-faults.ts";
@@ -46,7 +53,8 @@ export class OperatorLog {
     const reason = explainFault(error);
     if (!this.#failures.record(kind, reason)) return;
     // A client error's stack says nothing new, and its message may quote a caller.
-    const thrown = PulsarError.isPulsarError(error) || typeof error === "string" ? {} : { error };
+    const thrown =
+      PulsarError.isPulsarError(error) || typeof error === "string" ? {} : { error: printable(error, reason) };
     reportEach(this.#logger, entry.level ?? "error", code, `${what}: ${reason}`, { ...thrown, ...entry.fields });
   }
 
@@ -54,4 +62,13 @@ export class OperatorLog {
   close(): void {
     this.#failures.close();
   }
+}
+
+/** `console` prints an error's message as it is, so a caller's line breaks and escape sequences need a copy. */
+function printable(error: unknown, reason: string): unknown {
+  const text = escapeControls(reason);
+  if (text === reason) return error;
+  const stack = error instanceof Error ? (error.stack?.replace(error.message, "") ?? "") : "";
+  const frames = stack.split("\n").filter((line) => line.startsWith("    at "));
+  return Object.assign(new Error(text), { stack: [`Error: ${text}`, ...frames.map(escapeControls)].join("\n") });
 }

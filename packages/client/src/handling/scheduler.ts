@@ -1,11 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Clock } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
-import { failureReasonOf } from "../faults/failure-reason.ts";
 import { isListenerObserved } from "../consumer/diagnostics.ts";
 import type { Incoming } from "../consumer/receiving/incoming.ts";
 import type { Invalidation, MessageTaker } from "../consumer/receiving/message-taker.ts";
 import type { ReceivedEntry } from "../consumer/receiving/received-message.ts";
+import { failureReasonOf } from "../faults/failure-reason.ts";
 import type { Message } from "../message.ts";
 import { newRootScope } from "../util/root-context.ts";
 import { ABANDONED, type Outcome } from "./calls/outcome.ts";

@@ -1,7 +1,7 @@
 import { anySignal, type Clock, isScalable, MAX_TIMER_MS, waitFor } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
-import { withLookupGrant } from "../faults/missing-grant.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
+import { withLookupGrant } from "../faults/missing-grant.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { fetchLayout } from "../topics/layout-watch.ts";
 import { findPartitions, parseTopic } from "../topics/topic-partitions.ts";

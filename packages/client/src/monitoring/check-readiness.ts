@@ -2,11 +2,11 @@ import { anySignal, MAX_TIMER_MS, untilAborted } from "@pulsewire/protocol/inter
 import { reportsOutage } from "../connection/outage.ts";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
+import { explainFault } from "../faults/operator-faults.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
 import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "./check-health.ts";
 import type { CheckReadinessOptions, ReadinessReport } from "./health-report.ts";
-import { explainFault } from "../faults/operator-faults.ts";
 
 /** The parts of a client that decide its readiness. */
 export interface ReadinessSources {

@@ -1,5 +1,12 @@
 import { type CompressionCodec, compressionRegistry, type MessageId } from "@pulsewire/protocol";
-import { Deferred, type Listener, onAbort, printAs, type TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import {
+  Deferred,
+  type Listener,
+  onAbort,
+  printAs,
+  type TypedEmitter,
+  untilAborted,
+} from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import {
   AlreadyClosedError,

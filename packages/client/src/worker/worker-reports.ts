@@ -1,11 +1,11 @@
 import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
 import { refusalIn } from "../consumer/dead-letter/refused-copies.ts";
+import { FailureLog } from "../faults/failure-log.ts";
+import { explainFault } from "../faults/operator-faults.ts";
 import { publishedPlaceOf } from "../handling/jobs/as-published.ts";
 import type { FailedAttempt, HandlingReports } from "../handling/reports/handling-reports.ts";
 import type { Message } from "../message.ts";
-import { FailureLog } from "../faults/failure-log.ts";
-import { explainFault } from "../faults/operator-faults.ts";
 import type { WorkerEvents } from "./worker.ts";
 
 /** Emits a worker's events and logs its failures. Without a logger or a listener, they become process warnings. */

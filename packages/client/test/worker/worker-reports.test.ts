@@ -1,7 +1,7 @@
 import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
-import { failureReasonOf, reasonProperty } from "../../src/faults/failure-reason.ts";
 import { ConnectError } from "../../src/errors.ts";
+import { failureReasonOf, reasonProperty } from "../../src/faults/failure-reason.ts";
 import { WorkerReports } from "../../src/worker/worker-reports.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { start } from "./worker-fixture.ts";

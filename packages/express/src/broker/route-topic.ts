@@ -41,5 +41,9 @@ export function schemaOf(topics: readonly RouteTopic[]): Schema<unknown> | undef
 
 /** A schema with a validator writes JSON even if it registers nothing. */
 export function isJsonSchema(schema: Pick<Schema<unknown>, "info"> & { readonly encode: object }): boolean {
-  return schema.info?.type === "JSON" || "withOutput" in schema.encode;
+  return schema.info?.type === "JSON" || hasValidator(schema);
+}
+
+export function hasValidator(schema: { readonly encode: object }): boolean {
+  return "withOutput" in schema.encode;
 }

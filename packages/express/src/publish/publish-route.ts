@@ -4,7 +4,7 @@ import type { Request, RequestHandler, Response } from "express";
 import { fixedTopicsOf, knownTopics, originOf, topicChooser } from "../broker/chosen-topic.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { Publisher, PublishResult } from "../broker/publisher.ts";
-import { isJsonSchema, type RouteTopic } from "../broker/route-topic.ts";
+import { hasValidator, isJsonSchema, type RouteTopic } from "../broker/route-topic.ts";
 import type { RouteChecks } from "../health/route-checks.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { utf8Json } from "../http/charset.ts";
@@ -135,9 +135,7 @@ class PublishRoute {
   /** Whether a retry may get another payload, such as with a new id or the current time. */
   get #mayBuildOtherPayload(): boolean {
     const { body, validate, schema } = this.#options;
-    return (
-      typeof body === "function" || validate !== undefined || (schema !== undefined && "withOutput" in schema.encode)
-    );
+    return typeof body === "function" || validate !== undefined || (schema !== undefined && hasValidator(schema));
   }
 
   /** @throws InvalidConfigurationError if an option contradicts the topic's definition */

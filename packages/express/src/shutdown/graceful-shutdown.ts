@@ -4,8 +4,8 @@ import { type ClosingServer, explainFault, ServerConnections } from "@pulsewire/
 import { reportEach } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../option-reader.ts";
 import { checkSignal } from "../unmatchable-options.ts";
+import type { HttpServer } from "./http-server.ts";
 import type { Lifecycle } from "./lifecycle.ts";
-import type { HttpServer } from "./server-connections.ts";
 import { onSignals } from "./signals.ts";
 
 /** Options for `gracefulShutdown`. */

@@ -10,9 +10,10 @@ import {
   withoutSegment,
 } from "@pulsewire/protocol/internal";
 import { InvalidMessageError, MemoryBufferIsFullError, PulsarError } from "../../errors.ts";
+import { operatorLogOf } from "../../faults/background-faults.ts";
+import { listenerFailures, reasonProperty } from "../../faults/failure-reason.ts";
 import type { Message } from "../../message.ts";
 import { asStored, PUBLICATION_PROPERTY } from "../../message-identity.ts";
-import { operatorLogOf } from "../../faults/background-faults.ts";
 import { MESSAGE_OVERHEAD_BYTES } from "../../producer/outgoing-message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import { SchemaPropertyCache } from "../../schema/schema-property.ts";
@@ -28,7 +29,6 @@ import { copyMessage, DEAD_LETTER_PROPERTIES, type MessageOrigin, reconsumeTimes
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { findSchema } from "./dead-letter-schema.ts";
-import { listenerFailures, reasonProperty } from "../../faults/failure-reason.ts";
 import { publicationProperty } from "./publication.ts";
 import { type Copy, RefusedCopies, refusalIn } from "./refused-copies.ts";
 import { isRetryPartition } from "./retry-topics.ts";

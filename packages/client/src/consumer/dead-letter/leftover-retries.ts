@@ -9,9 +9,9 @@ import {
   untilAborted,
 } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../../errors.ts";
+import { explainFault } from "../../faults/operator-faults.ts";
 import type { Message } from "../../message.ts";
 import { wholeTopicOf } from "../../message-identity.ts";
-import { explainFault } from "../../faults/operator-faults.ts";
 import { PeriodicCheck } from "../../session/periodic-check.ts";
 import { findPartitions, parseTopic } from "../../topics/topic-partitions.ts";
 import { hasCode } from "../../util/has-code.ts";

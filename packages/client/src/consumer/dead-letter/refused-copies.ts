@@ -1,8 +1,8 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
+import { explainFault, isOperatorFault } from "../../faults/operator-faults.ts";
 import type { Message } from "../../message.ts";
 import { identityOf } from "../../message-identity.ts";
-import { explainFault, isOperatorFault } from "../../faults/operator-faults.ts";
 import { fullName } from "../options/topic-selection.ts";
 
 /** A message that is this late for its redelivery has gone to another instance, or was removed. */

@@ -1,7 +1,7 @@
 import { TopicName, topicListHash } from "@pulsewire/protocol";
 import type { ClientContext } from "../../core/client-context.ts";
-import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import { reportIfRefused } from "../../faults/background-faults.ts";
+import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import { PeriodicCheck } from "../../session/periodic-check.ts";
 import { retry } from "../../session/retry.ts";
 import { hasCode } from "../../util/has-code.ts";

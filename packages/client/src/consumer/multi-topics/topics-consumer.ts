@@ -10,8 +10,8 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
-import type { Message } from "../../message.ts";
 import { isOperatorFault } from "../../faults/operator-faults.ts";
+import type { Message } from "../../message.ts";
 import type { CallOptions } from "../../options/call-options.ts";
 import { nameOfAdded } from "../../schema/definition-schema.ts";
 import { type ConsumerStatistics, sumConsumerStatistics } from "../../statistics/consumer-statistics.ts";

@@ -1,10 +1,10 @@
 import { AsyncLocalStorage, type AsyncResource } from "node:async_hooks";
 import { Deferred, type Logger, silentLogger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import { failureReasonOf, listenerFailures } from "../../faults/failure-reason.ts";
 import type { Message } from "../../message.ts";
 import { BusyMap } from "../../util/busy-map.ts";
 import { newScope } from "../../util/root-context.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
-import { failureReasonOf, listenerFailures } from "../../faults/failure-reason.ts";
 import { callListener } from "../diagnostics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { Incoming } from "./incoming.ts";

@@ -1,8 +1,8 @@
 import { isPromise, type Listener, onAbort, printAs, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, SchemaSerializationError } from "../../errors.ts";
-import type { Message } from "../../message.ts";
 import { createEmitter, reportCallbackFailure } from "../../faults/background-faults.ts";
+import type { Message } from "../../message.ts";
 import { callOptions } from "../../options/call-options.ts";
 import type { ConsumerStatistics } from "../../statistics/consumer-statistics.ts";
 import type { Reader, ReaderState } from "../reader.ts";

@@ -1,7 +1,7 @@
 import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import type { ReceivedEntry } from "../../../consumer/receiving/received-message.ts";
-import type { Message } from "../../../message.ts";
 import { explainFault } from "../../../faults/operator-faults.ts";
+import type { Message } from "../../../message.ts";
 import { DUPLICATE, type Outcome } from "../../calls/outcome.ts";
 import type { HeldEntry } from "../../jobs/held-entry.ts";
 import type { Call, Job, Jobs } from "../../jobs/job.ts";
