@@ -49,7 +49,7 @@ it("prints a refused reconnect", async () => {
   await open("reader", "revoked");
   broker.faults.refuseLookups({ topic: "revoked", error: "AuthorizationError", times: Infinity });
   await broker.faults.unload("revoked");
-  await vi.waitFor(() => expect(lines[0]).toMatch(/could not reconnect to .*revoked.*grant/), WAIT);
+  await vi.waitFor(() => expect(lines[0]).toMatch(/revoked is refused and keeps trying to reconnect.*grant/), WAIT);
 });
 
 it("prints that the key reader has no key for a message", async () => {
