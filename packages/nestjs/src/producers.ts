@@ -99,6 +99,11 @@ export class Producers {
     return [...this.#entries.values()].some((entry) => entry.topic === topic);
   }
 
+  /** Whether an action is using a producer for the topic. */
+  isSendingTo(topic: string): boolean {
+    return [...this.#entries.values()].some((entry) => entry.topic === topic && entry.users > 0);
+  }
+
   /** Sends the open batches, including those of producers that are still connecting. */
   flush(): void {
     for (const { ready } of this.#entries.values()) ready.then((producer) => producer.flush()).catch(() => {});

@@ -17,16 +17,23 @@ export function refusalOf(error: unknown): PulsarError | undefined {
 }
 
 /**
- * Reports each refusal that the client retries, as after a revoked grant. A send would only time out, much later.
- * Returns a function that stops.
+ * Reports each refusal that the client retries, as after a revoked grant. A send would only time out, much later. The
+ * client then leaves it to `onRefused` to print it. Returns a function that stops.
  *
- * @param onRefused gets the topic without its partition
+ * @param isOwn gets the topic without its partition, as does `onRefused`
+ * @param onRefused is told whether the topic was already refused in this way
  */
-export function watchRefusals(client: object, onRefused: (topic: string, error: PulsarError) => void): () => void {
-  return onRetriedRefusal(client, (topic, error) => {
+export function watchRefusals(
+  client: object,
+  isOwn: (topic: string) => boolean,
+  onRefused: (topic: string, error: PulsarError, isRepeat: boolean) => void,
+): () => void {
+  return onRetriedRefusal(client, (partition, error, isRepeat) => {
+    const topic = withoutPartitionSuffix(partition);
     // After a lost connection, the broker may hold the previous registration for a moment.
-    if (!isOperatorFault(error) || error.code.endsWith("_BUSY")) return;
+    if (error.code.endsWith("_BUSY") || !isOwn(topic)) return false;
     // The listener may close a consumer whose session is still handling this error.
-    queueMicrotask(() => onRefused(withoutPartitionSuffix(topic), error));
+    queueMicrotask(() => onRefused(topic, error, isRepeat));
+    return true;
   });
 }

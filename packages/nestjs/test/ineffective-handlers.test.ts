@@ -79,11 +79,13 @@ it("warns of decorators and options that have no effect", async () => {
   class Orders {
     @PulsarEvent(pulsar.topic()) @PulsarEvent("lost") first(): void {}
     @EventPattern(pulsar.topic()) @PulsarEvent("lost") second(_: unknown): void {}
+    @PulsarEvent(pulsar.topic(), { ordering: "key", consumer: { ackTimeoutMs: 1000 } }) sort(): void {}
     @PulsarRequest(pulsar.topic(), { ackMode: "manual" }) quote(): void {}
     @PulsarEvent(pulsar.topic(), { ackMode: "manual", nonRetriable: [TypeError] }) store(): void {}
   }
   expect(await warningsOf({ controllers: [Orders] })).toEqual(
     [
+      "ignores consumer.ackTimeoutMs",
       "has no effect on requests",
       "nonRetriable has no effect",
       "Orders.first: only the top handler decorator counts",

@@ -149,7 +149,7 @@ describe("a new caller", () => {
   it("is not ready until it has each route's grant, and stays ready if it loses one", async () => {
     const { client, createTopic, grant, revoke } = createRole();
     const topic = await createTopic();
-    const { ready, healthy, printed } = await startCaller({ client, checkRoutes: [topic] });
+    const { ready, healthy, printed, lines } = await startCaller({ client, checkRoutes: [topic] });
     expect([await healthy(), printed()]).toEqual(["up", ""]);
     await expect.poll(ready, WAIT).toMatch(/grant the role "produce"/u);
     expect(printed()).toContain(`cannot use ${topic}`);
@@ -157,6 +157,8 @@ describe("a new caller", () => {
     await expect.poll(ready, WAIT).toBe("up");
     await revoke(topic);
     await expect.poll(printed, WAIT).toContain(`cannot publish to ${topic}`);
+    await pulsar.faults.incoming("LOOKUP", { topic, times: 3 }).delay(1).hit(3);
+    expect(lines.filter((line) => line.includes("cannot publish"))).toHaveLength(1);
     expect(await ready()).toBe("up");
   });
 
@@ -274,6 +276,10 @@ describe("a service", () => {
     await Promise.all([first, second].map(request));
     await idle();
     await Promise.all([first, second].map(role.revoke));
+    // The callers may have been retired, so only a reply that fails counts.
+    await pulsar.faults.incoming("LOOKUP", { topic: first, times: 3 }).delay(1).hit(3);
+    expect(await ready()).toBe("up");
+    await Promise.all([first, second].map(request));
     await expect.poll(ready, WAIT).toContain("are refused");
     await role.grant(second);
     await expect.poll(ready, WAIT).toBe("up");
@@ -337,13 +343,13 @@ describe("a service", () => {
     expect([control.isRefused, await feeder.checkReadiness()]).toMatchObject([true, { isReady: true }]);
   });
 
-  it("forgets a refused caller after five minutes", async () => {
+  it("forgets a refused caller after a minute", async () => {
     const clock = new AsyncManualClock();
     const error = new AuthorizationError("denied");
     const replies = new ReplyHealth(() => Promise.reject(error), clock);
     replies.onFailed("replies", error);
     for (const [ms, problem] of [
-      [299_999, expect.any(String)],
+      [59_999, expect.any(String)],
       [1, undefined],
     ]) {
       await clock.advance(ms);

@@ -5,8 +5,12 @@ import { isOperatorFault, refusesCredentials } from "../faults/operator-faults.t
 /** A registered symbol, because the client may come from another copy of this package. */
 export const RETRIED_REFUSALS: unique symbol = Symbol.for("pulsewire.retriedRefusals");
 
-/** Must not throw. */
-type RefusalListener = (topic: string, error: PulsarError) => void;
+/**
+ * Must not throw. Returns true if it is responsible for printing the refusal, so that the client does not print it too.
+ *
+ * @param isRepeat whether the topic or one of its partitions is already refused with this code
+ */
+type RefusalListener = (topic: string, error: PulsarError, isRepeat: boolean) => boolean;
 
 /** The brokers' errors that a client is still retrying, such as a full backlog. They explain timeouts. */
 export class RetriedRefusals {
@@ -14,16 +18,21 @@ export class RetriedRefusals {
 
   readonly #listeners: Set<RefusalListener> = new Set();
 
-  /** Records the latest failure of a session or lookup. Call {@link clear} once it stops retrying. */
-  record(owner: object, topic: string, error: unknown): void {
+  /**
+   * Records the latest failure of a session or lookup. Call {@link clear} once it stops retrying. Returns whether a
+   * listener is responsible for printing it.
+   */
+  record(owner: object, topic: string, error: unknown): boolean {
     const isRefusal =
       refusesCredentials(error) || (PulsarError.isPulsarError(error) && error.serverError !== undefined);
     if (!isRefusal) {
       this.clear(owner);
-      return;
+      return false;
     }
+    const isWatched = this.#listeners.size > 0 && isOperatorFault(error);
+    const isRepeat = isWatched && this.find(withoutPartitionSuffix(topic))?.code === error.code;
     this.#byOwner.set(owner, { topic, error });
-    for (const listener of this.#listeners) listener(topic, error);
+    return isWatched && [...this.#listeners].map((listener) => listener(topic, error, isRepeat)).includes(true);
   }
 
   /** Returns a function that removes the listener. */
@@ -53,7 +62,7 @@ export function retriedRefusalOf(client: object, topic: string): PulsarError | u
   return refusalsOf(client)?.find(topic);
 }
 
-/** Reports each refusal that a client is going to retry. Returns a function that stops that. */
+/** Reports each refusal that needs an operator, and that a client is going to retry. Returns a function that stops that. */
 export function onRetriedRefusal(client: object, listener: RefusalListener): () => void {
   // A client of an older release cannot be listened to.
   return refusalsOf(client)?.listen?.(listener) ?? (() => {});

@@ -5,7 +5,6 @@ import type { StoppingError } from "./calls/running-call.ts";
 import type { Dispatch } from "./dispatch.ts";
 import { consumerOptionsOf } from "./plan/consumer-options.ts";
 import type { HandlingPlan } from "./plan/handling-plan.ts";
-import { ignoredOptionsOf } from "./plan/ignored-options.ts";
 import { explainSubscribeError } from "./reports/explain-subscribe-error.ts";
 import { HandlingState } from "./reports/handling-state.ts";
 import { MessageStatistics } from "./reports/message-statistics.ts";
@@ -28,8 +27,6 @@ export class Processor {
   readonly #plan: HandlingPlan;
   readonly #services: Services;
   readonly #scheduler: Scheduler;
-  /** The warnings for the first subscribe. */
-  readonly #ignoredOptions: string[];
   #subscribed: { readonly consumer: Consumer<unknown>; readonly state: HandlingState } | undefined;
   #leaving: Promise<void> | undefined;
   #isDraining = false;
@@ -37,7 +34,6 @@ export class Processor {
   constructor(plan: HandlingPlan, { createDispatch, ...services }: ProcessorServices) {
     this.statistics = new MessageStatistics(plan.label, plan.options.subscription);
     this.#plan = plan;
-    this.#ignoredOptions = ignoredOptionsOf(plan);
     this.#services = { ...services, statistics: this.statistics, dispatch: createDispatch(this.statistics) };
     this.#scheduler = new Scheduler(plan, this.#services);
     this.consumerOptions = consumerOptionsOf(plan, this.#scheduler);
@@ -111,8 +107,6 @@ export class Processor {
     await this.#scheduler.open(signal);
     const consumer = await this.#attach(createConsumer);
     reports.onSubscribed(consumer);
-    for (const text of this.#ignoredOptions.splice(0))
-      reports.onWarning(this.#plan.label, "PULSEWIRE_IGNORED_OPTION", text);
     this.#subscribed = { consumer, state: new HandlingState(consumer, clock, reports, client) };
     return consumer;
   }

@@ -8,6 +8,10 @@ import { parseTopic } from "../topics/topic-partitions.ts";
 import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "./check-health.ts";
 import type { CheckReadinessOptions, ReadinessReport } from "./health-report.ts";
 
+/** A locked-down broker logs each request, so they must not come with every probe. */
+const CONFIRM_INTERVAL_MS = 10_000;
+const nextConfirmations: WeakMap<ClientContext, number> = new WeakMap();
+
 /** The parts of a client that decide its readiness. */
 export interface ReadinessSources {
   readonly context: ClientContext;
@@ -34,6 +38,7 @@ export async function checkReadiness(
   options.finish();
   signal?.throwIfAborted();
   const isKnown = sources.isConnected() || sources.closing.aborted;
+  if (isKnown) confirmIfIdle(timeoutMs, sources);
   const found = isKnown ? undefined : await untilAborted(signal, () => askCluster(timeoutMs, sources));
   if (sources.closing.aborted) {
     const clusterError = new AlreadyClosedError("the client is closed");
@@ -42,6 +47,18 @@ export async function checkReadiness(
   const problems = sources.attachments().flatMap(problemsOf);
   if (found !== undefined) problems.unshift(explainFault(found));
   return { isReady: problems.length === 0, problems, clusterError: found };
+}
+
+/**
+ * An idle connection to a proxy stays open when the brokers behind it have gone. The client drops it if a request reports
+ * that, and a later check then fails.
+ */
+function confirmIfIdle(timeoutMs: number, sources: ReadinessSources): void {
+  const { context, closing } = sources;
+  const nowMs = context.clock.monotonicNow();
+  if (closing.aborted || nowMs < (nextConfirmations.get(context) ?? 0)) return;
+  nextConfirmations.set(context, nowMs + CONFIRM_INTERVAL_MS);
+  if (!sources.attachments().some(({ state }) => state === "ready")) void askCluster(timeoutMs, sources);
 }
 
 /** Any broker answers this request itself. A lookup could be redirected to one that is down. */

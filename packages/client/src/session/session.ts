@@ -413,11 +413,11 @@ export class Session {
       delayMs = Math.min(delayMs, Math.ceil(remainingMs / 2));
     }
     const { topic, kind, logger } = this.#options;
-    this.#options.refusals?.record(this, topic, error);
+    const isClaimed = this.#options.refusals?.record(this, topic, error) === true;
     // An error such as a revoked permission may need an operator.
     const level = error.retryable ? "info" : "warn";
     logger[level]("failed to attach, retrying", { topic, kind, delayMs, code: error.code, error: error.message });
-    if (state.kind === "reconnecting") this.#reportRefusal(error);
+    if (state.kind === "reconnecting" && !isClaimed) this.#reportRefusal(error);
     this.#startAttempt(delayMs, redirect);
   }
 

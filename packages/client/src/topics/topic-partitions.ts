@@ -34,7 +34,7 @@ export function parseTopic(topic: string): TopicName {
 export function countPartitions(topic: string, context: ClientContext, options: PartitionsOptions): Promise<number> {
   const { lookup, backoff, clock, random, operationTimeoutMs: timeoutMs } = context;
   const { signal } = options;
-  const onRetry = (error: unknown): void => context.refusals?.record(onRetry, topic, error);
+  const onRetry = (error: unknown): void => void context.refusals?.record(onRetry, topic, error);
   const count = retry(() => lookup.partitions(topic, options), { timeoutMs, backoff, clock, random, signal, onRetry });
   return count.finally(() => context.refusals?.clear(onRetry));
 }

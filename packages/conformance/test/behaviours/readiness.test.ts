@@ -65,6 +65,16 @@ onEachBroker("checkReadiness", (behaviour, broker) => {
     expect((await checking).isReady).toBe(false);
   });
 
+  behaviour("notices that an idle connection's proxy has lost its brokers", async (context) => {
+    const network = await context.startProxy();
+    const proxy = await context.startPulsarProxy({ via: network.serviceUrl });
+    const client = context.connect({ serviceUrl: proxy.serviceUrl, logger: collectLog().logger });
+    await client.getPartitionsForTopic(context.topic);
+    network.refuse(true);
+    network.cutAll();
+    await expect.poll(async () => (await client.checkReadiness({ timeoutMs: 300 })).isReady, WAIT).toBe(false);
+  });
+
   behaviour("is ready through an HTTP service URL", async (context) => {
     await expect.poll(() => problemsOf(context.connect({ serviceUrl: broker.adminUrl })), WAIT).toEqual([]);
   });
@@ -190,6 +200,23 @@ onEachBroker("a refused retry or dead letter", (behaviour) => {
       expect(await problemsOf(client)).toHaveLength(mode === "inline" ? 1 : 0);
     });
   }
+
+  behaviour("does not keep the handler from a replay of the message", async (context) => {
+    const { admin, topic } = context;
+    const client = context.connect({ logger: collectLog().logger });
+    const deadLetter = { topic: await createTerminated(context) };
+    const handler = vi.fn().mockImplementation(refuse);
+    const slow = { mode: "nack", minDelayMs: 60_000 } as const;
+    await client.createWorker({ topic, subscription: "s", retry: slow, deadLetter, handler });
+    const producer = await client.createProducer({ topic });
+    await producer.send({ value });
+    await expect.poll(() => problemsOf(client), WAIT).toHaveLength(1);
+    // Another instance has stored the dead letter, and the operator replays it.
+    await admin.topics.skipAllMessages(topic, "s");
+    await producer.send({ value, messageIdentity: handler.mock.calls[0]?.[1].id });
+    await expect.poll(() => handler.mock.calls, WAIT).toHaveLength(2);
+    await client.close({ drain: false });
+  });
 
   behaviour("makes a consumer unready until the topic takes a dead letter", async (context) => {
     const { admin, topic } = context;

@@ -28,7 +28,11 @@ export class WatchedClients {
     if (watched === undefined) {
       const faults = new ClientFaults(this.#log, hasOwnCredentials);
       // No event or rejection reports a refusal that the client keeps retrying, such as a revoked grant.
-      const stop = onRetriedRefusal(client, (topic, error) => faults.onInterrupted(`attach to ${topic}`, error));
+      const stop = onRetriedRefusal(client, (topic, error, isRepeat) => {
+        if (!isRepeat) faults.onInterrupted(`attach to ${topic}`, error);
+        // Only the gateway knows whose credentials the client has.
+        return true;
+      });
       watched = { client: wrap(client, faults), faults, stop };
       this.#watched.set(client, watched);
     }

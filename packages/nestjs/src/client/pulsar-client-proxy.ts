@@ -517,10 +517,14 @@ export class PulsarClientProxy extends ClientProxy {
     const watched = [
       client.on("connected", () => this._status$.next("connected")),
       client.on("disconnected", () => this._status$.next("disconnected")),
-      watchRefusals(client, (topic, error) => {
-        if (topic === replies.topic) log.refusal(`cannot receive replies on ${topic}`, error);
-        else if (producers.publishesTo(topic)) log.refusal(`cannot publish to ${topic}`, error);
-      }),
+      watchRefusals(
+        client,
+        (topic) => topic === replies.topic || producers.publishesTo(topic),
+        (topic, error, isRepeat) => {
+          const action = topic === replies.topic ? "receive replies on" : "publish to";
+          if (!isRepeat) log.refusal(`cannot ${action} ${topic}`, error);
+        },
+      ),
     ];
     const unwatch = (): void => {
       for (const off of watched) off();

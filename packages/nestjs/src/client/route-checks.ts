@@ -49,5 +49,6 @@ export class RouteChecks {
 }
 
 function isClosedError(error: unknown): boolean {
-  return PulsarError.isPulsarError(error) && error.code === "ALREADY_CLOSED";
+  if (PulsarError.isPulsarError(error)) return error.code === "ALREADY_CLOSED";
+  return error instanceof DOMException && error.name === "AbortError";
 }

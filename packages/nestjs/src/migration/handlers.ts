@@ -1,5 +1,6 @@
 // Finds the handlers that will not work as written, when a server starts.
 import { type Server, Transport } from "@nestjs/microservices";
+import { ignoredOptionsOf } from "@pulsewire/client/internal";
 import { providerHandlersOf } from "../nest-patches/provider-handlers.ts";
 import { declaredHandlersOf } from "../nest-patches/watch-controllers.ts";
 import type { Registration } from "../server/plan-consumers.ts";
@@ -22,6 +23,10 @@ export function handlerWarnings(server: Server, registrations: readonly Registra
     if (advice !== undefined) warnings.add(`handler for ${topic}: ${advice}`);
     const unused = unusedOptionAdvice(options, isEvent);
     if (unused !== undefined) warnings.add(`handler for ${topic}: ${unused}`);
+    // Where the handler is silent, the server decides whether there is a dead letter topic.
+    for (const text of ignoredOptionsOf({ ...options, deadLetter: options.deadLetter ?? false })) {
+      warnings.add(`handler for ${topic} ${text}`);
+    }
   }
   for (const { type, method } of providerHandlersOf(server)) {
     warnings.add(

@@ -80,9 +80,13 @@ interface Feature {
 
 function printRefusals(client: PulsarClient, feature: Feature): void {
   const log = operatorLogOf("forFeature()", new Logger(PulsarModule.name));
-  const unwatch = watchRefusals(client, (topic, error) => {
-    if (topic === feature.topic) log.refusal(`cannot reconnect to ${topic}`, error);
-  });
+  const unwatch = watchRefusals(
+    client,
+    (topic) => topic === feature.topic,
+    (topic, error, isRepeat) => {
+      if (!isRepeat) log.refusal(`cannot reconnect to ${topic}`, error);
+    },
+  );
   feature.on?.("stateChange", ({ state }) => {
     if (state === "failed" || state === "closed") unwatch();
   });

@@ -153,9 +153,13 @@ export class ControlTopic {
         { signal: anySignal(signal, refused.signal) },
       );
       this.#refusedAtMs = undefined;
-      const unwatch = watchRefusals(this.#client, (topic, error) => {
-        if (topic === this.topic && this.#consumer?.state === "reconnecting") this.#onRefusedLater(error);
-      });
+      const unwatch = watchRefusals(
+        this.#client,
+        (topic) => topic === this.topic,
+        (_, error) => {
+          if (this.#consumer?.state === "reconnecting") this.#onRefusedLater(error);
+        },
+      );
       this.#consumer.on("stateChange", ({ state }) => {
         this.epoch += 1;
         if (state === "failed" || state === "closed") unwatch();

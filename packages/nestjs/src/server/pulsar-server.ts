@@ -128,9 +128,14 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       this.#reports.onCancellationUnavailable(this.#controlTopic.topic, error),
     );
     this.#deadlines = new RequestDeadlines(client, this.#controlTopic, (topic) => this.#reports.onCallerSilent(topic));
-    this.#unwatch = watchRefusals(client, (topic, error) => {
-      if (this.#replies.publishesTo(topic)) this.#reports.onReplyFailed(topic, error);
-    });
+    this.#unwatch = watchRefusals(
+      client,
+      (topic) => this.#replies.publishesTo(topic),
+      (topic, error) => {
+        // An idle producer is also refused once its caller has been retired.
+        if (this.#replies.isSendingTo(topic)) this.#reports.onReplyFailed(topic, error);
+      },
+    );
     const health: HealthSource = {
       client: () => client,
       recheck: () => replyHealth.recheck(),

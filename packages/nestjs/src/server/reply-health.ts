@@ -5,7 +5,7 @@ import { refusalOf } from "../refusals.ts";
 
 const MAX_TOPICS = 5;
 /** A caller that has gone must not keep the service down, and its topic may never accept the service. */
-const FORGET_AFTER_MS = 300_000;
+const FORGET_AFTER_MS = 60_000;
 
 /**
  * Decides whether the broker refuses a service's replies. A caller chooses its reply topic, so a refusal only counts

@@ -25,6 +25,8 @@ interface Refusal<Failure> {
   readonly copy: Copy<Failure>;
   readonly error: PulsarError;
   readonly untilMs: number;
+  /** A replayed dead letter has the same identity, but is another stored message. */
+  readonly place: string;
   readonly fatalFailure: Failure | undefined;
 }
 
@@ -75,7 +77,8 @@ export class RefusedCopies<Failure = never> {
 
   /** Returns the failure after which a message's dead letter was refused, if the handler must not run again. */
   fatalFailureOf(message: Message<unknown>): Failure | undefined {
-    return this.#refusals.size === 0 ? undefined : this.#refusals.get(identityOf(message))?.fatalFailure;
+    const refusal = this.#refusals.size === 0 ? undefined : this.#refusals.get(identityOf(message));
+    return refusal?.fatalFailure !== undefined && refusal.place === placeOf(message) ? refusal.fatalFailure : undefined;
   }
 
   /** Settles like `storing`. */
@@ -110,9 +113,9 @@ export class RefusedCopies<Failure = never> {
     const id = identityOf(message);
     const untilMs = this.#options.clock.monotonicNow() + copy.backoffMs + REDELIVERY_MARGIN_MS;
     this.#cleanUpAtMs = Math.max(this.#cleanUpAtMs, untilMs);
-    const fatalFailure = copy.fatalFailure ?? this.#refusals.get(id)?.fatalFailure;
+    const fatalFailure = copy.fatalFailure ?? this.fatalFailureOf(message);
     this.#refusals.delete(id);
-    this.#refusals.set(id, { copy, error, untilMs, fatalFailure });
+    this.#refusals.set(id, { copy, error, untilMs, place: placeOf(message), fatalFailure });
     if (this.#refusals.size > MAX_RECORDS) this.#refusals.delete(this.#refusals.keys().next().value ?? "");
   }
 }
@@ -120,6 +123,10 @@ export class RefusedCopies<Failure = never> {
 /** Returns the refusal behind a failed send. One that has timed out names it as its cause. */
 export function refusalIn(failure: unknown): PulsarError | undefined {
   return [failure, (failure as Error | undefined)?.cause].find(isOperatorFault);
+}
+
+function placeOf({ topic, messageId }: Message<unknown>): string {
+  return `${topic} ${messageId.toString()}`;
 }
 
 function describe({ kind, topic }: Copy<unknown>, error: PulsarError): string {

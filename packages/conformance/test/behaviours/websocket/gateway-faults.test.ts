@@ -16,6 +16,7 @@ async function start(context: BehaviourContext<OwnBroker>, token?: () => string)
   const lines: string[] = [];
   const log = (message: string): void => void lines.push(message);
   const client = passCredentials({
+    logger: { ...silentLogger, error: log },
     serviceUrl: context.broker.serviceUrl,
     authentication: token && new TokenAuthentication(token),
     backoff: { initialMs: 20, maxMs: 100 },
@@ -53,6 +54,21 @@ onOwnBroker("a gateway on a secured broker", { auth: true, authorization: true }
     await expect(open(`${path}?token=${context.broker.token("caller")}`)).rejects.toThrow("403");
     expect((await gateway.checkReadiness()).isReady).toBe(true);
     expect(lines).toEqual([]);
+  });
+
+  behaviour("prints nothing when a caller's own grant is revoked, although it has a token too", async (context) => {
+    const { admin, broker, topic } = context;
+    await admin.topics.createSubscription(topic, "retains", "earliest");
+    for (const role of ["gateway", "caller"]) await admin.topics.grantPermission(topic, role, ["consume"]);
+    const { lines, open } = await start(context, () => broker.token("gateway"));
+    await open(`v3/consumer/theirs?topics=${topic}&token=${broker.token("caller")}`);
+    await open(`v3/consumer/own?topics=${topic}`);
+    for (const role of ["gateway", "caller"]) await admin.topics.revokePermissions(topic, role);
+    await admin.topics.unload(topic);
+    await vi.waitUntil(() => lines.length > 0, WAIT);
+    // Both sessions retry several times in this period.
+    await new Promise((resolve) => setTimeout(resolve, 300));
+    expect(lines).toEqual([expect.stringContaining("the WebSocket gateway could not attach")]);
   });
 
   behaviour("prints that its role is refused a reconnect, and stays ready", async (context) => {
