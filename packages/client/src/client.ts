@@ -32,7 +32,8 @@ import { createReader } from "./create/create-reader.ts";
 import { createTableView } from "./create/create-table-view.ts";
 import type { ClusterLinkOptions } from "./failover/cluster-link.ts";
 import { ClusterSwitch } from "./failover/cluster-switch.ts";
-import { probeCluster } from "./failover/probe-cluster.ts";
+import { askOnNewConnections, probeCluster } from "./failover/probe-cluster.ts";
+import { TRY_CREDENTIALS, type TryCredentials } from "./failover/try-credentials.ts";
 import { createEmitter } from "./faults/background-faults.ts";
 import { withConsumeGrant, withLookupGrant } from "./faults/missing-grant.ts";
 import { connectionClosed, connectionOpened } from "./monitoring/channels.ts";
@@ -225,6 +226,9 @@ export class PulsarClient {
     Object.defineProperty(this, CLOSE_WORKERS, { value: closeWorkers });
     this.#transactions = new Transactions(this.#context);
     Object.defineProperty(this, RETRIED_REFUSALS, { value: this.#context.refusals });
+    const tryCredentials: TryCredentials = (signal) =>
+      askOnNewConnections(clusters.target, linkOptions, signalOf({ signal }, this.#shutdown.closing));
+    Object.defineProperty(this, TRY_CREDENTIALS, { value: tryCredentials });
     this.#statisticsReports = new PeriodicCheck({
       clock,
       intervalMs: statsIntervalMs,

@@ -59,7 +59,7 @@ export interface ExpressPulsarOptions {
   readonly maxPendingRequestBytes?: number | undefined;
   /**
    * Milliseconds to wait for a connection to the cluster before responding with 503. Default 900. If you set it, it also
-   * replaces `attachTimeoutMs` as the time after which a disconnected partition's keys get an immediate 503.
+   * replaces `attachTimeoutMs` as the time that a partition may be without a broker before its keys get a 503.
    */
   readonly connectTimeoutMs?: number | undefined;
   /**

@@ -92,12 +92,14 @@ it.each([true, false])("is unready while its token is refused, and recovers (che
 
 it("finds a refused token without checkRoutes or a request, but opens no topic", async () => {
   const locked = await startShop();
-  const { credentials, until, pulsar } = await deploy(locked, publish, {});
+  const { credentials, until, pulsar, probe } = await deploy(locked, publish, {});
   credentials.token = locked.tokenOf("shop", "another cluster's key");
   await until(503, ["AUTHENTICATION"]);
   credentials.token = locked.tokenOf("shop");
   await until(200);
   expect(pulsar.client.statistics()).toEqual([]);
+  // An open connection would keep the process alive.
+  expect((await probe()).body).toMatchObject({ connections: 0 });
 });
 
 it("is ready without a broker, unless it checks its routes", async () => {
@@ -139,4 +141,14 @@ it.each([
   expect((await post(old.url, { id: 1 })).status).toBe(202);
   await (await deploy(locked, route, undefined, { producer })).until(200);
   expect((await post(old.url, { id: 2 })).status).toBe(202);
+});
+
+it("becomes ready although the topic's backlog is full, and ignores a route that is created later", async () => {
+  const locked = await startShop();
+  const refusing = locked.broker.faults.incoming("PRODUCER", { times: Number.POSITIVE_INFINITY });
+  refusing.refuse("ProducerBlockedQuotaExceededException");
+  const { pulsar, until, probe } = await deploy(locked, publish, undefined, { attachTimeoutMs: 300 });
+  await until(200);
+  pulsar.sse({ topic: "missing" });
+  expect((await probe()).status).toBe(200);
 });

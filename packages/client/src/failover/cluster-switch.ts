@@ -48,6 +48,10 @@ export class ClusterSwitch {
     return formatServiceUrl(this.#target);
   }
 
+  get target(): ServiceTarget {
+    return this.#target;
+  }
+
   /** Connects to any broker. Undefined while the service URL is HTTP. */
   get serviceConnector(): TopicConnector | undefined {
     return this.#current.isHttp ? undefined : this.#serviceConnector;

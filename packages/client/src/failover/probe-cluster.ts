@@ -1,7 +1,8 @@
 import { partitionNameOf, silentLogger, waitFor } from "@pulsewire/protocol/internal";
 import { reportsOutage } from "../connection/outage.ts";
-import { type ServiceInfo, toServiceTarget } from "../connection/service-target.ts";
+import { type ServiceInfo, type ServiceTarget, toServiceTarget } from "../connection/service-target.ts";
 import { AlreadyClosedError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
+import { refusesCredentials } from "../faults/operator-faults.ts";
 import { ignoreTopicError } from "../monitoring/check-health.ts";
 import { Limiter } from "../util/limiter.ts";
 import { ClusterLink, type ClusterLinkOptions } from "./cluster-link.ts";
@@ -34,9 +35,24 @@ export async function probeCluster(
   client: ClusterLinkOptions,
   signal: AbortSignal,
 ): Promise<boolean> {
+  try {
+    await askOnNewConnections(toServiceTarget(service, client.defaults), client, signal);
+    return true;
+  } catch (error) {
+    if (!signal.aborted)
+      client.logger.info("a cluster did not answer the probe", { serviceUrl: service.serviceUrl, error });
+    return false;
+  }
+}
+
+/** Resolves once one of the hosts answers, and otherwise rejects with one's error. Leaves no connection open. */
+export async function askOnNewConnections(
+  target: ServiceTarget,
+  client: ClusterLinkOptions,
+  signal: AbortSignal,
+): Promise<void> {
   const links: ClusterLink[] = [];
   try {
-    const target = toServiceTarget(service, client.defaults);
     const options: ClusterLinkOptions = {
       ...client,
       logger: NO_LOGGER,
@@ -49,12 +65,8 @@ export async function probeCluster(
     for (const host of target.hosts) links.push(new ClusterLink({ ...target, hosts: [host] }, options));
     const onTimeout = (): TimeoutError => new TimeoutError("the probe timed out");
     await waitFor(Promise.any(links.map(ask)), { signal, clock: client.clock, timeoutMs: PROBE_TIMEOUT_MS, onTimeout });
-    return true;
   } catch (error) {
-    const [reason] = error instanceof AggregateError ? error.errors : [error];
-    if (!signal.aborted)
-      client.logger.info("a cluster did not answer the probe", { serviceUrl: service.serviceUrl, error: reason });
-    return false;
+    throw error instanceof AggregateError ? (error.errors.find(refusesCredentials) ?? error.errors[0]) : error;
   } finally {
     for (const link of links) link.close(new AlreadyClosedError("the probe finished"));
   }

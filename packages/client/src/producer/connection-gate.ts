@@ -53,6 +53,10 @@ export class ConnectionGate {
     return this.#closedAtMs !== undefined;
   }
 
+  get size(): number {
+    return this.#waiting.size;
+  }
+
   close(): void {
     this.#closedAtMs ??= this.#clock.monotonicNow();
   }

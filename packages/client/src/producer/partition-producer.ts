@@ -130,7 +130,12 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   }
 
   statistics(): ProducerStatistics {
-    return this.recorder.snapshot(this.#pipeline.flowControl);
+    const { pendingMessages, pendingBytes, waitingMessages } = this.#pipeline.flowControl;
+    return this.recorder.snapshot({
+      pendingMessages,
+      pendingBytes,
+      waitingMessages: waitingMessages + this.#gate.size,
+    });
   }
 
   restartStatistics(): void {

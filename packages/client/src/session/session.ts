@@ -26,6 +26,8 @@ interface Attempt {
   readonly redirect: Redirect | undefined;
   timer: Timer | undefined;
   isBackingOff: boolean;
+  /** Set if `retryNow()` has cut its backoff short. */
+  isEarly?: true;
   /** Set once connected. */
   connection: Connection | undefined;
   isSettled: boolean;
@@ -188,6 +190,7 @@ export class Session {
     const attempt = "attempt" in this.#state ? this.#state.attempt : undefined;
     if (attempt?.isBackingOff !== true || (this.#options.backoff.maxReconnects ?? 0) > 0) return;
     this.#options.clock.clearTimeout(attempt.timer);
+    attempt.isEarly = true;
     this.#schedule(attempt);
   }
 
@@ -415,7 +418,9 @@ export class Session {
     const { topic, kind, logger } = this.#options;
     const isClaimed = this.#options.refusals?.record(this, topic, error) === true;
     // An error such as a revoked permission may need an operator.
-    const level = error.retryable ? "info" : "warn";
+    const usual = error.retryable ? "info" : "warn";
+    // Early attempts are too frequent for the log.
+    const level = "attempt" in state && state.attempt?.isEarly ? "debug" : usual;
     logger[level]("failed to attach, retrying", { topic, kind, delayMs, code: error.code, error: error.message });
     if (state.kind === "reconnecting" && !isClaimed) this.#reportRefusal(error);
     this.#startAttempt(delayMs, redirect);

@@ -11,7 +11,7 @@ import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 const LOST = `${TOPIC}-partition-0`;
 
 /** Opens a producer with two partitions. Connecting to the first fails with `fault.error` while that is set. */
-function open(error: Error | undefined, options: object = { [OPENS_PARTLY]: true }) {
+function open(error: Error | undefined, options: object = { [OPENS_PARTLY]: true }, maxReconnects = 0) {
   const broker = new FakeBroker();
   const fault = { error };
   const { connector } = broker.context;
@@ -21,7 +21,11 @@ function open(error: Error | undefined, options: object = { [OPENS_PARTLY]: true
   };
   const base = { topic: TOPIC, schema: Schema.string, batchingEnabled: false, autoUpdatePartitions: false };
   const resolved = resolveProducerOptions<string>({ ...base, ...options });
-  const context = { ...broker.context, connector: { connect } };
+  const context = {
+    ...broker.context,
+    connector: { connect },
+    backoff: { ...broker.context.backoff, maxMs: 60_000, unreachableMaxMs: 60_000, maxReconnects },
+  };
   const opening = TopicProducer.open(resolved, context, (settings) => new PartitionedProducer(settings, 2));
   opening.catch(() => {});
   return { broker, fault, opening };
@@ -57,8 +61,22 @@ it("sends messages without a key to the partitions that are connected", async ()
   expect(second?.texts()).toEqual(["a", "b", "c"]);
 });
 
+it("does not use up a limited number of reconnects for a waiting message", async () => {
+  const { broker, fault, opening } = open(undefined, { messageRouter: () => 0 }, 8);
+  const producer = await opening;
+  fault.error = brokerError("ServiceNotReady");
+  broker.connections[0]?.closeProducer();
+  const options = { signal: undefined, [WHILE_DISCONNECTED]: () => () => {} };
+  const sent = send(producer, { value: "a" }, options);
+  await broker.clock.advance(10_000);
+  expect(await outcome(sent)).toBe("pending");
+});
+
 it("keeps waiting messages out of the queue, and reconnects sooner for them", async () => {
-  const { broker, fault, opening } = open(undefined, { messageRouter: () => 0 });
+  // The caller reuses its buffer.
+  const buffer = Buffer.alloc(1);
+  const schema = { ...Schema.string, encode: (text: string) => buffer.fill(text) };
+  const { broker, fault, opening } = open(undefined, { schema, messageRouter: () => 0 });
   const producer = await opening;
   fault.error = brokerError("ServiceNotReady");
   broker.connections[0]?.closeProducer();

@@ -46,7 +46,7 @@ export class Availability {
         this.#connections += 1;
         this.#handshakes += 1;
         this.#unreachableUntil = 0;
-        this.cluster.error = undefined;
+        this.cluster.onAccepted();
       }),
       // A client supplied by the user may lose a connection that was never counted.
       client.on("disconnected", () => {
@@ -61,11 +61,6 @@ export class Availability {
 
   get connections(): number {
     return this.#connections;
-  }
-
-  /** Whether a broker has ever accepted the credentials. */
-  get hasConnected(): boolean {
-    return this.#handshakes > 0 || this.#connections > 0;
   }
 
   /** True if the brokers are known to be unreachable. */
@@ -94,13 +89,18 @@ export class Availability {
     const onGone = (): void => deadline.abort(gone?.reason);
     const handshakes = this.#handshakes;
     let isOver = false;
-    const giveUpUnlessAnswered = async (): Promise<void> => {
+    let isAnswered = false;
+    // The cluster may answer over HTTP, or on a connection that is older than this object.
+    const ask = async (): Promise<void> => {
       if (this.#connections > 0) return;
+      await this.cluster.run();
+      isAnswered = this.cluster.error === undefined;
+    };
+    const asking = setTimeout(() => void ask(), connectTimeoutMs / 2);
+    const giveUpUnlessAnswered = async (): Promise<void> => {
       // The client drops a connection that reports a moving topic, but also one to a proxy without brokers.
-      if (this.#handshakes > handshakes) {
-        await this.cluster.run();
-        if (isOver || this.cluster.error === undefined) return;
-      }
+      if (!isAnswered && this.#handshakes > handshakes) await ask();
+      if (isOver || isAnswered || this.#connections > 0) return;
       this.#unreachableUntil = performance.now() + connectTimeoutMs;
       deadline.abort(unreachable());
     };
@@ -124,6 +124,7 @@ export class Availability {
       throw PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? unavailable(error) : error;
     } finally {
       isOver = true;
+      clearTimeout(asking);
       clearTimeout(connect);
       clearTimeout(attach);
       gone?.removeEventListener("abort", onGone);

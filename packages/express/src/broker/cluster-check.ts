@@ -1,4 +1,5 @@
 import { ConnectError, type PulsarClient, type PulsarError } from "@pulsewire/client";
+import { refusesCredentials, tryCredentials } from "@pulsewire/client/internal";
 
 /** Longer than callers wait, so that a slow refusal of the credentials is still seen. */
 const CHECK_TIMEOUT_MS = 3000;
@@ -10,6 +11,8 @@ export class ClusterCheck {
   readonly #client: PulsarClient;
   readonly #waitMs: number;
   #running: Promise<void> | undefined;
+  #wasAccepted = false;
+  #isTrying = false;
 
   /** @param waitMs how long a cluster may take before it counts as unreachable */
   constructor(client: PulsarClient, waitMs: number) {
@@ -32,6 +35,30 @@ export class ClusterCheck {
       });
     });
     return this.#running;
+  }
+
+  onAccepted(): void {
+    this.#wasAccepted = true;
+    this.error = undefined;
+  }
+
+  /** Returns why the credentials were refused. Unless they are known to work, it tries them in the background. */
+  refusal(): PulsarError | undefined {
+    const refusal = refusesCredentials(this.error) ? this.error : undefined;
+    if (!this.#isTrying && (refusal !== undefined || !this.#wasAccepted)) void this.#tryCredentials();
+    return refusal;
+  }
+
+  async #tryCredentials(): Promise<void> {
+    this.#isTrying = true;
+    try {
+      await tryCredentials(this.#client, AbortSignal.timeout(CHECK_TIMEOUT_MS));
+      this.onAccepted();
+    } catch (error) {
+      // The first request reports any other error.
+      if (refusesCredentials(error)) this.error = error;
+    }
+    this.#isTrying = false;
   }
 
   async #ask(): Promise<PulsarError | undefined> {

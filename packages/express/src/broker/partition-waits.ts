@@ -54,7 +54,9 @@ export class PartitionWaits {
     const limitMs = Math.max(attachTimeoutMs, deadline?.timeoutMs ?? 0);
     return ({ topic, disconnectedMs, waitingMessages }, withdraw) => {
       const now = performance.now();
-      const waiter = { topic, lostAt: now - disconnectedMs, endsAt: now + limitMs, withdraw };
+      const lostAt = now - disconnectedMs;
+      const endsAt = givenConnectTimeoutMs === undefined ? now + limitMs : lostAt + givenConnectTimeoutMs;
+      const waiter = { topic, lostAt, endsAt, withdraw };
       // A move would have ended by now, so callers should not queue up.
       const problem = this.#problemOf(waiter, disconnectedMs > (givenConnectTimeoutMs ?? limitMs));
       if (problem !== undefined) {

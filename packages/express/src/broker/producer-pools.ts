@@ -73,7 +73,8 @@ export class ProducerPools {
   #publisherOf(pool: RouteProducers<unknown>, name: string | undefined): Publisher<unknown> {
     const { sendTimeoutMs, producer } = this.#options;
     const isExclusive = name !== undefined || (producer.accessMode ?? "Shared") !== "Shared";
-    return new Publisher(pool, this.#waits, { sendTimeoutMs, isExclusive });
+    const startsLazily = producer.lazyStartPartitionedProducers === true;
+    return new Publisher(pool, this.#waits, { sendTimeoutMs, isExclusive, startsLazily });
   }
 
   #addPool(overrides: ProducerOverrides): RouteProducers<unknown> {

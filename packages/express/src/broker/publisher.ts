@@ -34,6 +34,8 @@ export interface PublisherOptions {
   readonly sendTimeoutMs: number | undefined;
   /** Whether only one process at a time can have the producer. */
   readonly isExclusive: boolean;
+  /** Such a producer is `ready` while a partition connects for the first time. */
+  readonly startsLazily: boolean;
 }
 
 /** Publishes on behalf of HTTP requests. It waits for a moving topic, but fails fast if waiting cannot help. */
@@ -49,8 +51,8 @@ export class Publisher<T = Uint8Array> {
   }
 
   /** Resolves once the broker has accepted a producer for the topic. An exclusive one is left to the first request. */
-  async check(topic: RouteTopic): Promise<unknown> {
-    return this.#options.isExclusive ? this.#producers.tryOut(topic) : this.#producers.get(topic, true);
+  check(topic: RouteTopic): Promise<void> {
+    return this.#options.isExclusive ? this.#producers.tryOut(topic) : this.#producers.open(topic);
   }
 
   /**
@@ -78,7 +80,7 @@ export class Publisher<T = Uint8Array> {
       const outgoing = isConnecting ? copyOf({ ...message, value }) : { ...message, value };
       const producer = isConnecting ? await attached(known, deadline?.signal) : known;
       const options =
-        producer.state === "ready"
+        producer.state === "ready" && !this.#options.startsLazily
           ? deadline && { signal: deadline.signal }
           : { signal: deadline?.signal, [WHILE_DISCONNECTED]: this.#waits.whileDisconnected(deadline) };
       return toResult(await producer.send(outgoing, options), name, message.sequenceId);

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import type { Producer } from "@pulsewire/client";
-import { tooMany } from "../http/problem-of.ts";
+import { shuttingDown, tooMany } from "../http/problem-of.ts";
 
 /** A topic's shared producer, which may still be connecting. */
 export class RouteProducer<T> {
@@ -8,15 +8,16 @@ export class RouteProducer<T> {
   readonly topic: string;
   readonly #creating: Promise<Producer<T>>;
   readonly #maxWaiting: number;
+  readonly #unwanted: AbortController = new AbortController();
   #producer: Producer<T> | undefined;
   #waiting = 0;
   #disconnectedAt: number | undefined;
 
   /** @param maxWaiting maximum number of requests, each holding a message, that may wait for the producer */
-  constructor(topic: string, creating: Promise<Producer<T>>, maxWaiting: number) {
+  constructor(topic: string, create: (unwanted: AbortSignal) => Promise<Producer<T>>, maxWaiting: number) {
     this.topic = topic;
     this.#maxWaiting = maxWaiting;
-    this.#creating = creating.then((producer) => {
+    this.#creating = create(this.#unwanted.signal).then((producer) => {
       this.#producer = producer;
       producer.on("stateChange", ({ state }) => {
         this.#disconnectedAt = state === "reconnecting" ? (this.#disconnectedAt ?? performance.now()) : undefined;
@@ -37,7 +38,9 @@ export class RouteProducer<T> {
   }
 
   get isIdle(): boolean {
-    return this.#waiting === 0 && this.#producer !== undefined && this.#producer.statistics().pendingQueueSize === 0;
+    if (this.#waiting > 0 || this.#producer === undefined) return false;
+    const { pendingQueueSize, waitingMessages } = this.#producer.statistics();
+    return pendingQueueSize === 0 && !waitingMessages;
   }
 
   /** Returns the producer, synchronously if it already exists. */
@@ -50,6 +53,11 @@ export class RouteProducer<T> {
     });
   }
 
+  /** Like {@link get}, but a shutdown does not wait for it. */
+  async opened(): Promise<void> {
+    await this.#creating;
+  }
+
   /** Resolves once the waiting requests have sent their messages or failed. */
   async whenCreated(): Promise<void> {
     if (this.#waiting === 0) return;
@@ -59,6 +67,7 @@ export class RouteProducer<T> {
 
   /** Waits for the producer and closes it, flushing until the signal aborts. Never rejects. */
   async close(signal?: AbortSignal): Promise<void> {
+    if (this.#producer === undefined && this.#waiting === 0) this.#unwanted.abort(shuttingDown());
     try {
       await (await this.#creating).close({ signal });
     } catch {

@@ -49,24 +49,18 @@ export class RouteProducers<T = Uint8Array> {
    * @param waitsForPartitions whether the caller limits the wait for a disconnected producer itself
    */
   get(topic: RouteTopic, waitsForPartitions = false): Producer<T> | Promise<Producer<T>> {
-    const key = sharingKeyOf(topic);
-    const known = this.#producers.get(key);
-    if (known === undefined) return this.#add(key, topic).get();
-    if (known.state === "failed" || known.state === "closed") {
-      this.#producers.delete(key);
-      return this.#add(key, topic).get();
-    }
-    if (key !== this.#lastKey) {
-      this.#producers.delete(key);
-      this.#producers.set(key, known);
-      this.#lastKey = key;
-    }
+    const known = this.#find(topic);
     const { disconnectedMs } = known;
     if (disconnectedMs > 0 && !waitsForPartitions) {
       const isOverdue = disconnectedMs > (this.#options.givenConnectTimeoutMs ?? Number.POSITIVE_INFINITY);
       if (isOverdue || this.#availability.connections === 0) throw unavailable();
     }
     return known.get();
+  }
+
+  /** Resolves once the topic has its producer. */
+  async open(topic: RouteTopic): Promise<void> {
+    await this.#find(topic).opened();
   }
 
   /** Opens and closes a producer that is not pooled, and cannot keep another instance's producer out. */
@@ -88,16 +82,33 @@ export class RouteProducers<T = Uint8Array> {
     await Promise.all(producers.map((producer) => producer.close(signal)));
   }
 
+  #find(topic: RouteTopic): RouteProducer<T> {
+    const key = sharingKeyOf(topic);
+    const known = this.#producers.get(key);
+    if (known === undefined) return this.#add(key, topic);
+    if (known.state === "failed" || known.state === "closed") {
+      this.#producers.delete(key);
+      return this.#add(key, topic);
+    }
+    if (key !== this.#lastKey) {
+      this.#producers.delete(key);
+      this.#producers.set(key, known);
+      this.#lastKey = key;
+    }
+    return known;
+  }
+
   #add(key: string, topic: RouteTopic): RouteProducer<T> {
     if (this.#producers.size >= this.#options.maxTopics) this.#evictIdle();
     const options = { ...this.#options.producer, topic };
     const name = topicNameOf(topic);
-    const creating = this.#availability.attach((signal) => this.#create(options, signal), undefined, name);
-    const producer = new RouteProducer(name, creating, options.maxPendingMessages);
+    const create = (unwanted: AbortSignal): Promise<Producer<T>> =>
+      this.#availability.attach((signal) => this.#create(options, signal), unwanted, name);
+    const producer = new RouteProducer(name, create, options.maxPendingMessages);
     this.#producers.set(key, producer);
     this.#lastKey = key;
     // Lets the next request retry. This one gets the error through its own promise.
-    creating.catch(() => {
+    producer.opened().catch(() => {
       if (this.#producers.get(key) === producer) this.#producers.delete(key);
     });
     return producer;

@@ -1,5 +1,5 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
-import { refusesCredentials, retriedRefusalOf } from "@pulsewire/client/internal";
+import { retriedRefusalOf } from "@pulsewire/client/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
@@ -105,7 +105,5 @@ async function clusterErrorOf(
     return cluster.error ?? refusals.find((refusal) => refusal?.code === "AUTHENTICATION");
   }
   // An instance that has not needed a broker yet is ready without one, but not with credentials that are refused.
-  const refusal = refusesCredentials(cluster.error) ? cluster.error : undefined;
-  if (refusal !== undefined || !availability.hasConnected) void cluster.run();
-  return refusal;
+  return availability.connections > 0 ? undefined : cluster.refusal();
 }

@@ -80,6 +80,7 @@ export class RouteChecks {
     try {
       await check.open();
     } catch (error) {
+      if (this.#lifecycle.phase !== "open") return;
       const problem = problemOf(error);
       const code = problemOf(problem?.cause)?.code ?? problem?.code ?? "ERROR";
       if (!PASSING_CODES.includes(code)) {

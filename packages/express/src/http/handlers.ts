@@ -31,7 +31,8 @@ export function handle(
     try {
       await run(request, response);
     } catch (error) {
-      log.report(origin, error);
+      // The request's own error means that the caller has cut its upload short.
+      if (!error || error !== request.errored) log.report(origin, error);
       sendError(error, request, response, next);
     }
   };

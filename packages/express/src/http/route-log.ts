@@ -1,5 +1,6 @@
 import type { Logger } from "@pulsewire/client";
 import { isOperatorFault, OperatorLog } from "@pulsewire/client/internal";
+import { silentLogger } from "@pulsewire/protocol/internal";
 import type { HttpProblem } from "./http-problem.ts";
 import { problemOf } from "./problem-of.ts";
 
@@ -18,13 +19,13 @@ export interface Origin {
 
 /** Prints the routes' failures, except for a caller's own mistakes. */
 export class RouteLog extends OperatorLog {
-  readonly #logger: Logger;
+  readonly #hasLogger: boolean;
   /** An error can pass a route and then `errorHandler()`. */
   readonly #seen: WeakSet<object> = new WeakSet();
 
   constructor(logger: Logger) {
     super("the Express routes", logger);
-    this.#logger = logger;
+    this.#hasLogger = logger !== silentLogger;
   }
 
   /** Prints why a stream could not send a message. */
@@ -57,9 +58,9 @@ export class RouteLog extends OperatorLog {
       this.failure("failed request", "PULSEWIRE_REQUEST_FAILED", what, reason, {
         level: isAnswered ? "error" : "warn",
       });
-    } else if (problem?.code === "BODY_NOT_READ") {
+    } else if (problem?.code === "BODY_NOT_READ" && this.#hasLogger) {
       // The caller's type may be wrong just as well, so only a logger gets this.
-      this.#logger.warn(problem.message, {});
+      this.failure("unread request", "PULSEWIRE_REQUEST_FAILED", what, problem.message, { level: "warn" });
     }
   }
 }

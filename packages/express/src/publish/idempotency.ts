@@ -124,9 +124,13 @@ export class Idempotency {
     if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
     const unscoped = `${topic} ${key}`;
     const name = scope === undefined ? unscoped : `${unscoped} ${scope}`;
-    const fingerprint = await this.#firstFingerprint(name, requestHash, hashOf(payload));
+    const requestName = requestHash && `request ${hashOf(`${name} ${requestHash}`)}`;
+    const fingerprint = await this.#firstFingerprint(requestName, hashOf(payload));
     const earlier = scope === undefined ? undefined : await this.#findUnscoped(unscoped, topic, fingerprint);
     const known = earlier ?? (await this.#store.add(name, { fingerprint }, this.#leaseMs));
+    if (known !== undefined && known.fingerprint !== fingerprint && requestName !== undefined) {
+      await this.#release(requestName, topic, this.#requests);
+    }
     if (known !== undefined) return this.#replay(known, fingerprint);
     // With the fingerprint, a key that is reused after its record has gone cannot get a different message skipped.
     const id = identityOfKey("request", topic, JSON.stringify([scope, key, fingerprint]));
@@ -154,10 +158,10 @@ export class Idempotency {
    * Returns the fingerprint that this request had the first time. It has its own record, so that the record of the key
    * keeps the format that stores and older instances know, and so that a retry after a failure keeps its `context.id`.
    */
-  async #firstFingerprint(name: string, requestHash: string | undefined, fingerprint: string): Promise<string> {
-    if (requestHash === undefined) return fingerprint;
+  async #firstFingerprint(name: string | undefined, fingerprint: string): Promise<string> {
+    if (name === undefined) return fingerprint;
     const ttlMs = Math.min(this.#ttlMs + this.#leaseMs, MAX_TIMER_MS);
-    const first = await this.#requests.add(`request ${hashOf(`${name} ${requestHash}`)}`, { fingerprint }, ttlMs);
+    const first = await this.#requests.add(name, { fingerprint }, ttlMs);
     return first?.fingerprint ?? fingerprint;
   }
 
@@ -169,9 +173,9 @@ export class Idempotency {
   }
 
   /** Never rejects, so that the publish error is not masked. On failure the key expires with its lease. */
-  async #release(name: string, topic: string): Promise<void> {
+  async #release(name: string, topic: string, store = this.#store): Promise<void> {
     try {
-      await this.#store.delete(name);
+      await store.delete(name);
     } catch (error) {
       this.#storeFailed(`release an idempotency key for ${topic}`, error);
     }

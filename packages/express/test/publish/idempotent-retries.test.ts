@@ -41,16 +41,22 @@ it.each<[string, Partial<PublishOptions>]>([
 ])("recognizes a retry although %s adds an id", async (_, route) => {
   for (const store of [undefined, tableStore()]) {
     const { send, topic } = await serveOrders(route, { store });
-    expect([await send(TEA, { traceparent: "1" }), await send(TEA, { traceparent: "2" })]).toEqual([202, "replay"]);
+    const names = ["traceparent", "X-Request-Id", "X-Amzn-Trace-Id", "X-Forwarded-For", "X-Retry-Count", "CF-Ray"];
+    const attempt = (n: number) => send(TEA, Object.fromEntries(names.map((name) => [name, String(n)])));
+    expect([await attempt(1), await attempt(2)]).toEqual([202, "replay"]);
     expect([await send('{"item":"rum"}'), await send(TEA, {}, "b")]).toEqual([422, 422]);
     expect(await broker.topics.get(topic).messages()).toHaveLength(1);
+    expect(store?.rows.size ?? 2).toBe(2);
   }
 });
 
-it.each(["Authorization", "Cookie", "X-Api-Key", "X-User-Id"])("tells callers apart by %s", async (header) => {
-  const { send } = await serveOrders(withId);
-  expect([await send(TEA, { [header]: "ada" }), await send(TEA, { [header]: "bob" })]).toEqual([202, 422]);
-});
+it.each(["Authorization", "Cookie", "X-Org-Id", "X-Forwarded-Host", "X-Candidate"])(
+  "tells callers apart by %s",
+  async (header) => {
+    const { send } = await serveOrders(withId);
+    expect([await send(TEA, { [header]: "ada" }), await send(TEA, { [header]: "bob" })]).toEqual([202, 422]);
+  },
+);
 
 it("lets a caller with a scope renew its token between retries", async () => {
   const { send } = await serveOrders(withId, { scope: () => "ada" });
@@ -65,6 +71,33 @@ it("compares the payloads of bodies that no parser has read", async () => {
   const { send } = await serveOrders({ body });
   const type = { "Content-Type": "text/plain" };
   expect([await send("a", type), await send("a", type), await send("b", type)]).toEqual([202, "replay", 422]);
+});
+
+it("compares the payloads of uploads, whose files are not in the body", async () => {
+  const { url } = await serve(
+    express().post(
+      "/",
+      express.text({ type: "multipart" }),
+      (request, _, next) => {
+        Object.assign(request, { file: request.body, body: { title: "a photo" } });
+        next();
+      },
+      pulsarFor({ serviceUrl: broker.serviceUrl }).publish({
+        topic: broker.topic(),
+        idempotency: {},
+        body: (request) => Reflect.get(request, "file"),
+      }),
+    ),
+  );
+  const upload = (file: string) => post(url, file, { "Content-Type": "multipart/form-data", "Idempotency-Key": "k" });
+  expect([(await upload("a")).status, (await upload("b")).status]).toEqual([202, 422]);
+});
+
+it("keeps the same request of two scopes apart", async () => {
+  const store = tableStore();
+  const { send } = await serveOrders(withId, { store, scope: (request) => request.get("x-user") });
+  expect([await send(TEA, { "x-user": "ada" }), await send(TEA, { "x-user": "bob" })]).toEqual([202, 202]);
+  expect(new Set([...store.rows.values()].map(({ fingerprint }) => fingerprint)).size).toBe(2);
 });
 
 it("reads and writes the records of earlier releases", async () => {

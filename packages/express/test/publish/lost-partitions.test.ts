@@ -1,5 +1,6 @@
 import { PulsarAdmin } from "@pulsewire/admin";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
+import { PulsarClient } from "@pulsewire/client";
 import { javaStringHash } from "@pulsewire/protocol";
 import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
@@ -21,7 +22,7 @@ async function serveOrders(
   if (count > 0) await admin.topics.createPartitionedTopic(topic, count);
   const first = count > 0 ? `${topic}-partition-0` : topic;
   const { lines, logger } = printedLines();
-  const pulsar = createPulsar({ serviceUrl: broker.serviceUrl, logger, ...options });
+  const pulsar = createPulsar({ ...(!options.client && { serviceUrl: broker.serviceUrl }), logger, ...options });
   addCleanup(() => pulsar.close({ timeoutMs: 100 }));
   const app = express().get("/readyz", pulsar.readiness({ checkRoutes: true }));
   const arrived: unknown[] = [];
@@ -85,11 +86,76 @@ it.each([
   expect(await stored()).not.toContain(1);
 });
 
-it("responds at once for a partition that has been away for the user's connectTimeoutMs", async () => {
-  const { lose, send } = await serveOrders({ connectTimeoutMs: 50, attachTimeoutMs: 600_000 });
+it("waits no longer than the user's connectTimeoutMs", async () => {
+  const { lose, send } = await serveOrders({ connectTimeoutMs: 400, attachTimeoutMs: 600_000 });
   await lose();
-  await new Promise((resolve) => setTimeout(resolve, 60));
   expect([await send({ key: LOST }), await send({ key: ALIVE })]).toEqual([503, 202]);
+});
+
+it("lets no request wait for a partition that has already been away for attachTimeoutMs", async () => {
+  const { lose, send } = await serveOrders({ attachTimeoutMs: 300, producer: { maxPendingMessages: 1 } });
+  await lose();
+  expect(await send({ key: LOST })).toBe(503);
+  // If the first one waited, the others would get a 429.
+  expect(await Promise.all([1, 2, 3].map(() => send({ key: LOST })))).toEqual([503, 503, 503]);
+});
+
+it("waits beyond attachTimeoutMs for a longer timeout that the user set", async () => {
+  const { lose, start } = await serveOrders({ attachTimeoutMs: 200, producer: { sendTimeoutMs: 600_000 } });
+  const fault = await lose();
+  const { status } = await start({ key: LOST });
+  await new Promise((resolve) => setTimeout(resolve, 400));
+  fault.remove();
+  expect(await status).toBe(202);
+});
+
+it("stops waiting if the broker refuses the reconnect", async () => {
+  const { whenReady, send, first } = await serveOrders({ attachTimeoutMs: 600_000 });
+  await whenReady();
+  using refusing = broker.faults.refuseLookups({
+    topic: first,
+    error: "AuthorizationError",
+    times: Number.POSITIVE_INFINITY,
+  });
+  await broker.faults.unload(first);
+  await refusing.hit();
+  expect(await send({ key: LOST })).toBe(503);
+});
+
+it("keeps a key's order while its producer waits, although another topic needs its place", async () => {
+  const { pulsar, lose, start, stored } = await serveOrders({ maxTopics: 1 });
+  const fault = await lose();
+  const { status } = await start({ key: LOST, n: 1 });
+  const { url } = await serve(express().post("/", express.json(), pulsar.publish({ topic: broker.topic() })));
+  expect(await read(await post(url, {}))).toMatchObject({ status: 503, body: { code: "TOO_MANY_REQUESTS" } });
+  fault.remove();
+  expect([await status, await stored()]).toEqual([202, [1]]);
+});
+
+it.each(["a client that is already connected", "an HTTP service URL"])("waits for a move with %s", async (kind) => {
+  const topic = broker.topic();
+  using refusing = broker.faults
+    .incoming("PRODUCER", { topic, times: Number.POSITIVE_INFINITY })
+    .refuse("ServiceNotReady");
+  await using client = new PulsarClient({
+    serviceUrl: kind.includes("HTTP") ? broker.webServiceUrl : broker.serviceUrl,
+  });
+  await client.checkHealth();
+  const { start } = await serveOrders({ client, connectTimeoutMs: 400 }, { topic }, 0);
+  const { status } = await start({});
+  await new Promise((resolve) => setTimeout(resolve, 500));
+  refusing.remove();
+  expect(await status).toBe(202);
+});
+
+it("closes without waiting for the check of a route whose topic is lost", async () => {
+  const topic = broker.topic();
+  using refusing = broker.faults.refuseLookups({ topic, times: Number.POSITIVE_INFINITY });
+  await using client = new PulsarClient({ serviceUrl: broker.serviceUrl, operationTimeoutMs: 600_000 });
+  const { pulsar, lines } = await serveOrders({ client, attachTimeoutMs: 600_000 }, { topic }, 0);
+  await refusing.hit();
+  await pulsar.close({ timeoutMs: 600_000 });
+  expect(lines).toEqual([]);
 });
 
 it("stops waiting once the whole cluster is unreachable", async () => {
