@@ -4,6 +4,7 @@ import {
   type LogFields,
   type Logger,
   reportEach,
+  silentLogger,
   systemClock,
 } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
@@ -52,9 +53,9 @@ export class OperatorLog {
   failure(kind: string, code: `PULSEWIRE_${string}`, what: string, error: unknown, entry: LogEntry = {}): void {
     const reason = explainFault(error);
     if (!this.#failures.record(kind, reason)) return;
-    // A client error's stack says nothing new, and its message may quote a caller.
-    const thrown =
-      PulsarError.isPulsarError(error) || typeof error === "string" ? {} : { error: printable(error, reason) };
+    // A client error's stack would add nothing to a process warning.
+    const isBare = typeof error === "string" || (this.#logger === silentLogger && PulsarError.isPulsarError(error));
+    const thrown = isBare ? {} : { error: printable(error, reason) };
     reportEach(this.#logger, entry.level ?? "error", code, `${what}: ${reason}`, { ...thrown, ...entry.fields });
   }
 

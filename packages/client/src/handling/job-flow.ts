@@ -106,10 +106,7 @@ export class JobFlow {
     job.message = asPublished(job.received);
     const interception = this.#workload.source?.incoming.interception;
     if (interception !== undefined) intercept(job, interception);
-    const outcome =
-      this.#rules.screen(job) ??
-      this.#settlement.refused.fatalFailureOf(job.received) ??
-      this.#services.dispatch.screen(job.message);
+    const outcome = this.#rules.screen(job) ?? this.#services.dispatch.screen(job.message);
     if (outcome === undefined) this.#makeReady(job);
     else this.#onScreened(job, outcome);
   }

@@ -24,7 +24,7 @@ const MIN_NACK_DELAY_MS = 100;
 export class Settlement {
   readonly held: HeldMessages;
   readonly history: AttemptHistory;
-  readonly refused: RefusedCopies<Failure>;
+  readonly refused: RefusedCopies;
   readonly #plan: HandlingPlan;
   readonly #services: Services;
   readonly #keepsOrder: boolean;
@@ -140,7 +140,7 @@ export class Settlement {
   }
 
   /** Resolves with false, and leaves the job unsettled, if dead-lettering is disabled or fails. */
-  async deadLetter(job: Job, reason: string, fatalFailure?: Failure): Promise<boolean> {
+  async deadLetter(job: Job, reason: string): Promise<boolean> {
     const { options, deadLetterTopic = job.entry.partition.incoming.deadLetterTopic } = this.#plan;
     const { reports, statistics } = this.#services;
     const { received, entry } = job;
@@ -149,7 +149,7 @@ export class Settlement {
     const store = (): Promise<void> => entry.partition.incoming.storeDeadLetter(received, reasonProperty(reason));
     job.resetValue();
     try {
-      await this.#watch(job, "dead letter", topic, store(), fatalFailure);
+      await this.#watch(job, "dead letter", topic, store());
     } catch (error) {
       job.isSettled = false;
       statistics.held += 1;
@@ -168,15 +168,13 @@ export class Settlement {
     const { retry, deadLetter } = this.#plan.options;
     const { received, attempt, entry } = job;
     const { reason, error, confirmation } = failure;
-    const isRepeat = failure === this.refused.fatalFailureOf(received);
-    if (!isRepeat) reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
+    reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
     // An aborted transaction makes the broker redeliver.
     if (failure.isTransient) entry.expectRedelivery();
     if (isFinal(failure, attempt, retry.maxAttempts)) {
       // The instance that has the message now may still succeed.
       if (entry.isLost) return this.abandon(job);
-      if (await this.deadLetter(job, reason, failure.kind === "fatal" ? failure : undefined))
-        return this.#advice.onDeadLetter(failure);
+      if (await this.deadLetter(job, reason)) return this.#advice.onDeadLetter(failure);
       reports.onExhausted?.(received, reason);
       if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
     }
@@ -218,8 +216,8 @@ export class Settlement {
     }
   }
 
-  #watch(job: Job, kind: Copy["kind"], topic: string, storing: Promise<void>, fatalFailure?: Failure): Promise<void> {
-    const copy = { kind, topic, backoffMs: this.#backoffMs(job), delivery: job.entry, fatalFailure };
+  #watch(job: Job, kind: Copy["kind"], topic: string, storing: Promise<void>): Promise<void> {
+    const copy = { kind, topic, backoffMs: this.#backoffMs(job), delivery: job.entry };
     return this.refused.watch(job.received, copy, storing);
   }
 

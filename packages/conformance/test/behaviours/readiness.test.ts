@@ -201,23 +201,6 @@ onEachBroker("a refused retry or dead letter", (behaviour) => {
     });
   }
 
-  behaviour("does not keep the handler from a replay of the message", async (context) => {
-    const { admin, topic } = context;
-    const client = context.connect({ logger: collectLog().logger });
-    const deadLetter = { topic: await createTerminated(context) };
-    const handler = vi.fn().mockImplementation(refuse);
-    const slow = { mode: "nack", minDelayMs: 60_000 } as const;
-    await client.createWorker({ topic, subscription: "s", retry: slow, deadLetter, handler });
-    const producer = await client.createProducer({ topic });
-    await producer.send({ value });
-    await expect.poll(() => problemsOf(client), WAIT).toHaveLength(1);
-    // Another instance has stored the dead letter, and the operator replays it.
-    await admin.topics.skipAllMessages(topic, "s");
-    await producer.send({ value, messageIdentity: handler.mock.calls[0]?.[1].id });
-    await expect.poll(() => handler.mock.calls, WAIT).toHaveLength(2);
-    await client.close({ drain: false });
-  });
-
   behaviour("makes a consumer unready until the topic takes a dead letter", async (context) => {
     const { admin, topic } = context;
     const { logger, lines } = collectLog();

@@ -7,23 +7,12 @@ import { parsedBody } from "./request-body.ts";
 /** Headers with one of these parts in their name change between retries. Any other may say who the caller is. */
 const CHANGING_PARTS = [
   // Tracing
-  ...[
-    "trace",
-    "traceid",
-    "traceparent",
-    "tracestate",
-    "spanid",
-    "parentspanid",
-    "baggage",
-    "b3",
-    "datadog",
-    "newrelic",
-  ],
+  "trace|traceid|traceparent|tracestate|spanid|parentspanid|baggage|b3|datadog|newrelic",
   // The id, number or time of one attempt
-  ...["request-id", "requestid", "correlation-id", "invocation-id", "ray", "cf-id", "azure-ref", "vercel-id"],
-  ...["retry", "attempt", "date", "time", "timestamp", "timeout", "request-start"],
+  "request-id|requestid|correlation-id|invocation-id|ray|cf-id|azure-ref|vercel-id",
+  "retry|attempt|date|time|timestamp|timeout|request-start",
   // The network path
-  ...["via", "forwarded-for", "forwarded-port", "ip", "external-address", "connection", "keep-alive"],
+  "via|forwarded-for|forwarded-port|ip|external-address|connection|keep-alive",
 ];
 const CHANGES = new RegExp(`(^|-)(${CHANGING_PARTS.join("|")})(-|$)`);
 

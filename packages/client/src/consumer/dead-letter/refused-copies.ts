@@ -10,24 +10,19 @@ const REDELIVERY_MARGIN_MS = 5000;
 const MAX_RECORDS = 1000;
 
 /** One attempt to store a message's retry or dead letter. */
-export interface Copy<Failure = never> {
+export interface Copy {
   readonly kind: "retry" | "dead letter";
   readonly topic: string;
   /** The time until the message is redelivered, if the attempt fails. */
   readonly backoffMs: number;
   /** The delivery that is copied. */
   readonly delivery?: { readonly isLost: boolean };
-  /** Set if the handler has said that another attempt cannot help. */
-  readonly fatalFailure?: Failure | undefined;
 }
 
-interface Refusal<Failure> {
-  readonly copy: Copy<Failure>;
+interface Refusal {
+  readonly copy: Copy;
   readonly error: PulsarError;
   readonly untilMs: number;
-  /** A replayed dead letter has the same identity, but is another stored message. */
-  readonly place: string;
-  readonly fatalFailure: Failure | undefined;
 }
 
 interface RefusedCopiesOptions {
@@ -42,11 +37,11 @@ interface RefusedCopiesOptions {
  * Decides whether a consumer is stuck on a retry or dead letter that the broker refuses. It is, until the topic accepts
  * a copy, or the message is finished or no longer returns. An outage is no refusal.
  */
-export class RefusedCopies<Failure = never> {
+export class RefusedCopies {
   readonly #options: RefusedCopiesOptions;
   /** By message identity, which survives a trip through the retry topic. */
-  readonly #refusals: Map<string, Refusal<Failure>> = new Map();
-  readonly #pending: Set<Copy<Failure>> = new Set();
+  readonly #refusals: Map<string, Refusal> = new Map();
+  readonly #pending: Set<Copy> = new Set();
   #cleanUpAtMs = 0;
 
   constructor(options: RefusedCopiesOptions) {
@@ -75,14 +70,8 @@ export class RefusedCopies<Failure = never> {
     return undefined;
   }
 
-  /** Returns the failure after which a message's dead letter was refused, if the handler must not run again. */
-  fatalFailureOf(message: Message<unknown>): Failure | undefined {
-    const refusal = this.#refusals.size === 0 ? undefined : this.#refusals.get(identityOf(message));
-    return refusal?.fatalFailure !== undefined && refusal.place === placeOf(message) ? refusal.fatalFailure : undefined;
-  }
-
   /** Settles like `storing`. */
-  async watch(message: Message<unknown>, copy: Copy<Failure>, storing: Promise<void>): Promise<void> {
+  async watch(message: Message<unknown>, copy: Copy, storing: Promise<void>): Promise<void> {
     this.#pending.add(copy);
     try {
       await storing;
@@ -107,15 +96,14 @@ export class RefusedCopies<Failure = never> {
     this.#cleanUpAtMs = nowMs + REDELIVERY_MARGIN_MS;
   }
 
-  #onFailed(message: Message<unknown>, copy: Copy<Failure>, failure: unknown): void {
+  #onFailed(message: Message<unknown>, copy: Copy, failure: unknown): void {
     const error = refusalIn(failure);
     if (error === undefined) return;
     const id = identityOf(message);
     const untilMs = this.#options.clock.monotonicNow() + copy.backoffMs + REDELIVERY_MARGIN_MS;
     this.#cleanUpAtMs = Math.max(this.#cleanUpAtMs, untilMs);
-    const fatalFailure = copy.fatalFailure ?? this.fatalFailureOf(message);
     this.#refusals.delete(id);
-    this.#refusals.set(id, { copy, error, untilMs, place: placeOf(message), fatalFailure });
+    this.#refusals.set(id, { copy, error, untilMs });
     if (this.#refusals.size > MAX_RECORDS) this.#refusals.delete(this.#refusals.keys().next().value ?? "");
   }
 }
@@ -125,10 +113,6 @@ export function refusalIn(failure: unknown): PulsarError | undefined {
   return [failure, (failure as Error | undefined)?.cause].find(isOperatorFault);
 }
 
-function placeOf({ topic, messageId }: Message<unknown>): string {
-  return `${topic} ${messageId.toString()}`;
-}
-
-function describe({ kind, topic }: Copy<unknown>, error: PulsarError): string {
+function describe({ kind, topic }: Copy, error: PulsarError): string {
   return `is stuck on a ${kind} that ${topic} refuses: ${explainFault(error)}`;
 }

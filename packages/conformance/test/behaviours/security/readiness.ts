@@ -51,7 +51,9 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
     await admin.topics.grantPermission(topic, "billing", ["produce", "consume"]);
     const { logger, lines } = collectLog();
     const client = connect({ authentication: new TokenAuthentication(broker.token("billing")), logger });
-    const handler = vi.fn().mockRejectedValueOnce(new DeadLetterError("a bad order"));
+    const handler = vi.fn((value: Uint8Array) => {
+      if (String(value) === "bad") throw new DeadLetterError("a bad order");
+    });
     await client.createWorker({
       topic,
       subscription: "billing",
@@ -72,10 +74,11 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
       isHealthy: false,
       attachments: [{ isHealthy: true }, { isHealthy: false, state: "ready", problem }],
     });
-    expect(lines.filter((line) => line.startsWith("PULSEWIRE_HANDLER_FAILED"))).toHaveLength(1);
+    const values = (): string[] => [...new Set(handler.mock.calls.map(([value]) => String(value)))];
+    expect(values()).toEqual(["bad"]);
 
     await admin.topics.grantPermission(deadLetterTopic, "billing", ["produce", "consume"]);
-    await expect.poll(() => handler.mock.calls.map(([value]) => String(value)), WAIT).toEqual(["bad", "next"]);
+    await expect.poll(values, WAIT).toEqual(["bad", "next"]);
     expect([await problemsOf(client), (await client.checkHealth()).isHealthy]).toEqual([[], true]);
   });
 }
