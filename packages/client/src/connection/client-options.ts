@@ -93,7 +93,7 @@ export interface ClientSettings extends ProxyOptions {
   readonly description?: string | undefined;
   /** The advertised listener to connect to. By default the broker chooses. */
   readonly listenerName?: string | undefined;
-  /** `console`, a pino logger or similar. Without one, only probable mistakes are reported, as process warnings. */
+  /** `console`, a pino logger or similar. Without one, refusals and probable mistakes become process warnings. */
   readonly logger?: Logger | undefined;
   /**
    * Reconnect backoff. Defaults: `initialMs` 100, `maxMs` 60,000 and `unreachableMaxMs` 2000 (the cap while no broker
