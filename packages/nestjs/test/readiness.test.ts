@@ -5,8 +5,7 @@ import { NestFactory } from "@nestjs/core";
 import { ClientsModule, Payload } from "@nestjs/microservices";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
-import { AuthorizationError, PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
-import { AsyncManualClock } from "@pulsewire/protocol/internal";
+import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
 import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
 import { firstValueFrom } from "rxjs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -22,8 +21,6 @@ import {
   PulsarRequest,
   PulsarServer,
 } from "../src/index.ts";
-import { ControlTopic } from "../src/server/control-topic.ts";
-import { ReplyHealth } from "../src/server/reply-health.ts";
 
 const secretKey = randomBytes(32);
 const pulsar = useEmbeddedBroker(
@@ -329,33 +326,6 @@ describe("a service", () => {
     await role.grant(topic);
     await expect.poll(() => handler.state, WAIT).toBe("running");
     expect(await ready()).toBe("up");
-  });
-
-  it("stays ready if it loses its control topic", async () => {
-    const { feeder } = createRole();
-    const topic = `non-${pulsar.topic()}`;
-    const errors: unknown[] = [];
-    const control = new ControlTopic(feeder, topic, (error) => errors.push(error));
-    await control.open();
-    pulsar.faults.incoming("SUBSCRIBE", { topic, times: ALWAYS }).refuse("AuthorizationError");
-    pulsar.faults.closeConsumers(topic);
-    await expect.poll(() => errors, WAIT).toMatchObject([{ code: "AUTHORIZATION" }]);
-    expect([control.isRefused, await feeder.checkReadiness()]).toMatchObject([true, { isReady: true }]);
-  });
-
-  it("forgets a refused caller after a minute", async () => {
-    const clock = new AsyncManualClock();
-    const error = new AuthorizationError("denied");
-    const replies = new ReplyHealth(() => Promise.reject(error), clock);
-    replies.onFailed("replies", error);
-    for (const [ms, problem] of [
-      [59_999, expect.any(String)],
-      [1, undefined],
-    ]) {
-      await clock.advance(ms);
-      await replies.recheck();
-      expect(replies.problem).toEqual(problem);
-    }
   });
 });
 

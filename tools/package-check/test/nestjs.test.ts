@@ -82,7 +82,7 @@ function runOwnTests(project: string): void {
     recursive: true,
     // Skip tests that need OpenTelemetry or the package's internals.
     filter: (file) =>
-      !/(heartbeats|http-requests|keyed-batches|named-topics|nest-version|opentelemetry|reply-writer|start-gate|topic-of-pattern)\.test\.ts$/u.test(
+      !/(heartbeats|keyed-batches|named-topics|nest-version|opentelemetry|reply-writer|server-health|start-gate|topic-of-pattern)\.test\.ts$/u.test(
         file,
       ),
   });
