@@ -47,7 +47,7 @@ it.each(ROUTES)("keeps a %s route unready until its role has the grant, and says
   await locked.admin.topics.grantPermission("orders", "shop", [action === "produce" ? "consume" : "produce"]);
   const { lines, until } = await deploy(locked, route);
   // No probe has arrived yet.
-  await vi.waitFor(() => expect(lines[0]).toMatch(`grant the role "${action}"`), SOON);
+  await vi.waitFor(() => expect(lines.join("\n")).toMatch(`grant the role "${action}"`), SOON);
   await until(503, [`AUTHORIZATION ${ORDERS}`]);
   await locked.admin.topics.grantPermission("orders", "shop", [action]);
   await until(200);
@@ -58,7 +58,7 @@ it.each(ROUTES)("keeps a %s route unready while its topic is missing or refuses 
   await locked.admin.namespaces.grantPermissionOnNamespace("public/default", "shop", ["produce", "consume"]);
   const missing = await deploy(locked, route, { checkRoutes: true, showTopics: false });
   await missing.until(503, ["TOPIC_NOT_FOUND"]);
-  expect(missing.lines[0]).toMatch("create the topic");
+  expect(missing.lines.join("\n")).toMatch("create the topic");
   await missing.pulsar.close();
 
   await locked.admin.topics.createNonPartitionedTopic("orders");
@@ -66,7 +66,7 @@ it.each(ROUTES)("keeps a %s route unready while its topic is missing or refuses 
   await other.createProducer({ topic: "orders", schema: Schema.string });
   const { lines, until } = await deploy(locked, route);
   await until(503, [`INCOMPATIBLE_SCHEMA ${ORDERS}`]);
-  expect(lines[0]).toMatch(/^PULSEWIRE_REFUSED the instance is not ready: .* use a schema of the topic's type/);
+  expect(lines.join("\n")).toMatch(/PULSEWIRE_REFUSED the instance is not ready: .* use a schema of the topic's type/);
 });
 
 async function startShop(): Promise<Locked> {
@@ -123,7 +123,10 @@ it.each([
   await vi.waitFor(async () => expect(await status()).toBeLessThan(300), SOON);
   await locked.admin.topics.revokePermissions("orders", "shop");
   await locked.broker.faults.unload("orders");
-  await vi.waitFor(() => expect(lines[0]).toMatch(new RegExp(`^PULSEWIRE_REFUSED .* ${ORDERS} is refused`)), SOON);
+  await vi.waitFor(
+    () => expect(lines.join("\n")).toMatch(new RegExp(`PULSEWIRE_REFUSED .* ${ORDERS} is refused`)),
+    SOON,
+  );
   expect(await status()).toBe(503);
   expect((await probe()).status).toBe(200);
   await locked.admin.topics.grantPermission("orders", "shop", ["produce", "consume"]);

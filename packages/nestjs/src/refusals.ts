@@ -21,7 +21,7 @@ export function refusalOf(error: unknown): PulsarError | undefined {
  * client then leaves it to `onRefused` to print it. Returns a function that stops.
  *
  * @param isOwn gets the topic without its partition, as does `onRefused`
- * @param onRefused is told whether the topic was already refused in this way
+ * @param onRefused also gets whether the topic was already refused with this code
  */
 export function watchRefusals(
   client: object,

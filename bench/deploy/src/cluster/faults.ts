@@ -6,7 +6,7 @@ import { until } from "../fleet/until.ts";
 
 const STEADY_MS = 2000;
 
-/** What the callers and the balancer saw of a fault. */
+/** The calls and the dropped instances during a fault. */
 export interface Impact {
   readonly calls: readonly Call[];
   readonly drops: readonly string[];

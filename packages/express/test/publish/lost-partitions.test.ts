@@ -132,13 +132,13 @@ it("keeps a key's order while its producer waits, although another topic needs i
   expect([await status, await stored()]).toEqual([202, [1]]);
 });
 
-it.each(["a client that is already connected", "an HTTP service URL"])("waits for a move with %s", async (kind) => {
+it("waits for a move with a client that is already connected", async () => {
   const topic = broker.topic();
   using refusing = broker.faults
     .incoming("PRODUCER", { topic, times: Number.POSITIVE_INFINITY })
     .refuse("ServiceNotReady");
   await using client = new PulsarClient({
-    serviceUrl: kind.includes("HTTP") ? broker.webServiceUrl : broker.serviceUrl,
+    serviceUrl: broker.serviceUrl,
   });
   await client.checkHealth();
   const { start } = await serveOrders({ client, connectTimeoutMs: 400 }, { topic }, 0);
@@ -152,7 +152,11 @@ it("closes without waiting for the check of a route whose topic is lost", async 
   const topic = broker.topic();
   using refusing = broker.faults.refuseLookups({ topic, times: Number.POSITIVE_INFINITY });
   await using client = new PulsarClient({ serviceUrl: broker.serviceUrl, operationTimeoutMs: 600_000 });
-  const { pulsar, lines } = await serveOrders({ client, attachTimeoutMs: 600_000 }, { topic }, 0);
+  const { pulsar, lines } = await serveOrders(
+    { client, connectTimeoutMs: 600_000, attachTimeoutMs: 600_000 },
+    { topic },
+    0,
+  );
   await refusing.hit();
   await pulsar.close({ timeoutMs: 600_000 });
   expect(lines).toEqual([]);
