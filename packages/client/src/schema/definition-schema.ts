@@ -21,15 +21,15 @@ const schemas = new WeakMap<DefinitionParts, Schema<unknown>>();
  * @throws InvalidConfigurationError if JSON cannot store the validator's values
  */
 export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
-  const { validator, avroDefinition } = parts;
+  const { validator, avroDefinition, whenMissing } = parts;
   if (validator === undefined) return parts.schema;
   let schema = schemas.get(parts);
   if (schema === undefined) {
     const definition = avroDefinition ?? (describerOf(validator) === undefined ? false : undefined);
     schema =
       definition === false
-        ? unregisteredSchema(validator, planOf)
-        : jsonSchema({ validator, definition: definition as JsonSchemaOptions["definition"] });
+        ? unregisteredSchema(validator, planOf, whenMissing)
+        : jsonSchema({ validator, definition: definition as JsonSchemaOptions["definition"] }, whenMissing);
     schemas.set(parts, schema);
   }
   return schema;

@@ -181,7 +181,7 @@ export const Schema: BuiltInSchemas = {
   localDate,
   localTime,
   localDateTime,
-  json: jsonSchema,
+  json: <T>(options?: JsonSchemaOptions) => jsonSchema<T>(options),
   avro: avroSchema,
   protobuf: protobufSchema,
   protobufNative: protobufNativeSchema,

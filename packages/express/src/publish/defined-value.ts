@@ -45,7 +45,7 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
     const value = decodeBody(
       given === source ? source : (encodeUnlessJson(given, schema) ?? source),
       schema,
-      validator,
+      partsOf(topic),
     );
     return { value, source, payload: encodeWithKey?.(schema, value).payload ?? schema.encode(value) };
   } catch (cause) {
@@ -59,10 +59,10 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
 }
 
 /** Unlike a consumer, this does not take null for a missing field. In a body, it may have been NaN. */
-function decodeBody(body: Uint8Array, schema: Schema<unknown>, validator: DefinitionParts["validator"]): unknown {
+function decodeBody(body: Uint8Array, schema: Schema<unknown>, { validator, whenMissing }: DefinitionParts): unknown {
   if (validator === undefined) return schema.decode(body);
   const json = decoder.decode(body);
-  const value = validatingParser(validator, "unsafe", undefined, planOf)(json);
+  const value = validatingParser(validator, "unsafe", undefined, planOf)(json, whenMissing);
   if (planOf(validator).isPure) return value;
   // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
   const dated = withDroppedDates(parseJson(json, "unsafe"), value);

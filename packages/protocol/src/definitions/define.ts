@@ -1,8 +1,9 @@
 import { formatProblem, invalidOption, unknownOption } from "../internal/option-problems.ts";
-import { isText } from "../internal/option-reader.ts";
+import { isRecord, isText } from "../internal/option-reader.ts";
 import type { Schema } from "../schema-info/schema.ts";
 import type { ValidatingEncode } from "../validation/json-codec.ts";
 import { type InputOf, isValidator, type OutputOf, type StandardValidator } from "../validation/standard-schema.ts";
+import type { WhenMissing } from "../validation/when-missing.ts";
 import type {
   DefinitionOptions,
   JsonTopicOptions,
@@ -16,7 +17,8 @@ import { unregisteredSchema } from "./unregistered-schema.ts";
 
 type KeyOf = NonNullable<DefinitionOptions<unknown>["key"]>;
 
-interface GivenOptions extends Partial<Pick<DefinitionParts, "schema" | "validator" | "avroDefinition">> {
+interface GivenOptions
+  extends Partial<Pick<DefinitionParts, "schema" | "validator" | "avroDefinition" | "whenMissing">> {
   readonly name: string;
   readonly key?: KeyOf;
   readonly reply?: StandardValidator;
@@ -51,9 +53,9 @@ export function defineRequest(options: object): AnyDefinition {
 }
 
 function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefinition {
-  const { schema, validator, avroDefinition, key, reply } = options;
+  const { schema, validator, avroDefinition, whenMissing, key, reply } = options;
   const isRequest = kind === "request";
-  const known = ["name", "key", "validator", "avroDefinition", isRequest ? "reply" : "schema"];
+  const known = ["name", "key", "validator", "avroDefinition", "whenMissing", isRequest ? "reply" : "schema"];
   for (const name in options) {
     if (!known.includes(name)) throw new TypeError(formatProblem(unknownOption("", name, known)));
   }
@@ -61,11 +63,14 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
   if (schema !== undefined) {
     check("schema", schema, "info" in Object(schema), 'a Schema (pass a validator as "validator")');
     check("schema", schema, (validator ?? avroDefinition) === undefined, "omitted with validator or avroDefinition");
+    check("whenMissing", whenMissing, whenMissing === undefined, "omitted with schema");
   }
+  checkWhenMissing("whenMissing", whenMissing, "an object", []);
   const parts: DefinitionParts = {
-    schema: schema ?? jsonSchema("validator", validator),
+    schema: schema ?? jsonSchema("validator", validator, whenMissing),
     validator,
     avroDefinition,
+    whenMissing,
     encodeWithKey: key && keyedEncode(key),
     reply: isRequest ? jsonSchema("reply", reply) : undefined,
   };
@@ -86,9 +91,24 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
   return named(options.name);
 }
 
-function jsonSchema(option: string, validator: StandardValidator | undefined): Schema<unknown> {
+function jsonSchema(
+  option: string,
+  validator: StandardValidator | undefined,
+  whenMissing?: WhenMissing,
+): Schema<unknown> {
   check(option, validator, validator !== undefined && isValidator(validator), "a Standard Schema validator");
-  return unregisteredSchema(validator);
+  return unregisteredSchema(validator, undefined, whenMissing);
+}
+
+function checkWhenMissing(option: string, rules: unknown, expected: string, seen: unknown[]): void {
+  if (rules === undefined || seen.includes(rules)) return;
+  check(option, rules, isRecord(rules), expected);
+  seen.push(rules);
+  for (const [key, rule] of Object.entries(rules as object)) {
+    // No value of a record is missing, so a function would never run.
+    if (key === "*") checkWhenMissing(`${option}.*`, rule, "an object", seen);
+    else if (typeof rule !== "function") checkWhenMissing(`${option}.${key}`, rule, "a function or an object", seen);
+  }
 }
 
 function keyedEncode(keyOf: KeyOf): KeyedEncode {

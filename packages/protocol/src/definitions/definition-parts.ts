@@ -1,6 +1,7 @@
 // What the Pulsewire packages read from a definition.
 import type { Schema } from "../schema-info/schema.ts";
 import type { StandardValidator } from "../validation/standard-schema.ts";
+import type { WhenMissing } from "../validation/when-missing.ts";
 import type { RequestDefinition, TopicDefinition } from "./definition.ts";
 
 /** A registered symbol, so that two copies of this package accept each other's definitions. */
@@ -27,6 +28,8 @@ export interface DefinitionParts {
   readonly schema: Schema<unknown>;
   readonly validator: StandardValidator | undefined;
   readonly avroDefinition: object | string | false | undefined;
+  /** The option as it was given. It may contain itself. */
+  readonly whenMissing: WhenMissing | undefined;
   /** Set if the definition has a key. */
   readonly encodeWithKey: KeyedEncode | undefined;
   /** Set for a request. It registers nothing, because one reply topic carries the replies to all requests. */

@@ -1,5 +1,6 @@
 import type { Schema } from "../schema-info/schema.ts";
 import type { OutputOf, StandardValidator, InputOf as ValidatorInput } from "../validation/standard-schema.ts";
+import type { WhenMissing } from "../validation/when-missing.ts";
 
 /**
  * A topic's name, value and key, from `defineTopic()`. Pass it in place of the topic's name.
@@ -82,6 +83,11 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
    * Pages do not apply this definition's defaults and aliases.
    */
   readonly avroDefinition?: object | string | false | undefined;
+  /**
+   * Supplies the fields that a stored value lacks, for example after a rename: `{ amount: (stored) => stored.cents }`.
+   * It runs on reading, before validation, and never on `send()`. It does not apply to the reply of a request.
+   */
+  readonly whenMissing?: WhenMissing<OutputOf<V>> | undefined;
   /** Never set it. The text appears in the compiler's error. */
   readonly schema?: 'omitted; pass a validator as "validator"' | undefined;
 }

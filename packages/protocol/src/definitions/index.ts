@@ -1,6 +1,7 @@
 // Topic definitions, which services and pages share. Browser-safe: imports no Node modules or codecs.
 
 export type { StandardValidator } from "../validation/standard-schema.ts";
+export type { FieldSupplier, WhenMissing } from "../validation/when-missing.ts";
 export { defineRequest, defineTopic } from "./define.ts";
 export type {
   DefinitionOptions,

@@ -3,16 +3,21 @@ import { validatingEncode } from "../validation/json-codec.ts";
 import type { Planner } from "../validation/json-plan.ts";
 import { parseWithOptionalNulls } from "../validation/optional-nulls.ts";
 import type { StandardValidator } from "../validation/standard-schema.ts";
+import type { WhenMissing } from "../validation/when-missing.ts";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 /** Returns a JSON schema that validates, but registers nothing with the broker. */
-export function unregisteredSchema(validator: StandardValidator, planOf?: Planner): Schema<unknown> {
+export function unregisteredSchema(
+  validator: StandardValidator,
+  planOf?: Planner,
+  whenMissing?: WhenMissing,
+): Schema<unknown> {
   const parse = (json: string): unknown => parseWithOptionalNulls(validator, json, planOf);
   return {
     info: undefined,
     encode: validatingEncode(validator, parse, (json) => encoder.encode(json), planOf),
-    decode: (data) => parse(decoder.decode(data)),
+    decode: (data) => parseWithOptionalNulls(validator, decoder.decode(data), planOf, whenMissing),
   };
 }

@@ -11,6 +11,7 @@ export * from "../validation/invalid-value.ts";
 export * from "../validation/json-codec.ts";
 export { toDate } from "../validation/revive-values.ts";
 export * from "../validation/standard-schema.ts";
+export { fillMissing, type WhenMissing } from "../validation/when-missing.ts";
 export { planOf } from "../validation/zod-plan.ts";
 export * from "./any-signal.ts";
 export * from "./backoff.ts";

@@ -5,6 +5,7 @@ import { OPAQUE, type Planner } from "./json-plan.ts";
 import { reviveValues } from "./revive-values.ts";
 import { type StandardValidator, toIssue, type ValidationIssue, validate } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
+import { fillMissing, type WhenMissing } from "./when-missing.ts";
 
 /** A repair can expose the next issue, such as a date inside a default, or the next date in an ArkType union. */
 const MAX_REPAIRS = 10;
@@ -25,15 +26,16 @@ export function validatingParser(
   integers: JsonBigints,
   repairFields?: FieldRepair,
   planOf?: Planner,
-): (json: string) => unknown {
-  return (json) => {
+): (json: string, whenMissing?: WhenMissing) => unknown {
+  return (json, whenMissing) => {
+    const parse = (): unknown => fillMissing(parseJson(json, integers), whenMissing);
     const repairs: (readonly ValidationIssue[])[] = [];
     // The issues reveal the dates and bigints that the plan does not know.
     const { restore = (value: unknown) => value } = planOf?.(validator) ?? OPAQUE;
-    return validate(validator, restore(parseJson(json, integers)), (issues) => {
+    return validate(validator, restore(parse()), (issues) => {
       if (repairs.push(issues) > MAX_REPAIRS) return undefined;
       // Starts again, because each run may have transformed the value in place.
-      const root = { value: parseJson(json, integers) };
+      const root = { value: parse() };
       let hasChanged = false;
       for (const found of repairs) {
         const isRepaired = repairFields?.(root.value, Array.from(found, toIssue)) === true;

@@ -10,6 +10,7 @@ import {
   silentLogger,
   validatingEncode,
   validatingParser,
+  type WhenMissing,
   warnOnce,
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
@@ -85,7 +86,10 @@ export interface JsonSchemaOptions {
  *
  * @throws InvalidConfigurationError if there is no definition and none can be derived from the validator
  */
-export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }): Schema<T> {
+export function jsonSchema<T>(
+  options: JsonSchemaOptions = { definition: false },
+  whenMissing?: WhenMissing,
+): Schema<T> {
   checkValidatorPlace(options);
   const { definition, validator, bigints = true, validate: isChecked = false } = options;
   const info = infoOf(definition ?? undefined, validator);
@@ -103,7 +107,8 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
     return value;
   };
   const repair = defaults?.repair.bind(defaults);
-  const read = validator === undefined ? fill : validatingParser(validator, integers, repair, planOf);
+  const read: ReturnType<typeof validatingParser> =
+    validator === undefined ? fill : validatingParser(validator, integers, repair, planOf);
   const toBytes = (json: string): Uint8Array => {
     // Checks what consumers will see: serialising turns a Date into a string and NaN into null.
     if (isChecked && schema !== undefined) checkValue(schema, parseJson(json, "unsafe"), "json");
@@ -122,7 +127,7 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
         : validatingEncode(validator, read, toBytes, bigints ? planOf : undefined),
     decode: (data) => {
       try {
-        return read(textOf(data)) as T;
+        return read(textOf(data), whenMissing) as T;
       } catch (error) {
         throw explainStackOverflow(error);
       }

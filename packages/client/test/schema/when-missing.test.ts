@@ -1,0 +1,108 @@
+import { partsOf } from "@pulsewire/protocol/internal";
+import { defineRequest, defineTopic, type TopicDefinition, type WhenMissing } from "@pulsewire/protocol/topics";
+import { type } from "arktype";
+import * as v from "valibot";
+import { expect, it } from "vitest";
+import { z } from "zod";
+import { Schema } from "../../src/index.ts";
+import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
+
+const name = "orders";
+const Line = z.object({ amount: z.number() });
+const renamed: WhenMissing<{ amount: number }> = { amount: (stored) => stored.cents };
+
+/** Reads in Node and in a page, which must agree. */
+function read(topic: TopicDefinition, stored: unknown): unknown {
+  const json = JSON.stringify(stored);
+  const value = schemaOfDefinition(partsOf(topic)).decode(Buffer.from(json));
+  expect(topic.parse(json)).toStrictEqual(value);
+  return value;
+}
+
+it.each([
+  z.object({ cents: z.bigint(), amount: z.bigint() }),
+  v.object({ cents: v.bigint(), amount: v.bigint() }),
+  type({ cents: "bigint", amount: "bigint" }),
+])("fills each of two names from the other, with validator %#", (validator) => {
+  const topic = defineTopic({ name, validator, whenMissing: { ...renamed, cents: (stored) => stored.amount } });
+  expect(read(topic, { cents: 5 })).toEqual({ cents: 5n, amount: 5n });
+  expect(read(topic, { amount: 5 })).toEqual({ cents: 5n, amount: 5n });
+  expect(read(topic, { cents: 5, amount: 0 })).toEqual({ cents: 5n, amount: 0n });
+  expect(() => read(topic, {})).toThrow("amount: ");
+  expect(() => read(topic, { cents: "5" })).toThrow("amount: ");
+});
+
+it("passes through arrays, records, unions and optional parts", () => {
+  const validator = z.union([
+    z.object({ lines: Line.array().array().nullish(), byId: z.record(z.string(), Line) }),
+    z.object({ error: z.string() }),
+  ]);
+  const topic = defineTopic({
+    name,
+    validator,
+    whenMissing: { lines: { amount: (line) => line.cents }, byId: { "*": { amount: (line) => line.cents } } },
+  });
+  const value = { lines: [[{ amount: 1 }]], byId: { a: { amount: 2 } } };
+  expect(read(topic, { lines: [[{ cents: 1 }]], byId: { a: { cents: 2 } } })).toEqual(value);
+  expect(read(topic, { error: "x" })).toEqual({ error: "x" });
+  // @ts-expect-error a line has no such field
+  defineTopic({ name, validator, whenMissing: { lines: { amount: () => 1, amuont: () => 1 } } });
+  // @ts-expect-error a line has no such field
+  defineTopic({ name, validator, whenMissing: { byId: { "*": { amuont: () => 1 } } } });
+  // @ts-expect-error no branch has such a field
+  defineTopic({ name, validator, whenMissing: { eror: () => "" } });
+  // @ts-expect-error a string has no fields
+  defineTopic({ name, validator, whenMissing: { error: { length: () => 1 } } });
+});
+
+it("follows a recursive type", () => {
+  const Part = z.object({
+    amount: z.number(),
+    extra: z.json().optional(),
+    get parts() {
+      return z.array(Part);
+    },
+  });
+  const whenMissing: WhenMissing<z.infer<typeof Part>> = {
+    amount: (stored) => stored.cents,
+    extra: () => undefined,
+    get parts() {
+      return whenMissing;
+    },
+  };
+  const topic = defineTopic({ name, validator: Part, whenMissing, avroDefinition: false });
+  const value = { amount: 1, parts: [{ amount: 2, parts: [] }] };
+  expect(read(topic, { cents: 1, parts: [{ cents: 2, parts: [] }] })).toEqual(value);
+});
+
+it("gives each field its own copy of an object", () => {
+  const validator = z.object({ old: z.object({ at: z.string() }), paid: z.object({ at: z.date() }) });
+  const topic = defineTopic({ name, validator, whenMissing: { paid: (stored) => stored.old } });
+  const at = new Date(5);
+  expect(read(topic, { old: { at } })).toEqual({ old: { at: at.toJSON() }, paid: { at } });
+});
+
+it("keeps null in a nullable field", () => {
+  const topic = defineTopic({ name, validator: z.object({ amount: z.number().nullable() }), whenMissing: renamed });
+  expect(read(topic, { cents: 5, amount: null })).toEqual({ amount: null });
+});
+
+it("applies neither to a send nor to a reply", () => {
+  const validator = z.object({ at: z.date().refine(Boolean), amount: z.number().optional() });
+  const parts = partsOf(defineRequest({ name, validator, reply: Line, whenMissing: { amount: () => 1 } }));
+  const value = { at: new Date(5) };
+  for (const schema of [parts.schema, schemaOfDefinition(parts)]) {
+    expect(Buffer.from(schema.encode(value)).toString()).toBe(JSON.stringify(value));
+  }
+  expect(() => parts.reply?.decode(Buffer.from("{}"))).toThrow("amount: ");
+});
+
+it.each([
+  [{ whenMissing: () => 1 }, "whenMissing must be an object"],
+  [{ whenMissing: { amount: "cents" } }, "whenMissing.amount must be a function or an object"],
+  [{ whenMissing: { lines: [renamed] } }, "whenMissing.lines must be a function or an object"],
+  [{ whenMissing: { byId: { "*": () => 1 } } }, "whenMissing.byId.* must be an object"],
+  [{ whenMissing: {}, validator: undefined, schema: Schema.string }, "whenMissing must be omitted with schema"],
+])("refuses invalid option %#", (options, message) => {
+  expect(() => defineTopic({ name, validator: Line, ...options } as never)).toThrow(message);
+});
