@@ -1,11 +1,13 @@
 import { isUtf8 } from "node:buffer";
 import { type CallOptions, InvalidConfigurationError, type Schema, type SchemaInfo } from "@pulsewire/client";
-import { topicSchemaOfJson } from "@pulsewire/client/internal";
+import { schemaOfDefinition, topicSchemaOfJson } from "@pulsewire/client/internal";
 import { isSchemaType, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { parseLenientJson, reasonOf } from "@pulsewire/protocol/internal";
+import { isDefinition, parseLenientJson, partsOf, reasonOf } from "@pulsewire/protocol/internal";
+import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import type { DeleteOptions } from "./options.ts";
 import { checkInteger, invalidArgument, namespaceSegments, parseAnyTopic, segment } from "./paths.ts";
 import type { Long } from "./policies.ts";
+import { uploadSchema } from "./upload-schema.ts";
 import { forced, type WebService } from "./web-service.ts";
 
 /** A stored schema and its version, which starts at 0. */
@@ -70,8 +72,23 @@ export class Schemas {
     const info = "info" in schema ? schema.info : schema;
     if (info?.schemaData === undefined)
       throw invalidArgument("schema", info, "a SchemaInfo, or a Schema that declares one");
-    const body = bodyOf(info);
-    await this.#service.send("POST", `${schemasPath(topic)}/schema`, options, { body });
+    const path = `${schemasPath(topic)}/schema`;
+    await uploadSchema(topic, info as SchemaInfo, {
+      request: `POST ${path}`,
+      upload: (form) => this.#service.send("POST", path, options, { body: bodyOf(form) }),
+      get: (version) => this.getSchemaInfoWithVersion(topic, { ...options, version }),
+    });
+  }
+
+  /**
+   * Registers the schema of a topic or request definition, as its producer would. Use it where only administrators may
+   * register schemas. Rejects with `CONFLICT` if it is incompatible.
+   */
+  async registerDefinition(definition: TopicDefinition | RequestDefinition, options?: CallOptions): Promise<void> {
+    const schema = isDefinition(definition) ? schemaOfDefinition(partsOf(definition)) : undefined;
+    if (schema?.info === undefined)
+      throw invalidArgument("definition", definition, "a definition that registers a schema");
+    await this.createSchema(definition.name, schema, options);
   }
 
   /** Deletes every version of a topic's schema. `force` also erases them from storage. */

@@ -6,9 +6,14 @@ const DEFINITIONS = /Unable to read schema: \n|\nusing schema:\n/;
 export function explainConflict(text: string): string | undefined {
   const [, writer, reader] = text.split(DEFINITIONS, 3);
   if (writer === undefined || reader === undefined) return undefined;
-  const strategy = /with strategy (\w+)/.exec(text)?.[1];
+  const strategy = strategyOf(text);
   const conflict = findConflict(writer, reader) ?? "the definitions differ";
   return strategy === undefined ? conflict : `${conflict} (strategy ${strategy})`;
+}
+
+/** Returns the compatibility strategy that a broker's refusal names. */
+export function strategyOf(text: string): string | undefined {
+  return /with strategy (\w+)/.exec(text)?.[1];
 }
 
 function findConflict(writer: string, reader: string): string | undefined {

@@ -3,6 +3,10 @@ const NOT_JSON_SCHEMA = "It must be Avro, not JSON Schema; a validator needs no 
 /** The refusal of a consumer's schema on a topic that is in use without one. */
 export const TOPIC_WITHOUT_SCHEMA: RegExp = /empty\(BYTES\) schema|does not have schema/;
 
+export const KIND_REMEDY: string =
+  "keep every kind that the topic has. To add one, deploy the consumers first, and set the schema " +
+  "compatibility strategy of the topic or its namespace to BACKWARD. To roll back, set it to ALWAYS_COMPATIBLE";
+
 /** Remedies by the broker's error and text. The first match is used. */
 const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy: string])[]>> = {
   ConsumerBusy: [
@@ -27,15 +31,10 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
     [/typed \[UNION\]/, "put the union in a field of a record"],
     [/schema type/, "use a schema of the topic's type, or another topic"],
     [/ALWAYS_INCOMPATIBLE/, "use the topic's schema, or change its compatibility strategy"],
-    [
-      /has a kind that was added or removed/,
-      "keep every kind that the topic has. To add one, deploy the consumers first, and set the schema " +
-        "compatibility strategy of the topic or its namespace to BACKWARD. To roll back, set it to ALWAYS_COMPATIBLE",
-    ],
+    [/has a kind that was added or removed/, KIND_REMEDY],
     [
       /was added or removed|changed its type|the definitions differ/,
-      "keep each field's type and add or remove only fields with a default (in a validator, .optional() or " +
-        ".default()), or use another topic",
+      "keep each field's type and add or remove only fields with a default in the Avro definition, or use another topic",
     ],
     [/Invalid schema|SchemaParseException|AvroTypeException/, "correct the schema's definition"],
     [/^/, "use a schema that is compatible with the topic's, or another topic"],

@@ -498,7 +498,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     });
     const request = { ...partition.errorContext, timeoutMs, signal };
     const { subscribeState } = this.#position;
-    const target = { topic: partition.options.topic, lookup: partition.context.lookup, signal };
+    const { lookup, logger } = partition.context;
+    const target = { topic: partition.options.topic, lookup, logger, signal };
     const declare = this.#untypedTopic.wrap(partition.options.schema, (info) => {
       const subscribe = toSubscribe(partition, subscribeState, connection.protocolVersion, info);
       return partition.subscriptionName.subscribe((subscription) =>

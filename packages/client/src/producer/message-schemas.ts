@@ -54,7 +54,7 @@ export class MessageSchemas {
       const connection = await this.#session.whenReady({ timeoutMs });
       // After a reconnect, the held message has already started a new registration.
       if (versions !== this.#versions) return this.versionOf(info);
-      const { schemaVersion } = await registerSchema(info, { topic, lookup: this.#context.lookup }, (own) =>
+      const { schemaVersion } = await registerSchema(info, { ...this.#context, topic }, (own) =>
         connection.request("GET_OR_CREATE_SCHEMA", { topic, schema: schemaInfoToWire(own) }, { topic }),
       );
       return schemaVersion === undefined ? NO_VERSION : Uint8Array.from(schemaVersion);

@@ -296,7 +296,8 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
         },
         { timeoutMs: attempt.timeoutMs, signal: attempt.signal, onQueued: attempt.onQueued, topic, producerName },
       );
-    const target = { topic, lookup: this.#settings.context.lookup, signal: attempt.signal };
+    const { lookup, logger } = this.#settings.context;
+    const target = { topic, lookup, logger, signal: attempt.signal };
     const success = await registerSchema(schema.info, target, register).catch(async (error: unknown) => {
       const { findAcceptedSchema } = this.#settings.options;
       if (findAcceptedSchema !== undefined && hasCode(error, "INCOMPATIBLE_SCHEMA")) {

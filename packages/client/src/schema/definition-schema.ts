@@ -8,7 +8,6 @@ import {
   withoutDefinitions,
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
-import { describerOf } from "./json/describe-validator.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
 import type { Schema } from "./schema.ts";
 
@@ -25,11 +24,10 @@ export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
   if (validator === undefined) return parts.schema;
   let schema = schemas.get(parts);
   if (schema === undefined) {
-    const definition = avroDefinition ?? (describerOf(validator) === undefined ? false : undefined);
     schema =
-      definition === false
+      avroDefinition === false
         ? unregisteredSchema(validator, planOf, whenMissing)
-        : jsonSchema({ validator, definition: definition as JsonSchemaOptions["definition"] }, whenMissing);
+        : jsonSchema({ validator, definition: avroDefinition as JsonSchemaOptions["definition"] }, whenMissing);
     schemas.set(parts, schema);
   }
   return schema;

@@ -8,7 +8,7 @@ import {
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import { bytes } from "./primitive/text-schemas.ts";
 import type { InfoWithFallback } from "./register-schema.ts";
-import { adapterOf, alignWith, isSameDefinition, matches, withAdapter } from "./schema-adapter.ts";
+import { adapterOf, alignWith, type Fit, isSameDefinition, matches, withAdapter } from "./schema-adapter.ts";
 
 /** The schema that the Java client registers for a raw key or value. */
 const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");
@@ -44,11 +44,29 @@ export function keyValueInfo(
     return other === undefined ? info : keyValueInfo(adapt(key, other.key), adapt(value, other.value), encodingType);
   };
   return withAdapter(info, {
-    matches: (registered) => {
+    matches: (registered, isAvroEnough) => {
       const other = halvesOf(registered);
-      return other?.encodingType === encodingType && matches(key, other.key) && matches(value, other.value);
+      return (
+        other?.encodingType === encodingType &&
+        matches(key, other.key, isAvroEnough) &&
+        matches(value, other.value, isAvroEnough)
+      );
     },
     alignWith: onHalves(alignWith),
+    fitTo: (registered, check) => {
+      const other = halvesOf(registered);
+      if (other === undefined) return undefined;
+      const fit = (half: SchemaInfo, counterpart: SchemaInfo): Fit =>
+        adapterOf(half)?.fitTo?.(counterpart, check) ?? { forms: () => [half] };
+      const [keys, values] = [fit(key, other.key), fit(value, other.value)];
+      if (keys.refusal !== undefined) return keys;
+      if (values.refusal !== undefined) return values;
+      return {
+        forms: () =>
+          keys.forms().flatMap((key) => values.forms().map((value) => keyValueInfo(key, value, encodingType))),
+        doubt: keys.doubt ?? values.doubt,
+      };
+    },
     completeWith: adapters.some(({ completeWith }) => completeWith !== undefined)
       ? onHalves((half, registered) => adapterOf(half)?.completeWith?.(registered) ?? half)
       : undefined,

@@ -11,6 +11,7 @@ import { InvalidConfigurationError } from "../errors.ts";
 import { expectedSchema, isSchema } from "./is-schema.ts";
 import { halfInfo, keyValueInfo } from "./key-value-info.ts";
 import type { Schema } from "./schema.ts";
+import { markUndescribed, whyUndescribed } from "./undescribed-validator.ts";
 
 /** A key/value pair. Either part may be null. */
 export interface KeyValue<K, V> {
@@ -44,7 +45,7 @@ export function keyValueSchema<K, V>(
       value: encodePart("value", value, pair.value),
     };
   };
-  return {
+  const schema: Schema<KeyValue<K, V>> = {
     ...keyValueDecoder({ key, value }, encodingType),
     info,
     encode: (pair) => packKeyValue(split(pair)),
@@ -56,6 +57,7 @@ export function keyValueSchema<K, V>(
       ? {}
       : { forWriter: (writer) => decoderForWriter(key, value, writer) }),
   };
+  return markUndescribed(schema, whyUndescribed(key) ?? whyUndescribed(value));
 }
 
 function encodePart<T>(name: "key" | "value", schema: Schema<T>, part: T | null): Uint8Array | null {

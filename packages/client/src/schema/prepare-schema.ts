@@ -3,6 +3,7 @@ import type { ClientContext } from "../core/client-context.ts";
 import { TimeoutError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import type { Schema } from "./schema.ts";
+import { warnIfUndescribed } from "./undescribed-validator.ts";
 
 type Limits = Pick<ClientContext, "clock" | "operationTimeoutMs">;
 
@@ -18,11 +19,12 @@ export function waitForSchema<R>(
 }
 
 export async function loadSchema<T>(
-  { schema }: { readonly schema: Schema<T> },
-  limits: Limits,
+  { schema, topic }: { readonly schema: Schema<T>; readonly topic?: string | undefined },
+  context: Limits & Pick<ClientContext, "logger">,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  if (schema.load !== undefined) await waitForSchema(schema.load(), limits, signal);
+  warnIfUndescribed(schema, topic, context.logger);
+  if (schema.load !== undefined) await waitForSchema(schema.load(), context, signal);
 }
 
 /** Loads a producer's schema and, if it has `forTopic`, resolves it against the topic's current schema. */

@@ -1,24 +1,16 @@
-import { type SchemaInfo, schemaVersionFromBytes, schemaVersionToBytes } from "@pulsewire/protocol";
-import { untilAborted } from "@pulsewire/protocol/internal";
-import { PulsarError } from "../errors.ts";
-import type { LookupService, TopicSchema } from "../lookup/lookup-service.ts";
+import type { SchemaInfo } from "@pulsewire/protocol";
+import type { PulsarError } from "../errors.ts";
+import type { TopicSchema } from "../lookup/lookup-service.ts";
 import { hasCode } from "../util/has-code.ts";
 import { autoConsume } from "./auto/auto-consume.ts";
+import { recheck, warnIfUnreadable, warnOfMismatch } from "./recheck-schema.ts";
 import { adapterOf, alignWith, isSameDefinition, matches } from "./schema-adapter.ts";
+import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
 
 export interface InfoWithFallback extends SchemaInfo {
   /** The definition that earlier releases registered for the same payloads. */
-  readonly fallback?: SchemaInfo | undefined;
+  readonly fallback?: InfoWithFallback | undefined;
 }
-
-export interface SchemaTarget {
-  readonly topic: string;
-  readonly lookup: Pick<LookupService, "schema">;
-  readonly signal?: AbortSignal | undefined;
-}
-
-/** Each version costs a request. */
-const MAX_SEARCHED_VERSIONS = 100;
 
 /**
  * Sends a request that declares a schema. If the broker rejects it, tries other forms that describe the same messages.
@@ -28,19 +20,20 @@ export function registerSchema<I extends InfoWithFallback | undefined, R>(
   info: I,
   target: SchemaTarget,
   request: (info: NoInfer<I> | SchemaInfo) => Promise<R>,
+  isProducer = true,
 ): Promise<R> {
   const response = request(info);
   if (info === undefined || (info.fallback ?? adapterOf(info)) === undefined) return response;
-  return response.catch(async (first: unknown) => {
-    if (!hasCode(first, "INCOMPATIBLE_SCHEMA")) throw first;
-    let refusal: unknown = first;
-    for await (const form of otherForms(info, target)) {
+  return response.catch(async (refusal: unknown) => {
+    if (!hasCode(refusal, "INCOMPATIBLE_SCHEMA")) throw refusal;
+    const tried: SchemaInfo[] = [info];
+    for await (const form of otherForms(info, target, refusal, isProducer)) {
+      if (tried.some((other) => isSameDefinition(form, other))) continue;
+      tried.push(form);
       try {
         return await requestAfterRejection(() => request(form));
       } catch (error) {
         if (!hasCode(error, "INCOMPATIBLE_SCHEMA")) throw error;
-        // The first refusal may compare unrelated records, and the fallback's may blame a default that exists.
-        if (form !== info.fallback) refusal = error;
       }
     }
     throw refusal;
@@ -54,10 +47,14 @@ export function registerConsumerSchema<R>(
   request: (info: SchemaInfo | undefined) => Promise<R>,
 ): Promise<R> {
   const completeWith = adapterOf(info)?.completeWith;
-  if (completeWith === undefined) return registerSchema(info, target, request);
+  if (completeWith === undefined) {
+    const response = registerSchema(info, target, request, false);
+    if (info !== undefined) warnIfUnreadable(info, target, response);
+    return response;
+  }
   return findVersion(target).then((latest) =>
     // Unlike no schema, AUTO_CONSUME still lets a consumer that declares one join the empty topic.
-    registerSchema(latest === undefined ? autoConsume.info : completeWith(latest.info), target, request),
+    registerSchema(latest === undefined ? autoConsume.info : completeWith(latest.info), target, request, false),
   );
 }
 
@@ -69,38 +66,30 @@ export function requestAfterRejection<R>(request: () => Promise<R>): Promise<R> 
   });
 }
 
-async function* otherForms(info: InfoWithFallback, target: SchemaTarget): AsyncGenerator<SchemaInfo> {
-  const { fallback } = info;
-  if (fallback !== undefined) yield fallback;
+/** @throws IncompatibleSchemaError after the last form, if the client can explain the refusal better than the broker */
+async function* otherForms(
+  info: InfoWithFallback,
+  target: SchemaTarget,
+  refusal: PulsarError,
+  isProducer: boolean,
+): AsyncGenerator<SchemaInfo> {
+  for (let form = info.fallback; form !== undefined; form = form.fallback) yield form;
   const latest = adapterOf(info) && (await findVersion(target));
   if (latest === undefined) return;
-  // A topic accepts a producer with any of its versions, under every policy.
-  for await (const registered of versionsFrom(latest, target)) {
-    if (!matches(info, registered) && (fallback === undefined || !matches(fallback, registered))) continue;
-    if (!isSameDefinition(info, registered)) yield registered;
-    break;
-  }
-  const aligned = alignWith(info, latest.info);
-  if (!isSameDefinition(info, aligned)) yield aligned;
+  if (isProducer) yield* matchingVersion(latest, target, (registered) => matches(info, registered));
+  yield alignWith(info, latest.info);
+  const result = await recheck(info, latest, target, refusal, isProducer);
+  if (result.doubt !== undefined) warnOfMismatch(target, result.doubt);
+  yield* result.forms;
+  yield* matchingVersion(latest, target, (registered) => matches(info, registered, true));
+  if (result.error !== undefined) throw result.error;
 }
 
-/** Yields a topic's schemas, newest first. */
-async function* versionsFrom(latest: TopicSchema, target: SchemaTarget): AsyncGenerator<SchemaInfo> {
-  yield latest.info;
-  const newest = (latest.version && schemaVersionFromBytes(latest.version)) ?? 0n;
-  for (let age = 1n; age <= newest && age < MAX_SEARCHED_VERSIONS; age++) {
-    const found = await findVersion(target, schemaVersionToBytes(newest - age));
-    if (found === undefined) return;
-    yield found.info;
-  }
-}
-
-/** A retryable error is passed on, so that an outage during a reconnect does not end in a final refusal. */
-function findVersion({ topic, lookup, signal }: SchemaTarget, version?: Uint8Array): Promise<TopicSchema | undefined> {
-  const find = (): Promise<TopicSchema | undefined> =>
-    lookup.schema(topic, version).catch((error: unknown) => {
-      if (PulsarError.isPulsarError(error) && error.retryable) throw error;
-      return undefined;
-    });
-  return signal === undefined ? find() : untilAborted(signal, find);
+/** A topic accepts a producer with any of its versions, under every policy. */
+async function* matchingVersion(
+  latest: TopicSchema,
+  target: SchemaTarget,
+  isMatch: (registered: SchemaInfo) => boolean,
+): AsyncGenerator<SchemaInfo> {
+  for await (const registered of versionsFrom(latest, target)) if (isMatch(registered)) return yield registered;
 }

@@ -1,11 +1,46 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 
+/** The directions in which a compatibility strategy compares a new schema with a registered one. */
+export interface Directions {
+  /** The new schema must read what the registered one writes. */
+  readonly backward: boolean;
+  /** The registered schema must read what the new one writes. */
+  readonly forward: boolean;
+}
+
+export interface Check extends Directions {
+  readonly isProducer: boolean;
+  /** Set if the topic allows no new version, so that no field may be added or removed. */
+  readonly needsAllFields?: boolean | undefined;
+}
+
+export interface Refusal {
+  readonly problem: string;
+  readonly remedy: string;
+}
+
+export type Fit =
+  | { readonly refusal: Refusal }
+  | {
+      readonly refusal?: undefined;
+      /** Returns declarations that the broker should accept, the most accurate first. */
+      forms(): readonly SchemaInfo[];
+      /** A conflict that the registered schema neither shows nor rules out. */
+      readonly doubt?: string | undefined;
+    };
+
 /** Fits a declaration to a topic's schema, in the parts that the user did not choose. */
 export interface SchemaAdapter {
-  /** Whether a registered schema describes the same messages. */
-  matches(registered: SchemaInfo): boolean;
-  /** Returns the declaration with the record names of a registered schema. */
-  alignWith(registered: SchemaInfo): SchemaInfo;
+  /**
+   * Whether a registered schema describes the same messages.
+   *
+   * @param isAvroEnough looks for a version without a shape, as earlier releases register it
+   */
+  matches(registered: SchemaInfo, isAvroEnough?: boolean): boolean;
+  /** Returns the declaration with the record names of a registered schema, if it can. */
+  alignWith(registered: SchemaInfo): SchemaInfo | undefined;
+  /** Repeats the broker's check on what a validator really writes and accepts. Returns undefined if it cannot. */
+  fitTo?(registered: SchemaInfo, check: Check): Fit | undefined;
   /** Returns a consumer's declaration, with its untyped parts taken from a registered schema. Only set if it has any. */
   readonly completeWith?: ((registered: SchemaInfo) => SchemaInfo) | undefined;
 }
@@ -26,8 +61,8 @@ export function isSameDefinition(one: SchemaInfo, other: SchemaInfo): boolean {
   return one.type === other.type && Buffer.compare(one.schemaData, other.schemaData) === 0;
 }
 
-export function matches(info: SchemaInfo, registered: SchemaInfo): boolean {
-  return adapterOf(info)?.matches(registered) ?? isSameDefinition(info, registered);
+export function matches(info: SchemaInfo, registered: SchemaInfo, isAvroEnough?: boolean): boolean {
+  return adapterOf(info)?.matches(registered, isAvroEnough) ?? isSameDefinition(info, registered);
 }
 
 export function alignWith(info: SchemaInfo, registered: SchemaInfo): SchemaInfo {

@@ -153,8 +153,6 @@ describe("an unsupported or misplaced validator", () => {
     ],
     [() => schemaOf(type({ a: "Map" })), 'field "a" is a Map; use a record'],
     [() => schemaOf(toStandardJsonSchema(v.object({ a: v.set(v.string()) }))), 'field "a" is a Set'],
-    [() => schemaOf(z3.object({})), '"zod" 4.2 and newer'],
-    [() => schemaOf(v.object({})), "toStandardJsonSchema()"],
     [() => schemaOf(Order.shape), "validator must be a Standard Schema validator"],
     [() => Schema.json(Order as never), "as in Schema.json({ validator })"],
     [() => Schema.json(type({}) as never), "as in Schema.json({ validator })"],

@@ -131,9 +131,9 @@ describe("a JSON schema with a validator", () => {
     });
   });
 
-  it("requires a definition if none can be derived", () => {
+  it("registers only a given definition if none can be derived", () => {
     const User = v.object({ name: v.string() });
-    expect(() => Schema.json({ validator: User })).toThrow("got a valibot validator without JSON Schema support");
+    expect(Schema.json({ validator: User }).info).toBeUndefined();
     expect(() => Schema.json({ validator: z.object({ tags: z.set(z.string()) }) })).toThrow('field "tags" is a Set');
     const schema = Schema.json({ validator: User, definition: USER });
     expect(schema.decode(Buffer.from('{"name":"a","age":1}'))).toEqual({ name: "a" });

@@ -12,5 +12,5 @@ it("repeats the fallback if the broker has not freed the producer id yet", async
       new IncompatibleSchemaError("Producer is already failed to register present on the connection"),
     );
   const target = { topic: "t", lookup: { schema: async () => undefined } };
-  expect(await registerSchema({ ...fallback, fallback }, target, request)).toBe(fallback);
+  expect(await registerSchema({ ...avroInfo("JSON", { type: "long" }), fallback }, target, request)).toBe(fallback);
 });

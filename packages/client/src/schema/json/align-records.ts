@@ -1,7 +1,9 @@
 import { type AvroRecord, type AvroSchema, findIncompatibility } from "@pulsewire/protocol/internal";
 import type { AvroDefinition } from "../avro/avro-definition.ts";
+import { branchesOf } from "../shape/shape-of-avro.ts";
 import { recordsOf } from "./json-defaults.ts";
 import { type SameShape, sameShapeIn } from "./same-shape.ts";
+import { UniqueNames } from "./unique-names.ts";
 
 /** Deep enough to tell apart events that differ only inside an envelope. */
 const COMPARED_DEPTH = 3;
@@ -15,13 +17,13 @@ export function alignRecords(own: AvroSchema, registered: AvroSchema): AvroDefin
 
 class Alignment {
   readonly #isSame: SameShape;
-  readonly #takenNames: Set<string>;
+  readonly #names: UniqueNames;
   /** The records that are defined so far, by their counterpart, or by themselves if they have none. */
   readonly #defined = new Map<AvroRecord, { readonly record: AvroRecord; readonly name: string }[]>();
 
   constructor(own: AvroSchema, registered: AvroSchema) {
     this.#isSame = sameShapeIn(own, registered);
-    this.#takenNames = new Set(recordsOf(registered).map(({ name }) => name));
+    this.#names = new UniqueNames(recordsOf(registered).map(({ name }) => name));
   }
 
   define(own: AvroSchema, registered: AvroSchema | undefined): AvroDefinition {
@@ -53,7 +55,7 @@ class Alignment {
     if (known !== undefined) return known.name;
     // A name with a namespace was not derived, and its short form may not be unique.
     const isFree = counterpart !== undefined && defined.length === 0 && counterpart.name === counterpart.fullName;
-    const name = isFree ? counterpart.name : this.#unusedName(record.name);
+    const name = isFree ? counterpart.name : this.#names.take(record.name);
     this.#defined.set(counterpart ?? record, [...defined, { record, name }]);
     const fields = record.fields.map((field) => ({
       name: field.name,
@@ -77,13 +79,6 @@ class Alignment {
     for (const { record, other } of candidates.sort((a, b) => b.score - a.score)) pair(record, other);
     return pairs;
   }
-
-  #unusedName(wanted: string): string {
-    let name = wanted;
-    for (let number = 2; this.#takenNames.has(name); number += 1) name = `${wanted}_${number}`;
-    this.#takenNames.add(name);
-    return name;
-  }
 }
 
 /** Returns the share of fields that two records have in common, plus 1 if each can read the other. */
@@ -106,10 +101,6 @@ function fieldPaths(root: AvroRecord): Set<string> {
     }
   }
   return paths;
-}
-
-function branchesOf(type: AvroSchema): readonly AvroSchema[] {
-  return type.type === "union" ? type.types : [type];
 }
 
 function isRecordType(type: AvroSchema): type is AvroRecord {

@@ -1,4 +1,6 @@
 import type { AvroDefinition } from "../avro/avro-definition.ts";
+import { UniqueNames } from "./unique-names.ts";
+import { partCounter } from "./validator-size.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
@@ -15,32 +17,43 @@ export interface Translated {
   readonly defaults: { readonly record: string; readonly field: Field; readonly value: unknown }[];
 }
 
-const AVRO_NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
+/** A validator has a field that JSON cannot store. */
+export class UnstorableFieldError extends TypeError {}
+
+export const AVRO_NAME: RegExp = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const DEFINITION = /^#\/(?:\$defs|definitions)\/(.+)$/;
 
 /**
  * Converts a JSON Schema to an Avro definition. Drops constraints on lengths, ranges, patterns and enum values, and
  * the fields whose names Avro does not allow. Consumers of JSON ignore or keep extra fields.
  *
- * @param mergesReferences whether to merge an intersection that has a shared part, instead of leaving it untyped
- * @throws TypeError naming a field that JSON cannot store
+ * @throws UnstorableFieldError, or RangeError if the definition would be too large
  */
-export function avroOfJsonSchema(schema: JsonSchema, mergesReferences = false): Translated {
-  return new Translation(schema, mergesReferences).root();
+export function avroOfJsonSchema(schema: JsonSchema): Translated {
+  return new Translation(schema).root();
+}
+
+/** Returns the root or the definition that a `$ref` points to. Not every library escapes its key. */
+export function resolveReference(root: JsonSchema, reference: unknown): JsonSchema | undefined {
+  if (reference === "#") return root;
+  const key = typeof reference === "string" ? DEFINITION.exec(reference)?.[1] : undefined;
+  if (key === undefined) return undefined;
+  const definitions: Readonly<Record<string, JsonSchema>> = Object(root["$defs"] ?? root["definitions"]);
+  const fromPointer = (text: string): string => text.replaceAll("~1", "/").replaceAll("~0", "~");
+  return definitions[key] ?? definitions[fromPointer(key)] ?? definitions[fromPointer(decodeURIComponent(key))];
 }
 
 class Translation {
   readonly #root: JsonSchema;
-  readonly #mergesReferences: boolean;
+  readonly #countPart = partCounter();
   /** Record names by JSON reference. */
   readonly #named: Map<string, string> = new Map();
   /** References that are being translated. */
   readonly #open: Set<string> = new Set(["#"]);
-  readonly #names: Set<string> = new Set();
+  readonly #names = new UniqueNames();
   readonly #defaults: Translated["defaults"] = [];
 
-  constructor(root: JsonSchema, mergesReferences: boolean) {
-    this.#mergesReferences = mergesReferences;
+  constructor(root: JsonSchema) {
     this.#root = root;
   }
 
@@ -52,9 +65,10 @@ class Translation {
   }
 
   #translate(schema: unknown, name: string, at: string): AvroDefinition {
+    this.#countPart();
     if (typeof schema !== "object" || schema === null) return this.#any(name);
     const { $ref: reference, anyOf, oneOf, allOf, type, const: constant, enum: values } = schema as JsonSchema;
-    if (typeof reference === "string") return this.#refer(reference, name, at);
+    if (typeof reference === "string") return this.#refer(reference, name);
     const choices = anyOf ?? oneOf;
     if (Array.isArray(choices)) {
       return union(choices.map((choice, index) => this.#translate(choice, `${name}_${index}`, `${at}/anyOf/${index}`)));
@@ -65,20 +79,8 @@ class Translation {
     if (type === undefined && constant !== undefined) return literal(constant) ?? this.#any(name);
     if (type === undefined && Array.isArray(values))
       return union(values.map((value) => literal(value) ?? this.#any(name)));
-    if (type === undefined && Array.isArray(allOf)) return this.#intersect(allOf, name, at);
+    if (type === undefined && Array.isArray(allOf)) return this.#translate(intersection(allOf), name, at);
     return this.#typed(schema as JsonSchema, name, at);
-  }
-
-  #intersect(parts: readonly JsonSchema[], name: string, at: string): AvroDefinition {
-    const references = parts.flatMap(({ $ref }) => (typeof $ref === "string" && !this.#open.has($ref) ? $ref : []));
-    const opened = this.#mergesReferences ? references : [];
-    const resolved = parts.map(
-      (part) => (opened.includes(String(part["$ref"])) && this.#definitionAt(part["$ref"])) || part,
-    );
-    for (const reference of opened) this.#open.add(reference);
-    const type = this.#translate(intersection(resolved), name, at);
-    for (const reference of opened) this.#open.delete(reference);
-    return type;
   }
 
   #typed(schema: JsonSchema, name: string, at: string): AvroDefinition {
@@ -109,7 +111,7 @@ class Translation {
 
   /** Avro has no type for any value. As in Java, a record without fields stands for any object. */
   #any(wantedName: string): AvroDefinition {
-    const name = this.#unique(`${wantedName}_object`);
+    const name = this.#names.take(`${wantedName}_object`);
     const scalars = ["null", "boolean", "double", "string"];
     const array = (...more: AvroDefinition[]): AvroDefinition => ({
       type: "array",
@@ -123,7 +125,7 @@ class Translation {
     if (typeof properties !== "object" || properties === null) {
       return { type: "map", values: this.#translate(additionalProperties, `${wantedName}_value`, `${at}/*`) };
     }
-    const name = this.#unique(wantedName);
+    const name = this.#names.take(wantedName);
     this.#named.set(at, name);
     const isRequired = new Set(Array.isArray(required) ? required : []);
     const fields = Object.entries(properties)
@@ -146,16 +148,16 @@ class Translation {
   }
 
   /** Defines a referenced type on first use and refers to it by name afterwards, which allows recursion. */
-  #refer(reference: string, name: string, at: string): AvroDefinition {
+  #refer(reference: string, name: string): AvroDefinition {
     const known = this.#named.get(reference);
     if (known !== undefined) return known;
     // Only a record can contain itself.
     if (this.#open.has(reference)) return this.#any(name);
-    const key = DEFINITION.exec(reference)?.[1];
-    const definitions = (this.#root["$defs"] ?? this.#root["definitions"]) as JsonSchema | undefined;
-    if (key === undefined || definitions?.[key] === undefined) throw unsupported(at, `a reference to ${reference}`);
+    const key = DEFINITION.exec(reference)?.[1] ?? "";
+    const definition = resolveReference(this.#root, reference);
+    if (definition === undefined) throw new TypeError(`it refers to ${reference}, which it does not define`);
     this.#open.add(reference);
-    const type = this.#translate(definitions[key], AVRO_NAME.test(key) ? key : "Value", reference);
+    const type = this.#translate(definition, AVRO_NAME.test(key) ? key : "Value", reference);
     this.#open.delete(reference);
     return type;
   }
@@ -165,19 +167,7 @@ class Translation {
     if (own !== undefined) return own;
     if (Array.isArray(anyOf))
       return anyOf.map((choice) => this.#defaultOf(choice)).find((value) => value !== undefined);
-    return this.#definitionAt($ref)?.["default"];
-  }
-
-  #definitionAt(reference: unknown): JsonSchema | undefined {
-    const definitions = this.#root["$defs"] as Readonly<Record<string, JsonSchema>> | undefined;
-    return definitions?.[DEFINITION.exec(String(reference))?.[1] ?? ""];
-  }
-
-  #unique(wanted: string): string {
-    let name = wanted;
-    for (let number = 2; this.#names.has(name); number += 1) name = `${wanted}_${number}`;
-    this.#names.add(name);
-    return name;
+    return $ref === "#" ? undefined : resolveReference(this.#root, $ref)?.["default"];
   }
 }
 
@@ -216,7 +206,7 @@ function literal(value: unknown): AvroDefinition | undefined {
   return undefined;
 }
 
-function unsupported(at: string, what: string): TypeError {
+function unsupported(at: string, what: string): UnstorableFieldError {
   const fields = Array.from(at.matchAll(/\/properties\/(\w+)/g), ([, field]) => field);
-  return new TypeError(`${fields.length === 0 ? "the value" : `field "${fields.join(".")}"`} is ${what}`);
+  return new UnstorableFieldError(`${fields.length === 0 ? "the value" : `field "${fields.join(".")}"`} is ${what}`);
 }

@@ -1,52 +1,56 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { type AvroSchema, findIncompatibility } from "@pulsewire/protocol/internal";
+import type { StandardValidator, WhenMissing } from "@pulsewire/protocol/internal";
 import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
 import type { InfoWithFallback } from "../register-schema.ts";
-import { withAdapter } from "../schema-adapter.ts";
-import { alignRecords } from "./align-records.ts";
+import { isSameDefinition, withAdapter } from "../schema-adapter.ts";
+import type { Shape } from "../shape/shape.ts";
+import { shapeOfAvro } from "../shape/shape-of-avro.ts";
+import { shapeOfValidator } from "../shape/shape-of-validator.ts";
 import { avroOfJsonSchema } from "./avro-of-json-schema.ts";
-import type { Describe } from "./describe-validator.ts";
-import { sameShapeIn } from "./same-shape.ts";
+import { DerivedAdapter, withShape } from "./derived-adapter.ts";
+import { checkDescribable, describeOutput } from "./describe-validator.ts";
+import { formatDefinition } from "./format-definition.ts";
+import { addDefaults } from "./shape-defaults.ts";
 import { withValidatorDefaults } from "./validator-defaults.ts";
 
-/** Returns the declaration for a validator's JSON Schema. @throws TypeError naming a field that JSON cannot store */
-export function derivedInfo(describe: Describe): InfoWithFallback {
-  const plain = () => avroOfJsonSchema(describe());
-  const merged = () => avroOfJsonSchema(describe(true), true);
-  const inlined = () => avroInfo("JSON", withValidatorDefaults(merged) ?? merged().definition);
-  const fallback = adaptable(avroInfo("JSON", plain().definition), inlined);
-  const definition = withValidatorDefaults(plain);
-  return definition === undefined ? fallback : adaptable({ ...avroInfo("JSON", definition), fallback }, inlined);
+/** A broker closes the connection if a request is much larger. */
+const MAX_DEFINITION_BYTES = 5 * 1024 * 1024;
+
+export interface Derived {
+  readonly info: InfoWithFallback;
+  /** The definition of the validator's output. Unlike `info`, it has no defaults that exist only for the broker. */
+  readonly output: SchemaInfo;
 }
 
 /**
- * Brokers pair the records of two unions by name, and a derived record is named after its position. Other names would
- * conflict with what topics and running consumers already have, so the names follow the topic's when they must.
+ * Derives a validator's declaration. Its Avro types are those that every release derives, so that all can share a topic.
  *
- * @param inlined returns a second form, with bigint defaults, and with the shared parts of intersections merged
+ * @throws UnstorableFieldError, or any other error if the validator cannot be described
  */
-function adaptable(info: InfoWithFallback, inlined: () => SchemaInfo): InfoWithFallback {
-  const compare = <R>(registered: SchemaInfo, use: (own: AvroSchema, other: AvroSchema) => R): R[] =>
-    (registered.type === "JSON" ? [() => info, inlined] : []).flatMap((form) => {
-      try {
-        return [use(parseWriterDefinition(form()), parseWriterDefinition(registered))];
-      } catch {
-        // The topic's definition may not be Avro, or be too complex to compare. The broker's refusal then stands.
-        return [];
-      }
-    });
-  return withAdapter(info, {
-    matches: (registered) => compare(registered, (own, other) => sameShapeIn(own, other)(own, other)).includes(true),
-    alignWith: (registered) => {
-      const forms = compare(registered, (own, other) => {
-        const aligned = avroInfo("JSON", alignRecords(own, other));
-        const parsed = parseWriterDefinition(aligned);
-        return {
-          aligned,
-          conflicts: [findIncompatibility(parsed, other), findIncompatibility(other, parsed)].filter(Boolean).length,
-        };
-      });
-      return forms.sort((a, b) => a.conflicts - b.conflicts)[0]?.aligned ?? info;
-    },
+export function deriveInfo(validator: StandardValidator, whenMissing: WhenMissing | undefined): Derived {
+  checkDescribable(validator);
+  const translate = () => avroOfJsonSchema(describeOutput(validator));
+  const plain = checkSize(avroInfo("JSON", translate().definition));
+  const definition = withValidatorDefaults(translate);
+  const output = definition === undefined ? plain : { ...checkSize(avroInfo("JSON", definition)), fallback: plain };
+  const derived = (info: InfoWithFallback, avro: SchemaInfo, shape: Shape): Derived => ({
+    info: withAdapter(info, new DerivedAdapter(shape, avro, [output, plain])),
+    output,
   });
+  const parsed = parseWriterDefinition(output);
+  try {
+    const shape = shapeOfValidator(validator, whenMissing);
+    addDefaults(parsed, shape);
+    const avro = formatDefinition(parsed);
+    const info = checkSize(withShape(avro, shape));
+    return derived(isSameDefinition(info, output) ? output : { ...info, fallback: output }, avro, shape);
+  } catch {
+    // A library may describe only its output. The broker can still check that.
+    return derived(output, output, shapeOfAvro(parseWriterDefinition(output)));
+  }
+}
+
+function checkSize(info: SchemaInfo): SchemaInfo {
+  if (info.schemaData.length <= MAX_DEFINITION_BYTES) return info;
+  throw new RangeError(`its Avro definition exceeds ${MAX_DEFINITION_BYTES} bytes`);
 }

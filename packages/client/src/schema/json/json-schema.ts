@@ -5,9 +5,11 @@ import {
   parseJson,
   parseLenientJson,
   planOf,
+  reasonOf,
   type StandardValidator,
   showValue,
   silentLogger,
+  unregisteredSchema,
   validatingEncode,
   validatingParser,
   type WhenMissing,
@@ -21,41 +23,29 @@ import { textOf } from "../primitive/text-schemas.ts";
 import type { InfoWithFallback } from "../register-schema.ts";
 import type { Schema } from "../schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
-import { derivedInfo } from "./derived-info.ts";
-import { describerOf } from "./describe-validator.ts";
+import { markUndescribed } from "../undescribed-validator.ts";
+import { UnstorableFieldError } from "./avro-of-json-schema.ts";
+import { type Derived, deriveInfo } from "./derived-info.ts";
 import { JsonDefaults } from "./json-defaults.ts";
 
 const JSON_SCHEMA_WARNING =
   'the "definition" of Schema.json() is a JSON Schema, which a topic accepts from one producer at most; ' +
   'pass an Avro definition or a "validator"';
 
-const ADVICE: Readonly<Record<string, string>> = {
-  zod: ' (only "zod" 4.2 and newer have it, not "zod/mini" or "zod/v3")',
-  valibot: " (add it with toStandardJsonSchema() from @valibot/to-json-schema)",
-};
-
 /** Options for a JSON schema. Provide a definition, a validator or both. */
 export interface JsonSchemaOptions {
   /**
-   * The Avro definition to register, as an object or JSON string. By default it is derived from the validator, if
-   * possible. With `false`, no schema is registered and the broker treats payloads as raw bytes.
+   * The Avro definition to register, as an object or JSON string. By default it is derived from the validator. If that is
+   * not possible, the client warns and registers none. With `false`, it registers none without a warning, and the broker
+   * treats payloads as raw bytes.
    *
    * An invalid record definition fails `createProducer()` or `subscribe()`. On receive, missing fields get their
    * defaults at any depth, including `null`, which the Java client omits. In a union of records, the field names must
    * identify the record. A validator's own defaults and optional fields take precedence, and `null` in an optional
    * field counts as missing.
    *
-   * In a derived definition:
-   *
-   * - A date is a `string` (ISO 8601), a bigint is a `long`, and a tuple is an `array`.
-   * - An unknown value, or the result of a transform, is a union of JSON's types.
-   * - A name that Avro forbids, such as `content-type`, is omitted. The field is still sent, but the broker does not
-   *   check changes to it.
-   * - A random default or the current time becomes `0` or `""`, so that a restart adds no version. If the topic rejects
-   *   the definition, a producer tries it without the `.default()` values, since the topic may have that form.
-   * - The records of a union are named after their position. If the topic rejects that, the client declares an
-   *   equivalent version of the topic's schema, or takes its record names. `admin.schemas` does neither.
-   * - An intersection is untyped if a part has an id, so removing that id is an incompatible change.
+   * A derived definition stores a date as a `string` (ISO 8601), a bigint as a `long` and a tuple as an `array`. If the
+   * broker refuses it, the client checks whether the validator fits the topic's schema anyway.
    */
   readonly definition?: AvroDefinition | false | undefined;
   /**
@@ -84,7 +74,7 @@ export interface JsonSchemaOptions {
 /**
  * Creates a JSON schema.
  *
- * @throws InvalidConfigurationError if there is no definition and none can be derived from the validator
+ * @throws InvalidConfigurationError if there is neither a definition nor a validator, or if JSON cannot store a field
  */
 export function jsonSchema<T>(
   options: JsonSchemaOptions = { definition: false },
@@ -92,13 +82,23 @@ export function jsonSchema<T>(
 ): Schema<T> {
   checkValidatorPlace(options);
   const { definition, validator, bigints = true, validate: isChecked = false } = options;
-  const info = infoOf(definition ?? undefined, validator);
+  const { info, output = info, failure } = declarationOf(definition ?? undefined, validator, whenMissing);
   if (isChecked && info === undefined) {
     throw new InvalidConfigurationError("JSON schema", [
-      { option: "definition", given: "false", expected: "an Avro definition when validate is true" },
+      {
+        option: "definition",
+        given: failure === undefined ? "false" : "nothing",
+        expected: "an Avro definition when validate is true",
+      },
     ]);
   }
-  const schema = info && parse(info, isChecked);
+  if (validator !== undefined && failure !== undefined) {
+    const unregistered = bigints
+      ? unregisteredSchema(validator, planOf, whenMissing)
+      : jsonSchema({ ...options, definition: false });
+    return markUndescribed(unregistered as Schema<T>, failure);
+  }
+  const schema = output && parse(output, isChecked);
   const integers = bigints ? "unsafe" : "none";
   const defaults = schema && new JsonDefaults(schema, integers);
   const fill = (json: string): unknown => {
@@ -178,22 +178,21 @@ function rootTypeOf({ schemaData }: InfoWithFallback): unknown {
   return Object(parseLenientJson(textOf(schemaData))).type;
 }
 
-function infoOf(
+function declarationOf(
   given: JsonSchemaOptions["definition"],
   validator: StandardValidator | undefined,
-): InfoWithFallback | undefined {
-  if (given !== undefined) return given === false ? undefined : avroInfo("JSON", given);
+  whenMissing: WhenMissing | undefined,
+): Partial<Derived> & { readonly failure?: string } {
+  if (given !== undefined) return given === false ? {} : { info: avroInfo("JSON", given) };
   const invalid = (given: string): InvalidConfigurationError =>
     new InvalidConfigurationError("JSON schema", [
       { option: "definition", given, expected: "an Avro definition, or false to skip registration" },
     ]);
   if (validator === undefined) throw invalid("nothing");
-  const { vendor } = validator["~standard"];
-  const describe = describerOf(validator);
-  if (describe === undefined) throw invalid(`a ${vendor} validator without JSON Schema support${ADVICE[vendor] ?? ""}`);
   try {
-    return derivedInfo(describe);
+    return deriveInfo(validator, whenMissing);
   } catch (error) {
-    throw invalid(`a ${vendor} validator that cannot be converted to Avro: ${(error as Error).message}`);
+    if (!(error instanceof UnstorableFieldError)) return { failure: reasonOf(explainStackOverflow(error)) };
+    throw invalid(`a ${validator["~standard"].vendor} validator that cannot be converted to Avro: ${error.message}`);
   }
 }

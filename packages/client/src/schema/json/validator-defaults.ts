@@ -4,6 +4,7 @@ import {
   findInvalidDefault,
   formatJson,
   parseAvroSchema,
+  StepBudget,
 } from "@pulsewire/protocol/internal";
 import type { AvroDefinition } from "../avro/avro-definition.ts";
 import { hasType, isObject } from "../avro/avro-values.ts";
@@ -71,16 +72,22 @@ function fitDefaults({ definition, defaults }: Translated): void {
     const invalid = findInvalidDefault(root);
     const field = invalid && defaults[fields.indexOf(invalid)]?.field;
     if (invalid === undefined || field === undefined) return;
-    field.default = replaced.has(field) ? undefined : placeholder(invalid.schema, []);
+    field.default = replaced.has(field) ? undefined : placeholder(invalid.schema, [], new StepBudget());
     replaced.add(field);
   }
 }
 
-function placeholder(schema: AvroSchema | undefined, parents: readonly AvroSchema[]): unknown {
+/** Returns an empty value of a type. */
+export function placeholder(
+  schema: AvroSchema | undefined,
+  parents: readonly AvroSchema[],
+  budget: StepBudget,
+): unknown {
+  budget.spend();
   if (schema === undefined || parents.includes(schema)) return null;
-  if (schema.type === "union") return placeholder(schema.types[0], parents);
+  if (schema.type === "union") return placeholder(schema.types[0], parents, budget);
   if (schema.type !== "record") return [null, false, 0, "", [], {}].find((value) => hasType(schema, value, "json"));
   return Object.fromEntries(
-    schema.fields.map((field) => [field.name, placeholder(field.schema, [...parents, schema])]),
+    schema.fields.map((field) => [field.name, placeholder(field.schema, [...parents, schema], budget)]),
   );
 }

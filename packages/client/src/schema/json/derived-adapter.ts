@@ -1,0 +1,114 @@
+import type { SchemaInfo } from "@pulsewire/protocol";
+import type { AvroSchema } from "@pulsewire/protocol/internal";
+import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
+import type { Check, Fit, Refusal, SchemaAdapter } from "../schema-adapter.ts";
+import { describeDoubt, describeUnreadable, describeUnwritable } from "../shape/describe-conflict.ts";
+import { findConflict } from "../shape/find-conflict.ts";
+import { isSameShape, type Shape } from "../shape/shape.ts";
+import { isForeign, shapeOfAvro } from "../shape/shape-of-avro.ts";
+import { storeShape, takeShape } from "../shape/shape-property.ts";
+import { alignRecords } from "./align-records.ts";
+import { formatDefinition } from "./format-definition.ts";
+import { reconcileTypes } from "./reconcile-types.ts";
+
+const FOREIGN_REMEDY =
+  "If another client registered the topic's schema, and its messages fit the validator, pass that schema as " +
+  "avroDefinition (definition in Schema.json())";
+
+interface Registered {
+  readonly avro: AvroSchema;
+  readonly shape: Shape;
+  /** Whether the shape was registered, instead of being read from the Avro types. */
+  readonly isExact: boolean;
+}
+
+/** Compares a validator with a topic's schemas, and finds declarations that the broker accepts. */
+export class DerivedAdapter implements SchemaAdapter {
+  readonly #shape: Shape;
+  readonly #avro: SchemaInfo;
+  readonly #earlierForms: readonly SchemaInfo[];
+
+  /**
+   * @param avro the definition without the shape
+   * @param earlierForms what earlier releases derive
+   */
+  constructor(shape: Shape, avro: SchemaInfo, earlierForms: readonly SchemaInfo[]) {
+    this.#shape = shape;
+    this.#avro = avro;
+    this.#earlierForms = [avro, ...earlierForms];
+  }
+
+  matches(registered: SchemaInfo, isAvroEnough = false): boolean {
+    const isMatch = ({ shape, isExact }: Registered): boolean => {
+      if (!isAvroEnough) return isSameShape(this.#shape, shape);
+      return (
+        !isExact && this.#earlierForms.some((form) => isSameShape(shapeOfAvro(parseWriterDefinition(form)), shape))
+      );
+    };
+    return compare(registered, isMatch) === true;
+  }
+
+  alignWith(registered: SchemaInfo): SchemaInfo | undefined {
+    return compare(registered, ({ avro }) => withShape(this.#aligned(avro), this.#shape));
+  }
+
+  fitTo(registered: SchemaInfo, check: Check): Fit | undefined {
+    return compare(registered, ({ avro, shape, isExact }) => {
+      // Another client's schema is declared unchanged, so it must describe what a producer writes.
+      const isKept = isForeign(avro);
+      const refusal = this.#findRefusal(shape, { ...check, forward: check.forward || (isKept && check.isProducer) });
+      if (refusal !== undefined) {
+        const mayBeForeign = isKept || (!isExact && avro.type === "record" && avro.name !== "Value");
+        return { refusal: mayBeForeign ? { ...refusal, remedy: `${refusal.remedy}. ${FOREIGN_REMEDY}` } : refusal };
+      }
+      const doubt = check.backward && findConflict(shape, this.#shape, { isStrict: true });
+      const forms = (): SchemaInfo[] => {
+        if (isKept || !check.isProducer || check.needsAllFields) return [registered];
+        const reconciled = () => reconcileTypes(parseWriterDefinition(this.#aligned(avro)), avro, check);
+        // The broker always accepts the second form, but it does not show new fields to other clients.
+        return [reconciled, () => avro].flatMap(
+          (form) => unlessUnusable(() => withShape(formatDefinition(form()), this.#shape)) ?? [],
+        );
+      };
+      return { forms, doubt: doubt ? describeDoubt(doubt) : undefined };
+    });
+  }
+
+  #findRefusal(registered: Shape, check: Check): Refusal | undefined {
+    const unreadable = check.backward && findConflict(registered, this.#shape, check);
+    if (unreadable) return describeUnreadable(unreadable);
+    const unwritable = check.forward && findConflict(this.#shape, registered, check);
+    return unwritable ? describeUnwritable(unwritable) : undefined;
+  }
+
+  /** Brokers pair the records of two unions by name, and a derived record is named after its position. */
+  #aligned(registered: AvroSchema): SchemaInfo {
+    return avroInfo("JSON", alignRecords(parseWriterDefinition(this.#avro), registered));
+  }
+}
+
+/** Adds a shape to a definition whose Avro types do not show it. */
+export function withShape(info: SchemaInfo, shape: Shape): SchemaInfo {
+  // Formatted first, because that can change a default, which the checksum covers.
+  const avro = parseWriterDefinition(formatDefinition(parseWriterDefinition(info)));
+  storeShape(avro, shape);
+  return formatDefinition(avro);
+}
+
+function compare<R>(registered: SchemaInfo, use: (registered: Registered) => R): R | undefined {
+  if (registered.type !== "JSON") return undefined;
+  return unlessUnusable(() => {
+    const avro = parseWriterDefinition(registered);
+    const stored = takeShape(avro);
+    return use({ avro, shape: stored ?? shapeOfAvro(avro), isExact: stored !== undefined });
+  });
+}
+
+/** The topic's definition may not be Avro, or be too complex to compare. The broker's refusal then stands. */
+function unlessUnusable<R>(use: () => R): R | undefined {
+  try {
+    return use();
+  } catch {
+    return undefined;
+  }
+}

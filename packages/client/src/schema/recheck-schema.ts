@@ -1,0 +1,73 @@
+// The broker compares Avro definitions, which describe a validator only roughly. The client can compare their shapes.
+import type { SchemaInfo } from "@pulsewire/protocol";
+import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
+import { strategyOf } from "../connection/explain-conflict.ts";
+import { describeTarget } from "../connection/server-errors.ts";
+import { IncompatibleSchemaError, type PulsarError } from "../errors.ts";
+import type { TopicSchema } from "../lookup/lookup-service.ts";
+import { adapterOf, type Check, isSameDefinition } from "./schema-adapter.ts";
+import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
+
+const PARTITION = /-partition-(\d+)$/;
+
+interface Rechecked {
+  /** The declarations to try. Empty if the refusal stands. */
+  readonly forms: readonly SchemaInfo[];
+  readonly doubt?: string | undefined;
+  /** Replaces the broker's error. */
+  readonly error?: PulsarError | undefined;
+}
+
+/** Repeats a check that the broker has failed, with the same strategy. */
+export async function recheck(
+  info: SchemaInfo,
+  latest: TopicSchema,
+  target: SchemaTarget,
+  refusal: PulsarError,
+  isProducer: boolean,
+): Promise<Rechecked> {
+  const { topic, producerName, consumerName, subscription, serverError, serverMessage = "" } = refusal;
+  // For a broker that names no strategy, this is what Pulsar's default checks.
+  const strategy = strategyOf(serverMessage) ?? (isProducer ? "FULL" : "BACKWARD");
+  const check: Check = {
+    isProducer,
+    backward: !strategy.startsWith("FORWARD"),
+    forward: !strategy.startsWith("BACKWARD"),
+    needsAllFields: strategy === "ALWAYS_INCOMPATIBLE" || !serverMessage.includes("Unable to read schema"),
+  };
+  let result: Rechecked | undefined;
+  for await (const registered of versionsFrom(latest, target)) {
+    const fit = adapterOf(info)?.fitTo?.(registered, check);
+    if (fit === undefined) return { forms: [] };
+    if (fit.refusal !== undefined) {
+      if (check.needsAllFields) return { forms: [] };
+      const message = `${fit.refusal.problem} (strategy ${strategy})${describeTarget(refusal)}; ${fit.refusal.remedy}`;
+      const context = { topic, producerName, consumerName, subscription, serverError, serverMessage };
+      return { forms: [], error: new IncompatibleSchemaError(message, context) };
+    }
+    result ??= { forms: fit.forms(), doubt: fit.doubt };
+    if (!strategy.endsWith("_TRANSITIVE")) break;
+  }
+  return result ?? { forms: [] };
+}
+
+/** Warns, in the background, if the broker accepts a consumer whose validator cannot read the topic's latest schema. */
+export function warnIfUnreadable(info: SchemaInfo, target: SchemaTarget, subscribed: Promise<unknown>): void {
+  const adapter = adapterOf(info);
+  // Partitions share one schema.
+  if (adapter?.fitTo === undefined || Number(PARTITION.exec(target.topic)?.[1]) > 0) return;
+  subscribed
+    .then(() => findVersion({ ...target, signal: undefined }))
+    .then((latest) => {
+      if (latest === undefined || isSameDefinition(info, latest.info) || adapter.matches(latest.info, true)) return;
+      const fit = adapter.fitTo?.(latest.info, { isProducer: false, backward: true, forward: false });
+      if (fit?.refusal !== undefined) warnOfMismatch(target, fit.refusal.problem);
+    })
+    // The caller reports a failed subscription, and the next reconnect repeats a failed lookup.
+    .catch(() => {});
+}
+
+export function warnOfMismatch({ topic: name, logger = silentLogger }: SchemaTarget, reason: string): void {
+  const topic = name.replace(PARTITION, "");
+  warnOnce(logger, "PULSEWIRE_SCHEMA_MISMATCH", `some messages of ${topic} may be invalid: ${reason}`, { topic });
+}

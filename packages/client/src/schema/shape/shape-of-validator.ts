@@ -1,0 +1,65 @@
+import type { StandardValidator, WhenMissing } from "@pulsewire/protocol/internal";
+import { describeSide } from "../json/describe-validator.ts";
+import { PairMap } from "./pair-map.ts";
+import { ANY, type Container, distinctScalars, type Field, hasSameFields, type Shape } from "./shape.ts";
+import { shapeOfJsonSchema } from "./shape-of-json-schema.ts";
+
+/** @throws what the validator's library throws, or RangeError if the shape is too large */
+export function shapeOfValidator(validator: StandardValidator, whenMissing: WhenMissing | undefined): Shape {
+  const input = shapeOfJsonSchema(describeSide(validator, "input"));
+  const output = shapeOfJsonSchema(describeSide(validator, "output"));
+  const shape = withFilledFields(combine(input, output, new PairMap()), whenMissing, new PairMap());
+  // An envelope that is joined to a union can be untyped, and ArkType does not show that a union was built that way.
+  return shape.containers.length > 1 ? { ...shape, mayBeUntyped: true } : shape;
+}
+
+/** A validator accepts its own output. So its input also describes an output that the library cannot, as of a transform. */
+function combine(input: Shape, output: Shape, known: PairMap<Container, Container, Container>): Shape {
+  if (input === ANY) return output === ANY ? ANY : combine(output, output, known);
+  if (output === ANY) return { ...combine(input, input, known), mayBeUntyped: true };
+  const written = input.containers.filter(({ type }) => output.containers.some((other) => other.type === type));
+  const containers = written.map((accepted, index) => {
+    const other = output.containers[index];
+    // ArkType merges the branches of an output.
+    const isCounterpart = other && written.length === output.containers.length && hasSameFields(accepted, other);
+    const result = isCounterpart ? other : accepted;
+    return mapFields(accepted, result, known, (field, name) => {
+      const { shape, presence } = result.fields.get(name) ?? field;
+      const isFilled = field.presence === "optional" && presence !== "optional";
+      return { shape: combine(field.shape, shape, known), presence: isFilled ? "default" : field.presence };
+    });
+  });
+  const { scalars } = output;
+  const converted = distinctScalars([...scalars, ...input.scalars, ...input.converted]).filter(
+    (scalar) => !scalars.includes(scalar),
+  );
+  return { scalars, containers, converted, mayBeUntyped: input.mayBeUntyped || output.mayBeUntyped };
+}
+
+/** A field that `whenMissing` fills counts as having a default. */
+function withFilledFields(shape: Shape, fills: unknown, known: PairMap<Container, object, Container>): Shape {
+  if (typeof fills !== "object" || fills === null) return shape;
+  const byName = new Map(Object.entries(fills));
+  const containers = shape.containers.map((container) =>
+    mapFields(container, fills, known, (field, name) => {
+      const fill: unknown = container.type === "array" ? fills : (byName.get(name) ?? byName.get("*"));
+      const isFilled = typeof fill === "function" && field.presence === "required";
+      return { shape: withFilledFields(field.shape, fill, known), presence: isFilled ? "default" : field.presence };
+    }),
+  );
+  return { ...shape, containers };
+}
+
+/** Copies a container once for each key, which ends a recursion. */
+function mapFields<Key>(
+  container: Container,
+  key: Key,
+  known: PairMap<Container, Key, Container>,
+  change: (field: Field, name: string) => Field,
+): Container {
+  const existing = known.get(container, key);
+  if (existing !== undefined) return existing;
+  const copy = known.set(container, key, { type: container.type, fields: new Map() });
+  for (const [name, field] of container.fields) copy.fields.set(name, change(field, name));
+  return copy;
+}
