@@ -865,6 +865,12 @@ importers:
       '@types/ws':
         specifier: 8.18.2
         version: 8.18.2
+      '@valibot/to-json-schema':
+        specifier: 1.8.1
+        version: 1.8.1(valibot@1.6.0(typescript@7.0.2))
+      arktype:
+        specifier: 3.0.7
+        version: 3.0.7
       eventsource:
         specifier: 4.1.1
         version: 4.1.1
@@ -886,12 +892,24 @@ importers:
       rxjs:
         specifier: 7.8.2
         version: 7.8.2
+      valibot:
+        specifier: 1.6.0
+        version: 1.6.0(typescript@7.0.2)
       ws:
         specifier: 8.23.2
         version: 8.23.2
       zod:
         specifier: 4.6.7
         version: 4.6.7
+      zod-4.0:
+        specifier: npm:zod@4.0.0
+        version: zod@4.0.0
+      zod-4.2:
+        specifier: npm:zod@4.2.0
+        version: zod@4.2.0
+      zod-4.4:
+        specifier: npm:zod@4.4.3
+        version: zod@4.4.3
 
   packages/express:
     dependencies:
@@ -6877,6 +6895,15 @@ packages:
     resolution: {integrity: sha512-rVksvsnNCdJ/ohGc6xgPwyN8eheCxsiLM8mxuE/t/mOVqJewPuO1miLpTHQiRgTKCLexL4MeAFVagts7HmNZ2Q==}
     engines: {node: '>=10'}
 
+  zod@4.0.0:
+    resolution: {integrity: sha512-9diLdTPc/L7w/5jI4C3gHYNiGHDV9IZYxo1e5LSD8cabi65WVTWWb+g2BGPEpUUCOxR4D+6O5B0AzyMdUAXwrw==}
+
+  zod@4.2.0:
+    resolution: {integrity: sha512-Bd5fw9wlIhtqCCxotZgdTOMwGm1a0u75wARVEY9HMs1X17trvA/lMi4+MGK5EUfYkXVTbX8UDiDKW4OgzHVUZw==}
+
+  zod@4.4.3:
+    resolution: {integrity: sha512-ytENFjIJFl2UwYglde2jchW2Hwm4GJFLDiSXWdTrJQBIN9Fcyp7n4DhxJEiWNAJMV1/BqWfW/kkg71UDcHJyTQ==}
+
   zod@4.6.7:
     resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
 
@@ -12617,5 +12644,11 @@ snapshots:
   yarn@1.22.22: {}
 
   yocto-queue@0.1.0: {}
+
+  zod@4.0.0: {}
+
+  zod@4.2.0: {}
+
+  zod@4.4.3: {}
 
   zod@4.6.7: {}
