@@ -20,7 +20,10 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
       "the topic is in use without a schema, so register yours by creating a producer first, or use another topic. " +
         "For JSON, definition: false skips the broker's check",
     ],
-    [/auto updating is disabled/, "register the schema with admin.schemas.createSchema(), or allow schema auto-update"],
+    [
+      /auto updating is disabled/,
+      "register the schema with admin.schemas.registerDefinition() or admin.schemas.createSchema(), or allow schema auto-update",
+    ],
     [
       /without a schema|requires a schema/,
       'pass the topic\'s schema in the "schema" option, or its definition as "topic". A definition needs a validator ' +

@@ -15,6 +15,8 @@ import { withValidatorDefaults } from "./validator-defaults.ts";
 
 /** A broker closes the connection if a request is much larger. */
 const MAX_DEFINITION_BYTES = 5 * 1024 * 1024;
+/** Describing a larger validator twice more would delay the start by seconds. */
+const MAX_BYTES_WITH_SHAPE = 512 * 1024;
 
 export interface Derived {
   readonly info: InfoWithFallback;
@@ -37,8 +39,10 @@ export function deriveInfo(validator: StandardValidator, whenMissing: WhenMissin
     info: withAdapter(info, new DerivedAdapter(shape, avro, [output, plain])),
     output,
   });
-  const parsed = parseWriterDefinition(output);
+  const withoutShape = (): Derived => derived(output, output, shapeOfAvro(parseWriterDefinition(output)));
+  if (output.schemaData.length > MAX_BYTES_WITH_SHAPE) return withoutShape();
   try {
+    const parsed = parseWriterDefinition(output);
     const shape = shapeOfValidator(validator, whenMissing);
     addDefaults(parsed, shape);
     const avro = formatDefinition(parsed);
@@ -46,7 +50,7 @@ export function deriveInfo(validator: StandardValidator, whenMissing: WhenMissin
     return derived(isSameDefinition(info, output) ? output : { ...info, fallback: output }, avro, shape);
   } catch {
     // A library may describe only its output. The broker can still check that.
-    return derived(output, output, shapeOfAvro(parseWriterDefinition(output)));
+    return withoutShape();
   }
 }
 
