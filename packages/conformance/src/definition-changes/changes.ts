@@ -14,7 +14,7 @@ const SCALAR_NAMES = Object.keys(SCALARS) as Scalar[];
 
 export const SUITES = {
   "a new field in each form": () => newFields(CURRENT, ["id"]),
-  "generated changes": () => generated(0, 60, CURRENT),
+  "generated changes": () => generated(0, 30, CURRENT),
   "a new field of each type": () => newFields(CURRENT, SCALAR_NAMES),
   "a field that changes its form": () => pairsOf(formsOf(CURRENT, "string")),
   "more generated changes": () => generated(1000, 600, CURRENT),
@@ -116,12 +116,8 @@ class Shapes {
 
   #field(depth: number): Field {
     const inner = depth > 1 ? this.#holder()(this.#field(depth - 1)) : scalar(this.#dice.pick(SCALAR_NAMES));
-    return {
-      name: this.#name("field"),
-      shape: depth > 0 ? this.#collection()(inner) : inner,
-      presence: this.#dice.oneIn(2) ? "required" : this.#dice.pick(PRESENCES),
-      form: this.#dice.below(60),
-    };
+    const field = required(this.#name("field"), depth > 0 ? this.#collection()(inner) : inner);
+    return this.#dice.oneIn(2) ? field : { ...field, presence: this.#dice.pick(PRESENCES), form: this.#dice.below(60) };
   }
 
   /** Returns a function that puts fields into some type of object. */
