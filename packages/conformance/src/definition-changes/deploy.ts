@@ -5,7 +5,7 @@ import { type Consumer, IncompatibleSchemaError, type Producer, type PulsarClien
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { receive } from "../suite/receiving.ts";
 import { CHANGED_NAMES } from "./changes.ts";
-import { isAbsorbed, isHiddenByRelease } from "./exceptions.ts";
+import { areNullish, hiddenByRelease, isAbsorbed } from "./exceptions.ts";
 import { type RecordedChange, ROLES } from "./last-release.ts";
 import { comparable, type Reading, reading } from "./oracle.ts";
 import { show, type Version, validatorOf } from "./validators.ts";
@@ -37,7 +37,9 @@ export class Deploy {
     const [forward, backward] = [reading(first, second), reading(second, first)];
     const conflicts = { consumer: forward.rejected, producer: [...forward.rejected, ...backward.rejected] };
     const isCompatible = conflicts.producer.length === 0 && !isAbsorbed(change);
-    const mustStart = isCompatible && (definition === undefined || !isHiddenByRelease(change));
+    const hidden = definition === undefined ? [] : hiddenByRelease(first);
+    const onlyNullsConflict =
+      definition !== undefined && forward.rejected.every(({ fields }) => areNullish(first, fields));
 
     const older = running(await this.#start(first), "on a new topic");
     const newer = await this.#start(second);
@@ -47,10 +49,13 @@ export class Deploy {
       if (result instanceof Error) {
         if (started.includes(role))
           throw new Error(`refused a ${role} that the last release accepted: ${result.message}`);
-        if (mustStart) throw new Error(`refused a compatible ${role}: ${result.message}`);
-        if (conflict !== undefined) checkNamesField(result, conflicts.producer);
+        if (blames(result, hidden)) continue;
+        if (isCompatible) throw new Error(`refused a compatible ${role}: ${result.message}`);
+        checkNamesField(result, conflicts.producer);
       } else if (conflict !== undefined && !started.includes(role)) {
-        throw new Error(`accepted an incompatible ${role}: one version rejects ${show(conflict.written)}`);
+        if (!onlyNullsConflict || (role === "producer" && backward.rejected.length > 0))
+          throw new Error(`accepted an incompatible ${role}: one version rejects ${show(conflict.written)}`);
+        if ("receive" in result) await checkReadable(older.producer, result, forward.rejected);
       }
     }
 
@@ -115,6 +120,27 @@ function running({ consumer, producer }: Instance<Error>, when: string): Instanc
   if (consumer instanceof Error) throw new Error(`refused a consumer ${when}: ${consumer.message}`);
   if (producer instanceof Error) throw new Error(`refused a producer ${when}: ${producer.message}`);
   return { consumer, producer };
+}
+
+function blames({ message }: Error, names: readonly string[]): boolean {
+  return names.some((name) => new RegExp(`field "([^"]*\\.)?${name}"`).test(message));
+}
+
+/** A null in a field that may be missing counts as missing, although the validator rejects it. */
+async function checkReadable(
+  from: Producer<unknown>,
+  to: Consumer<unknown>,
+  values: Reading["rejected"],
+): Promise<void> {
+  for (const { written } of values) {
+    await from.send({ value: written });
+    const [message] = await receive(to, 1);
+    try {
+      void message?.value;
+    } catch (cause) {
+      throw new Error(`accepted a consumer that cannot read a null: ${show(written)}`, { cause });
+    }
+  }
 }
 
 /** Two libraries can also disagree about a field that did not change. */

@@ -1,7 +1,7 @@
-// The documented cases in which a compatible change may be refused.
+// The documented cases in which the result may differ from what the validators do.
 import type { Change } from "./changes.ts";
 import { reading } from "./oracle.ts";
-import type { Field, Shape } from "./shape.ts";
+import type { Shape } from "./shape.ts";
 import type { Version } from "./validators.ts";
 
 /** Returns whether a version reads a value only because it coerces it, or replaces it with a fallback. */
@@ -17,25 +17,24 @@ export function isAbsorbed([first, second]: Change): boolean {
   return absorbs(first, second) || absorbs(second, first);
 }
 
-/** Returns whether the change depends on something that an earlier release's schema of the first version lacks. */
-export function isHiddenByRelease([first, second]: Change): boolean {
-  const others = new Map(fieldsOf(second.shape).map((field) => [field.name, field]));
-  return fieldsOf(first.shape).some((field) => {
-    const other = others.get(field.name);
-    if (other?.presence !== field.presence) {
-      if (field.presence === "nullish" && other !== undefined) return true;
-      if (!first.library.startsWith("zod") && ["default", "catch", "nullish"].includes(field.presence)) return true;
-    }
-    return hasTransform(field) && other !== undefined && (first.library !== second.library || !hasTransform(other));
-  });
+/** Returns the fields whose default, presence or type is not in the schema that an earlier release registered. */
+export function hiddenByRelease({ library, fields }: Version): string[] {
+  const hidden = fields.filter(
+    ({ shape, presence, template }) =>
+      isTransformed(shape) ||
+      presence === "orUndefined" ||
+      /prefault|nonOptional|default\(\$V\)\.optional/.test(template) ||
+      (!library.startsWith("zod") && (presence === "default" || presence === "catch" || template.endsWith("null)"))),
+  );
+  return hidden.map(({ name }) => name);
 }
 
-function hasTransform({ shape }: Field): boolean {
-  return JSON.stringify(shape).includes('"transformed"');
+/** An earlier release registered a nullish field as it did an optional one. */
+export function areNullish({ fields }: Version, names: readonly string[]): boolean {
+  return names.every((name) => fields.some((field) => field.name === name && field.presence === "nullish"));
 }
 
-function fieldsOf(shape: Shape): Field[] {
-  if ("fields" in shape) return shape.fields.flatMap((field) => [field, ...fieldsOf(field.shape)]);
-  if ("parts" in shape) return shape.parts.flatMap(fieldsOf);
-  return "of" in shape ? fieldsOf(shape.of) : [];
+function isTransformed(shape: Shape): boolean {
+  if (shape.type === "tuple") return shape.parts.some(isTransformed);
+  return "of" in shape ? isTransformed(shape.of) : shape.type === "scalar" && shape.name === "transformed";
 }

@@ -34,11 +34,14 @@ export interface Version {
   readonly shape: Shape;
   /** The body of a function that returns the validator. */
   readonly source: string;
+  /** The fields at every depth, each with its template from the dialect. */
+  readonly fields: readonly (Field & { readonly template: string })[];
 }
 
 export function versionOf(library: Library, root: Shape): Version {
   const { scalars, types, reference, fields } = LIBRARIES[library].dialect;
   const constants = new Set<string>();
+  const written: Version["fields"][number][] = [];
 
   const write = (shape: Shape): string => {
     if (shape.type === "scalar") return scalars[shape.name];
@@ -70,14 +73,16 @@ export function versionOf(library: Library, root: Shape): Version {
     };
     // A fallback would replace the stored form of a date or bigint, so the docs tell users to coerce those.
     const canCatch = fields.catch.length > 0 && !/"(date|bigint|coercedDate)"/.test(JSON.stringify(shape));
-    const forms = fields[presence === "catch" && !canCatch ? "default" : presence]
-      .map((template) => fill(template, parts))
-      .filter((source) => !source.includes("$"));
-    return forms[form % forms.length] as string;
+    const forms = fields[presence === "catch" && !canCatch ? "default" : presence].filter(
+      (template) => !fill(template, parts).includes("$"),
+    );
+    const template = forms[form % forms.length] as string;
+    written.push({ name, shape, presence, form, template });
+    return fill(template, parts);
   };
 
   const result = `return ${write(root)};`;
-  return { library, shape: root, source: [...constants, result].join(" ") };
+  return { library, shape: root, source: [...constants, result].join(" "), fields: written };
 }
 
 /** Returns a new validator on each call, as a restarted process would have. */
