@@ -5,8 +5,8 @@ import { type Consumer, IncompatibleSchemaError, type Producer, type PulsarClien
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { receive } from "../suite/receiving.ts";
 import { CHANGED_NAMES } from "./changes.ts";
-import { areNullish, hiddenByRelease, isAbsorbed } from "./exceptions.ts";
-import { type RecordedChange, ROLES } from "./last-release.ts";
+import { areNullish, areUntyped, checkedConflicts, hiddenByRelease, isAbsorbed } from "./exceptions.ts";
+import { type RecordedChange, ROLES, type Role } from "./last-release.ts";
 import { comparable, type Reading, reading } from "./oracle.ts";
 import { show, type Version, validatorOf } from "./validators.ts";
 
@@ -38,24 +38,19 @@ export class Deploy {
     const conflicts = { consumer: forward.rejected, producer: [...forward.rejected, ...backward.rejected] };
     const isCompatible = conflicts.producer.length === 0 && !isAbsorbed(change);
     const hidden = definition === undefined ? [] : hiddenByRelease(first);
-    const onlyNullsConflict =
-      definition !== undefined && forward.rejected.every(({ fields }) => areNullish(first, fields));
 
     const older = running(await this.#start(first), "on a new topic");
     const newer = await this.#start(second);
     for (const role of ROLES) {
       const result = newer[role];
-      const [conflict] = conflicts[role];
       if (result instanceof Error) {
         if (started.includes(role))
           throw new Error(`refused a ${role} that the last release accepted: ${result.message}`);
         if (blames(result, hidden)) continue;
         if (isCompatible) throw new Error(`refused a compatible ${role}: ${result.message}`);
         checkNamesField(result, conflicts.producer);
-      } else if (conflict !== undefined && !started.includes(role)) {
-        if (!onlyNullsConflict || (role === "producer" && backward.rejected.length > 0))
-          throw new Error(`accepted an incompatible ${role}: one version rejects ${show(conflict.written)}`);
-        if ("receive" in result) await checkReadable(older.producer, result, forward.rejected);
+      } else if (conflicts[role].length > 0 && !started.includes(role)) {
+        checkMayStart(role, first, second);
       }
     }
 
@@ -126,21 +121,16 @@ function blames({ message }: Error, names: readonly string[]): boolean {
   return names.some((name) => new RegExp(`field "([^"]*\\.)?${name}"`).test(message));
 }
 
-/** A null in a field that may be missing counts as missing, although the validator rejects it. */
-async function checkReadable(
-  from: Producer<unknown>,
-  to: Consumer<unknown>,
-  values: Reading["rejected"],
-): Promise<void> {
-  for (const { written } of values) {
-    await from.send({ value: written });
-    const [message] = await receive(to, 1);
-    try {
-      void message?.value;
-    } catch (cause) {
-      throw new Error(`accepted a consumer that cannot read a null: ${show(written)}`, { cause });
-    }
-  }
+function checkMayStart(role: Role, first: Release, second: Version): void {
+  const { definition } = first;
+  const conflict = [
+    ...checkedConflicts(first, second).filter(
+      ({ written, fields }) => !(definition && areNullish(first, written, fields)),
+    ),
+    ...(role === "producer" ? checkedConflicts(second, first) : []),
+  ].find(({ fields }) => !(definition && areUntyped(first, definition, fields)));
+  if (conflict !== undefined)
+    throw new Error(`accepted an incompatible ${role}: one version rejects ${show(conflict.written)}`);
 }
 
 /** Two libraries can also disagree about a field that did not change. */

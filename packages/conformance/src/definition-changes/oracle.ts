@@ -18,6 +18,10 @@ export function reading(writer: Version, reader: Version): Reading {
   };
 }
 
+export function accepts(reader: Version, value: unknown): boolean {
+  return validate(validatorOf(reader), value).fields === undefined;
+}
+
 /** Returns a value as JSON would hold it, because an undeclared date or bigint arrives in that form. */
 export function comparable(value: unknown): unknown {
   const json = JSON.stringify(value, (_, part) => (typeof part === "bigint" ? Number(part) : part));
