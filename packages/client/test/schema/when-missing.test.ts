@@ -106,3 +106,16 @@ it.each([
 ])("refuses invalid option %#", (options, message) => {
   expect(() => defineTopic({ name, validator: Line, ...options } as never)).toThrow(message);
 });
+
+it.each([z.number(), z.number().optional(), z.number().default(1), z.coerce.number()])(
+  "fills a null that field %# cannot hold",
+  (amount) => {
+    const topic = defineTopic({ name, validator: z.object({ amount }), whenMissing: renamed });
+    expect(read(topic, { cents: 5, amount: null })).toEqual({ amount: 5 });
+  },
+);
+
+it("takes a null under the old name for a missing optional field", () => {
+  const topic = defineTopic({ name, validator: Line.partial(), whenMissing: renamed });
+  expect(read(topic, { cents: null })).toStrictEqual({});
+});

@@ -1,4 +1,5 @@
 import { PulsarError } from "@pulsewire/client";
+import { isOwnException } from "@pulsewire/protocol/internal";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 
@@ -62,8 +63,10 @@ export function schemaMismatch(cause: unknown): HttpProblem {
 
 /** Returns the issues in a schema's error, or in the client's error that wraps it. */
 export function errorsOf(cause: unknown): readonly object[] | undefined {
-  const issues: unknown = Reflect.get(Object(PulsarError.isPulsarError(cause) ? cause.cause : cause), "issues");
-  return Array.isArray(issues) ? toErrors(issues) : undefined;
+  const error = PulsarError.isPulsarError(cause) ? cause.cause : cause;
+  const issues: unknown = Reflect.get(Object(error), "issues");
+  // The issues of a ZodError from inside a transform may describe something other than the body.
+  return Array.isArray(issues) && !isOwnException(error) ? toErrors(issues) : undefined;
 }
 
 /** Body parsers accept deeper nesting than recursive code can handle. */

@@ -1,5 +1,5 @@
 import { schemaOfDefinition, withoutFailureProperties } from "@pulsewire/client/internal";
-import { type DefinitionParts, reasonOf } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, isOwnException, reasonOf } from "@pulsewire/protocol/internal";
 import type { Publish } from "@pulsewire/protocol/websocket";
 import { exceededJsonLimit } from "./json-items.ts";
 
@@ -33,8 +33,10 @@ export function definedPublish(
     value = schema.decode(publish.payload);
   } catch (error) {
     if (isInvalidValue(error)) return shortReasonOf(error);
-    if (error instanceof SyntaxError) return "the value is not valid JSON";
-    if (error instanceof RangeError) return "the value is too large, too deeply nested or out of range";
+    if (!isOwnException(error)) {
+      if (error instanceof SyntaxError) return "the value is not valid JSON";
+      if (error instanceof RangeError) return "the value is too large, too deeply nested or out of range";
+    }
     if (hasValidator) onFault(error);
     // Any other error may reveal internals.
     return "the value does not match the schema";

@@ -1,6 +1,6 @@
 // Validates the payloads of a definition that the client's producers and consumers do not: replies and nulls.
 import { type Message, type Schema, SchemaSerializationError } from "@pulsewire/client";
-import type { DefinitionParts } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, isOwnException } from "@pulsewire/protocol/internal";
 import { messageOf } from "../reason-of.ts";
 import { encodePayload, type Payload } from "./payload.ts";
 import { PROPERTIES } from "./properties.ts";
@@ -9,7 +9,7 @@ const NULL = Buffer.from("null");
 
 /** Whether a validator rejected a value. The error's class may be from another copy of the protocol package. */
 export function isInvalidValue(error: unknown): error is Error {
-  return Array.isArray(Object(error).issues);
+  return Array.isArray(Object(error).issues) && !isOwnException(error);
 }
 
 /** Returns an event's or request's value. A handler's type only includes null if the validator accepts it. */
@@ -24,7 +24,7 @@ export function encodeReply(value: unknown, schema: Schema<unknown>): Payload {
   try {
     return { value: schema.encode(value), properties: {} };
   } catch (error) {
-    if (value !== undefined || isInvalidValue(error)) throw error;
+    if (value !== undefined || isInvalidValue(error) || isOwnException(error)) throw error;
     // The validator accepts undefined, which has no JSON.
     return encodePayload(undefined);
   }

@@ -1,8 +1,8 @@
 import type { Schema } from "../schema-info/schema.ts";
 import { validatingEncode } from "../validation/json-codec.ts";
 import type { Planner } from "../validation/json-plan.ts";
-import { parseWithOptionalNulls } from "../validation/optional-nulls.ts";
 import type { StandardValidator } from "../validation/standard-schema.ts";
+import { validatingParser } from "../validation/validating-parser.ts";
 import type { WhenMissing } from "../validation/when-missing.ts";
 
 const encoder = new TextEncoder();
@@ -14,10 +14,10 @@ export function unregisteredSchema(
   planOf?: Planner,
   whenMissing?: WhenMissing,
 ): Schema<unknown> {
-  const parse = (json: string): unknown => parseWithOptionalNulls(validator, json, planOf);
+  const parse = validatingParser(validator, "unsafe", undefined, planOf);
   return {
     info: undefined,
     encode: validatingEncode(validator, parse, (json) => encoder.encode(json), planOf),
-    decode: (data) => parseWithOptionalNulls(validator, decoder.decode(data), planOf, whenMissing),
+    decode: (data) => parse(decoder.decode(data), whenMissing),
   };
 }

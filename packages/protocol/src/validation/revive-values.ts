@@ -1,5 +1,6 @@
 // JSON has no dates and only one kind of number. A validator's issues show where it expected something else.
 import { type Fields, valueAt } from "./fields.ts";
+import { isLeftOut } from "./optional-nulls.ts";
 import { pathOf, type ValidationIssue } from "./standard-schema.ts";
 
 /** The fields that Zod, Valibot and ArkType add to an issue. All but `expected` hold the issues of a union's branches. */
@@ -16,37 +17,56 @@ type Path = readonly (string | number)[];
 
 /** The replacement that resolves an issue, or undefined if there is none. */
 type Revival = { readonly parent: Fields; readonly key: string; readonly value: unknown } | undefined;
+type RevivalAt = (path: Path, expected: string) => Revival;
+
+/** Returns the replacement for a rejected field, or undefined if there is none. */
+export type Replace = (parent: Fields, key: string, expected: string) => unknown;
 
 /**
- * Restores the dates, bigints and large numbers that a validator rejected in their JSON form.
+ * Replaces the values that a validator rejected.
  *
  * @param root holds the parsed JSON, which is changed in place
  * @returns whether anything changed
  */
-export function reviveValues(root: { value: unknown }, issues: readonly DetailedIssue[]): boolean {
-  const revivals = revivalsOf(root, issues, []).filter((revival) => revival !== undefined);
+export function replaceRejected(root: { value: unknown }, issues: readonly DetailedIssue[], replace: Replace): boolean {
+  const revivalAt: RevivalAt = (path, expected) => {
+    const keys = ["value", ...path];
+    const key = `${keys.pop()}`;
+    const parent: Fields = Object(valueAt(root, keys));
+    const value = Object.hasOwn(parent, key) ? replace(parent, key, expected) : undefined;
+    return value === undefined ? undefined : { parent, key, value };
+  };
+  const revivals = revivalsOf(revivalAt, issues, []).filter((revival) => revival !== undefined);
   for (const { parent, key, value } of revivals) parent[key] = value;
   return revivals.length > 0;
 }
 
-function revivalsOf(root: Fields, issues: readonly DetailedIssue[], base: Path): Revival[] {
+function revivalsOf(revivalAt: RevivalAt, issues: readonly DetailedIssue[], base: Path): Revival[] {
   return Array.from(issues).flatMap((issue) => {
     const path = [...base, ...pathOf(issue)];
     // Other libraries give only a message, so any ISO 8601 time that they reject is tried as a date.
     const guess = "code" in issue ? undefined : `date ${issue.message}`.toLowerCase();
     const { expected = guess, errors = [], issues: relative = [], unionErrors = [] } = issue;
-    const own = typeof expected === "string" ? revivalAt(root, path, expected) : undefined;
+    const own = revivalAt(path, typeof expected === "string" ? expected : "");
     if (own !== undefined) return [own];
+    // Valibot mixes the issues of all branches. Nulls wait, because the right branch may only lack its dates.
+    const mixed = revivalsOf(revivalAt, relative, path);
     // The paths of Zod 4 and Valibot start at the union, and those of Zod 3 and ArkType at the root.
     const branches = [
-      revivalsOf(root, relative, path),
+      withoutNulls(mixed).some(Boolean) ? withoutNulls(mixed) : mixed,
       ...errors.map((branch) =>
-        Array.isArray(branch) ? revivalsOf(root, branch, path) : revivalsOf(root, [branch as DetailedIssue], []),
+        Array.isArray(branch)
+          ? revivalsOf(revivalAt, branch, path)
+          : revivalsOf(revivalAt, [branch as DetailedIssue], []),
       ),
-      ...unionErrors.map((branch) => revivalsOf(root, branch.issues, [])),
+      ...unionErrors.map((branch) => revivalsOf(revivalAt, branch.issues, [])),
     ].filter((branch) => branch.some((revival) => revival !== undefined));
     // One branch's date may be another's string, so only the closest branch is revived.
-    return branches.sort((a, b) => unresolved(a) - unresolved(b) || a.length - b.length)[0] ?? [undefined];
+    return (
+      branches.sort((a, b) => unresolved(a) - unresolved(b) || nulls(a) - nulls(b) || a.length - b.length)[0] ?? [
+        undefined,
+      ]
+    );
   });
 }
 
@@ -54,13 +74,16 @@ function unresolved(revivals: readonly Revival[]): number {
   return revivals.filter((revival) => revival === undefined).length;
 }
 
-function revivalAt(root: Fields, path: Path, expected: string): Revival {
-  const keys = ["value", ...path];
-  const value = revive(valueAt(root, keys), expected);
-  return value === undefined ? undefined : { key: `${keys.pop()}`, parent: valueAt(root, keys) as Fields, value };
+function withoutNulls(revivals: readonly Revival[]): Revival[] {
+  return revivals.filter((revival) => !isLeftOut(revival?.value));
 }
 
-function revive(value: unknown, expected: string): unknown {
+function nulls(revivals: readonly Revival[]): number {
+  return revivals.length - withoutNulls(revivals).length;
+}
+
+/** Returns the date, bigint or large number that a JSON value stands for, if that is the expected type. */
+export function revive(value: unknown, expected: string): unknown {
   // ArkType expects "an object or null" for a nullable Date.
   if (typeof value === "string") return /\bdate\b|an object or/i.test(expected) ? toDate(value) : undefined;
   if (Number.isSafeInteger(value)) return /\bbigint\b/.test(expected) ? BigInt(value as number) : undefined;

@@ -1,6 +1,7 @@
 // The subset of https://standardschema.dev used here. Zod, Valibot, ArkType and others implement it.
 import { isPromise } from "../internal/is-promise.ts";
 import { InvalidValueError, type ValueIssue } from "./invalid-value.ts";
+import { ownException } from "./own-exceptions.ts";
 
 /** A Standard Schema validator. */
 export interface StandardValidator<Input = unknown, Output = Input> {
@@ -16,7 +17,7 @@ export interface StandardValidator<Input = unknown, Output = Input> {
   };
 }
 
-type ValidationResult<Output> =
+export type ValidationResult<Output = unknown> =
   | { readonly value: Output; readonly issues?: undefined }
   | { readonly issues: readonly ValidationIssue[] };
 
@@ -39,25 +40,39 @@ export type InputOf<V extends StandardValidator> = NonNullable<V["~standard"]["t
 /**
  * Validates a value and returns the validator's output, e.g. with defaults applied.
  *
- * @param repair returns a value without some of these issues, or undefined if it cannot
- * @throws TypeError listing every issue, or if the validator is asynchronous (`message.value` is a getter)
+ * @throws TypeError listing every issue, or what {@link resultOf} throws
  */
-export function validate<Output>(
+export function validate<Output>(validator: StandardValidator<unknown, Output>, value: unknown): Output {
+  return outputOf(resultOf(validator, value));
+}
+
+/** @throws the validator's own exception, or TypeError if it is asynchronous (`message.value` is a getter) */
+export function resultOf<Output>(
   validator: StandardValidator<unknown, Output>,
   value: unknown,
-  repair?: (issues: readonly ValidationIssue[]) => unknown,
-): Output {
-  const { vendor, validate: check } = validator["~standard"];
-  const result = check(value);
-  if (isPromise(result)) {
+): ValidationResult<Output> {
+  const standard = validator["~standard"];
+  const { vendor } = standard;
+  let hint = "";
+  try {
+    const result = standard.validate(value);
+    if (!isPromise(result)) return result;
     result.catch(() => {});
-    // Zod answers an exception in a refinement by running again asynchronously.
-    const thrown = vendor === "zod" ? ". Or one of its refinements or transforms has thrown" : "";
-    throw new TypeError(`the ${vendor} validator is asynchronous, but schemas require a synchronous one${thrown}`);
+    if (vendor === "zod") {
+      // Zod answers an exception by running again asynchronously. Zod 3 may then stay asynchronous.
+      delete Object(standard).async;
+      Object(validator).safeParse?.(value);
+      hint = ". Or one of its refinements or transforms has thrown";
+    }
+  } catch (error) {
+    if (!/synchronous parse/i.test(Object(error).message)) throw ownException(error);
   }
+  throw new TypeError(`the ${vendor} validator is asynchronous, but schemas require a synchronous one${hint}`);
+}
+
+/** @throws TypeError listing every issue */
+export function outputOf<Output>(result: ValidationResult<Output>): Output {
   if (result.issues === undefined) return result.value;
-  const repaired = repair?.(result.issues);
-  if (repaired !== undefined) return validate(validator, repaired, repair);
   const issues = Array.from(result.issues, toIssue);
   throw new InvalidValueError(issues.map(textOf).join("; "), issues);
 }

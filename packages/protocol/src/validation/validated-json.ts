@@ -1,7 +1,9 @@
-import { formatJson } from "../internal/json.ts";
+import { formatJson, parseJson } from "../internal/json.ts";
 import { isContainer } from "./fields.ts";
 import { InvalidValueError } from "./invalid-value.ts";
 import { type JsonPlan, survives } from "./json-plan.ts";
+import { eachField, hasCoercedNull, looksCoerced } from "./optional-nulls.ts";
+import { isOwnException } from "./own-exceptions.ts";
 import { type StandardValidator, validate } from "./standard-schema.ts";
 
 /** A consumer may refuse longer JSON for its size, which only reading it back shows. */
@@ -25,10 +27,26 @@ export function validatedJson(
   read: (json: string) => unknown,
   plan: JsonPlan,
 ): ValidatedJson {
-  if (!plan.isPure) return provenJson(validator, value, read);
-  const result = toJson(validator, value);
-  const isCertain = result.json.length <= MAX_UNPROVEN_LENGTH && survives(plan, result.output, value);
-  return isCertain ? result : provenJson(validator, value, read, result);
+  const known = plan.isPure ? toJson(validator, value) : undefined;
+  if (known && known.json.length <= MAX_UNPROVEN_LENGTH && survives(plan, known.output, value)) return known;
+  const result = provenJson(validator, value, read, known);
+  if (!hasCoercedNull(value, result.output)) return result;
+  // Sends what a consumer would make of these nulls, instead of 0 or 1970.
+  const stored = parseJson(result.json);
+  eachField(value, stored, (input, key, fields) => {
+    if (input[key] === null && looksCoerced(fields[key])) fields[key] = null;
+  });
+  try {
+    const output = read(formatJson(stored));
+    // If a transform has reordered an array, the nulls have replaced other values.
+    let isSame = true;
+    eachField(result.output, output, (before, key, after) => {
+      isSame &&= after[key] !== null || before[key] === null;
+    });
+    return isSame ? { json: formatJson(output), output } : result;
+  } catch {
+    return result;
+  }
 }
 
 function toJson(validator: StandardValidator, value: unknown): ValidatedJson {
@@ -75,9 +93,11 @@ function readBack(json: string, read: (json: string) => unknown): unknown {
   try {
     return read(json);
   } catch (error) {
-    if (!(error instanceof InvalidValueError)) throw error;
+    const isInvalid = error instanceof InvalidValueError;
+    if (!isInvalid && !isOwnException(error)) throw error;
     const advice = "use JSON types, dates and bigints, and transform before send()";
-    throw new InvalidValueError(`a consumer could not read it from JSON (${error.message}); ${advice}`, error.issues);
+    const message = `a consumer could not read it from JSON (${(error as Error).message}); ${advice}`;
+    throw isInvalid ? new InvalidValueError(message, error.issues) : new TypeError(message, { cause: error });
   }
 }
 

@@ -1,6 +1,8 @@
 // Supplies the fields that a message from another version of a definition lacks.
 import { formatJson, parseJson } from "../internal/json.ts";
 import { isContainer } from "./fields.ts";
+import { isLeftOut } from "./optional-nulls.ts";
+import { ownException } from "./own-exceptions.ts";
 
 /**
  * Returns the value of a missing field, or undefined to leave it missing. It receives the object that lacks the field,
@@ -40,22 +42,28 @@ type ObjectsIn<T, Depth extends unknown[] = []> = T extends string | number | bi
       : ObjectsIn<Item, [...Depth, 0]>
     : T;
 
-/** Adds the missing fields to parsed JSON, in place. */
-export function fillMissing(stored: unknown, whenMissing: WhenMissing | undefined): unknown {
+/** Adds the missing fields to parsed JSON, in place. @param forNulls fills only the nulls that are left out */
+export function fillMissing(stored: unknown, whenMissing: WhenMissing | undefined, forNulls = false): unknown {
   if (whenMissing === undefined || !isContainer(stored)) return stored;
   if (Array.isArray(stored)) {
-    for (const item of stored) fillMissing(item, whenMissing);
+    for (const item of stored) fillMissing(item, whenMissing, forNulls);
     return stored;
   }
   const entries = Object.entries(whenMissing);
   // Called first, so that no function sees the result of another.
-  const values = entries.map(([key, rule]) =>
-    typeof rule === "function" && !Object.hasOwn(stored, key) ? asStored(rule(stored)) : undefined,
-  );
+  const values = entries.map(([key, rule]) => {
+    if (typeof rule !== "function" || (forNulls ? !isLeftOut(stored[key]) : Object.hasOwn(stored, key)))
+      return undefined;
+    try {
+      return asStored(forNulls ? (rule(asStored(stored)) ?? undefined) : rule(stored));
+    } catch (error) {
+      throw ownException(error);
+    }
+  });
   entries.forEach(([key, rule], index) => {
     if (values[index] !== undefined) stored[key] = values[index];
     if (typeof rule !== "object") return;
-    fillMissing(key === "*" ? Object.values(stored) : Object.hasOwn(stored, key) && stored[key], rule);
+    fillMissing(key === "*" ? Object.values(stored) : Object.hasOwn(stored, key) && stored[key], rule, forNulls);
   });
   return stored;
 }

@@ -9,6 +9,7 @@ import {
   type JsonPlan,
   OPAQUE,
   PRIMITIVE,
+  survives,
 } from "./json-plan.ts";
 import type { StandardValidator } from "./standard-schema.ts";
 
@@ -81,6 +82,10 @@ function readPlan(root: ZodSchema): JsonPlan {
       ...plan,
       isPure: plan.isPure && checks.every(isPureCheck),
       restore: def.coerce ? undefined : plan.restore,
+      // A coerced null may have to be left out.
+      check: def.coerce
+        ? (output, input) => (input !== null || output === null) && survives(plan, output, input)
+        : plan.check,
     };
   };
   try {

@@ -1,0 +1,13 @@
+// The application's code may throw a SyntaxError or a RangeError too, so the class does not show who is at fault.
+const exceptions: WeakSet<object> = /* @__PURE__ */ new WeakSet();
+
+/** Records and returns what a validator or a `whenMissing` function threw. */
+export function ownException(error: unknown): unknown {
+  exceptions.add(Object(error));
+  return error;
+}
+
+/** Whether the application's code threw an error. A stack overflow comes from a deeply nested value instead. */
+export function isOwnException(error: unknown): boolean {
+  return exceptions.has(Object(error)) && !(error instanceof RangeError && error.message.includes("call stack"));
+}

@@ -1,0 +1,84 @@
+// Reads JSON with a validator, and repairs what JSON or another client could not write as the validator expects it.
+import { type JsonBigints, parseJson } from "../internal/json.ts";
+import { replaceInUnions } from "./arktype-unions.ts";
+import type { ValueIssue } from "./invalid-value.ts";
+import type { Planner } from "./json-plan.ts";
+import { copyOf, hasCoercedNull, nullTrial, withoutSuspects } from "./optional-nulls.ts";
+import { type Replace, replaceRejected, revive } from "./revive-values.ts";
+import {
+  outputOf,
+  resultOf,
+  type StandardValidator,
+  toIssue,
+  type ValidationIssue,
+  type ValidationResult,
+} from "./standard-schema.ts";
+import { fillMissing, type WhenMissing } from "./when-missing.ts";
+
+/** A round repairs any number of values, but can expose further issues, such as a date inside a default. */
+const MAX_ROUNDS = 12;
+
+/** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
+type FieldRepair = (value: unknown, issues: readonly ValueIssue[]) => boolean;
+
+/**
+ * Returns a function that parses and validates JSON. It restores dates and bigints, and takes null in an optional field
+ * for a missing field.
+ */
+export function validatingParser(
+  validator: StandardValidator,
+  integers: JsonBigints,
+  repairFields?: FieldRepair,
+  planOf?: Planner,
+): (json: string, whenMissing?: WhenMissing) => unknown {
+  // The issues reveal the dates and bigints that the plan does not know.
+  const check = (value: unknown): ValidationResult =>
+    resultOf(validator, planOf?.(validator).restore?.(value) ?? value);
+
+  /** @param known the result for the value as it is stored */
+  function repair(value: unknown, hasNull: boolean, whenMissing?: WhenMissing, known?: ValidationResult): unknown {
+    const root = { value };
+    const { leaveOut, putBack, review } = nullTrial(root);
+    const convert: Replace = (parent, key, expected) => leaveOut(parent, key) ?? revive(parent[key], expected);
+    const resolve = (issues: readonly ValidationIssue[], round: number): boolean => {
+      const mayHideIssues =
+        validator["~standard"].vendor === "arktype" && (round > 0 || issues.some((issue) => "errors" in issue));
+      const apply = (replace: Replace): boolean =>
+        (mayHideIssues && replaceInUnions(validator, root, replace)) || replaceRejected(root, issues, replace);
+      return apply(convert) || repairFields?.(root.value, Array.from(issues, toIssue)) || apply(putBack);
+    };
+    let accepted: { readonly value: unknown; readonly fieldCount: number } | undefined;
+    try {
+      for (let round = 0; ; round++) {
+        const result = (round === 0 && known) || check(copyOf(fillMissing(root.value, whenMissing, true)));
+        if (result.issues && round < MAX_ROUNDS && resolve(result.issues, round)) continue;
+        const output = outputOf(result);
+        if (!hasNull) return output;
+        const { fieldCount, isValid, hasChanged } = review(output);
+        // Without a coerced field, the value matched another branch of a union.
+        if (accepted && fieldCount < accepted.fieldCount) return accepted.value;
+        if (!hasChanged || (isValid && round >= MAX_ROUNDS)) return output;
+        if (isValid) accepted = { value: output, fieldCount };
+      }
+    } catch (error) {
+      // Only leaving out a coerced null caused this error.
+      if (accepted) return accepted.value;
+      throw error;
+    }
+  }
+
+  return (json, whenMissing) => {
+    const parse = (): unknown => fillMissing(parseJson(json, integers), whenMissing);
+    const input = parse();
+    const hasNull = whenMissing !== undefined || json.includes("null");
+    try {
+      const result = check(input);
+      const isFinal = !result.issues && !(hasNull && hasCoercedNull(input, result.value));
+      return isFinal ? result.value : repair(parse(), hasNull, whenMissing, result);
+    } catch (error) {
+      const found = hasNull && withoutSuspects(parse, (value) => repair(value, true, whenMissing));
+      if (found) return found.value;
+      throw error;
+    }
+  };
+}
