@@ -10,6 +10,9 @@ import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.t
 
 const PARTITION = /-partition-(\d+)$/;
 
+const OLDER_VERSION_REMEDY =
+  "the conflict is with an older version, so undo the change, or use a strategy that is not transitive";
+
 interface Rechecked {
   /** The declarations to try. Empty if the refusal stands. */
   readonly forms: readonly SchemaInfo[];
@@ -41,7 +44,8 @@ export async function recheck(
     if (fit === undefined) return { forms: [] };
     if (fit.refusal !== undefined) {
       if (check.needsAllFields) return { forms: [] };
-      const message = `${fit.refusal.problem} (strategy ${strategy})${describeTarget(refusal)}; ${fit.refusal.remedy}`;
+      const remedy = result === undefined ? fit.refusal.remedy : OLDER_VERSION_REMEDY;
+      const message = `${fit.refusal.problem} (strategy ${strategy})${describeTarget(refusal)}; ${remedy}`;
       const context = { topic, producerName, consumerName, subscription, serverError, serverMessage };
       return { forms: [], error: new IncompatibleSchemaError(message, context) };
     }
@@ -60,7 +64,12 @@ export function warnIfUnreadable(info: SchemaInfo, target: SchemaTarget, subscri
     .then(() => findVersion({ ...target, signal: undefined }))
     .then((latest) => {
       if (latest === undefined || isSameDefinition(info, latest.info) || adapter.matches(latest.info, true)) return;
-      const fit = adapter.fitTo?.(latest.info, { isProducer: false, backward: true, forward: false });
+      const fit = adapter.fitTo?.(latest.info, {
+        isProducer: false,
+        backward: true,
+        forward: false,
+        findsRenames: true,
+      });
       if (fit?.refusal !== undefined) warnOfMismatch(target, fit.refusal.problem);
     })
     // The caller reports a failed subscription, and the next reconnect repeats a failed lookup.
@@ -69,5 +78,7 @@ export function warnIfUnreadable(info: SchemaInfo, target: SchemaTarget, subscri
 
 export function warnOfMismatch({ topic: name, logger = silentLogger }: SchemaTarget, reason: string): void {
   const topic = name.replace(PARTITION, "");
-  warnOnce(logger, "PULSEWIRE_SCHEMA_MISMATCH", `some messages of ${topic} may be invalid: ${reason}`, { topic });
+  warnOnce(logger, "PULSEWIRE_SCHEMA_MISMATCH", `some messages of ${topic} may not fit the validator: ${reason}`, {
+    topic,
+  });
 }

@@ -10,6 +10,8 @@ export interface Directions {
 
 export interface Check extends Directions {
   readonly isProducer: boolean;
+  /** Set for a warning: a field that seems to be renamed also counts as a conflict. */
+  readonly findsRenames?: boolean | undefined;
   /** Set if the topic allows no new version, so that no field may be added or removed. */
   readonly needsAllFields?: boolean | undefined;
 }

@@ -87,6 +87,19 @@ onEachBroker("shapes of validators", (behaviour) => {
       .toEqual([expect.stringContaining('field "note" may be missing')]);
   });
 
+  behaviour("warns a consumer whose default hides a renamed field", async ({ connect, topic: name }) => {
+    const { warnings, logger } = watchWarnings();
+    const client = connect({ logger });
+    await start(client, name, order({ cents: z.int() }));
+    const validator = z.object({ id: text, total: z.int() });
+    const topic = defineTopic({ name, validator, whenMissing: { total: (stored) => stored.cents } });
+    await client.subscribe({ topic, subscription: "filled" });
+    await client.subscribe({ topic: name, subscription: "hidden", schema: order({ amount: z.int().default(0) }) });
+    await expect
+      .poll(() => warnings, { timeout: 20_000 })
+      .toEqual([expect.stringMatching(/"amount".*"cents".*whenMissing/)]);
+  });
+
   for (const [strategy, accepted, refused] of [
     ["BACKWARD", { cents: z.number() }, { cents: z.number(), tip: z.int() }],
     ["FORWARD", { cents: z.int(), tip: z.int() }, { cents: z.int() }],

@@ -49,7 +49,7 @@ export function deriveInfo(validator: StandardValidator, whenMissing: WhenMissin
     const info = checkSize(withShape(avro, shape));
     return derived(isSameDefinition(info, output) ? output : { ...info, fallback: output }, avro, shape);
   } catch {
-    // A library may describe only its output. The broker can still check that.
+    // The shape is too complex, but the broker can still check the Avro types.
     return withoutShape();
   }
 }

@@ -12,6 +12,8 @@ const RENAME =
 export function describeUnreadable(conflict: Conflict): Refusal {
   const problem = problemOf(conflict, "in the topic's messages, but this validator requires it");
   switch (conflict.kind) {
+    case "renamed field":
+      return { problem, remedy: RENAME };
     case "absent field":
       return {
         problem,
@@ -31,8 +33,7 @@ export function describeUnreadable(conflict: Conflict): Refusal {
       }
       return {
         problem,
-        remedy:
-          "keep its type. Add a field with the new type, and fill each from the other with the definition's whenMissing",
+        remedy: `keep its type. Add a field with the new type, and fill each from the other with the definition's whenMissing. To roll back a wider type, ${STRATEGY} ALWAYS_COMPATIBLE`,
       };
   }
 }
@@ -40,6 +41,7 @@ export function describeUnreadable(conflict: Conflict): Refusal {
 /** Explains why the topic's consumers cannot read what a validator writes. */
 export function describeUnwritable(conflict: Conflict): Refusal {
   const problem = problemOf(conflict, "with this validator, but the topic's schema requires it");
+  if (conflict.kind === "omitted field") return { problem, remedy: `give it a default instead, or ${CONSUMERS_FIRST}` };
   if (conflict.kind !== "absent field")
     return { problem, remedy: conflict.kind === "extra kind" ? KIND_REMEDY : CONSUMERS_FIRST };
   return {
@@ -61,6 +63,8 @@ function problemOf(conflict: Conflict, whereMissing: string): string {
       return `${place} was added or removed without a default`;
     case "omitted field":
       return `${place} may be missing ${whereMissing}`;
+    case "renamed field":
+      return `${place} is missing from messages that have "${printable(conflict.oldName)}"; if you renamed it, fill it with the definition's whenMissing`;
     case "type":
       return `${place} changed its type: ${nameOf(conflict.written)} cannot be read as ${typesOf(conflict.expected)}`;
     case "extra kind": {

@@ -1,15 +1,18 @@
 import { StepBudget } from "@pulsewire/protocol/internal";
 import { PairMap } from "./pair-map.ts";
-import { type Container, type Field, ITEMS, numberContainers, type Scalar, type Shape } from "./shape.ts";
+import { type Container, type Field, ITEMS, isSameShape, numberContainers, type Scalar, type Shape } from "./shape.ts";
 
 /** The first place where a reader may reject what a writer writes. */
 export type Conflict = { readonly path: readonly string[] } & (
   | { readonly kind: "absent field" | "omitted field" }
   | { readonly kind: "type"; readonly written: Scalar | Container["type"]; readonly expected: Shape }
+  | { readonly kind: "renamed field"; readonly oldName: string }
   | { readonly kind: "extra kind"; readonly written: Container }
 );
 
 export interface ComparisonOptions {
+  /** Also reports a new field that seems to replace a required one, since its default would hide the stored value. */
+  readonly findsRenames?: boolean | undefined;
   /** Assumes the worst where an Avro definition is unclear. */
   readonly isStrict?: boolean | undefined;
   /** Requires the writer to have all of the reader's fields, even those with a default. */
@@ -117,7 +120,7 @@ class Comparison {
       const conflict = this.#field(fieldOf(writer, name), fieldOf(reader, name));
       if (conflict !== undefined) return name === ITEMS ? conflict : { ...conflict, path: [name, ...conflict.path] };
     }
-    return undefined;
+    return this.#options.findsRenames ? findRename(writer, reader) : undefined;
   }
 
   #field(written: Field | undefined, read: Field | undefined): Conflict | undefined {
@@ -130,6 +133,19 @@ class Comparison {
     if (isRequired && mayBeOmitted) return { kind: "omitted field", path: [] };
     return this.shapes(written.shape, read.shape, read.presence === "optional");
   }
+}
+
+/** A consumer that ignores several fields probably needs only a part of the value. */
+function findRename(writer: Container, reader: Container): Conflict | undefined {
+  const added = [...reader.fields].filter(([name]) => !writer.fields.has(name));
+  const removed = [...writer.fields].filter(([name]) => !reader.fields.has(name));
+  if (writer.type !== reader.type || removed.length > added.length || added.some(([, field]) => field.isFilled))
+    return undefined;
+  for (const [oldName, old] of removed) {
+    const [name] = added.find(([, { shape }]) => old.presence === "required" && isSameShape(shape, old.shape)) ?? [];
+    if (name !== undefined) return { kind: "renamed field", path: [name], oldName };
+  }
+  return undefined;
 }
 
 /** Objects and maps have the same JSON. */

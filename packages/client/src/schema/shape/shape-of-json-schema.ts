@@ -1,6 +1,6 @@
 import { StepBudget } from "@pulsewire/protocol/internal";
 import { AVRO_NAME, type JsonSchema, resolveReference } from "../json/avro-of-json-schema.ts";
-import { ACCEPTS_NULL, IS_INTERSECTION } from "../json/describe-validator.ts";
+import { ACCEPTS_NULL, IS_INTERSECTION } from "../json/stand-ins.ts";
 import { ANY, type Container, distinctScalars, ITEMS, SCALARS, type Shape } from "./shape.ts";
 
 /** One branch of a union. A value matches all of its schemas. */

@@ -1,16 +1,28 @@
 import type { StandardValidator, WhenMissing } from "@pulsewire/protocol/internal";
-import { describeSide } from "../json/describe-validator.ts";
+import { describeLeniently } from "../json/describe-validator.ts";
 import { PairMap } from "./pair-map.ts";
 import { ANY, type Container, distinctScalars, type Field, hasSameFields, type Shape } from "./shape.ts";
 import { shapeOfJsonSchema } from "./shape-of-json-schema.ts";
 
 /** @throws what the validator's library throws, or RangeError if the shape is too large */
 export function shapeOfValidator(validator: StandardValidator, whenMissing: WhenMissing | undefined): Shape {
-  const input = shapeOfJsonSchema(describeSide(validator, "input"));
-  const output = shapeOfJsonSchema(describeSide(validator, "output"));
-  const shape = withFilledFields(combine(input, output, new PairMap()), whenMissing, new PairMap());
+  const output = shapeOfJsonSchema(describeLeniently(validator, "output"));
+  const shape = withFilledFields(
+    combine(inputOf(validator) ?? output, output, new PairMap()),
+    whenMissing,
+    new PairMap(),
+  );
   // An envelope that is joined to a union can be untyped, and ArkType does not show that a union was built that way.
   return shape.containers.length > 1 ? { ...shape, mayBeUntyped: true } : shape;
+}
+
+/** A library may describe only its output, and Zod 4.4 fails on the prefault of a bigint. */
+function inputOf(validator: StandardValidator): Shape | undefined {
+  try {
+    return shapeOfJsonSchema(describeLeniently(validator, "input"));
+  } catch {
+    return undefined;
+  }
 }
 
 /** A validator accepts its own output. So its input also describes an output that the library cannot, as of a transform. */
@@ -43,8 +55,8 @@ function withFilledFields(shape: Shape, fills: unknown, known: PairMap<Container
   const containers = shape.containers.map((container) =>
     mapFields(container, fills, known, (field, name) => {
       const fill: unknown = container.type === "array" ? fills : (byName.get(name) ?? byName.get("*"));
-      const isFilled = typeof fill === "function" && field.presence === "required";
-      return { shape: withFilledFields(field.shape, fill, known), presence: isFilled ? "default" : field.presence };
+      if (typeof fill !== "function") return { ...field, shape: withFilledFields(field.shape, fill, known) };
+      return { shape: field.shape, presence: field.presence === "optional" ? "optional" : "default", isFilled: true };
     }),
   );
   return { ...shape, containers };

@@ -32,6 +32,8 @@ export interface Container {
 export interface Field {
   readonly shape: Shape;
   readonly presence: Presence;
+  /** Whether `whenMissing` fills it. It is not registered. */
+  readonly isFilled?: boolean | undefined;
 }
 
 export const ITEMS = "*";
