@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { type CallOptions, InvalidConfigurationError, type Schema, type SchemaInfo } from "@pulsewire/client";
-import { schemaOfDefinition, topicSchemaOfJson } from "@pulsewire/client/internal";
+import { adapterOf, schemaOfDefinition, topicSchemaOfJson } from "@pulsewire/client/internal";
 import { isSchemaType, unpackKeyValueSchema } from "@pulsewire/protocol";
 import { isDefinition, parseLenientJson, partsOf, reasonOf } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
@@ -72,12 +72,8 @@ export class Schemas {
     const info = "info" in schema ? schema.info : schema;
     if (info?.schemaData === undefined)
       throw invalidArgument("schema", info, "a SchemaInfo, or a Schema that declares one");
-    const path = `${schemasPath(topic)}/schema`;
-    await uploadSchema(topic, info as SchemaInfo, {
-      request: `POST ${path}`,
-      upload: (form) => this.#service.send("POST", path, options, { body: bodyOf(form) }),
-      get: (version) => this.getSchemaInfoWithVersion(topic, { ...options, version }),
-    });
+    // Producers of earlier releases may need exactly their own form.
+    await this.#upload(topic, info as SchemaInfo, options, adapterOf(info as SchemaInfo)?.releasedForm);
   }
 
   /**
@@ -86,14 +82,30 @@ export class Schemas {
    */
   async registerDefinition(definition: TopicDefinition | RequestDefinition, options?: CallOptions): Promise<void> {
     const schema = isDefinition(definition) ? schemaOfDefinition(partsOf(definition)) : undefined;
+    await schema?.load?.();
     if (schema?.info === undefined)
       throw invalidArgument("definition", definition, "a definition that registers a schema");
-    await this.createSchema(definition.name, schema, options);
+    await this.#upload(definition.name, schema.info, options);
   }
 
   /** Deletes every version of a topic's schema. `force` also erases them from storage. */
   async deleteSchema(topic: string, options?: DeleteOptions): Promise<void> {
     await this.#service.send("DELETE", `${schemasPath(topic)}/schema`, options, forced(options));
+  }
+
+  async #upload(
+    topic: string,
+    info: SchemaInfo,
+    options: CallOptions | undefined,
+    preferred?: SchemaInfo,
+  ): Promise<void> {
+    const path = `${schemasPath(topic)}/schema`;
+    await uploadSchema(topic, info, {
+      preferred,
+      request: `POST ${path}`,
+      upload: (form) => this.#service.send("POST", path, options, { body: bodyOf(form) }),
+      get: (version) => this.getSchemaInfoWithVersion(topic, { ...options, version }),
+    });
   }
 }
 

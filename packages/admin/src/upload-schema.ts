@@ -6,6 +6,8 @@ import { PulsarAdminError } from "./errors.ts";
 interface Registry {
   /** The method and path of `upload`, for an error. */
   readonly request: string;
+  /** The form to upload first. */
+  readonly preferred: SchemaInfo | undefined;
   upload(info: SchemaInfo): Promise<unknown>;
   get(version: bigint | undefined): Promise<{ readonly version: bigint; readonly schemaInfo: SchemaInfo }>;
 }
@@ -23,12 +25,14 @@ export async function uploadSchema(topic: string, info: SchemaInfo, registry: Re
     }
   };
   const upload = (form: SchemaInfo): Promise<unknown> =>
-    registry.upload(form).catch((cause: unknown) => {
-      if (!PulsarAdminError.isPulsarAdminError(cause) || cause.code !== "CONFLICT") throw cause;
-      throw new IncompatibleSchemaError(cause.reason, { serverMessage: cause.reason, cause });
-    });
+    lookupError !== undefined
+      ? Promise.reject(lookupError)
+      : registry.upload(form).catch((cause: unknown) => {
+          if (!PulsarAdminError.isPulsarAdminError(cause) || cause.code !== "CONFLICT") throw cause;
+          throw new IncompatibleSchemaError(cause.reason, { serverMessage: cause.reason, cause });
+        });
   try {
-    await registerSchema(info, { topic, lookup: { schema } }, upload);
+    await registerSchema(info, { topic, lookup: { schema }, preferred: registry.preferred }, upload);
   } catch (error) {
     if (!(error instanceof IncompatibleSchemaError)) throw error;
     throw lookupError ?? error.cause ?? new PulsarAdminError(registry.request, 409, error.message);

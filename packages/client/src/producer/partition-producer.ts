@@ -55,7 +55,9 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   /**
    * @param partitionIndex -1 for a non-partitioned topic
    * @param recorder continues the statistics of a producer that this one replaces
-   */
+   */ /** Kept for reconnects, because the topic still accepts it after other producers have added versions. */
+  #acceptedSchema: SchemaInfo | undefined;
+
   constructor(
     settings: TargetSettings<T>,
     partitionIndex: number,
@@ -297,8 +299,13 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
         { timeoutMs: attempt.timeoutMs, signal: attempt.signal, onQueued: attempt.onQueued, topic, producerName },
       );
     const { lookup, logger } = this.#settings.context;
-    const target = { topic, lookup, logger, signal: attempt.signal };
-    const success = await registerSchema(schema.info, target, register).catch(async (error: unknown) => {
+    const target = { topic, lookup, logger, signal: attempt.signal, preferred: this.#acceptedSchema };
+    const declare = async (info: SchemaInfo | undefined): Promise<CommandProducerSuccess> => {
+      const response = await register(info);
+      this.#acceptedSchema = info;
+      return response;
+    };
+    const success = await registerSchema(schema.info, target, declare).catch(async (error: unknown) => {
       const { findAcceptedSchema } = this.#settings.options;
       if (findAcceptedSchema !== undefined && hasCode(error, "INCOMPATIBLE_SCHEMA")) {
         const accepted = await untilAborted(attempt.signal, () => findAcceptedSchema(topic));

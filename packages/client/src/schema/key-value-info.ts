@@ -7,7 +7,7 @@ import {
 } from "@pulsewire/protocol";
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import { bytes } from "./primitive/text-schemas.ts";
-import type { InfoWithFallback } from "./register-schema.ts";
+import type { InfoWithFallback } from "./schema-adapter.ts";
 import { adapterOf, alignWith, type Fit, isSameDefinition, matches, withAdapter } from "./schema-adapter.ts";
 
 /** The schema that the Java client registers for a raw key or value. */
@@ -44,14 +44,21 @@ export function keyValueInfo(
     return other === undefined ? info : keyValueInfo(adapt(key, other.key), adapt(value, other.value), encodingType);
   };
   return withAdapter(info, {
-    matches: (registered, isAvroEnough) => {
+    matches: (registered, likeness) => {
       const other = halvesOf(registered);
       return (
         other?.encodingType === encodingType &&
-        matches(key, other.key, isAvroEnough) &&
-        matches(value, other.value, isAvroEnough)
+        matches(key, other.key, likeness) &&
+        matches(value, other.value, likeness)
       );
     },
+    releasedForm: adapters.some(({ releasedForm }) => releasedForm !== undefined)
+      ? packKeyValueSchema({
+          key: adapterOf(key)?.releasedForm ?? key,
+          value: adapterOf(value)?.releasedForm ?? value,
+          encodingType,
+        })
+      : undefined,
     alignWith: onHalves(alignWith),
     fitTo: (registered, check) => {
       const other = halvesOf(registered);

@@ -36,14 +36,14 @@ export async function recheck(
     isProducer,
     backward: !strategy.startsWith("FORWARD"),
     forward: !strategy.startsWith("BACKWARD"),
-    needsAllFields: strategy === "ALWAYS_INCOMPATIBLE" || !serverMessage.includes("Unable to read schema"),
   };
+  const allowsNoVersion = strategy === "ALWAYS_INCOMPATIBLE" || !serverMessage.includes("Unable to read schema");
+  if (allowsNoVersion) return borrowVersion(info, latest, target, check);
   let result: Rechecked | undefined;
   for await (const registered of versionsFrom(latest, target)) {
     const fit = adapterOf(info)?.fitTo?.(registered, check);
     if (fit === undefined) return { forms: [] };
     if (fit.refusal !== undefined) {
-      if (check.needsAllFields) return { forms: [] };
       const remedy = result === undefined ? fit.refusal.remedy : OLDER_VERSION_REMEDY;
       const message = `${fit.refusal.problem} (strategy ${strategy})${describeTarget(refusal)}; ${remedy}`;
       const context = { topic, producerName, consumerName, subscription, serverError, serverMessage };
@@ -55,15 +55,34 @@ export async function recheck(
   return result ?? { forms: [] };
 }
 
+/** Finds a compatible version with the same fields, for a topic that accepts no new one. */
+async function borrowVersion(
+  info: SchemaInfo,
+  latest: TopicSchema,
+  target: SchemaTarget,
+  check: Check,
+): Promise<Rechecked> {
+  const fits = (registered: SchemaInfo, needsAllFields: boolean) => {
+    const fit = adapterOf(info)?.fitTo?.(registered, { ...check, needsAllFields });
+    return fit?.refusal === undefined ? fit : undefined;
+  };
+  if (fits(latest.info, false) === undefined) return { forms: [] };
+  for await (const registered of versionsFrom(latest, target)) {
+    const fit = fits(registered, true);
+    if (fit !== undefined) return { forms: fit.forms(), doubt: fit.doubt };
+  }
+  return { forms: [] };
+}
+
 /** Warns, in the background, if the broker accepts a consumer whose validator cannot read the topic's latest schema. */
 export function warnIfUnreadable(info: SchemaInfo, target: SchemaTarget, subscribed: Promise<unknown>): void {
   const adapter = adapterOf(info);
   // Partitions share one schema.
-  if (adapter?.fitTo === undefined || Number(PARTITION.exec(target.topic)?.[1]) > 0) return;
+  if (adapter?.releasedForm === undefined || Number(PARTITION.exec(target.topic)?.[1]) > 0) return;
   subscribed
     .then(() => findVersion({ ...target, signal: undefined }))
     .then((latest) => {
-      if (latest === undefined || isSameDefinition(info, latest.info) || adapter.matches(latest.info, true)) return;
+      if (latest === undefined || isSameDefinition(info, latest.info) || adapter.matches(latest.info, "avro")) return;
       const fit = adapter.fitTo?.(latest.info, {
         isProducer: false,
         backward: true,

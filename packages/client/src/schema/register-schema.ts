@@ -1,16 +1,10 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import type { PulsarError } from "../errors.ts";
-import type { TopicSchema } from "../lookup/lookup-service.ts";
 import { hasCode } from "../util/has-code.ts";
 import { autoConsume } from "./auto/auto-consume.ts";
-import { recheck, warnIfUnreadable, warnOfMismatch } from "./recheck-schema.ts";
-import { adapterOf, alignWith, isSameDefinition, matches } from "./schema-adapter.ts";
-import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
-
-export interface InfoWithFallback extends SchemaInfo {
-  /** The definition that earlier releases registered for the same payloads. */
-  readonly fallback?: InfoWithFallback | undefined;
-}
+import { warnIfUnreadable } from "./recheck-schema.ts";
+import { adapterOf, type InfoWithFallback, isSameDefinition } from "./schema-adapter.ts";
+import { firstForm, otherForms } from "./schema-forms.ts";
+import { findVersion, type SchemaTarget } from "./topic-versions.ts";
 
 /**
  * Sends a request that declares a schema. If the broker rejects it, tries other forms that describe the same messages.
@@ -22,11 +16,22 @@ export function registerSchema<I extends InfoWithFallback | undefined, R>(
   request: (info: NoInfer<I> | SchemaInfo) => Promise<R>,
   isProducer = true,
 ): Promise<R> {
-  const response = request(info);
-  if (info === undefined || (info.fallback ?? adapterOf(info)) === undefined) return response;
-  return response.catch(async (refusal: unknown) => {
+  if (info === undefined || (info.fallback ?? adapterOf(info)) === undefined) return request(info);
+  return tryForms(info, target, request, isProducer);
+}
+
+async function tryForms<R>(
+  info: InfoWithFallback,
+  target: SchemaTarget,
+  request: (info: SchemaInfo) => Promise<R>,
+  isProducer: boolean,
+): Promise<R> {
+  const first = target.preferred ?? (isProducer ? await firstForm(info, target) : info);
+  try {
+    return await request(first);
+  } catch (refusal) {
     if (!hasCode(refusal, "INCOMPATIBLE_SCHEMA")) throw refusal;
-    const tried: SchemaInfo[] = [info];
+    const tried = [first];
     for await (const form of otherForms(info, target, refusal, isProducer)) {
       if (tried.some((other) => isSameDefinition(form, other))) continue;
       tried.push(form);
@@ -37,7 +42,7 @@ export function registerSchema<I extends InfoWithFallback | undefined, R>(
       }
     }
     throw refusal;
-  });
+  }
 }
 
 /** Like {@link registerSchema}, but an untyped key or value accepts the topic's, and is never registered. */
@@ -64,32 +69,4 @@ export function requestAfterRejection<R>(request: () => Promise<R>): Promise<R> 
     if (/already failed to register|that failed is already present/.test(String(stale))) return request();
     throw stale;
   });
-}
-
-/** @throws IncompatibleSchemaError after the last form, if the client can explain the refusal better than the broker */
-async function* otherForms(
-  info: InfoWithFallback,
-  target: SchemaTarget,
-  refusal: PulsarError,
-  isProducer: boolean,
-): AsyncGenerator<SchemaInfo> {
-  for (let form = info.fallback; form !== undefined; form = form.fallback) yield form;
-  const latest = adapterOf(info) && (await findVersion(target));
-  if (latest === undefined) return;
-  if (isProducer) yield* matchingVersion(latest, target, (registered) => matches(info, registered));
-  yield alignWith(info, latest.info);
-  const result = await recheck(info, latest, target, refusal, isProducer);
-  if (result.doubt !== undefined) warnOfMismatch(target, result.doubt);
-  yield* result.forms;
-  yield* matchingVersion(latest, target, (registered) => matches(info, registered, true));
-  if (result.error !== undefined) throw result.error;
-}
-
-/** A topic accepts a producer with any of its versions, under every policy. */
-async function* matchingVersion(
-  latest: TopicSchema,
-  target: SchemaTarget,
-  isMatch: (registered: SchemaInfo) => boolean,
-): AsyncGenerator<SchemaInfo> {
-  for await (const registered of versionsFrom(latest, target)) if (isMatch(registered)) return yield registered;
 }

@@ -1,5 +1,20 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 
+export interface InfoWithFallback extends SchemaInfo {
+  /** The definition that earlier releases registered for the same payloads. */
+  readonly fallback?: InfoWithFallback | undefined;
+}
+
+/**
+ * The ways in which a registered version can stand for a validator:
+ *
+ * - `shape`: it has the validator's shape.
+ * - `avro`: it has the validator's Avro types but no shape, as earlier releases register it.
+ * - `any avro`: the same, but it may also lack the defaults.
+ * - `foreign`: another client registered it, it is compatible, and it has all of the validator's fields.
+ */
+export type Likeness = "shape" | "avro" | "any avro" | "foreign";
+
 /** The directions in which a compatibility strategy compares a new schema with a registered one. */
 export interface Directions {
   /** The new schema must read what the registered one writes. */
@@ -33,12 +48,10 @@ export type Fit =
 
 /** Fits a declaration to a topic's schema, in the parts that the user did not choose. */
 export interface SchemaAdapter {
-  /**
-   * Whether a registered schema describes the same messages.
-   *
-   * @param isAvroEnough looks for a version without a shape, as earlier releases register it
-   */
-  matches(registered: SchemaInfo, isAvroEnough?: boolean): boolean;
+  /** What earlier releases declare. Only set if the declaration is derived from a validator. */
+  readonly releasedForm?: SchemaInfo | undefined;
+  /** Whether a registered schema describes the same messages. */
+  matches(registered: SchemaInfo, likeness: Likeness): boolean;
   /** Returns the declaration with the record names of a registered schema, if it can. */
   alignWith(registered: SchemaInfo): SchemaInfo | undefined;
   /** Repeats the broker's check on what a validator really writes and accepts. Returns undefined if it cannot. */
@@ -63,8 +76,8 @@ export function isSameDefinition(one: SchemaInfo, other: SchemaInfo): boolean {
   return one.type === other.type && Buffer.compare(one.schemaData, other.schemaData) === 0;
 }
 
-export function matches(info: SchemaInfo, registered: SchemaInfo, isAvroEnough?: boolean): boolean {
-  return adapterOf(info)?.matches(registered, isAvroEnough) ?? isSameDefinition(info, registered);
+export function matches(info: SchemaInfo, registered: SchemaInfo, likeness: Likeness): boolean {
+  return adapterOf(info)?.matches(registered, likeness) ?? isSameDefinition(info, registered);
 }
 
 export function alignWith(info: SchemaInfo, registered: SchemaInfo): SchemaInfo {

@@ -6,6 +6,8 @@ import type { LookupService, TopicSchema } from "../lookup/lookup-service.ts";
 export interface SchemaTarget {
   readonly topic: string;
   readonly lookup: Pick<LookupService, "schema">;
+  /** The form to declare first, such as the one that the topic accepted before a reconnect. */
+  readonly preferred?: SchemaInfo | undefined;
   readonly logger?: Logger | undefined;
   readonly signal?: AbortSignal | undefined;
 }

@@ -50,7 +50,7 @@ it("reads and writes the stored form of a shape", () => {
   const fields = [{ name: "a", type: ["null", "string"], default: null }];
   const stored = { type: "record", name: "Value", fields, "pw-shape": shape };
   expect(JSON.parse(definitionOf(toStandardJsonSchema(v.object({ a: v.optional(v.string(), "x") }))))).toEqual(stored);
-  expect(adapterOf(schemaOf(z.object({ a: z.string().default("y") })).info)?.matches(avroInfo("JSON", stored))).toBe(
-    true,
-  );
+  expect(
+    adapterOf(schemaOf(z.object({ a: z.string().default("y") })).info)?.matches(avroInfo("JSON", stored), "shape"),
+  ).toBe(true);
 });

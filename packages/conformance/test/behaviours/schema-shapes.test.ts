@@ -100,6 +100,40 @@ onEachBroker("shapes of validators", (behaviour) => {
       .toEqual([expect.stringMatching(/"amount".*"cents".*whenMissing/)]);
   });
 
+  behaviour("refuses a change that makes one kind look like another", async ({ connect, topic }) => {
+    const kind = (type: string, fields = {}) => z.object({ type: z.literal(type), ...fields });
+    const events = (deleted: object) =>
+      json(z.union([kind("created"), kind("cancelled", { reason: text }), kind("deleted", deleted)]));
+    await start(connect(), topic, events({}));
+    const options = { topic, schema: events({ reason: text }) };
+    await expect(connect().createProducer(options)).rejects.toThrow('"reason"');
+    await expect(connect().subscribe({ ...options, subscription: "new" })).rejects.toThrow('"reason"');
+  });
+
+  behaviour("does not register an older definition again after an upgrade", async ({ admin, connect, topic }) => {
+    const [older, newer] = [order({ note: text.nullish() }), order({ note: text.nullish(), tip: withDefault })];
+    await start(connect(), topic, withoutShape(older), withoutShape(newer), older);
+    expect(await admin.schemas.getAllSchemas(topic)).toHaveLength(2);
+  });
+
+  behaviour("keeps a producer's version through a reconnect", async ({ admin, connect }) => {
+    const namespace = `public/shapes-${crypto.randomUUID()}`;
+    const policies = {
+      is_allow_auto_update_schema: false,
+      schema_compatibility_strategy: "ALWAYS_COMPATIBLE",
+    } as const;
+    await admin.namespaces.createNamespace(namespace, { policies });
+    const topic = `persistent://${namespace}/t`;
+    await admin.schemas.createSchema(topic, order({ note: optional }));
+    await admin.schemas.createSchema(topic, order({ note: optional, tip: optional }));
+    const create = () => connect().createProducer({ topic, schema: order({ note: withDefault }) });
+    const producer = await create();
+    await admin.schemas.createSchema(topic, order({ note: optional, tip: text }));
+    await expect(create()).rejects.toThrow("auto updating is disabled");
+    await admin.topics.unload(topic);
+    await producer.send({ value: { id: "a" } });
+  });
+
   for (const [strategy, accepted, refused] of [
     ["BACKWARD", { cents: z.number() }, { cents: z.number(), tip: z.int() }],
     ["FORWARD", { cents: z.int(), tip: z.int() }, { cents: z.int() }],

@@ -65,7 +65,7 @@ class Translation {
   }
 
   #translate(schema: unknown, name: string, at: string): AvroDefinition {
-    this.#countPart();
+    this.#countPart("const" in Object(schema));
     if (typeof schema !== "object" || schema === null) return this.#any(name);
     const { $ref: reference, anyOf, oneOf, allOf, type, const: constant, enum: values } = schema as JsonSchema;
     if (typeof reference === "string") return this.#refer(reference, name);

@@ -1,7 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import type { AvroSchema } from "@pulsewire/protocol/internal";
 import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
-import type { Check, Fit, Refusal, SchemaAdapter } from "../schema-adapter.ts";
+import type { Check, Fit, InfoWithFallback, Likeness, Refusal, SchemaAdapter } from "../schema-adapter.ts";
 import { describeDoubt, describeUnreadable, describeUnwritable } from "../shape/describe-conflict.ts";
 import { findConflict } from "../shape/find-conflict.ts";
 import { isSameShape, type Shape } from "../shape/shape.ts";
@@ -11,6 +11,8 @@ import { alignRecords } from "./align-records.ts";
 import { formatDefinition } from "./format-definition.ts";
 import { reconcileTypes } from "./reconcile-types.ts";
 
+const FOLLOW_REMEDY =
+  "give the validator the fields and types of the topic's schema, and make any other field optional";
 const FOREIGN_REMEDY =
   "If another client registered the topic's schema, and its messages fit the validator, pass that schema as " +
   "avroDefinition (definition in Schema.json())";
@@ -26,24 +28,27 @@ interface Registered {
 export class DerivedAdapter implements SchemaAdapter {
   readonly #shape: Shape;
   readonly #avro: SchemaInfo;
-  readonly #earlierForms: readonly SchemaInfo[];
+  readonly releasedForm: InfoWithFallback;
 
-  /**
-   * @param avro the definition without the shape
-   * @param earlierForms what earlier releases derive
-   */
-  constructor(shape: Shape, avro: SchemaInfo, earlierForms: readonly SchemaInfo[]) {
+  /** @param avro the definition without the shape */
+  constructor(shape: Shape, avro: SchemaInfo, releasedForm: InfoWithFallback) {
     this.#shape = shape;
     this.#avro = avro;
-    this.#earlierForms = [avro, ...earlierForms];
+    this.releasedForm = releasedForm;
   }
 
-  matches(registered: SchemaInfo, isAvroEnough = false): boolean {
-    const isMatch = ({ shape, isExact }: Registered): boolean => {
-      if (!isAvroEnough) return isSameShape(this.#shape, shape);
-      return (
-        !isExact && this.#earlierForms.some((form) => isSameShape(shapeOfAvro(parseWriterDefinition(form)), shape))
-      );
+  matches(registered: SchemaInfo, likeness: Likeness = "shape"): boolean {
+    const isMatch = ({ avro, shape, isExact }: Registered): boolean => {
+      if (likeness === "shape") return isSameShape(this.#shape, shape);
+      if (likeness === "foreign") {
+        return (
+          isForeign(avro) &&
+          !findConflict(shape, this.#shape, { needsAllFields: true }) &&
+          !findConflict(this.#shape, shape)
+        );
+      }
+      const forms = [this.#avro, this.releasedForm, likeness === "any avro" && this.releasedForm.fallback];
+      return !isExact && forms.some((form) => form && isSameShape(shapeOfAvro(parseWriterDefinition(form)), shape));
     };
     return compare(registered, isMatch) === true;
   }
@@ -59,7 +64,11 @@ export class DerivedAdapter implements SchemaAdapter {
       const refusal = this.#findRefusal(shape, { ...check, forward: check.forward || (isKept && check.isProducer) });
       if (refusal !== undefined) {
         const mayBeForeign = isKept || (!isExact && avro.type === "record" && avro.name !== "Value");
-        return { refusal: mayBeForeign ? { ...refusal, remedy: `${refusal.remedy}. ${FOREIGN_REMEDY}` } : refusal };
+        return {
+          refusal: mayBeForeign
+            ? { ...refusal, remedy: `${isKept ? FOLLOW_REMEDY : refusal.remedy}. ${FOREIGN_REMEDY}` }
+            : refusal,
+        };
       }
       const doubt = check.backward && findConflict(shape, this.#shape, { isStrict: true });
       const forms = (): SchemaInfo[] => {

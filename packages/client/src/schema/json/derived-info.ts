@@ -1,7 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import type { StandardValidator, WhenMissing } from "@pulsewire/protocol/internal";
 import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
-import type { InfoWithFallback } from "../register-schema.ts";
+import type { InfoWithFallback } from "../schema-adapter.ts";
 import { isSameDefinition, withAdapter } from "../schema-adapter.ts";
 import type { Shape } from "../shape/shape.ts";
 import { shapeOfAvro } from "../shape/shape-of-avro.ts";
@@ -36,7 +36,7 @@ export function deriveInfo(validator: StandardValidator, whenMissing: WhenMissin
   const definition = withValidatorDefaults(translate);
   const output = definition === undefined ? plain : { ...checkSize(avroInfo("JSON", definition)), fallback: plain };
   const derived = (info: InfoWithFallback, avro: SchemaInfo, shape: Shape): Derived => ({
-    info: withAdapter(info, new DerivedAdapter(shape, avro, [output, plain])),
+    info: withAdapter(info, new DerivedAdapter(shape, avro, output)),
     output,
   });
   const withoutShape = (): Derived => derived(output, output, shapeOfAvro(parseWriterDefinition(output)));

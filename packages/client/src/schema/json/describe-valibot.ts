@@ -16,6 +16,12 @@ interface Context {
 
 const NOT_NULL: JsonSchema = { type: ["boolean", "number", "string", "array", "object"] };
 
+/** Returns options that only limit the size of a description. */
+export function valibotLimit(): object {
+  const countPart = partCounter();
+  return { overrideSchema: ({ valibotSchema }: Context) => countPart(valibotSchema.type === "literal") };
+}
+
 /**
  * Describes a Valibot validator with the stand-ins. With a side, it also adds the details that a shape needs.
  *
@@ -32,8 +38,8 @@ export function describeValibot(describe: (options: object) => JsonSchema, side?
     return { allOf: [{ $ref: `#/$defs/${skipped.get(inner)}` }, type === "non_optional" ? {} : NOT_NULL] };
   };
   const overrideSchema = (context: Context): JsonSchema | undefined => {
-    countPart();
     const { valibotSchema } = context;
+    countPart(valibotSchema.type === "literal");
     const result = STAND_INS.get(valibotSchema.type) ?? (side && (unwrap(valibotSchema) ?? detailsOf(context, side)));
     return result && { ...result };
   };

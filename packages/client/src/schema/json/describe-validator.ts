@@ -1,8 +1,8 @@
 import type { StandardValidator } from "@pulsewire/protocol/internal";
 import type { JsonSchema } from "./avro-of-json-schema.ts";
-import { describeValibot } from "./describe-valibot.ts";
+import { describeValibot, valibotLimit } from "./describe-valibot.ts";
 import { DEFAULT, FALLBACK, IS_INTERSECTION, NEVER, type Side, STAND_INS } from "./stand-ins.ts";
-import { checkZodSize, partCounter } from "./validator-size.ts";
+import { checkZodSize } from "./validator-size.ts";
 
 const ADVICE: Readonly<Record<string, string>> = {
   zod: ' (only "zod" 4.2 and newer have it, not "zod/mini" or "zod/v3")',
@@ -35,7 +35,7 @@ interface ArkTypeContext {
 export function checkDescribable(validator: StandardValidator): void {
   const { jsonSchema, vendor } = validator["~standard"];
   if (jsonSchema === undefined) throw new TypeError(`it has no JSON Schema support${ADVICE[vendor] ?? ""}`);
-  if (vendor === "zod") checkZodSize(validator);
+  if (vendor === "zod") checkZodSize(validator, "output");
 }
 
 /** Describes a validator for its Avro definition. Topics store the result, so it must not change between releases. */
@@ -43,8 +43,7 @@ export function describeOutput(validator: StandardValidator): JsonSchema {
   const { vendor } = validator["~standard"];
   try {
     // ArkType describes a Date as any value instead of throwing.
-    if (vendor !== "arktype")
-      return describe(validator, "output", vendor === "valibot" ? { overrideSchema: partCounter() } : undefined);
+    if (vendor !== "arktype") return describe(validator, "output", vendor === "valibot" ? valibotLimit() : undefined);
   } catch (error) {
     if (error instanceof RangeError) throw error;
   }
@@ -59,6 +58,7 @@ export function describeLeniently(validator: StandardValidator, side?: Side): Js
     Object.assign(jsonSchema, STAND_INS.get(type), side && ZOD_DETAILS[type]);
   };
   const { vendor } = validator["~standard"];
+  if (vendor === "zod" && side === "input") checkZodSize(validator, side);
   if (vendor === "zod") return withOptions({ unrepresentable: "any", override });
   if (vendor === "valibot") return describeValibot(withOptions, side);
   return withOptions(vendor === "arktype" ? { fallback: { default: arkTypeStandIn } } : undefined);

@@ -17,8 +17,6 @@ const ZOD_CHILDREN = [
   "right",
   "items",
   "rest",
-  "in",
-  "out",
 ];
 
 interface ZodSchema {
@@ -27,15 +25,17 @@ interface ZodSchema {
 }
 
 /** Returns a function to call for each part of a description. It throws a RangeError once there are too many. */
-export function partCounter(): () => void {
+export function partCounter(): (isLiteral?: boolean) => void {
   let count = 0;
-  return () => {
-    if (++count > MAX_PARTS) throw new RangeError(`it has more than ${MAX_PARTS} parts`);
+  return (isLiteral) => {
+    // A union of literals is one Avro type, and is cheap to describe.
+    count += isLiteral ? 0.05 : 1;
+    if (count > MAX_PARTS) throw new RangeError(`it has more than ${MAX_PARTS} parts`);
   };
 }
 
 /** Zod calls no hook until it has expanded everything, so this walks its definitions first. @throws RangeError */
-export function checkZodSize(root: object): void {
+export function checkZodSize(root: object, side: "input" | "output"): void {
   const countPart = partCounter();
   const parents = new Set<ZodSchema>();
   /** Zod describes a part only once if it is recursive or has an id. */
@@ -45,10 +45,16 @@ export function checkZodSize(root: object): void {
     if (parents.has(schema)) referenced.add(schema);
     if (referenced.has(schema)) return;
     if (schema.meta?.()?.id !== undefined) referenced.add(schema);
-    countPart();
+    countPart(schema._zod.def["type"] === "literal");
     if (parents.add(schema).size > MAX_DEPTH) throw new RangeError(`it is nested more than ${MAX_DEPTH} levels deep`);
     const { def, innerType } = schema._zod;
-    const children = [innerType, ...Object.values(Object(def["shape"])), ...ZOD_CHILDREN.flatMap((key) => def[key])];
+    const ends = [def["out"], side === "input" && def["in"]];
+    const children = [
+      innerType,
+      ...ends,
+      ...Object.values(Object(def["shape"])),
+      ...ZOD_CHILDREN.flatMap((key) => def[key]),
+    ];
     for (const child of children) visit(child as ZodSchema);
     parents.delete(schema);
   };

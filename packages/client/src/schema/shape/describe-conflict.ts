@@ -46,14 +46,14 @@ export function describeUnwritable(conflict: Conflict): Refusal {
     return { problem, remedy: conflict.kind === "extra kind" ? KIND_REMEDY : CONSUMERS_FIRST };
   return {
     problem,
-    remedy: `the topic's schema requires it. To remove it, first deploy every producer and consumer with a default for it. ${RENAME}`,
+    remedy: `the topic's schema requires it. To remove it, first deploy every producer and consumer with a default for it. If you have, ${STRATEGY} BACKWARD. ${RENAME}`,
   };
 }
 
 /** Explains what a registered Avro definition leaves open. */
 export function describeDoubt(conflict: Conflict): string {
   const allowed = conflict.kind === "type" && conflict.written === "unsure null" ? "null" : "other types";
-  return `the topic's schema allows ${allowed} for ${placeOf(conflict)}, and the validator would reject such a message`;
+  return `the topic's schema allows ${allowed} for ${placeOf(conflict)}, which the validator would reject if a producer wrote that`;
 }
 
 function problemOf(conflict: Conflict, whereMissing: string): string {

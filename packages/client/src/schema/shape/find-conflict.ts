@@ -130,7 +130,9 @@ class Comparison {
       return isRequired || this.#options.needsAllFields ? { kind: "absent field", path: [] } : undefined;
     // ArkType describes every untyped field as optional.
     const mayBeOmitted = written.presence === "optional" && !written.shape.scalars.includes("untyped");
-    if (isRequired && mayBeOmitted) return { kind: "omitted field", path: [] };
+    // Other clients read a missing field as null.
+    if (isRequired && mayBeOmitted && !read.shape.scalars.includes("unsure null"))
+      return { kind: "omitted field", path: [] };
     return this.shapes(written.shape, read.shape, read.presence === "optional");
   }
 }
@@ -148,9 +150,13 @@ function findRename(writer: Container, reader: Container): Conflict | undefined 
   return undefined;
 }
 
-/** Objects and maps have the same JSON. */
-function isComparable(one: Container, other: Container): boolean {
-  return (one.type === "array") === (other.type === "array");
+/** Objects and maps have the same JSON. A typed map cannot read an object, which may keep unknown fields. */
+function isComparable(writer: Container, reader: Container): boolean {
+  if (writer.type === "array" || reader.type !== "map") return (writer.type === "array") === (reader.type === "array");
+  return (
+    writer.type === "map" ||
+    reader.fields.get(ITEMS)?.shape.scalars.some((type) => type === "any" || type === "untyped") === true
+  );
 }
 
 /** A map may have any field. */

@@ -24,10 +24,10 @@ export function shapeOfAvro(root: AvroSchema): Shape {
       ...shape,
       scalars: distinctScalars(shape.scalars.map((scalar) => (scalar === "null" ? "unsure null" : scalar))),
     };
-    if (hasUnsureNulls && field.name !== ITEMS && shape.scalars.includes("null"))
-      return { shape: unsure, presence: "default" };
+    const presence = field.default === undefined ? "required" : "default";
+    if (hasUnsureNulls && field.name !== ITEMS) return { shape: unsure, presence };
     if (field.default === null) return { shape: unsure, presence: "optional" };
-    return { shape, presence: field.default === undefined ? "required" : "default" };
+    return { shape, presence };
   };
   const containerOf = (type: AvroSchema): Container => {
     const existing = known.get(type);
@@ -38,7 +38,11 @@ export function shapeOfAvro(root: AvroSchema): Shape {
     return container;
   };
   const shapeOf = (type: AvroSchema): Shape => {
-    if (isUntyped(type)) return { scalars: ["untyped"], containers: [], converted: [] };
+    if (isUntyped(type)) {
+      // A union may have typed branches beside the untyped one.
+      const typed = branchesOf(type).filter((branch) => branch.type !== "array" && partsOf(branch).length > 0);
+      return { scalars: ["untyped"], containers: typed.map(containerOf), converted: [] };
+    }
     const scalars = distinctScalars(branchesOf(type).flatMap((branch) => SCALAR_OF[branch.type] ?? []));
     return {
       scalars,
@@ -92,12 +96,14 @@ export function isForeign(root: AvroSchema): boolean {
   );
 }
 
-/** The Java and Python clients declare that by default, whatever they write. Java's primitives cannot be null. */
+/** The Java and Python clients declare that by default, whatever they write. The exceptions are Java's primitives and fields with a default. */
 function allowsNullEverywhere(root: AvroSchema): boolean {
   const isJava = root.type === "record" && root.name !== root.fullName;
   return partsOf(root).every(
     (part) =>
-      startsWithNull(part) || (isJava && ["boolean", "int", "long", "float", "double"].includes(part.schema.type)),
+      startsWithNull(part) ||
+      part.default !== undefined ||
+      (isJava && ["boolean", "int", "long", "float", "double"].includes(part.schema.type)),
   );
 }
 

@@ -6,6 +6,9 @@ import { ANY, type Container, distinctScalars, ITEMS, SCALARS, type Shape } from
 /** One branch of a union. A value matches all of its schemas. */
 type Branch = readonly JsonSchema[];
 
+/** Allows 5000 containers at most, because each costs time again in every comparison. */
+const CONTAINER_STEPS = 200;
+
 /** Like an Avro definition, the shape omits the fields whose names Avro forbids. @throws RangeError if it is too large */
 export function shapeOfJsonSchema(root: JsonSchema): Shape {
   const reader = new JsonSchemaReader(root);
@@ -71,6 +74,7 @@ class JsonSchemaReader {
     const key = `${type} ${parts.map((part) => this.#ids.get(part)).join()}`;
     const known = this.#containers.get(key);
     if (known !== undefined) return known;
+    this.#budget.spend(CONTAINER_STEPS);
     const objects = type === "object" ? parts.map(propertiesOf).filter((properties) => properties !== undefined) : [];
     const container: Container = { type: type === "object" && objects.length === 0 ? "map" : type, fields: new Map() };
     this.#containers.set(key, container);

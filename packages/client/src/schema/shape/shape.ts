@@ -91,6 +91,7 @@ export function isSameShape(one: Shape, other: Shape): boolean {
 }
 
 function keyOf({ scalars, containers, converted }: Shape, numbers: ReadonlyMap<Container, number>): string {
-  const groups = new Set(containers.map((container) => numbers.get(container) ?? 0));
-  return [scalars.filter((scalar) => scalar !== "unsure null"), converted, [...groups].sort((a, b) => a - b)].join("|");
+  // Equal containers stay apart, because each may be another kind of event.
+  const groups = containers.map((container) => numbers.get(container) ?? 0);
+  return [scalars.filter((scalar) => scalar !== "unsure null"), converted, groups.sort((a, b) => a - b)].join("|");
 }

@@ -1,0 +1,111 @@
+import { type SchemaInfo, schemaVersionToBytes } from "@pulsewire/protocol";
+import { type } from "arktype";
+import { expect, it, vi } from "vitest";
+import { z } from "zod";
+import { IncompatibleSchemaError } from "../../src/errors.ts";
+import { avroInfo } from "../../src/schema/avro/avro-info.ts";
+import { jsonSchema } from "../../src/schema/json/json-schema.ts";
+import { keyValueInfo } from "../../src/schema/key-value-info.ts";
+import { registerConsumerSchema, registerSchema } from "../../src/schema/register-schema.ts";
+import { adapterOf } from "../../src/schema/schema-adapter.ts";
+
+const text = z.string();
+const infoOf = (validator: unknown) => jsonSchema({ validator: validator as z.ZodType }).info as SchemaInfo;
+const object = (fields: z.ZodRawShape) => infoOf(z.object(fields));
+const released = (info: SchemaInfo) => adapterOf(info)?.releasedForm as SchemaInfo;
+const refusal = (strategy: string) =>
+  new IncompatibleSchemaError("refused", { serverMessage: `check with strategy ${strategy}: Unable to read schema` });
+const topicWith = (latest: () => SchemaInfo) => ({
+  topic: "t-partition-0",
+  lookup: { schema: async () => ({ info: latest(), version: schemaVersionToBytes(0n) }) },
+  logger: { debug() {}, info() {}, error() {}, warn: vi.fn() },
+});
+const record = (name: string, fields: object[]) => avroInfo("JSON", JSON.stringify({ type: "record", name, fields }));
+const java = record("shop.Order", [
+  { name: "id", type: ["null", "string"], default: null },
+  { name: "cents", type: "int" },
+]);
+const python = record("Order", [
+  { name: "id", type: ["null", "string"] },
+  { name: "cents", type: "int", default: 0 },
+]);
+const pair = (key: z.ZodType) => keyValueInfo(object({ key }), object({}), "INLINE");
+
+it.each<[string, SchemaInfo, SchemaInfo, string | undefined]>([
+  ["a required field of Java", java, object({ id: text, cents: z.int() }), undefined],
+  ["a fraction for Java's int", java, object({ id: text, cents: z.number() }), "number cannot be read as integer"],
+  ["a required field of Python", python, object({ id: text }), undefined],
+  ["an optional field of Python", python, object({ id: text.optional() }), undefined],
+  ["a dropped field of Python", python, object({ cents: z.int() }), '"id" was added or removed'],
+  ["a record as an object", infoOf(z.record(text, text)), object({ id: text }), '"id" may be missing'],
+  ["an object as a record", infoOf(z.looseObject({})), infoOf(z.record(text, text)), "object cannot be read as map"],
+  ["the key of a pair", pair(text), pair(z.int()), '"key" changed its type'],
+])("checks a producer under BACKWARD: %s", (_, registered, own, problem) => {
+  const fit = adapterOf(own)?.fitTo?.(registered, { isProducer: true, backward: true, forward: false });
+  expect(fit).toMatchObject(
+    problem ? { refusal: { problem: expect.stringContaining(problem) } } : { forms: expect.any(Function) },
+  );
+});
+
+it("keeps another client's schema, unless the validator adds a field", async () => {
+  const declared = (info: SchemaInfo) =>
+    registerSchema(
+      info,
+      topicWith(() => java),
+      async (form) => form,
+    );
+  expect(await declared(object({ id: text.nullish(), cents: z.int() }))).toBe(java);
+  expect(await declared(object({ id: text.nullish(), cents: z.int(), tip: text.optional() }))).not.toBe(java);
+});
+
+it("checks again if another producer registers a version meanwhile", async () => {
+  let latest = object({ note: text.optional() });
+  const request = async ({ schemaData }: SchemaInfo) => {
+    const definition = Buffer.from(schemaData).toString();
+    if (!definition.includes('"name":"tip"')) return;
+    if (definition.includes("pw-shape")) latest = object({ note: text.optional(), tip: z.int().default(0) });
+    throw refusal("FULL");
+  };
+  const own = object({ note: text.default(""), tip: text.default("") });
+  await expect(
+    registerSchema(
+      own,
+      topicWith(() => latest),
+      request,
+    ),
+  ).rejects.toThrow('"tip" changed its type');
+  // Without the other producer, the topic's own types are the last resort.
+  await registerSchema(
+    own,
+    topicWith(() => object({ note: text.optional() })),
+    request,
+  );
+});
+
+it.each([
+  ["a compatible version", object({ note: text.optional() }), object({ note: text.default("") })],
+  [
+    "an earlier release's version",
+    released(object({ a: z.unknown(), b: z.record(z.enum(["x"]), text) })),
+    object({ b: z.record(z.enum(["x"]), text), a: z.unknown() }),
+  ],
+])("uses %s where a topic accepts no new one", async (_, registered, own) => {
+  const request = async (form: SchemaInfo) =>
+    form === registered ? form : Promise.reject(refusal("ALWAYS_INCOMPATIBLE"));
+  expect(
+    await registerSchema(
+      own,
+      topicWith(() => registered),
+      request,
+    ),
+  ).toBe(registered);
+});
+
+it("warns a partition's consumer of a conflict, but not of an earlier release's form of its own schema", async () => {
+  const own = infoOf(type({ note: "string | undefined" }));
+  const target = topicWith(() => released(own));
+  for (const info of [own, object({ tip: text })]) await registerConsumerSchema(info, target, async () => {});
+  await expect
+    .poll(() => target.logger.warn.mock.calls.map(([line]) => line))
+    .toEqual([expect.stringContaining('"tip"')]);
+});
