@@ -69,7 +69,8 @@ for (const { name } of inject("peers")) {
         expect(await read("JSON")).toEqual(versions.map((_, index) => theirs(index)));
         expect(await read("AUTO_CONSUME")).toMatchObject([
           { host: "a", value: "0" },
-          { host: "a", value: "1", unit: "ms" },
+          // A definition leaves the schema of another client unchanged, so that one lists no new field.
+          { host: "a", value: "1", ...(owner === "a definition" && { unit: "ms" }) },
           { host: "a", value: "2" },
           { host: "a", value: "3" },
         ]);
