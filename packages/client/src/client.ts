@@ -11,6 +11,7 @@ import {
   type TypedEmitter,
   untilAborted,
 } from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { ClientShutdown, requireOpen, signalOf } from "./client-shutdown.ts";
 import { type ClientOptions, type ResolvedClientOptions, resolveClientOptions } from "./connection/client-options.ts";
 import type { Connection } from "./connection/connection.ts";
@@ -47,6 +48,7 @@ import type {
 } from "./monitoring/health-report.ts";
 import { type CallOptions, callOptions } from "./options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./options/close-options.ts";
+import type { InferFrom } from "./options/overloads.ts";
 import { applyProducerDefinition } from "./producer/definition-options.ts";
 import type { BulkProducer, Producer } from "./producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "./producer/producer-options.ts";
@@ -125,6 +127,16 @@ interface ClientEnvironment {
  * @inline
  */
 type SchemaOption<T> = { readonly schema?: Schema<T> | undefined };
+
+/**
+ * Does the same for a definition, and for a worker's schema.
+ *
+ * @inline
+ */
+type InferValue<T> = InferFrom<
+  SchemaOption<T> & { readonly topic?: TopicDefinition<T>; readonly topics?: readonly TopicDefinition<T>[] },
+  T
+>;
 
 /**
  * The result of `createProducer()`. It also accepts the input type of a validating schema.
@@ -295,11 +307,11 @@ export class PulsarClient {
    * retried later instead, unless all of them fail. Otherwise behaves like {@link createProducer}.
    */
   subscribe<T = Uint8Array, Name extends string = AnyName>(
-    options: MultiTopicsConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T>,
+    options: MultiTopicsConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
     call?: CallOptions,
   ): Promise<MultiTopicsConsumer<T> & Seekable>;
   subscribe<T = Uint8Array, Name extends string = AnyName>(
-    options: ConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T>,
+    options: ConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
     call?: CallOptions,
   ): Promise<Consumer<T> & Seekable>;
   subscribe<T, Name extends string>(
@@ -326,13 +338,13 @@ export class PulsarClient {
   createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
     options: WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
       readonly allowNull?: AllowNull | undefined;
-    },
+    } & InferValue<T>,
     call?: CallOptions,
   ): Promise<Worker>;
   createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
     options: BatchWorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
       readonly allowNull?: AllowNull | undefined;
-    },
+    } & InferValue<T>,
     call?: CallOptions,
   ): Promise<Worker>;
   /** A call never needs this signature. The compiler reports the last one, and would blame a handler for taking no array. */
@@ -340,7 +352,7 @@ export class PulsarClient {
     options: (
       | BatchWorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>
       | (Name extends string ? never : WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>)
-    ) & { readonly allowNull?: AllowNull | undefined },
+    ) & { readonly allowNull?: AllowNull | undefined } & InferValue<T>,
     call?: CallOptions,
   ): Promise<Worker>;
   createWorker<T, Name extends string>(

@@ -1,4 +1,5 @@
 // Checked by the compiler: each error must be on the misspelled option's line, not on the schema's.
+import { defineTopic } from "@pulsewire/protocol/topics";
 import { type PulsarClient, Schema } from "../src/index.ts";
 
 declare const client: PulsarClient;
@@ -9,6 +10,13 @@ void client.subscribe({
   // @ts-expect-error the Java client's name for `subscription`
   subscriptionName: "s",
   schema,
+});
+
+void client.createWorker({
+  topic: defineTopic({ name: "t", schema }),
+  // @ts-expect-error `subscription`
+  subscriptionName: "s",
+  handler: (text) => text.trim(),
 });
 
 void client.createProducer({

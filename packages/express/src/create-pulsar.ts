@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type ClientSettings, type Logger, type Message, PulsarClient } from "@pulsewire/client";
-import { adaptPino, closeWorkers } from "@pulsewire/client/internal";
+import { adaptPino, closeWorkers, type Infer } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
 import { type AnyName, safeLogger, silentLogger, type TopicOption } from "@pulsewire/protocol/internal";
 import type { ErrorRequestHandler, RequestHandler } from "express";
@@ -15,6 +15,7 @@ import { createErrorHandler } from "./http/handlers.ts";
 import { PendingRequests, streamBodySize } from "./http/pending-requests.ts";
 import { createMiddleware } from "./middleware.ts";
 import { OptionReader } from "./option-reader.ts";
+import type { BodyResult } from "./publish/body-result.ts";
 import type { PublishOptions } from "./publish/publish-options.ts";
 import { createPublishRoute } from "./publish/publish-route.ts";
 import type { PullOptions } from "./pull/pull-options.ts";
@@ -132,9 +133,12 @@ export interface ExpressPulsar extends AsyncDisposable {
    * Creates a route that publishes the request body.
    *
    * @typeParam Name never set it, on any method. It lets a mock read `topic` as a string.
+   * @typeParam Given never set it. It lets the compiler compare the result of `body` with the definition.
    * @throws InvalidConfigurationError
    */
-  publish<Name extends string = AnyName>(options: PublishOptions<TopicOption<Name, unknown>>): RequestHandler;
+  publish<Name extends string = AnyName, Given = unknown>(
+    options: PublishOptions<TopicOption<Name, unknown>, BodyResult<Given>> & Infer<Given>,
+  ): RequestHandler;
   /**
    * Creates a route that streams a topic as server-sent events, resuming from the client's last position. `sse.shared`
    * uses one reader per topic. @throws InvalidConfigurationError

@@ -13,7 +13,7 @@ import type { Validator } from "./validation.ts";
 export type FromRequest<T> = (request: Request) => T | Promise<T>;
 
 /** Options for a publish route. Only `topic` is required. */
-export interface PublishOptions<Topic = string> {
+export interface PublishOptions<Topic = string, Body = unknown> {
   /**
    * The topic's name or definition, or a function that returns one. If callers can influence the result, also set
    * `allowTopics` or `authorize`. A definition validates the body, and sets the schema and the key.
@@ -50,8 +50,10 @@ export interface PublishOptions<Topic = string> {
    * `null` as a null value and anything else as JSON. Default `json`.
    *
    * The message's `content-type` property describes the stored payload. Override it in `properties`.
+   *
+   * With a definition in `topic` and no `validate`, the compiler rejects a function whose result cannot fit it.
    */
-  readonly body?: "json" | "raw" | FromRequest<unknown> | undefined;
+  readonly body?: "json" | "raw" | FromRequest<Body> | undefined;
   /** A Standard Schema (zod, valibot, ArkType, ...) or an equivalent function. Its output is published. */
   readonly validate?: Validator | undefined;
   /**

@@ -1,6 +1,7 @@
 import { EventPattern, MessagePattern } from "@nestjs/microservices";
 import { PATTERN_METADATA } from "@nestjs/microservices/constants.js";
 import type { BatchOptions } from "@pulsewire/client";
+import type { Infer, SkipIf } from "@pulsewire/client/internal";
 import { isDefinition } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import { PULSAR_TRANSPORT } from "../transport.ts";
@@ -13,20 +14,42 @@ const firstPatterns: WeakMap<object, unknown> = new WeakMap();
 /** A topic name, or an object pattern as in Nest's other transports. `@PulsarEvent` also accepts a RegExp. */
 export type PulsarPattern = string | Readonly<Record<string, unknown>>;
 
+/**
+ * Leaves invalid options to the last overload, so that the compiler reports only its error.
+ *
+ * @inline
+ */
+type SkipIfInvalid<Options> = SkipIf<
+  unknown extends Options ? false : Options extends PulsarHandlerOptions | undefined ? HasUnknownKey<Options> : true,
+  true
+>;
+
+/** @inline */
+type HasUnknownKey<Options> = keyof Options extends keyof PulsarHandlerOptions ? false : true;
+
+/**
+ * No call matches this signature. A call with an error gets its result, so the compiler does not also blame the method.
+ *
+ * @hidden
+ */
+export function PulsarEvent(topic: never, options: never, none: never): MethodDecorator;
 /** Handles a definition's events in batches. The method must accept an array of its values. */
-export function PulsarEvent<Value>(
+export function PulsarEvent<Value, Options = unknown>(
   topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
-  options: PulsarHandlerOptions & { readonly batch: BatchOptions },
+  options: PulsarHandlerOptions & { readonly batch: BatchOptions } & Infer<Options>,
+  ...none: SkipIfInvalid<Options>
 ): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value[]]>;
 /** Handles a definition's events. The method must accept its value. An invalid event is dead-lettered without retries. */
-export function PulsarEvent<Value>(
+export function PulsarEvent<Value, Options = unknown>(
   topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
-  options?: PulsarHandlerOptions & { readonly batch?: undefined },
+  options?: PulsarHandlerOptions & { readonly batch?: undefined } & Infer<Options>,
+  ...none: SkipIfInvalid<Options>
 ): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value]>;
 /** Handles a definition's events, with options that may or may not have `batch`. */
-export function PulsarEvent<Value>(
+export function PulsarEvent<Value, Options = unknown>(
   topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
-  options?: PulsarHandlerOptions,
+  options?: PulsarHandlerOptions & Infer<Options>,
+  ...none: SkipIfInvalid<Options>
 ): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value] | [Value[]]>;
 /** Handles events from one or more topics. Equivalent to `@EventPattern` for this transport, with typed options. */
 export function PulsarEvent(
@@ -39,11 +62,12 @@ export function PulsarEvent(pattern: unknown, options: PulsarHandlerOptions = {}
 }
 
 /** Handles a definition's requests. The method must accept its value and return its reply. Both are validated. */
-export function PulsarRequest<Value, Reply>(
+export function PulsarRequest<Value, Reply, Options = unknown>(
   request:
     | RequestDefinition<Value, unknown, unknown, Reply>
     | readonly RequestDefinition<Value, unknown, unknown, Reply>[],
-  options?: PulsarHandlerOptions,
+  options?: PulsarHandlerOptions & Infer<Options>,
+  ...none: SkipIfInvalid<Options>
 ): unknown extends Value & Reply ? MethodDecorator : PulsarHandlerDecorator<[Value], Reply>;
 /** Handles requests from one or more topics. Equivalent to `@MessagePattern` for this transport, with typed options. */
 export function PulsarRequest(

@@ -18,8 +18,13 @@ export type PulsarHandlerDecorator<Payload extends [unknown], Reply = unknown> =
   method: true extends Accepts<Parameters<Method>, Payload>
     ? [Emitted<Awaited<ReturnType<Method>>>] extends [Reply]
       ? string | symbol
-      : { "the handler must reply with": Reply; "but it returns": ReturnType<Method> }
-    : { "the handler's first parameter, apart from a context, must accept": Payload[0] },
+      : NameField<WrongField<Emitted<Awaited<ReturnType<Method>>>, Reply>> & {
+          "the handler must reply with": Reply;
+          "but it returns": ReturnType<Method>;
+        }
+    : NameField<WrongField<Payload[0], PayloadOf<Parameters<Method>>>> & {
+        "the handler's first parameter, apart from a context, must accept": Payload[0];
+      },
   descriptor: { readonly value?: Method } | object,
 ) => void;
 
@@ -40,6 +45,29 @@ type PayloadOf<Given extends unknown[]> = Given["length"] extends 0
         ? unknown
         : Given[1]
       : Given[0];
+
+/**
+ * Comes first in the error, because the compiler truncates a long type.
+ *
+ * @inline
+ */
+type NameField<Field> = [Field] extends [never] ? unknown : { "mismatched field": Field };
+
+/** @inline */
+type WrongField<Source, Target> = [Source, Target] extends [readonly (infer From)[], readonly (infer To)[]]
+  ? WrongKey<From, To, keyof To>
+  : WrongKey<Source, Target, keyof Target>;
+
+/** @inline */
+type WrongKey<Source, Target, Key extends keyof Target> = [
+  Extract<Source | Target, Iterable<unknown> | number | boolean>,
+] extends [never]
+  ? Key extends unknown
+    ? Source extends object & Pick<Target, Key>
+      ? never
+      : Key
+    : never
+  : never;
 
 /** @inline */
 type Emitted<Result> = Result extends Observable<infer Value> ? Value : Result;
