@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import { z } from "zod";
 import { post, pulsarFor, serve } from "./serve.ts";
+import { EventClient } from "./sse/event-client.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const own = new RangeError("unknown currency");
@@ -20,6 +21,7 @@ const validator = z.object({
     })
     .optional(),
 });
+const rates = defineTopic({ name: "rates", validator: z.object({ privateRate: z.number() }) });
 
 async function setUp() {
   const logged = vi.fn();
@@ -30,12 +32,15 @@ async function setUp() {
   const topic = defineTopic({
     name: broker.topic(),
     validator,
-    whenMissing: { amount: (stored) => stored.cents },
+    whenMissing: { amount: (stored) => (stored.usesRate ? rates.parse("{}").privateRate : stored.cents) },
+    key: ({ amount }) => `${amount}`,
     avroDefinition: false,
   });
   const app = express().use(express.json());
   app.post("/", pulsar.publish({ topic }));
   app.post("/dated", pulsar.publish({ topic, body: ({ body }) => ({ ...body, at: new Date(5) }) }));
+  app.get("/own", pulsar.sse({ topic, filter: ({ value }) => value.amount === 5 }));
+  app.get("/shared", pulsar.sse.shared({ topic, filter: ({ value }) => value.amount === 5 }));
   const { url, server } = await serve(app);
   pulsar.websocket({ allowTopics: [topic] }).attach(server);
   const sendFromPage = async (value: object): Promise<string> => {
@@ -51,13 +56,14 @@ async function setUp() {
 
 it("stores the body of an old page with the supplied fields, and without its optional nulls", async () => {
   const { client, topic, url, sendFromPage } = await setUp();
-  const body = { cents: 5, at: null, currency: null };
+  const body = { cents: 5, at: null };
   await post(url, body);
-  await sendFromPage(body);
+  await sendFromPage({ ...body, currency: null });
   await post(`${url}/dated`, { cents: 5 });
   const reader = await client.createReader({ topic: topic.name, startMessageId: "earliest" });
   for (const value of [{ amount: 5 }, { amount: 5 }, { amount: 5, at: new Date(5) }]) {
-    expect(Buffer.from((await reader.readNext()).data).toString()).toBe(JSON.stringify(value));
+    const { data, key } = await reader.readNext();
+    expect([Buffer.from(data).toString(), key]).toEqual([JSON.stringify(value), "5"]);
   }
 });
 
@@ -68,4 +74,27 @@ it("logs a validator's exception, and hides it from the page", async () => {
     expect(await send({ currency: "XXX" })).not.toContain(own.message);
     expect(inspect(logged.mock.calls, { depth: 6 })).toContain(own.message);
   }
+});
+
+it("logs the issues of another value that whenMissing parses, and hides them from the page", async () => {
+  const { url, sendFromPage, logged } = await setUp();
+  for (const send of [async (body: object) => (await post(url, body)).text(), sendFromPage]) {
+    logged.mockClear();
+    expect(await send({ usesRate: true })).not.toContain("privateRate");
+    expect(inspect(logged.mock.calls, { depth: 6 })).toContain("privateRate");
+  }
+});
+
+it.each(["currency", "amount"])("refuses null for %s in an HTTP body, where it may have been NaN", async (field) => {
+  const { url } = await setUp();
+  const response = await post(url, { cents: 5, [field]: null });
+  expect(await response.json()).toMatchObject({ status: 422, errors: [{ pointer: `/${field}` }] });
+});
+
+it.each(["own", "shared"])("supplies a renamed field to the filter and the page of the %s stream", async (path) => {
+  const { client, topic, url } = await setUp();
+  const page = await EventClient.connect(`${url}/${path}`);
+  const producer = await client.createProducer({ topic: topic.name });
+  for (const cents of [4, 5]) await producer.send({ value: Buffer.from(JSON.stringify({ cents })) });
+  expect((await page.take(1)).map(({ data }) => topic.parse(data))).toEqual([{ amount: 5 }]);
 });

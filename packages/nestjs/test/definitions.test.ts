@@ -63,6 +63,26 @@ async function start(test: TestContext, metadata: ModuleMetadata) {
   return app;
 }
 
+it("supplies a renamed field to event, batch and request handlers", async (test) => {
+  const renamed = {
+    validator: z.object({ amount: z.bigint(), cents: z.bigint() }),
+    whenMissing: { amount: (stored: { cents: number }) => stored.cents },
+  };
+  const before = z.object({ cents: z.bigint() });
+  const events = defineTopic({ name: "orders", ...renamed });
+  const seen: unknown[] = [];
+  await serve(test, [
+    [events, (value) => seen.push(value), true],
+    [events, (values) => seen.push(values), true, { subscription: "batch", batch: { maxMessages: 1 } }],
+    [defineRequest({ name: "echo", ...renamed, reply: before }), (value) => seen.push(value) && value],
+  ]);
+  const proxy = proxyOf(test);
+  await proxy.publishTo(defineTopic({ name: "orders", validator: before }), { cents: 5n });
+  await lastValueFrom(proxy.send(defineRequest({ name: "echo", validator: before, reply: before }), { cents: 5n }));
+  await pulsar.waitUntilHandled(events);
+  expect(seen.flat()).toEqual(Array(3).fill({ amount: 5n, cents: 5n }));
+});
+
 describe("events", () => {
   it("reach every kind of handler with their dates, bigints and key", async (test) => {
     const seen: Record<string, unknown> = {};

@@ -1,4 +1,4 @@
-import { formatJson, partsOf, type StandardValidator } from "@pulsewire/protocol/internal";
+import { formatJson, isOwnException, partsOf, type StandardValidator } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { toStandardJsonSchema } from "@valibot/to-json-schema";
 import { scope, type } from "arktype";
@@ -78,7 +78,7 @@ function arkForms(): StandardValidator[] {
     "number?": coerced(Number),
     "string?": coerced(String),
     "boolean?": coerced(Boolean),
-    "bigint?": coerced(BigInt),
+    "bigint?": type("number | bigint").pipe((value) => BigInt(value)),
   });
   const list = type({ items: item.array() });
   const { chain } = scope({ item, chain: { item: "item", "next?": "chain | false" } }).export();
@@ -138,6 +138,100 @@ describe("a null", () => {
     expectRead(z.object({ field, optional }), { field: null, optional: null }, { field: value });
   });
 
+  it.each<[z.ZodType, unknown]>([
+    [
+      z
+        .number()
+        .nullable()
+        .transform((value) => value ?? 0)
+        .optional(),
+      0,
+    ],
+    [
+      z
+        .boolean()
+        .nullable()
+        .transform((value) => value ?? false)
+        .default(true),
+      false,
+    ],
+    [
+      z
+        .unknown()
+        .transform((value) => value ?? 0)
+        .optional(),
+      0,
+    ],
+    [z.preprocess((value) => (value === null ? 0 : value), z.number().optional()), 0],
+    [z.number().default(5).catch(0), 0],
+  ])("keeps the result of transform or fallback %#", (field, value) => {
+    const [validator, stored] = [z.object({ field, optional }), { field: null, optional: null }];
+    expectRead(validator, stored, { field: value });
+    for (const codec of codecsOf(validator)) expect(codec.decode(codec.encode(stored))).toEqual({ field: value });
+  });
+
+  it.each([
+    v.object({ count: v.optional(v.fallback(v.number(), 0)) }),
+    type({ "count?": type("number | null").pipe((count) => count ?? 0) }),
+  ])("becomes 0 on purpose with validator %#", (validator) => {
+    expectRead(validator, { count: null }, { count: 0 });
+  });
+
+  it("does not cause the fallback of its object", () => {
+    const part = z.object({
+      count: z
+        .number()
+        .nullable()
+        .transform((count) => count ?? 0),
+    });
+    const validator = z.object({ part: part.or(z.literal("none")).catch("none") });
+    expectRead(validator, { part: { count: null } }, { part: { count: 0 } });
+  });
+
+  it("is left out of a sum that a refinement checks", () => {
+    const validator = z
+      .object({ net: z.number(), tax: z.coerce.number().optional(), total: z.number(), optional })
+      .refine(({ net, tax = 0, total }) => net + tax === total);
+    expectRead(validator, { net: 5, tax: null, total: 5, optional: null }, { net: 5, total: 5 });
+  });
+
+  it("stays in a nullable field, even if a refinement of its object then fails", () => {
+    const validator = z.object({ owner: z.string().nullish() }).refine(({ owner }) => owner !== null, "keep the owner");
+    for (const codec of codecsOf(validator))
+      expect(() => codec.decode(bytes({ owner: null }))).toThrow("keep the owner");
+  });
+
+  it("is invalid as a rejected item of an array", () => {
+    for (const codec of codecsOf(z.array(z.unknown().refine((item) => item !== null, "received null")))) {
+      expect(() => codec.decode(bytes([null]))).toThrow("received null");
+    }
+  });
+
+  it("is not searched for among more than 32 coerced names", () => {
+    const validator = z.record(z.string(), optional).refine((dates) => dates["k0"] === undefined);
+    const nulls = (count: number) => formatJson(Object.fromEntries(many(0, count).map((_, n) => [`k${n}`, null])));
+    const topic = defineTopic({ name: "values", validator });
+    expect(topic.parse(nulls(32))).toEqual({});
+    expect(() => topic.parse(nulls(33))).toThrow("Invalid input");
+  });
+
+  it("is invalid in a registered map", () => {
+    const prices = z.record(z.string(), z.object({ note: z.string().optional() }));
+    const schema = Schema.json({ validator: z.object({ shops: z.array(prices) }) });
+    expect(() => schema.decode(bytes({ shops: [{ tea: null }] }))).toThrow("tea: ");
+    expect(schema.decode(bytes({ shops: [{ tea: { note: null } }] }))).toStrictEqual({ shops: [{ tea: {} }] });
+  });
+
+  it("costs no further validation in a nullable field, and one in an invalid value", () => {
+    let runs = 0;
+    const validator = z.looseObject({ id: z.number().refine((id) => ++runs && id > 0) });
+    const topic = defineTopic({ name: "values", validator });
+    topic.parse('{"id":1,"a":null,"b":null}');
+    expect(runs).toBe(1);
+    expect(() => topic.parse('{"id":0,"a":null,"b":null}')).toThrow("id: ");
+    expect(runs).toBe(3);
+  });
+
   it("is left out before a refinement of its object", () => {
     const validator = z
       .object({ start: z.date(), end: optional, a: z.string().nullish(), b: z.null() })
@@ -182,6 +276,12 @@ describe("a null", () => {
       expect(() => codec.decode(bytes({ id: null, note: null }))).toThrow(/^id: [^;]*received null$/);
     }
   });
+});
+
+it("restores at most twelve dates for a validator that reports one issue at a time", () => {
+  const topic = defineTopic({ name: "values", validator: v.config(v.array(v.date()), { abortEarly: true }) });
+  expect(topic.parse(formatJson(many(at, 12)))).toEqual(many(at, 12));
+  expect(() => topic.parse(formatJson(many(at, 13)))).toThrow("Expected Date");
 });
 
 describe("an ArkType union", () => {
@@ -256,6 +356,13 @@ describe("a validator's exception", () => {
       expect(() => Schema.json({ validator, definition: false }).encode("a")).toThrow(/requires? a synchronous one$/);
     },
   );
+
+  it("is not blamed on the application if a deep value overflows the stack", () => {
+    const validator: v.GenericSchema = v.array(v.lazy(() => validator));
+    const topic = defineTopic({ name: "values", validator });
+    const parse = async () => topic.parse("[".repeat(50_000) + "]".repeat(50_000));
+    return expect(parse()).rejects.toSatisfy((error) => error instanceof RangeError && !isOwnException(error));
+  });
 
   it("is explained if only the stored form causes it", () => {
     for (const codec of codecsOf(z.object({ at: z.custom((date) => (date as Date).getTime() > 0) }))) {

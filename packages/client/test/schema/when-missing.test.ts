@@ -119,3 +119,9 @@ it("takes a null under the old name for a missing optional field", () => {
   const topic = defineTopic({ name, validator: Line.partial(), whenMissing: renamed });
   expect(read(topic, { cents: null })).toStrictEqual({});
 });
+
+it("passes dates as strings also when it fills a null", () => {
+  const validator = z.object({ at: z.date(), day: z.string() });
+  const topic = defineTopic({ name, validator, whenMissing: { day: (stored) => stored.at.slice(0, 10) } });
+  expect(read(topic, { at: new Date(1e12), day: null })).toEqual({ at: new Date(1e12), day: "2001-09-09" });
+});

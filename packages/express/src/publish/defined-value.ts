@@ -9,6 +9,7 @@ import {
   partsOf,
   planOf,
   unregisteredSchema,
+  validatingParser,
   type WhenMissing,
 } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
@@ -46,7 +47,7 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
   try {
     const source = given instanceof Uint8Array ? given : Buffer.from(toJsonText(given) ?? "");
     const body = given === source ? source : (encodeUnlessJson(given, schema, whenMissing) ?? source);
-    const value = decodeBody(body, schema, validator);
+    const value = decodeBody(body, schema, partsOf(topic));
     return { value, source, payload: encodeWithKey?.(schema, value).payload ?? schema.encode(value) };
   } catch (cause) {
     const isOwn = isOwnException(cause);
@@ -59,11 +60,14 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
   }
 }
 
-function decodeBody(body: Uint8Array, schema: Schema<unknown>, validator: DefinitionParts["validator"]): unknown {
-  const value = schema.decode(body);
-  if (validator === undefined || planOf(validator).isPure) return value;
+/** Unlike a consumer, this does not take a rejected null for a missing field. In a body, it may have been NaN. */
+function decodeBody(body: Uint8Array, schema: Schema<unknown>, { validator, whenMissing }: DefinitionParts): unknown {
+  if (validator === undefined) return schema.decode(body);
+  const json = decoder.decode(body);
+  const value = validatingParser(validator, "unsafe", { refusesNullsIn: () => () => true }, planOf)(json, whenMissing);
+  if (planOf(validator).isPure) return value;
   // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
-  const dated = withDroppedDates(parseJson(decoder.decode(body), "unsafe"), value);
+  const dated = withDroppedDates(parseJson(json, "unsafe"), value);
   if (dated !== value) encodeIfValid(dated, schema);
   return value;
 }

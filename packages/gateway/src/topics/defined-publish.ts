@@ -54,9 +54,9 @@ export function definedPublish(
   }
 }
 
-/** False for a ZodError, which only the application's own code throws. */
+/** False for an error from the application's own code, whose issues may describe another value. */
 function isInvalidValue(error: unknown): boolean {
-  return error instanceof TypeError && "issues" in error;
+  return error instanceof TypeError && "issues" in error && !isOwnException(error);
 }
 
 function shortReasonOf(error: unknown): string {

@@ -3,7 +3,7 @@ import { type JsonBigints, parseJson } from "../internal/json.ts";
 import { replaceInUnions } from "./arktype-unions.ts";
 import type { ValueIssue } from "./invalid-value.ts";
 import type { Planner } from "./json-plan.ts";
-import { copyOf, hasCoercedNull, nullTrial, withoutSuspects } from "./optional-nulls.ts";
+import { copyOf, hasCoercedNull, nullTrial, type RefusesNulls, withoutSuspects } from "./optional-nulls.ts";
 import { type Replace, replaceRejected, revive } from "./revive-values.ts";
 import {
   outputOf,
@@ -18,8 +18,12 @@ import { fillMissing, type WhenMissing } from "./when-missing.ts";
 /** A round repairs any number of values, but can expose further issues, such as a date inside a default. */
 const MAX_ROUNDS = 12;
 
-/** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
-type FieldRepair = (value: unknown, issues: readonly ValueIssue[]) => boolean;
+/** What the caller knows about the fields, beyond the validator. */
+interface FieldRules {
+  /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
+  repair?(value: unknown, issues: readonly ValueIssue[]): boolean;
+  refusesNullsIn(value: unknown): RefusesNulls;
+}
 
 /**
  * Returns a function that parses and validates JSON. It restores dates and bigints, and takes null in an optional field
@@ -28,7 +32,7 @@ type FieldRepair = (value: unknown, issues: readonly ValueIssue[]) => boolean;
 export function validatingParser(
   validator: StandardValidator,
   integers: JsonBigints,
-  repairFields?: FieldRepair,
+  rules?: FieldRules,
   planOf?: Planner,
 ): (json: string, whenMissing?: WhenMissing) => unknown {
   // The issues reveal the dates and bigints that the plan does not know.
@@ -38,14 +42,16 @@ export function validatingParser(
   /** @param known the result for the value as it is stored */
   function repair(value: unknown, hasNull: boolean, whenMissing?: WhenMissing, known?: ValidationResult): unknown {
     const root = { value };
-    const { leaveOut, putBack, review } = nullTrial(root);
+    const { leaveOut, putBack, endProbes, review } = nullTrial(root, rules?.refusesNullsIn(value));
     const convert: Replace = (parent, key, expected) => leaveOut(parent, key) ?? revive(parent[key], expected);
     const resolve = (issues: readonly ValidationIssue[], round: number): boolean => {
       const mayHideIssues =
         validator["~standard"].vendor === "arktype" && (round > 0 || issues.some((issue) => "errors" in issue));
       const apply = (replace: Replace): boolean =>
         (mayHideIssues && replaceInUnions(validator, root, replace)) || replaceRejected(root, issues, replace);
-      return apply(convert) || repairFields?.(root.value, Array.from(issues, toIssue)) || apply(putBack);
+      return (
+        apply(convert) || rules?.repair?.(root.value, Array.from(issues, toIssue)) || apply(putBack) || endProbes()
+      );
     };
     let accepted: { readonly value: unknown; readonly fieldCount: number } | undefined;
     try {
@@ -76,8 +82,15 @@ export function validatingParser(
       const isFinal = !result.issues && !(hasNull && hasCoercedNull(input, result.value));
       return isFinal ? result.value : repair(parse(), hasNull, whenMissing, result);
     } catch (error) {
-      const found = hasNull && withoutSuspects(parse, (value) => repair(value, true, whenMissing));
-      if (found) return found.value;
+      if (!hasNull) throw error;
+      try {
+        const value = parse();
+        const read = (each: unknown): unknown => repair(each, true, whenMissing);
+        const found = withoutSuspects(value, check, read, rules?.refusesNullsIn(value));
+        if (found) return found.value;
+      } catch {
+        // The first error describes the value as it is stored.
+      }
       throw error;
     }
   };

@@ -46,6 +46,15 @@ export class JsonDefaults {
     return issues.filter(({ path }) => this.#repair(this.#schema, value, path, 0)).length > 0;
   }
 
+  /** Returns a test for the maps in a value that cannot hold null. Unlike an optional field, an entry is never unset. */
+  refusesNullsIn(value: unknown): (parent: object) => boolean {
+    let maps: Set<unknown> | undefined;
+    return (parent) => {
+      maps ??= findNonNullMaps(this.#schema, value, new Set());
+      return maps.has(parent);
+    };
+  }
+
   #fill(declared: AvroSchema, value: unknown): void {
     if (typeof value !== "object" || value === null || !this.#fillable.has(declared)) return;
     const schema = typeOf(declared, value);
@@ -96,6 +105,20 @@ export class JsonDefaults {
     record[field.name] = json === "null" ? null : parseJson(json, this.#bigints);
     return true;
   }
+}
+
+function findNonNullMaps(declared: AvroSchema, value: unknown, found: Set<unknown>): Set<unknown> {
+  if (typeof value !== "object" || value === null) return found;
+  const schema = typeOf(declared, value);
+  if (schema?.type === "record") {
+    for (const field of schema.fields) findNonNullMaps(field.schema, fieldOf(value as Fields, field.name), found);
+  } else if (schema?.type === "array") {
+    for (const item of value as unknown[]) findNonNullMaps(schema.items, item, found);
+  } else if (schema?.type === "map") {
+    if (typeOf(schema.values, null) === undefined) found.add(value);
+    for (const item of Object.values(value)) findNonNullMaps(schema.values, item, found);
+  }
+  return found;
 }
 
 /** Returns the type or union branch that a value has. JSON does not name the branch, so it may be unknown. */

@@ -106,9 +106,8 @@ export function jsonSchema<T>(
     defaults?.fill(value);
     return value;
   };
-  const repair = defaults?.repair.bind(defaults);
   const read: ReturnType<typeof validatingParser> =
-    validator === undefined ? fill : validatingParser(validator, integers, repair, planOf);
+    validator === undefined ? fill : validatingParser(validator, integers, defaults, planOf);
   const toBytes = (json: string): Uint8Array => {
     // Checks what consumers will see: serialising turns a Date into a string and NaN into null.
     if (isChecked && schema !== undefined) checkValue(schema, parseJson(json, "unsafe"), "json");
