@@ -5,7 +5,15 @@ import { type Consumer, IncompatibleSchemaError, type Producer, type PulsarClien
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { receive } from "../suite/receiving.ts";
 import { CHANGED_NAMES } from "./changes.ts";
-import { areNullish, areUntyped, checkedConflicts, hiddenByRelease, isAbsorbed } from "./exceptions.ts";
+import {
+  areNullish,
+  areUntyped,
+  checkedConflicts,
+  hasSharedEnvelope,
+  hiddenByRelease,
+  isAbsorbed,
+  isUndescribed,
+} from "./exceptions.ts";
 import { type RecordedChange, ROLES, type Role } from "./last-release.ts";
 import { comparable, type Reading, reading } from "./oracle.ts";
 import { show, type Version, validatorOf } from "./validators.ts";
@@ -44,12 +52,13 @@ export class Deploy {
     for (const role of ROLES) {
       const result = newer[role];
       if (result instanceof Error) {
-        if (started.includes(role))
+        const isCorrection = conflicts[role].length > 0 && hasSharedEnvelope(second);
+        if (started.includes(role) && !isCorrection)
           throw new Error(`refused a ${role} that the last release accepted: ${result.message}`);
         if (blames(result, hidden)) continue;
         if (isCompatible) throw new Error(`refused a compatible ${role}: ${result.message}`);
         checkNamesField(result, conflicts.producer);
-      } else if (conflicts[role].length > 0 && !started.includes(role)) {
+      } else if (conflicts[role].length > 0 && !started.includes(role) && !change.some(isUndescribed)) {
         checkMayStart(role, first, second);
       }
     }

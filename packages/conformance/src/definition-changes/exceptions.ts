@@ -1,8 +1,9 @@
 // Where the result may differ from what the validators do. See docs/reference/schema-compatibility.md.
+import { Schema } from "@pulsewire/client";
 import type { Change } from "./changes.ts";
 import { accepts, type Reading, reading } from "./oracle.ts";
 import type { Field, Scalar, Shape } from "./shape.ts";
-import { type Version, versionOf } from "./validators.ts";
+import { type Version, validatorOf, versionOf } from "./validators.ts";
 
 /** Types that differ only in their literals, range or format. */
 const STORED_AS: Partial<Record<Scalar, Scalar>> = {
@@ -73,6 +74,17 @@ export function areUntyped({ fields }: Version, definition: string, names: reado
 export function areNullish({ fields }: Version, written: unknown, names: readonly string[]): boolean {
   const isNullish = (name: string) => fields.some((field) => field.name === name && field.presence === "nullish");
   return names.every((name) => isNullish(name) && JSON.stringify(written).includes(`"${name}":null`));
+}
+
+/** Zod 4.2 and 4.4 cannot describe a default that holds a bigint, so such a validator registers no schema. */
+export function isUndescribed(version: Version): boolean {
+  const isOlderZod = version.library.startsWith("zod-") && /\b5n\b/.test(version.source);
+  return isOlderZod && Schema.json({ validator: validatorOf(version) }).info === undefined;
+}
+
+/** The last release tried a second form for an intersection with a shared part, which let some conflicts through. */
+export function hasSharedEnvelope({ source }: Version): boolean {
+  return source.includes("z.intersection(Envelope");
 }
 
 function isUnknown(shape: Shape): boolean {

@@ -173,14 +173,14 @@ onEachBroker("shapes of validators", (behaviour) => {
   });
 
   behaviour("joins a topic whose client declares every field nullable", async ({ admin, connect, topic }) => {
-    const foreign = (id: unknown) =>
+    const foreign = (id: unknown, cents?: null) =>
       Schema.json<unknown>({
         definition: {
           type: "record",
           name: "Order",
           fields: [
             { name: "id", type: id },
-            { name: "cents", type: ["null", "int"] },
+            { name: "cents", type: ["null", "int"], default: cents },
           ],
         },
       });
@@ -192,8 +192,8 @@ onEachBroker("shapes of validators", (behaviour) => {
     await expect(start(client, topic, order({ cents: text }))).rejects.toThrow(
       /"cents" changed its type.*avroDefinition/,
     );
-    await expect(start(client, `${topic}-2`, foreign("string"), order({ cents: z.int() }))).rejects.toThrow(
-      "null cannot be read as integer",
+    await expect(start(client, `${topic}-2`, foreign("string", null), order({ cents: z.int() }))).rejects.toThrow(
+      '"cents" may be missing',
     );
   });
 

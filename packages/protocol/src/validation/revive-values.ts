@@ -85,7 +85,7 @@ function nulls(revivals: readonly Revival[]): number {
 /** Returns the date, bigint or large number that a JSON value stands for, if that is the expected type. */
 export function revive(value: unknown, expected: string): unknown {
   // ArkType expects "an object or null" for a nullable Date.
-  if (typeof value === "string") return /\bdate\b|an object or/i.test(expected) ? toDate(value) : undefined;
+  if (typeof value === "string") return /\bdate\b|an object(,| or)/i.test(expected) ? toDate(value) : undefined;
   if (Number.isSafeInteger(value)) return /\bbigint\b/.test(expected) ? BigInt(value as number) : undefined;
   // Only an integer that was written from a number, so that no digits are lost.
   const isNumber = typeof value === "bigint" && /\bnumber\b/.test(expected) && `${Number(value)}` === `${value}`;

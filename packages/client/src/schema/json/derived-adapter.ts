@@ -42,6 +42,7 @@ export class DerivedAdapter implements SchemaAdapter {
       if (likeness === "shape") return isSameShape(this.#shape, shape);
       if (likeness === "foreign") {
         return (
+          !isExact &&
           isForeign(avro) &&
           !findConflict(shape, this.#shape, { needsAllFields: true }) &&
           !findConflict(this.#shape, shape)
@@ -60,7 +61,7 @@ export class DerivedAdapter implements SchemaAdapter {
   fitTo(registered: SchemaInfo, check: Check): Fit | undefined {
     return compare(registered, ({ avro, shape, isExact }) => {
       // Another client's schema is declared unchanged, so it must describe what a producer writes.
-      const isKept = isForeign(avro);
+      const isKept = !isExact && isForeign(avro);
       const refusal = this.#findRefusal(shape, { ...check, forward: check.forward || (isKept && check.isProducer) });
       if (refusal !== undefined) {
         const mayBeForeign = isKept || (!isExact && avro.type === "record" && avro.name !== "Value");

@@ -44,17 +44,19 @@ class Comparison {
   shapes(writer: Shape, reader: Shape, isOptional = false): Conflict | undefined {
     this.#budget.spend();
     const accepted = new Set([...reader.scalars, ...reader.converted]);
-    if (accepted.has("any") || accepted.has("untyped")) return undefined;
+    // The typed branches beside an untyped one are still compared.
+    const acceptsAll = accepted.has("any") || accepted.has("untyped");
     const { isStrict } = this.#options;
     if (accepted.has("number")) accepted.add("integer");
     if (isOptional || accepted.has("unsure null")) accepted.add("null");
     if (accepted.has("null") || !isStrict) accepted.add("unsure null");
     if (reader.mayBeUntyped && !isStrict) accepted.add("untyped");
-    const written = writer.scalars.find((scalar) => !accepted.has(scalar));
+    const written = writer.scalars.find((scalar) => !acceptsAll && !accepted.has(scalar));
     if (written !== undefined) return { kind: "type", path: [], written, expected: reader };
     const counterparts = this.#pair(writer.containers, reader.containers);
     for (const [index, container] of writer.containers.entries()) {
       const counterpart = counterparts.get(index);
+      if (counterpart === undefined && acceptsAll) continue;
       const conflict = counterpart ? this.#containers(container, counterpart) : this.#unpaired(container, reader);
       if (conflict !== undefined) return conflict;
     }

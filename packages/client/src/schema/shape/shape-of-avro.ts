@@ -17,7 +17,7 @@ const SCALAR_OF: { readonly [type in AvroSchema["type"]]?: Scalar } = {
 /** Returns what an Avro definition shows of its JSON. */
 export function shapeOfAvro(root: AvroSchema): Shape {
   const known = new Map<AvroSchema, Container>();
-  const hasUnsureNulls = isForeign(root) && allowsNullEverywhere(root);
+  const hasUnsureNulls = isFromPython(root) || (isForeign(root) && allowsNullEverywhere(root));
   const fieldOf = (field: Part): Field => {
     const shape = shapeOf(field.schema);
     const unsure = {
@@ -89,19 +89,23 @@ export function isForeign(root: AvroSchema): boolean {
       return true;
     for (const { schema } of partsOf(type)) for (const branch of branchesOf(schema)) types.add(branch);
   }
-  // The Python client writes this form. A derived record is named Value, unless the validator has a title or an id.
-  const isPythonField = (field: Part): boolean => startsWithNull(field) && field.default === undefined;
-  return (
-    root.type === "record" && root.name !== "Value" && allowsNullEverywhere(root) && root.fields.some(isPythonField)
-  );
+  return isFromPython(root);
 }
 
-/** The Java and Python clients declare that by default, whatever they write. The exceptions are Java's primitives and fields with a default. */
+/**
+ * The Python client makes a field nullable unless it is marked as required, and gives it no default. A derived record is
+ * named Value, unless the validator has a title or an id.
+ */
+function isFromPython(root: AvroSchema): boolean {
+  if (root.type !== "record" || root.name === "Value" || root.name.startsWith("__schema")) return false;
+  return root.fields.some((field) => startsWithNull(field) && field.default === undefined);
+}
+
+/** The Java client declares that for all but primitives, whatever it writes. */
 function allowsNullEverywhere(root: AvroSchema): boolean {
   const isJava = root.type === "record" && root.name !== root.fullName;
   return partsOf(root).every(
     (part) =>
-      startsWithNull(part) ||
       part.default !== undefined ||
       (isJava && ["boolean", "int", "long", "float", "double"].includes(part.schema.type)),
   );

@@ -20,7 +20,8 @@ class JsonSchemaReader {
   readonly #budget = new StepBudget();
   readonly #ids = new Map<JsonSchema, number>();
   readonly #containers = new Map<string, Container>();
-  readonly #unfinished = new Set<Container>();
+  readonly #unfinished: Container[] = [];
+  readonly #recursive = new Set<Container>();
 
   constructor(root: JsonSchema) {
     this.#root = root;
@@ -37,7 +38,7 @@ class JsonSchemaReader {
     const containers = kinds.flatMap(({ type, branch }) =>
       type === "object" || type === "array" ? this.#containerOf(type, branch) : [],
     );
-    const isRecursive = containers.some((container) => this.#unfinished.has(container));
+    const isRecursive = containers.some((container) => this.#recursive.has(container));
     return {
       scalars: distinctScalars(SCALARS.filter((scalar) => kinds.some(({ type }) => type === scalar))),
       containers: [...new Set(containers)],
@@ -73,19 +74,23 @@ class JsonSchemaReader {
     for (const part of parts) this.#ids.set(part, this.#ids.get(part) ?? this.#ids.size);
     const key = `${type} ${parts.map((part) => this.#ids.get(part)).join()}`;
     const known = this.#containers.get(key);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      const start = this.#unfinished.indexOf(known);
+      if (start !== -1) for (const part of this.#unfinished.slice(start)) this.#recursive.add(part);
+      return known;
+    }
     this.#budget.spend(CONTAINER_STEPS);
     const objects = type === "object" ? parts.map(propertiesOf).filter((properties) => properties !== undefined) : [];
     const container: Container = { type: type === "object" && objects.length === 0 ? "map" : type, fields: new Map() };
     this.#containers.set(key, container);
-    this.#unfinished.add(container);
+    this.#unfinished.push(container);
     if (container.type === "object")
       this.#addFields(container, objects, new Set(parts.flatMap((part) => listOf(part["required"]))));
     else {
       const items = parts.map((part) => (type === "array" ? itemsOf(part) : part["additionalProperties"]));
       container.fields.set(ITEMS, { shape: this.shapeOf(this.branchesOfAll(items)), presence: "required" });
     }
-    this.#unfinished.delete(container);
+    this.#unfinished.pop();
     return container;
   }
 

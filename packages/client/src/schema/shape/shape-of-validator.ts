@@ -1,7 +1,7 @@
 import type { StandardValidator, WhenMissing } from "@pulsewire/protocol/internal";
 import { describeLeniently } from "../json/describe-validator.ts";
 import { PairMap } from "./pair-map.ts";
-import { ANY, type Container, distinctScalars, type Field, hasSameFields, type Shape } from "./shape.ts";
+import { ANY, type Container, containersIn, distinctScalars, type Field, hasSameFields, type Shape } from "./shape.ts";
 import { shapeOfJsonSchema } from "./shape-of-json-schema.ts";
 
 /** @throws what the validator's library throws, or RangeError if the shape is too large */
@@ -12,8 +12,13 @@ export function shapeOfValidator(validator: StandardValidator, whenMissing: When
     whenMissing,
     new PairMap(),
   );
-  // An envelope that is joined to a union can be untyped, and ArkType does not show that a union was built that way.
-  return shape.containers.length > 1 ? { ...shape, mayBeUntyped: true } : shape;
+  // An envelope that is joined to a union can be untyped. ArkType does not show that a union was built that way, and at
+  // the top level it is the likely cause with any library.
+  const mark = (part: Shape): Shape => (part.containers.length > 1 ? { ...part, mayBeUntyped: true } : part);
+  for (const { fields } of validator["~standard"].vendor === "arktype" ? containersIn(shape) : []) {
+    for (const [name, field] of fields) fields.set(name, { ...field, shape: mark(field.shape) });
+  }
+  return mark(shape);
 }
 
 /** A library may describe only its output, and Zod 4.4 fails on the prefault of a bigint. */
