@@ -48,7 +48,6 @@ import type {
 } from "./monitoring/health-report.ts";
 import { type CallOptions, callOptions } from "./options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./options/close-options.ts";
-import type { InferFrom } from "./options/overloads.ts";
 import { applyProducerDefinition } from "./producer/definition-options.ts";
 import type { BulkProducer, Producer } from "./producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "./producer/producer-options.ts";
@@ -133,10 +132,16 @@ type SchemaOption<T> = { readonly schema?: Schema<T> | undefined };
  *
  * @inline
  */
-type InferValue<T> = InferFrom<
-  SchemaOption<T> & { readonly topic?: TopicDefinition<T>; readonly topics?: readonly TopicDefinition<T>[] },
-  T
->;
+type InferValue<T> = [T] extends [unknown]
+  ? unknown
+  : SchemaOption<T> & { readonly topic?: TopicDefinition<T>; readonly topics?: readonly TopicDefinition<T>[] };
+
+/**
+ * Repeats `Infer` of `overloads.ts`, which a user's declaration file could not import.
+ *
+ * @inline
+ */
+type Infer<Given> = [Given] extends [unknown] ? unknown : Given & Readonly<Given>;
 
 /**
  * The result of `createProducer()`. It also accepts the input type of a validating schema.
@@ -150,6 +155,21 @@ type CreatedProducer<T, Input> = ([Input] extends [never]
 
 /** @inline */
 type WorkerValue<T, AllowNull> = NoInfer<true extends AllowNull ? T | null : T>;
+
+/**
+ * The options that a call means, judging by its `batch`. A mock and `Parameters<>` get `Batch`, as released.
+ *
+ * @inline
+ */
+type IntendedWorker<Name, Given, Single, Batch> = Name extends string
+  ? unknown extends Name
+    ? never
+    : Batch
+  : Given extends { readonly batch: NonNullable<unknown> }
+    ? Batch
+    : Given extends object & { readonly batch?: undefined }
+      ? Single
+      : Single | Batch;
 
 /**
  * A Pulsar client. Creates producers, consumers and readers, which share its connections.
@@ -335,24 +355,36 @@ export class PulsarClient {
    * handler throws, the error is reported, and the message is retried with backoff and finally dead-lettered. Resolves
    * and rejects like {@link subscribe}.
    */
-  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
+  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName, _Given = unknown>(
     options: WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
       readonly allowNull?: AllowNull | undefined;
     } & InferValue<T>,
     call?: CallOptions,
   ): Promise<Worker>;
-  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
+  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName, _Given = unknown>(
     options: BatchWorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
       readonly allowNull?: AllowNull | undefined;
     } & InferValue<T>,
     call?: CallOptions,
   ): Promise<Worker>;
-  /** A call never needs this signature. The compiler reports the last one, and would blame a handler for taking no array. */
-  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName>(
+  /** Takes options that may or may not have `batch`. */
+  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName, _Given = unknown>(
     options: (
       | BatchWorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>
       | (Name extends string ? never : WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>)
     ) & { readonly allowNull?: AllowNull | undefined } & InferValue<T>,
+    call?: CallOptions,
+  ): Promise<Worker>;
+  /** A call never needs this signature. Of four, the compiler reports only the last, which expects the right handler. */
+  // Skipping the others would take a rest parameter, and then a mock's `...args` would have no fixed length.
+  createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName, Given = unknown>(
+    options: IntendedWorker<
+      Name,
+      Given,
+      WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>,
+      BatchWorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>
+    > & { readonly allowNull?: AllowNull | undefined } & InferValue<T> &
+      Infer<Given>,
     call?: CallOptions,
   ): Promise<Worker>;
   createWorker<T, Name extends string>(

@@ -9,6 +9,7 @@ export type { Readiness, ReadinessOptions } from "./health/health-routes.ts";
 export type { Decision, Denial } from "./http/authorization.ts";
 export type { HttpProblemOptions } from "./http/http-problem.ts";
 export { HttpProblem } from "./http/http-problem.ts";
+export type { BodyResult } from "./publish/body-result.ts";
 // Publishing
 export type { HmacOptions } from "./publish/hmac.ts";
 export { hmac } from "./publish/hmac.ts";

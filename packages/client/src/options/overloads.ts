@@ -2,19 +2,12 @@
 // often with the wrong one's error. It does not count an overload that needs more arguments.
 
 /**
- * Infers the type parameters in `Shape` from an argument, and accepts any argument.
- *
- * @inline
- */
-export type InferFrom<Shape, Parameter> = [Parameter] extends [unknown] ? unknown : Shape;
-
-/**
  * Infers an argument's own type. The mapped type also works while its callbacks have no parameter types yet. Do not
  * intersect it with a union: the compiler would infer only one member of an argument that is also a union.
  *
  * @inline
  */
-export type Infer<Given> = InferFrom<Given & Readonly<Given>, Given>;
+export type Infer<Given> = [Given] extends [unknown] ? unknown : Given & Readonly<Given>;
 
 /**
  * `Type`, or `Fallback` in generic code, where `Type` is an unresolved conditional that would accept nothing. There the

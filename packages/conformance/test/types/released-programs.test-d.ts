@@ -17,7 +17,14 @@ import {
 } from "@pulsewire/client";
 import type { ExpressPulsar, PublishOptions } from "@pulsewire/express";
 import { PulsarEvent, type PulsarHandlerDecorator, type PulsarHandlerOptions, PulsarRequest } from "@pulsewire/nestjs";
-import { defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
+import {
+  defineTopic,
+  type RequestDefinition,
+  type StandardValidator,
+  type TopicDefinition,
+} from "@pulsewire/protocol/topics";
+import { type } from "arktype";
+import * as v from "valibot";
 import { expectTypeOf, it, vi } from "vitest";
 import { z } from "zod";
 import { z as z3 } from "zod/v3";
@@ -88,6 +95,7 @@ it("accepts mocks, wrappers and overrides", () => {
   client.createWorker = (...args) => real.createWorker(...args);
   client.createWorker = async (...args) => some<(options: object, call?: CallOptions) => Worker>()(...args);
   client.createWorker = async () => some<Worker>();
+  client.createWorker = async (...args) => some<(args: [object, (CallOptions | undefined)?]) => Worker>()(args);
   client.createProducer = (...args) => real.createProducer(...args);
   client.createProducer = ({ topic, ...rest }, call) => real.createProducer({ ...rest, topic: `test-${topic}` }, call);
   client.createProducer = (options) => real.createProducer({ ...options, topic: "test" });
@@ -130,12 +138,16 @@ it("keeps the parameter and return types", () => {
   PulsarEvent(topic, ...some<[PulsarHandlerOptions?]>());
   PulsarEvent("orders", ...some<PulsarHandlerOptions[]>());
   PulsarEvent([topic, topic.named("old")] as const, {});
+  PulsarEvent([topic], some<{ concurrency: 2; label: "a" }>()) satisfies PulsarHandlerDecorator<[Order]>;
+  PulsarRequest(some<RequestDefinition<Order>[]>(), some<{ concurrency: 2; label: "a" }>());
   (flag ? PulsarEvent : PulsarRequest)("orders", { concurrency: 2 });
   PulsarEvent<Order>(topic) satisfies PulsarHandlerDecorator<[Order]>;
 });
 
 it("accepts every body that may be valid", () => {
-  const of = <Input>() => some<TopicDefinition<Input, Input>>();
+  // Passes for an ArkType validator, so that every field is checked.
+  const of = <Input>() =>
+    defineTopic<StandardValidator<Input> & { inferIn: Input }>({ name: "a", validator: some<never>() });
   pulsar.publish({ topic, body: ({ body }) => body });
   pulsar.publish({ topic, body: async () => some<unknown>() });
   pulsar.publish({ topic, body: () => some<object>() });
@@ -163,6 +175,8 @@ it("accepts every body that may be valid", () => {
     topic: of<{ pair: [string, number]; tags: string[] }>(),
     body: () => ({ pair: ["a", 1], tags: [] }),
   });
+  pulsar.publish({ topic: of<string[]>(), body: () => some<Iterable<string>>() });
+  pulsar.publish({ topic, body: () => ({ id: some<{ toString(): string }>() }) });
   const coerced = defineTopic({ name: "pages", validator: z3.object({ page: z3.coerce.number() }) });
   pulsar.publish({ topic: coerced, body: ({ params }) => ({ page: params["page"] }) });
   pulsar.publish({ topic: of<{ tags: Record<string, string> }>(), body: ({ headers }) => ({ tags: headers }) });
@@ -190,4 +204,49 @@ it("accepts every body that may be valid", () => {
   pulsar.publish({ topic: of<Tree<Date>>(), body: () => some<Tree<string>>() });
   type Json<Leaf> = Leaf | null | Json<Leaf>[] | { [key: string]: Json<Leaf> };
   pulsar.publish({ topic: of<{ data: Json<Date> }>(), body: () => some<{ data: Json<boolean> }>() });
+});
+
+it("accepts a body that the validator repairs or a spread completes", () => {
+  const name = "orders";
+  const body = () => ({ id: 1 });
+  const caught = z.object({ id: z.string().catch("") });
+  pulsar.publish({ topic: defineTopic({ name, validator: caught }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: caught.partial().readonly() }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: caught.and(z.object({})) }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: caught.or(z.null()) }), body });
+  pulsar.publish({
+    topic: defineTopic({ name, validator: caught as z.ZodType<{ id: string }, { id: string }> }),
+    body,
+  });
+  pulsar.publish({ topic: defineTopic({ name, validator: z.lazy(() => caught) }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: validator.catch({ id: "", cents: 0 }) }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: z.record(z.string(), z.string().catch("")) }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: z.object({ id: z.coerce.string() }) }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: z.object({ id: z.preprocess(String, z.string()) }) }), body });
+  pulsar.publish({
+    topic: defineTopic({ name, validator: z.object({ id: z.preprocess((id: string) => `${id}`, z.string()) }) }),
+    body,
+  });
+  pulsar.publish({ topic: defineTopic({ name, validator: z3.object({ id: z3.coerce.string() }) }), body });
+  pulsar.publish({ topic: defineTopic({ name, validator: v.object({ id: v.fallback(v.string(), "") }) }), body });
+  pulsar.publish({
+    topic: defineTopic({ name, validator: v.object({ id: v.optional(v.pipe(v.fallback(v.string(), ""), v.trim())) }) }),
+    body,
+  });
+  pulsar.publish({ topic: defineTopic({ name, validator: z.array(caught) }), body: () => [body()] });
+  pulsar.publish({ topic: defineTopic({ name, schema: Schema.json<{ id: string }>() }), body });
+  pulsar.publish({ topic: some<TopicDefinition<Order, Order>>(), body });
+  pulsar.publish({
+    topic: defineTopic({ name, validator: type({ at: "Date" }) }),
+    body: () => ({ at: "2020-01-01T00:00:00Z" }),
+  });
+  pulsar.publish({ topic, body: ({ params, ip }) => ({ ...params, ip }) });
+  pulsar.publish({ topic, body: () => ({ ...some<Record<string, unknown>>(), ids: [] }) });
+});
+
+it("keeps the type of a definition", () => {
+  expectTypeOf(topic).toEqualTypeOf<TopicDefinition<Order, z.input<typeof validator>>>();
+  some<TopicDefinition<Order, z.input<typeof validator>>>() satisfies typeof topic;
+  defineTopic({ name: "orders", validator: validator.catch({ id: "", cents: 0 }) }) satisfies typeof topic;
+  pulsar.publish({ topic: { ...topic }, body: () => ({ id: "a" }) });
 });

@@ -15,13 +15,14 @@ const firstPatterns: WeakMap<object, unknown> = new WeakMap();
 export type PulsarPattern = string | Readonly<Record<string, unknown>>;
 
 /**
- * Leaves invalid options to the last overload, so that the compiler reports only its error.
+ * Leaves invalid options to the last overload, so that the compiler reports only its error. That overload takes no list
+ * of definitions, and an unknown key is legal in a variable, so a list is never left to it.
  *
  * @inline
  */
-type SkipIfInvalid<Options> = SkipIf<
+type SkipIfInvalid<Options, Listed> = SkipIf<
   unknown extends Options ? false : Options extends PulsarHandlerOptions | undefined ? HasUnknownKey<Options> : true,
-  true
+  unknown extends Listed ? true : never
 >;
 
 /** @inline */
@@ -34,22 +35,22 @@ type HasUnknownKey<Options> = keyof Options extends keyof PulsarHandlerOptions ?
  */
 export function PulsarEvent(topic: never, options: never, none: never): MethodDecorator;
 /** Handles a definition's events in batches. The method must accept an array of its values. */
-export function PulsarEvent<Value, Options = unknown>(
-  topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
+export function PulsarEvent<Value, Options = unknown, Listed = unknown>(
+  topic: TopicDefinition<Value> | readonly (TopicDefinition<Value> & Infer<Listed>)[],
   options: PulsarHandlerOptions & { readonly batch: BatchOptions } & Infer<Options>,
-  ...none: SkipIfInvalid<Options>
+  ...none: SkipIfInvalid<Options, Listed>
 ): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value[]]>;
 /** Handles a definition's events. The method must accept its value. An invalid event is dead-lettered without retries. */
-export function PulsarEvent<Value, Options = unknown>(
-  topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
+export function PulsarEvent<Value, Options = unknown, Listed = unknown>(
+  topic: TopicDefinition<Value> | readonly (TopicDefinition<Value> & Infer<Listed>)[],
   options?: PulsarHandlerOptions & { readonly batch?: undefined } & Infer<Options>,
-  ...none: SkipIfInvalid<Options>
+  ...none: SkipIfInvalid<Options, Listed>
 ): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value]>;
 /** Handles a definition's events, with options that may or may not have `batch`. */
-export function PulsarEvent<Value, Options = unknown>(
-  topic: TopicDefinition<Value> | readonly TopicDefinition<Value>[],
+export function PulsarEvent<Value, Options = unknown, Listed = unknown>(
+  topic: TopicDefinition<Value> | readonly (TopicDefinition<Value> & Infer<Listed>)[],
   options?: PulsarHandlerOptions & Infer<Options>,
-  ...none: SkipIfInvalid<Options>
+  ...none: SkipIfInvalid<Options, Listed>
 ): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value] | [Value[]]>;
 /** Handles events from one or more topics. Equivalent to `@EventPattern` for this transport, with typed options. */
 export function PulsarEvent(
@@ -62,12 +63,12 @@ export function PulsarEvent(pattern: unknown, options: PulsarHandlerOptions = {}
 }
 
 /** Handles a definition's requests. The method must accept its value and return its reply. Both are validated. */
-export function PulsarRequest<Value, Reply, Options = unknown>(
+export function PulsarRequest<Value, Reply, Options = unknown, Listed = unknown>(
   request:
     | RequestDefinition<Value, unknown, unknown, Reply>
-    | readonly RequestDefinition<Value, unknown, unknown, Reply>[],
+    | readonly (RequestDefinition<Value, unknown, unknown, Reply> & Infer<Listed>)[],
   options?: PulsarHandlerOptions & Infer<Options>,
-  ...none: SkipIfInvalid<Options>
+  ...none: SkipIfInvalid<Options, Listed>
 ): unknown extends Value & Reply ? MethodDecorator : PulsarHandlerDecorator<[Value], Reply>;
 /** Handles requests from one or more topics. Equivalent to `@MessagePattern` for this transport, with typed options. */
 export function PulsarRequest(

@@ -13,6 +13,7 @@ import type {
   TopicDefinition,
 } from "./definition.ts";
 import { type AnyDefinition, DEFINITION_PARTS, type DefinitionParts, type KeyedEncode } from "./definition-parts.ts";
+import type { LenientFields } from "./lenient-fields.ts";
 import { unregisteredSchema } from "./unregistered-schema.ts";
 
 type KeyOf = NonNullable<DefinitionOptions<unknown>["key"]>;
@@ -39,7 +40,7 @@ export function defineTopic<Value, Input = never>(
  */
 export function defineTopic<V extends StandardValidator>(
   options: JsonTopicOptions<V>,
-): TopicDefinition<OutputOf<V>, InputOf<V>>;
+): TopicDefinition<OutputOf<V>, InputOf<V>, LenientFields<V>>;
 export function defineTopic(options: object): AnyDefinition {
   return define("topic", Object(options));
 }

@@ -7,13 +7,15 @@ import type { WhenMissing } from "../validation/when-missing.ts";
  *
  * @typeParam Value what consumers receive
  * @typeParam Input what publishers send, which may omit the fields that have a default
+ * @typeParam Lenient never set it. It names the fields that the compiler must not check in a publish route's `body`, and
+ * does not affect assignability.
  */
-export interface TopicDefinition<Value = unknown, Input = unknown> {
+export interface TopicDefinition<Value = unknown, Input = unknown, Lenient = string> {
   readonly kind: "topic";
   /** The topic's name, as it was given. */
   readonly name: string;
   /** Returns the same definition under another name, for an environment, a tenant or a dead letter topic. */
-  named(name: string): TopicDefinition<Value, Input>;
+  named(name: string): TopicDefinition<Value, Input, Lenient>;
   /**
    * Validates a message's JSON, such as the `data` of a server-sent event, and restores its dates and bigints.
    *

@@ -14,3 +14,4 @@ export type {
   TopicDefinition,
   ValueOf,
 } from "./definition.ts";
+export type { LenientFields } from "./lenient-fields.ts";
