@@ -35,7 +35,7 @@ export interface Message<T> {
   readonly orderingKey: Buffer | undefined;
   /** Application properties set by the producer. */
   readonly properties: Readonly<Record<string, string>>;
-  /** Publish time on the producer's clock, in milliseconds since the epoch. */
+  /** Publish time on the producer's clock, in milliseconds since the epoch. A batch has its first message's time. */
   readonly publishTime: number;
   /** Event time in milliseconds since the epoch, if the producer set it. */
   readonly eventTime: number | undefined;

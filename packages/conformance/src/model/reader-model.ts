@@ -100,7 +100,19 @@ export class ReaderModel {
       // A message whose first chunk is before the start cannot be assembled.
       return id !== undefined && (partitionOf(id) !== partitionOf(start.id) || startOf(id).isAfter(start.id));
     }
-    return m.sentAt > start.toMs;
+    return (start.kind === "latest" ? m.sentAt : this.#publishTimeOf(m)) > start.toMs;
+  }
+
+  /** A batch has the publish time of its first message. */
+  #publishTimeOf(m: Tracked): number {
+    const id = positionOf(m);
+    const isSameEntry = (other: MessageId | undefined): boolean =>
+      id !== undefined &&
+      other?.ledgerId === id.ledgerId &&
+      other.entryId === id.entryId &&
+      partitionOf(other) === partitionOf(id);
+    const batch = this.#model.messages.filter((x) => x.producer === m.producer && isSameEntry(positionOf(x)));
+    return Math.min(m.sentAt, ...batch.map((x) => x.sentAt));
   }
 }
 
