@@ -54,7 +54,7 @@ for (const suite of Object.keys(SUITES) as Suite[]) {
           expect(failures.length, `\n${shortestFirst.join("\n")}\n`).toBe(0);
         },
         TIMEOUT_MS,
-        IN_THE_GATE.includes(suite) && select !== released ? [] : ["long"],
+        IN_THE_GATE.includes(suite) && select === current ? [] : ["long"],
       );
     }
   });

@@ -1,5 +1,4 @@
-// @module-tag slow
-// @module-tag long-on-pulsar
+// @module-tag long
 import { expect } from "vitest";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
