@@ -4,6 +4,7 @@ import { createServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import { inspect } from "node:util";
 import { MessageId, Schema, TokenAuthentication } from "@pulsewire/client";
+import { defineTopic } from "@pulsewire/protocol/topics";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { PulsarAdmin, PulsarAdminOptions } from "../src/index.ts";
 import { adminOf, type FakeService, never, type Respond, reply, serve } from "./fake-service.ts";
@@ -80,7 +81,8 @@ it("sends nothing if the signal is already aborted, in every method", async () =
     ["s", "latest"],
     ["s", "STREAM"],
   ];
-  const combinations = ["t", "t/ns"].flatMap((first) => others.map((more) => [first, ...more]));
+  const definition = defineTopic({ name: "t", schema: Schema.string });
+  const combinations = ["t", "t/ns", definition].flatMap((first) => others.map((more) => [first, ...more]));
   for (const { name, method } of methods) {
     // The methods from the policy table have no length. Its setters share their code, so one stands for all.
     const isSetter = name.startsWith("set");

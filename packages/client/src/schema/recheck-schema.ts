@@ -1,14 +1,12 @@
 // The broker compares Avro definitions, which describe a validator only roughly. The client can compare their shapes.
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
+import { isSegment, parentTopicOf, partitionOf, silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import { strategyOf } from "../connection/explain-conflict.ts";
 import { describeTarget } from "../connection/server-errors.ts";
 import { IncompatibleSchemaError, type PulsarError } from "../errors.ts";
 import type { TopicSchema } from "../lookup/lookup-service.ts";
 import { adapterOf, type Check, isSameDefinition } from "./schema-adapter.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
-
-const PARTITION = /-partition-(\d+)$/;
 
 const OLDER_VERSION_REMEDY =
   "the conflict is with an older version, so undo the change, or use a strategy that is not transitive";
@@ -77,8 +75,8 @@ async function borrowVersion(
 /** Warns, in the background, if the broker accepts a consumer whose validator cannot read the topic's latest schema. */
 export function warnIfUnreadable(info: SchemaInfo, target: SchemaTarget, subscribed: Promise<unknown>): void {
   const adapter = adapterOf(info);
-  // Partitions share one schema.
-  if (adapter?.releasedForm === undefined || Number(PARTITION.exec(target.topic)?.[1]) > 0) return;
+  // Partitions share one schema. So do segments, but the first one may be gone.
+  if (adapter?.releasedForm === undefined || (partitionOf(target.topic) > 0 && !isSegment(target.topic))) return;
   subscribed
     .then(() => findVersion({ ...target, signal: undefined }))
     .then((latest) => {
@@ -96,7 +94,7 @@ export function warnIfUnreadable(info: SchemaInfo, target: SchemaTarget, subscri
 }
 
 export function warnOfMismatch({ topic: name, logger = silentLogger }: SchemaTarget, reason: string): void {
-  const topic = name.replace(PARTITION, "");
+  const topic = parentTopicOf(name);
   warnOnce(logger, "PULSEWIRE_SCHEMA_MISMATCH", `some messages of ${topic} may not fit the validator: ${reason}`, {
     topic,
   });

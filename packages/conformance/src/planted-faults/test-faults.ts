@@ -145,8 +145,8 @@ export const TEST_FAULTS: readonly Fault[] = [
   {
     name: "a validator that cannot read a partitioned topic's schema causes no warning",
     file: "client/src/schema/recheck-schema.ts",
-    find: "?.[1]) > 0",
-    replace: "?.[1]) >= 0",
+    find: "partitionOf(target.topic) > 0",
+    replace: "partitionOf(target.topic) >= 0",
     caughtBy: "client/test/schema/schema-forms.test.ts",
   },
 ];

@@ -1,7 +1,8 @@
 // Stores a shape in a property of an Avro definition, which brokers keep and other clients ignore. Topics store this
 // format, so a change to it needs another property. docs/reference/schema-compatibility.md describes it.
-import { createHash } from "node:crypto";
+
 import { type AvroSchema, avroIdentity } from "@pulsewire/protocol/internal";
+import { crypto } from "../../util/on-demand.cjs";
 import { type Container, isSameShape, numberContainers, PRESENCES, SCALARS, type Shape } from "./shape.ts";
 import { branchesOf, shapeOfAvro } from "./shape-of-avro.ts";
 
@@ -81,5 +82,5 @@ function holderOf(root: AvroSchema): AvroSchema {
 }
 
 function checksumOf(root: AvroSchema): string {
-  return createHash("sha256").update(avroIdentity(root)).digest("hex").slice(0, 8);
+  return crypto().createHash("sha256").update(avroIdentity(root)).digest("hex").slice(0, 8);
 }
