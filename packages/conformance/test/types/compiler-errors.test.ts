@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
