@@ -16,6 +16,9 @@ const BUNDLED = {
 /** Kept apart: its brand is a side effect, so a browser bundle can drop MessageId only as a whole file. */
 const MESSAGE_ID = /protocol[\\/]src[\\/](message-id|int64)[\\/]/;
 
+/** Kept apart: only its own entry point and the internal one need it. */
+const REQUESTS = /client[\\/]src[\\/]requests[\\/]/;
+
 /** The generated codec's reader and writer. As a dependency, its 18 files take a quarter of the client's import time. */
 const PROTOBUF_RUNTIME = "protobufjs/minimal.js";
 
@@ -65,7 +68,9 @@ export async function bundle(entries, output) {
     output: {
       ...output,
       chunkFileNames: "chunks/[name].js",
-      codeSplitting: { groups: [{ name: "shared", minShareCount: 2, test: (id) => !MESSAGE_ID.test(id) }] },
+      codeSplitting: {
+        groups: [{ name: "shared", minShareCount: 2, test: (id) => !MESSAGE_ID.test(id) && !REQUESTS.test(id) }],
+      },
       sourcemapExcludeSources: true,
       comments: { legal: true, annotation: true, jsdoc: false },
       keepNames: true,

@@ -50,7 +50,7 @@ export class ClientShutdown {
   close(options: CloseClientOptions): Promise<void> {
     if (!options.drain) this.#client.forceClose.abort();
     const listeners = Array.from(this.#client.closables, async (closable) =>
-      closable.stopListener?.(options.timeoutMs),
+      closable.servesHandlers ? undefined : closable.stopListener?.(options.timeoutMs),
     );
     if (this.#state.kind === "open") this.#state = { kind: "closing", done: this.#close(listeners) };
     const { done } = this.#state;

@@ -23,7 +23,9 @@ import type { MultiTopicsConsumer } from "./consumer/multi-topics/multi-topics-c
 import type { ConsumerOptions, MultiTopicsConsumerOptions } from "./consumer/options/consumer-options.ts";
 import { warnOfIgnoredOptions } from "./consumer/options/ignored-options.ts";
 import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-options.ts";
+import { isServingHandlers } from "./consumer/receiving/message-listener.ts";
 import { withCallerStack } from "./core/caller-stack.ts";
+import { CALLERS, Callers } from "./core/callers.ts";
 import type { Closable } from "./core/client-context.ts";
 import { KeepAlive } from "./core/keep-alive.ts";
 import { RETRIED_REFUSALS, RetriedRefusals } from "./core/retried-refusals.ts";
@@ -192,6 +194,7 @@ export class PulsarClient {
   #failedListeners: readonly Closable[] = [];
   readonly #creating: Set<Promise<Closable>> = new Set();
   readonly #transactions: Transactions;
+  readonly #callers: Callers;
   /** Held by calls that create a resource, by open consumers, readers and table views, and by `close()`. */
   readonly #keepAlive: KeepAlive;
   readonly #statisticsReports: PeriodicCheck;
@@ -258,6 +261,8 @@ export class PulsarClient {
     Object.defineProperty(this, CLOSE_WORKERS, { value: closeWorkers });
     this.#transactions = new Transactions(this.#context);
     Object.defineProperty(this, RETRIED_REFUSALS, { value: this.#context.refusals });
+    this.#callers = new Callers(logger, clock);
+    Object.defineProperty(this, CALLERS, { value: this.#callers });
     const tryCredentials: TryCredentials = (signal) =>
       askOnNewConnections(clusters.target, linkOptions, signalOf({ signal }, this.#shutdown.closing));
     Object.defineProperty(this, TRY_CREDENTIALS, { value: tryCredentials });
@@ -340,7 +345,7 @@ export class PulsarClient {
   ): Promise<Consumer<T> & Seekable> {
     return this.#create(
       call,
-      this.#shutdown.closing,
+      isServingHandlers(options?.messageListener) ? this.#shutdown.listenersDone : this.#shutdown.closing,
       async (context, signal) => {
         const resolved = resolveConsumerOptions(applyDefinition("consumer options", options), context.random);
         warnOfIgnoredOptions(resolved, context.logger);
@@ -504,8 +509,8 @@ export class PulsarClient {
   }
 
   /**
-   * Answers a readiness probe. The instance is ready while the client has a connection to any broker, and its workers
-   * and consumers can do their job. Unlike {@link checkHealth}, it ignores a topic that is moving or has lost its
+   * Answers a readiness probe. The instance is ready while the client has a connection to any broker, and its workers,
+   * consumers and callers can do their job. Unlike {@link checkHealth}, it ignores a topic that is moving or has lost its
    * broker, because every instance would report that at once.
    *
    * Without a connection, it opens one. Readers, table views and producers do not count. A failed worker or
@@ -518,6 +523,7 @@ export class PulsarClient {
       context: this.#context,
       closing: this.#shutdown.closing,
       isConnected: () => this.#connections > 0,
+      callers: this.#callers,
       attachments: () => [...this.#attachments(), ...this.#failedListeners],
     });
   }

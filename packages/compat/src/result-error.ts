@@ -69,6 +69,7 @@ const RESULTS: Readonly<Record<PulsarErrorCode, ResultName>> = {
   PRODUCER_BUSY: "ProducerBusy",
   PRODUCER_FENCED: "ResultProducerFenced",
   PRODUCER_QUEUE_IS_FULL: "ProducerQueueIsFull",
+  REQUEST_FAILED: "UnknownError",
   SCHEMA_SERIALIZATION: "InvalidMessage",
   SEND_MANY: "UnknownError",
   SERVICE_NOT_READY: "ServiceUnitNotReady",

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Logger, ReadinessReport } from "@pulsewire/client";
-import { MemoryBudget } from "@pulsewire/client/internal";
+import { MemoryBudget, ServerStreams } from "@pulsewire/client/internal";
 import { warnOnce } from "@pulsewire/protocol/internal";
 import {
   MISSING_UPGRADE,
@@ -266,6 +266,7 @@ export class WebSocketGateway implements AsyncDisposable {
         checkInternals(webSocket, this.#logger);
         this.#topics.add(handler, `/${remoteAddress}:${remotePort}`);
         interruptions.onOpened(session);
+        endWithServer(session, socket);
       });
     } finally {
       // There is no session if the client disconnected just before the handshake, or another server took the socket.
@@ -322,6 +323,11 @@ function callbacksOf(interruptions: Interruptions, logger: Logger): Record<"onRe
     onRefused: () => interruptions.interrupt((session) => session.end(1008, "the credentials are no longer valid")),
     onEvicted: () => interruptions.interrupt((session) => session.evict(logger)),
   };
+}
+
+/** Drains the session if a NestJS application closes its server. */
+function endWithServer(session: WebSocketSession, socket: Duplex): void {
+  void session.closed.then(ServerStreams.add(socket, () => void session.drain("the service is shutting down")));
 }
 
 /** A closure would keep the upgrade's variables alive for the whole session. */

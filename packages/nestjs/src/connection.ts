@@ -4,9 +4,6 @@ import { OptionReader } from "./option-reader.ts";
 /** An existing client that you close yourself, or options for one that this package creates and closes. */
 export type PulsarConnection = ClientOptions | PulsarClient;
 
-/** The part of a client that attaches producers and consumers. */
-export type Attacher = Pick<PulsarClient, "createProducer" | "subscribe">;
-
 /** The caller must close the client if `isOwned` is true. */
 export interface OpenConnection {
   readonly client: PulsarClient;
@@ -22,4 +19,11 @@ export function openConnection(connection: PulsarConnection): OpenConnection {
   // Duck-typed because the client may come from another copy of the package.
   if ("subscribe" in connection) return { client: connection, isOwned: false };
   return { client: new PulsarClient(connection), isOwned: true };
+}
+
+/** Marks the options of the server and the proxy that `PulsarModule` provides. */
+export const FROM_MODULE: unique symbol = Symbol.for("pulsewire.nestjs.fromModule");
+
+export function isFromModule(options: object): boolean {
+  return FROM_MODULE in options;
 }

@@ -5,6 +5,8 @@ export type {
   RetryMode,
   RetryOptions,
 } from "@pulsewire/client";
+export type { ProducerSettings } from "@pulsewire/client/internal";
+export { PROPERTIES as PULSAR_PROPERTIES } from "@pulsewire/client/internal";
 export type { PulsarClientProxyOptions } from "./client/client-proxy-options.ts";
 export { PulsarClientProxy, type PulsarReceipt, type PulsarSendError } from "./client/pulsar-client-proxy.ts";
 export { PulsarRecord, type PulsarRecordOptions } from "./client/pulsar-record.ts";
@@ -28,14 +30,16 @@ export { type PulsarFeature, PulsarModule } from "./module/pulsar-module.ts";
 export {
   getProducerToken,
   getPulsarClientToken,
+  getPulsarProxyToken,
+  getPulsarServerToken,
   getReaderToken,
   getTableViewToken,
   InjectProducer,
   InjectPulsarClient,
+  InjectPulsarProxy,
   InjectReader,
   InjectTableView,
 } from "./module/tokens.ts";
-export type { ProducerSettings } from "./producers.ts";
 export type { PulsarHandlerConfig } from "./server/configure-handlers.ts";
 export { PulsarEvent, type PulsarPattern, PulsarRequest } from "./server/decorators.ts";
 export type { PulsarHandlerDecorator } from "./server/handler-decorator.ts";
@@ -52,4 +56,3 @@ export type { PulsarServerOptions } from "./server/server-options.ts";
 export type { PulsarMessageEvent, PulsarServerEvents } from "./server/server-reports.ts";
 export type { PulsarTopicSetup } from "./topics/topic-setup.ts";
 export { PULSAR_TRANSPORT } from "./transport.ts";
-export { PROPERTIES as PULSAR_PROPERTIES } from "./wire/properties.ts";

@@ -16,6 +16,8 @@ export function announce(topic: string, isRequest: boolean): void {
 
 /** A request that waits for its replies. */
 export interface OpenRequest {
+  /** An older copy of the package lacks this. */
+  readonly id?: string;
   readonly replyTopic: string;
   readonly topic: string;
   readonly proxy: object;
@@ -30,11 +32,11 @@ export const openRequests: Channel = channel(Symbol.for("pulsewire.nestjs.openRe
 
 /** Call in the async context of the sender. Returns a function to call when the request ends. */
 export function announceRequest(
-  { topic, onTimeout }: Required<Pick<OpenRequest, "topic" | "onTimeout">>,
+  { id, topic, onTimeout }: Required<Pick<OpenRequest, "id" | "topic" | "onTimeout">>,
   replyTopic: string,
   proxy: object,
 ): () => void {
-  const request: OpenRequest = { topic, replyTopic, proxy, onEnd: [], onTimeout };
+  const request: OpenRequest = { id, topic, replyTopic, proxy, onEnd: [], onTimeout };
   announce(topic, true);
   openRequests.publish(request);
   return () => {

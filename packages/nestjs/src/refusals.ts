@@ -1,39 +1,9 @@
-// Finds and prints the refusals that an operator must fix. The client decides which errors those are.
 import type { LoggerService } from "@nestjs/common";
-import { PulsarError } from "@pulsewire/client";
-import { isOperatorFault, OperatorLog, onRetriedRefusal } from "@pulsewire/client/internal";
-import { type LogFields, withoutPartitionSuffix } from "@pulsewire/protocol/internal";
+import { OperatorLog } from "@pulsewire/client/internal";
+import type { LogFields } from "@pulsewire/protocol/internal";
 
 /** Returns a log that prints through Nest. @param source starts each summary */
 export function operatorLogOf(source: string, logger: LoggerService): OperatorLog {
   const print = (text: string, fields?: LogFields): void => logger.error(`${text} [${String(fields?.["code"])}]`);
   return new OperatorLog(source, { debug() {}, info() {}, warn: print, error: print });
-}
-
-/** Returns the refusal that an error is, or that has caused a timeout. */
-export function refusalOf(error: unknown): PulsarError | undefined {
-  const cause = PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? error.cause : error;
-  return isOperatorFault(cause) ? cause : undefined;
-}
-
-/**
- * Reports each refusal that the client retries, as after a revoked grant. A send would only time out, much later. The
- * client then leaves it to `onRefused` to print it. Returns a function that stops.
- *
- * @param isOwn gets the topic without its partition, as does `onRefused`
- * @param onRefused also gets whether the topic was already refused with this code
- */
-export function watchRefusals(
-  client: object,
-  isOwn: (topic: string) => boolean,
-  onRefused: (topic: string, error: PulsarError, isRepeat: boolean) => void,
-): () => void {
-  return onRetriedRefusal(client, (partition, error, isRepeat) => {
-    const topic = withoutPartitionSuffix(partition);
-    // After a lost connection, the broker may hold the previous registration for a moment.
-    if (error.code.endsWith("_BUSY") || !isOwn(topic)) return false;
-    // The listener may close a consumer whose session is still handling this error.
-    queueMicrotask(() => onRefused(topic, error, isRepeat));
-    return true;
-  });
 }

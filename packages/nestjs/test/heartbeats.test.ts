@@ -1,10 +1,9 @@
 import { Logger } from "@nestjs/common";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
-import { RunningCall } from "@pulsewire/client/internal";
+import { RunningCall, StreamControl } from "@pulsewire/client/internal";
 import { AsyncManualClock } from "@pulsewire/protocol/internal";
 import { afterAll, beforeAll, expect, it, type TestContext, vi } from "vitest";
-import { StreamControl } from "../src/client/stream-control.ts";
 import { operatorLogOf } from "../src/refusals.ts";
 import { ControlTopic } from "../src/server/control-topic.ts";
 import { StreamWatchdog } from "../src/server/stream-watchdog.ts";
@@ -24,7 +23,9 @@ async function startStream(test: TestContext, ageMs: number, requestTimeoutMs?: 
   const call = Object.assign(new RunningCall(0), { startedAtMs: clock.monotonicNow() - ageMs });
   const request = { "pw-id": "id", ...(requestTimeoutMs && { "pw-timeout": String(requestTimeoutMs) }) };
   new StreamWatchdog(control, call, request, clock).onReply();
-  return { clock, control, call, caller: new StreamControl(client, operatorLogOf("the proxy", new Logger()), clock) };
+  const logger = new Logger();
+  const reports = { log: operatorLogOf("the proxy", logger), warn: (text: string) => logger.warn(text) };
+  return { clock, control, call, caller: new StreamControl(client, reports, clock) };
 }
 
 it("continues a stream during heartbeats and ends it at most 32 s after the last", async (test) => {

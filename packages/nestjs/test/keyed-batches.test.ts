@@ -1,11 +1,11 @@
 import { PulsarAdmin } from "@pulsewire/admin";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { type MessageId, Schema } from "@pulsewire/client";
+import type { ProducerSettings } from "@pulsewire/client/internal";
 import { lastValueFrom } from "rxjs";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { resolveProxyOptions } from "../src/client/client-proxy-options.ts";
 import { PulsarRecord } from "../src/index.ts";
-import type { ProducerSettings } from "../src/producers.ts";
 import { createProxy, createServer, listen } from "./support.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });

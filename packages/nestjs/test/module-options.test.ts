@@ -48,7 +48,7 @@ it("warns about options that belong elsewhere", async () => {
   const warn = vi.spyOn(Logger.prototype, "warn");
   const options = { client: pulsar.client, startup: "background", isGlobal: true };
   await (await Test.createTestingModule({ imports: [PulsarModule.forRoot(options)] }).compile()).close();
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/^ignoring startup: .* PulsarServer/u)]]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/^ignoring startup: .* in server/u)]]);
 });
 
 it.for([

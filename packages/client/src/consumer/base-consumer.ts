@@ -23,6 +23,7 @@ import { BatchReceiver } from "./receiving/batch-receiver.ts";
 import type { Incoming } from "./receiving/incoming.ts";
 import { ListenerLoop } from "./receiving/listener-loop.ts";
 import { MessageIterator } from "./receiving/message-iterator.ts";
+import { isServingHandlers } from "./receiving/message-listener.ts";
 import { type MessageTaker, takerOf } from "./receiving/message-taker.ts";
 
 /**
@@ -92,6 +93,11 @@ export abstract class BaseConsumer<T> {
   get hasFailedListener(): boolean {
     const isOpen = this.#closing === undefined && this.#options.subscriptionMode === "Durable";
     return isOpen && this.state === "failed" && this.#listener instanceof ListenerLoop;
+  }
+
+  /** Whether other listeners may be waiting for this one. Not part of the public interfaces. */
+  get servesHandlers(): boolean {
+    return isServingHandlers(this.#options.messageListener);
   }
 
   /** Resolves once the consumer has closed or failed. */

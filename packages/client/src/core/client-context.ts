@@ -54,6 +54,8 @@ export interface Closable {
   readonly problem?: string | undefined;
   /** Whether its `messageListener` has stopped, and it was not closed. Not part of the public interfaces. */
   readonly hasFailedListener?: boolean | undefined;
+  /** Whether its listener must run until the others have stopped. Not part of the public interfaces. */
+  readonly servesHandlers?: boolean | undefined;
   /** Resolves once it has closed or failed. Not part of the public interfaces. */
   readonly ended: Promise<void>;
   /** Set for a worker. Resolves when the application calls `close()`. Not part of the public interfaces. */

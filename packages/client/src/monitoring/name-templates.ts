@@ -2,12 +2,12 @@
 
 const UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
-/** The temporary topics of `@pulsewire/nestjs`. The name is all that the other side knows about them. */
+/** The temporary topics of callers. The name is all that the other side knows about them. */
 const TEMPORARY_TOPIC = new RegExp(`(?<=/(?:reply|cancel)-)${UUID}$`, "u");
 
-/** The subscriptions of `@pulsewire/nestjs` and of readers. A user's own name may end in a UUID and still be stable. */
+/** The subscriptions of NestJS, callers and readers. A user's own name may end in a UUID and still be stable. */
 const RANDOM_SUBSCRIPTION = new RegExp(
-  `(?<=-broadcast-|^cancellations-)${UUID}$|(?<=(?:^|-)reader-)[0-9a-f]{10}(?:-scan-[a-z]+)?$`,
+  `(?<=-broadcast-|^cancellations-|(?:^|-)replies-)${UUID}$|(?<=(?:^|-)reader-)[0-9a-f]{10}(?:-scan-[a-z]+)?$`,
   "u",
 );
 

@@ -23,8 +23,9 @@ import {
   readBatch,
   readHandlingOptions,
   readRateLimit,
+  safestRetryMode,
 } from "../handling/plan/handling-options.ts";
-import type { HandlingPlan } from "../handling/plan/handling-plan.ts";
+import { BROKER_TICK_MS, type HandlingPlan } from "../handling/plan/handling-plan.ts";
 import type { ProtectionOptions } from "../handling/plan/protection-options.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { applyDefinition } from "../schema/definition-schema.ts";
@@ -124,9 +125,6 @@ const MANAGED_OPTIONS = [
 /** @inline */
 type ManagedOption = (typeof MANAGED_OPTIONS)[number];
 
-/** Apache Pulsar ignores a delivery delay that is within `delayedDeliveryTickTimeMillis`. This is its default. */
-const BROKER_TICK_MS = 1000;
-
 /** Handler failures have their own backoff, so the consumer's delay only applies to chunks that it cannot assemble. */
 const CHUNK_REDELIVERY_DELAY_MS = 1000;
 
@@ -144,14 +142,11 @@ export function planWorker<T>(settings: WorkerSettings<T>): WorkerPlan {
   const names = namesOf(selection);
   const readsNonPersistent =
     selection.kind === "pattern" ? selection.mode !== "PERSISTENT" : names.some(isNonPersistent);
-  // A negative acknowledgement can also redeliver the rest of a producer's batch, so a retry topic is better. But it is
-  // named after one topic, and non-persistent topics cannot redeliver at all.
-  const persistentMode = selection.kind === "topic" ? "retryTopic" : "nack";
   const options = readHandlingOptions(read, given, {
     subscriptionInitialPosition: "Earliest",
     concurrency: 1,
     nonRetriable: [],
-    retryMode: readsNonPersistent ? "inline" : persistentMode,
+    retryMode: safestRetryMode({ readsNonPersistent, mayUseRetryTopic: selection.kind === "topic" }),
   });
   const { subscription, deadLetter, retry } = options;
   if (readsNonPersistent && retry.mode !== "inline") {
@@ -188,6 +183,7 @@ export function planWorker<T>(settings: WorkerSettings<T>): WorkerPlan {
     readsNonPersistent,
     maxMessagesPerSecond,
     maxLocalDelayMs: BROKER_TICK_MS,
+    skipsFailureTopics: true,
     label: String(topicsPattern ?? names),
     handler,
     batch,

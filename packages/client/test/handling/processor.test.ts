@@ -1,10 +1,10 @@
 import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
+import { resolveConsumerOptions } from "../../src/consumer/options/resolve-consumer-options.ts";
 import { createConsumer } from "../../src/create/create-consumer.ts";
 import { type Outcome, UNSETTLED } from "../../src/handling/calls/outcome.ts";
 import type { Attempt } from "../../src/handling/dispatch.ts";
 import { Processor } from "../../src/handling/processor.ts";
-import { resolveWorkerConsumer } from "../../src/worker/resolve-worker-consumer.ts";
 import { planWorker } from "../../src/worker/worker-options.ts";
 import { WorkerReports } from "../../src/worker/worker-reports.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
@@ -32,7 +32,7 @@ function create() {
       },
     }),
   });
-  const resolved = resolveWorkerConsumer(processor.consumerOptions, context.random);
+  const resolved = resolveConsumerOptions(processor.consumerOptions, context.random);
   const subscribe = () => processor.subscribe(() => createConsumer(resolved, context, signal), signal);
   const deliver = async (waitMs: number): Promise<void> => {
     broker.connection.deliver(single(0, "a"));

@@ -1,5 +1,5 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
-import { retriedRefusalOf } from "@pulsewire/client/internal";
+import { callersOf, retriedRefusalOf } from "@pulsewire/client/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
@@ -70,11 +70,15 @@ export function createReadiness(options: ReadinessOptions, sources: HealthSource
     const shown =
       typeof showTopics === "function" ? await callbacks.wait("showTopics", showTopics(request)) : showTopics;
     const isOpen = (): boolean => client.state === "open" && lifecycle.phase === "open";
-    const error = isOpen() ? await clusterErrorOf(sources, checkRoutes) : undefined;
+    const [error, ofCallers = []] = isOpen()
+      ? await Promise.all([clusterErrorOf(sources, checkRoutes), callersOf(client)?.check()])
+      : [];
     if (error !== undefined) callbacks.log.report({ name: "the readiness check" }, unavailable(error));
     const problems = [
       ...(error === undefined && !availability.isUnreachable ? [] : [error?.code ?? "CONNECT"]),
-      ...(checkRoutes ? checks.problems : []).map(({ topic, code }) => (shown === true ? `${code} ${topic}` : code)),
+      ...[...(checkRoutes ? checks.problems : []), ...ofCallers].map(({ topic, code }) =>
+        shown === true ? `${code} ${topic}` : code,
+      ),
     ];
     const isReady = isOpen() && problems.length === 0;
     if (isReady && checkRoutes) checks.finish();

@@ -39,6 +39,7 @@ const PROBLEMS: Readonly<Partial<Record<PulsarErrorCode, ProblemTemplate>>> = {
   BROKER_METADATA: UNAVAILABLE,
   BROKER_PERSISTENCE: UNAVAILABLE,
   ALREADY_CLOSED: [503, "The server is shutting down.", CLOSE],
+  REQUEST_FAILED: [502, "Another service could not answer the request."],
   TIMEOUT: [504, "The message service timed out."],
 };
 

@@ -11,6 +11,7 @@ import { HttpProblem } from "../http/http-problem.ts";
 import type { PendingRequests } from "../http/pending-requests.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import { parsedBody } from "../publish/request-body.ts";
+import { endWithServer } from "../shutdown/end-with-server.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { checkTopics } from "../unmatchable-options.ts";
 import { Leases } from "./leases.ts";
@@ -103,8 +104,11 @@ class PullRoute {
     if (this.#lifecycle.phase === "leaving") await sleep(Math.min(waitMs, LEAVING_WAIT_MS));
     const gone = new AbortController();
     whenClosed(response, () => gone.abort());
+    const ended = new AbortController();
+    whenClosed(response, () => ended.abort());
+    endWithServer(response, () => ended.abort());
     const pulled = new PullResponse(response, max, gone.signal);
-    await subscription.pull(pulled, waitMs, anySignal(gone.signal, this.#ending.signal));
+    await subscription.pull(pulled, waitMs, anySignal(ended.signal, this.#ending.signal));
     if (gone.signal.aborted) {
       for (const id of pulled.messageIds) subscription.nack(id);
       return;

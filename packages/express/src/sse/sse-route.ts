@@ -10,9 +10,10 @@ import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PendingRequests } from "../http/pending-requests.ts";
-import { problemOf, tooMany } from "../http/problem-of.ts";
+import { problemOf, shuttingDown, tooMany } from "../http/problem-of.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import { checkSseOptions } from "../ineffective-options.ts";
+import { endWithServer } from "../shutdown/end-with-server.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { ChannelRules } from "./channels.ts";
 import { EndedStreams } from "./ended-streams.ts";
@@ -112,8 +113,13 @@ class SseRoute {
     this.#endings.add(ending);
     this.#unregister ??= lifecycle.add({ end: () => Promise.resolve(this.#endAll()) });
     let opened: OpenedStream | undefined;
+    let isServerClosing = false;
     try {
       whenClosed(response, () => ending.abort(ENDING));
+      endWithServer(response, () => {
+        isServerClosing = true;
+        ending.abort(ENDING);
+      });
       opened = await this.#prepare(request, response, ending);
       if (opened === undefined) return;
       const { feed, topics } = opened;
@@ -121,7 +127,7 @@ class SseRoute {
       else if (await new EventStream(feed, opened).run()) this.#ended.add(topics, feed.id);
     } catch (error) {
       if (error !== ENDING) throw error;
-      if (!response.headersSent) lifecycle.requireStreaming();
+      if (!response.headersSent && (isServerClosing || lifecycle.phase === "closing")) throw shuttingDown();
     } finally {
       await this.#release(ending, opened);
     }

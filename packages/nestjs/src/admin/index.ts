@@ -6,7 +6,7 @@ import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { DECLARED_TOPICS } from "../module/tokens.ts";
 import { declareTopics } from "../topics/topic-setup.ts";
 
-export { clientTopics, serverTopics } from "./list-topics.ts";
+export { clientTopics, moduleTopics, serverTopics } from "./list-topics.ts";
 
 /** Options for `PulsarAdminModule.forRoot`. */
 export interface PulsarAdminModuleOptions<Topic = string> extends PulsarAdminOptions {

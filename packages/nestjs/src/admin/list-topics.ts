@@ -6,6 +6,7 @@ import { ListenerMetadataExplorer } from "@nestjs/microservices/listener-metadat
 import type { TopicDeclaration } from "@pulsewire/client";
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { type PulsarClientProxyOptions, resolveProxyOptions } from "../client/client-proxy-options.ts";
+import { type PulsarModuleOptions, partOptionsOf } from "../module/connection-options.ts";
 import { PulsarServer } from "../server/pulsar-server.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { type PulsarServerOptions, resolveServerOptions } from "../server/server-options.ts";
@@ -23,8 +24,25 @@ class GlobalLogger extends Logger {
 }
 
 /**
- * Returns the topics and subscriptions that a `PulsarServer` with these options needs for an application's handlers,
- * including retry, dead letter and control topics. Creates no provider and opens no connection.
+ * Returns the topics and subscriptions that the server and the proxy of `PulsarModule` need, including retry, dead letter,
+ * control and reply topics. Creates no provider and opens no connection.
+ *
+ * @param module the application's root module
+ * @param options those of `PulsarModule.forRoot()`
+ * @throws InvalidConfigurationError listing every invalid option
+ */
+export async function moduleTopics(
+  module: Type | DynamicModule,
+  options: Partial<PulsarModuleOptions>,
+): Promise<TopicDeclaration[]> {
+  const { server, proxy } = partOptionsOf(options);
+  return [...(server === undefined ? [] : await serverTopics(module, server)), ...clientTopics(proxy)];
+}
+
+/**
+ * Returns the topics and subscriptions that `new PulsarServer()` with these options needs for an application's handlers.
+ * Creates no provider and opens no connection. The server of `PulsarModule` also needs retry topics, so use
+ * {@link moduleTopics} for it.
  *
  * @param module the application's root module
  * @throws InvalidConfigurationError listing every invalid option

@@ -1,19 +1,20 @@
 import {
-  type AnyDefinition,
-  isDefinition,
-  isNonPersistent,
-  isRecord,
-  type Resolved,
-  topicNameOf,
-} from "@pulsewire/protocol/internal";
+  DEFAULT_MAX_PRODUCERS,
+  DEFAULT_REPLY_SUBSCRIPTION,
+  DEFAULT_REQUEST_TIMEOUT_MS,
+  type Destination,
+  type ProducerSettings,
+  type ReplyTopic,
+  type SettingsOf,
+  temporaryReplyTopic,
+  withProducerDefaults,
+} from "@pulsewire/client/internal";
+import { type AnyDefinition, isDefinition, isRecord, type Resolved, topicNameOf } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { checkDefinition } from "../definitions.ts";
 import { isString, OptionReader } from "../option-reader.ts";
-import type { Destination, ProducerSettings, SettingsOf } from "../producers.ts";
 import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
-import { defaultBatching, hasBatchOption } from "./default-batching.ts";
-import { definitionSettings } from "./definition-settings.ts";
 
 /** Options for {@link PulsarClientProxy}. */
 export interface PulsarClientProxyOptions<Topic = string> {
@@ -60,14 +61,14 @@ export interface PulsarClientProxyOptions<Topic = string> {
   /** Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. */
   readonly maxProducers?: number | undefined;
   /**
-   * Reply topic, which must be unique to this instance. The proxy subscribes at start. If the topic is declared, or
-   * clients may not create topics, the subscription is durable and keeps the topic: reuse the name after a restart.
-   * Default: a temporary topic, `reply-<uuid>`, which is created on the first `send()`.
+   * The topic for replies. Set it if the cluster creates no topics, or grants by topic. All replicas of a service can
+   * share one, and each then receives the replies to all of them. The proxy subscribes at start. Default: a temporary
+   * topic, `reply-<uuid>`, which the first request creates.
    */
   readonly replyTopic?: string | undefined;
   /**
-   * The durable subscription on `replyTopic`. Default `caller`. With `subscriptionAuthMode=Prefix` it must start with
-   * the role.
+   * The durable subscription that keeps `replyTopic` from being deleted. Default `caller`. With
+   * `subscriptionAuthMode=Prefix` it must start with the role.
    */
   readonly replySubscription?: string | undefined;
   /**
@@ -99,14 +100,13 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   const namespace = read.namespace();
   const declareTopics = readTopicSetup(read, namespace);
   const eagerConnect = read.boolean("eagerConnect", false) || declareTopics !== undefined;
-  const requestTimeoutMs = read.int32("requestTimeoutMs", 30_000);
-  const maxProducers = read.int32("maxProducers", 1000);
+  const requestTimeoutMs = read.int32("requestTimeoutMs", DEFAULT_REQUEST_TIMEOUT_MS);
+  const maxProducers = read.int32("maxProducers", DEFAULT_MAX_PRODUCERS);
   const producer: ProducerSettings = read.value("producer", {}, isRecord, "an object");
   const producers =
     read.value("producers", undefined, areSettings, "an object of producer options keyed by topic") ?? {};
   const replyTopic = read.text("replyTopic");
-  // Not `replies`: that is the non-durable subscription, which Pulsar rejects if a durable one has its name.
-  const replySubscription = read.text("replySubscription") ?? "caller";
+  const replySubscription = read.text("replySubscription") ?? DEFAULT_REPLY_SUBSCRIPTION;
   const checkRoutes = read.value("checkRoutes", [], areRoutes, "an array of definitions or topic names");
   read.finish();
   const routes = checkRoutes.map((pattern): Destination => {
@@ -117,10 +117,9 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   const { client } = options;
   const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
   const settingsOf: SettingsOf = (topic, definition) => {
-    const own = byTopic.get(topic);
-    if (definition === undefined) return withDefaults(topic, { ...producer, ...own });
     // The schema for all producers is only a default.
-    return withDefaults(topic, definitionSettings(definition, { ...producer, schema: undefined, ...own }));
+    const shared = definition === undefined ? producer : { ...producer, schema: undefined };
+    return withProducerDefaults(topic, { ...shared, ...byTopic.get(topic) }, definition);
   };
   const hasSchema = (topic: string): boolean =>
     producer.schema !== undefined || byTopic.get(topic)?.schema !== undefined;
@@ -140,14 +139,16 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   };
 }
 
-/** Apache Pulsar drops non-persistent entries once a connection has 1000 in flight. */
-const MAX_PENDING_NON_PERSISTENT = 250;
-
-function withDefaults(topic: string, settings: ProducerSettings): ProducerSettings {
-  const { batchingEnabled = true, blockIfQueueFull = true } = settings;
-  const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption(settings));
-  const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
-  return { ...settings, ...defaultBatching(topic, settings), blockIfQueueFull, maxPendingMessages };
+/** Each call returns a new temporary topic, unless `replyTopic` is set. */
+export function replyTopicOf({
+  replyTopic,
+  replySubscription,
+  namespace,
+  declareTopics,
+}: ResolvedProxyOptions): ReplyTopic {
+  if (replyTopic === undefined) return temporaryReplyTopic(namespace, replySubscription);
+  const kind = declareTopics === undefined ? "named" : "declared";
+  return { topic: topicOfPattern(replyTopic, namespace), subscription: replySubscription, kind };
 }
 
 function areRoutes(value: unknown): value is readonly (string | AnyDefinition)[] {

@@ -9,8 +9,8 @@ import {
   TimeoutError,
   type Transaction,
 } from "@pulsewire/client";
-import { systemClock, untilAborted } from "@pulsewire/protocol/internal";
-import type { Destination, Producers, SettingsOf } from "../producers.ts";
+import type { Destination, Producers, SettingsOf } from "@pulsewire/client/internal";
+import { Deferred, systemClock, untilAborted } from "@pulsewire/protocol/internal";
 
 type Send<T> = (producer: Producer<unknown>, options: SendOptions | undefined) => Promise<T>;
 
@@ -19,7 +19,7 @@ export class EventPublisher {
   readonly #producers: Producers;
   readonly #settingsOf: SettingsOf;
   #pending = 0;
-  #onIdle: (() => void) | undefined;
+  #idle: Deferred<void> | undefined;
 
   constructor(producers: Producers, settingsOf: SettingsOf) {
     this.#producers = producers;
@@ -47,17 +47,16 @@ export class EventPublisher {
       return await this.#producers.use(to, (producer) => send(producer, transaction && { transaction }));
     } finally {
       this.#pending -= 1;
-      if (this.#pending === 0) this.#onIdle?.();
+      if (this.#pending === 0) this.#idle?.resolve();
     }
   }
 
-  /** Resolves once every event has settled. Call once. */
+  /** Resolves once every event has settled. */
   async flush(): Promise<void> {
     if (this.#pending === 0) return;
     this.#producers.flush();
-    await new Promise<void>((resolve) => {
-      this.#onIdle = resolve;
-    });
+    if (this.#idle?.isSettled !== false) this.#idle = new Deferred();
+    await this.#idle.promise;
   }
 
   /** The producer's own send timeout would not start until the producer exists. */

@@ -1,8 +1,19 @@
 import { promisify } from "node:util";
 import { Logger } from "@nestjs/common";
 import { ClientProxy, type ReadPacket, type WritePacket } from "@nestjs/microservices";
-import { type MessageId, type PulsarClient, PulsarError, TimeoutError, TopicNotFoundError } from "@pulsewire/client";
-import { inRootContext, type OperatorLog } from "@pulsewire/client/internal";
+import { type MessageId, type PulsarClient, PulsarError, TimeoutError } from "@pulsewire/client";
+import {
+  type Destination,
+  encodeInput,
+  encodePayload,
+  inRootContext,
+  isReserved,
+  type MarkedMessage,
+  missingReplyOf,
+  type OperatorLog,
+  RequestSender,
+  refusalOf,
+} from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   formatJson,
@@ -13,7 +24,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import { connectable, defer, firstValueFrom, lastValueFrom, Observable, Subject } from "rxjs";
-import { openConnection } from "../connection.ts";
+import { isFromModule, openConnection } from "../connection.ts";
 import { publishEvent, trackEvents } from "../context/handler-transaction.ts";
 import { checkDefinition } from "../definitions.ts";
 import { HEALTH, type HealthSource } from "../health-source.ts";
@@ -23,31 +34,21 @@ import { senderPatternAdvice } from "../migration/patterns.ts";
 import { recordAdvice } from "../migration/records.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { announce, announceRequest } from "../outgoing.ts";
-import { type Destination, Producers } from "../producers.ts";
-import { reasonOf } from "../reason-of.ts";
-import { operatorLogOf, refusalOf, watchRefusals } from "../refusals.ts";
+import { operatorLogOf } from "../refusals.ts";
 import { DeclaringClient } from "../topics/client-topics.ts";
-import { decodeReply } from "../wire/defined-payload.ts";
-import { encodePayload } from "../wire/payload.ts";
-import { isReserved } from "../wire/properties.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import {
   type PulsarClientProxyOptions,
   type ResolvedProxyOptions,
+  replyTopicOf,
   resolveProxyOptions,
 } from "./client-proxy-options.ts";
-import { type MarkedMessage, UNBATCHED } from "./default-batching.ts";
 import { EventPublisher } from "./event-publisher.ts";
+import { FLUSH } from "./flush-events.ts";
 import { PulsarRecord, type PulsarRecordOptions, toRecord, withOwnBytes } from "./pulsar-record.ts";
-import { type PendingRequest, ReplyConsumer } from "./reply-consumer.ts";
-import { replyTopicOf } from "./reply-topic.ts";
-import { type Route, RouteChecks } from "./route-checks.ts";
 
 // Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTurn = promisify(setImmediate);
-
-/** Enough to keep two instances busy. Later requests of a burst would wait anyway, so they may share a batch. */
-const UNBATCHED_REQUESTS = 32;
 
 /** The result of `emit()`, once the broker has stored the event. */
 export interface PulsarReceipt {
@@ -65,17 +66,15 @@ interface Open {
   readonly client: PulsarClient;
   readonly isOwned: boolean;
   readonly declaring: DeclaringClient | undefined;
-  readonly producers: Producers;
+  readonly sender: RequestSender;
   readonly events: EventPublisher;
-  readonly replies: ReplyConsumer;
   readonly log: OperatorLog;
   /** Removes the listeners from the client. */
   readonly unwatch: () => void;
 }
 
 /**
- * A Nest client for Apache Pulsar. Register it as a `customClass` with `ClientsModule.registerAsync()`, and give it the
- * client of `getPulsarClientToken()`, so that a test can replace that client for the whole application.
+ * Publishes events and sends requests. `PulsarModule.forRoot()` provides one, so inject it by this class.
  *
  * `publishTo()`, `requestFrom()` and `streamFrom()` take their types from a definition, and call Nest's methods.
  *
@@ -91,8 +90,6 @@ export class PulsarClientProxy extends ClientProxy {
   readonly #listeners: Set<(failure: PulsarSendError) => void> = new Set();
   /** Replaced when the proxy reopens, because a closed log no longer limits repeats. */
   #log: OperatorLog = operatorLogOf("the proxy", this.#logger);
-  /** Set by the first readiness probe. */
-  #routeChecks: RouteChecks | undefined;
   #open: Open | undefined;
   #closing: Promise<void> | undefined;
   #isDispatching = false;
@@ -109,13 +106,17 @@ export class PulsarClientProxy extends ClientProxy {
     if (options.replySubscription !== undefined && options.replyTopic === undefined) {
       this.#logger.warn("replySubscription has no effect without replyTopic; set both, or neither");
     }
+    // The module's client has a check of its own, which must not include the module's other connections.
+    const sharesClient = isFromModule(options);
+    const hasChecks = !sharesClient || this.#options.routes.length > 0 || this.#options.replyTopic !== undefined;
     const health: HealthSource = {
-      startChecks: () => this.#startChecks(),
-      client: () => this.#open?.client,
-      recheck: () => Promise.all([this.#open?.replies.recheck(), this.#routeChecks?.run()]),
-      problems: () => [this.#open?.replies.problem ?? [], this.#routeChecks?.problems ?? []].flat(),
+      startChecks: () => void (hasChecks && this.#startChecks()),
+      client: () => (sharesClient ? undefined : this.#open?.client),
+      recheck: async () => this.#open?.sender.recheck(),
+      problems: () => this.#open?.sender.problems.map(({ text }) => text) ?? [],
     };
     Object.defineProperty(this, HEALTH, { value: health });
+    Object.defineProperty(this, FLUSH, { value: () => nextTurn().then(() => this.#open?.events.flush()) });
     // Code for Nest's Kafka client calls this at the start, but replies need no setup here.
     if (!("subscribeToResponseOf" in this)) Object.assign(this, { subscribeToResponseOf: () => {} });
     // Nest calls this hook on providers. It is not a declared method, which would conflict with a subclass's own.
@@ -134,15 +135,7 @@ export class PulsarClientProxy extends ClientProxy {
 
   /** A proxy that the application has closed stays closed. */
   #startChecks(): void {
-    if (this.#routeChecks !== undefined || this.#closing !== undefined) return;
-    const { producers, replies, log } = this.#opened();
-    const { routes, replyTopic } = this.#options;
-    const checks = routes.map((to): Route => ({ topic: to.topic, check: async () => producers.check(to) }));
-    // Any other proxy may only emit events, and then needs no grant for a reply topic.
-    if (replyTopic !== undefined || routes.some(({ definition }) => definition?.kind === "request")) {
-      checks.push({ topic: replies.topic, check: () => replies.open() });
-    }
-    this.#routeChecks = new RouteChecks(checks, log);
+    if (this.#closing === undefined) this.#opened().sender.startChecks();
   }
 
   /** Creates the client. With `eagerConnect`, also waits for the broker, and rejects if it is unreachable. */
@@ -169,7 +162,6 @@ export class PulsarClientProxy extends ClientProxy {
     await nextTurn();
     const open = this.#open;
     this.#open = undefined;
-    this.#routeChecks = undefined;
     // A repeated call must also wait, or the process could exit with events pending.
     const closing = Promise.all([this.#closing, open && this.#close(open)]);
     this.#closing = closing.then(
@@ -180,7 +172,7 @@ export class PulsarClientProxy extends ClientProxy {
   }
 
   async #close(open: Open): Promise<void> {
-    await Promise.all([open.replies.close(), open.events.flush().then(() => open.producers.close())]);
+    await open.sender.close(open.events.flush());
     open.declaring?.close();
     open.unwatch();
     open.log.close();
@@ -215,7 +207,8 @@ export class PulsarClientProxy extends ClientProxy {
 
   /**
    * Sends a definition's request, and resolves with its reply, or the last of several. Rejects with the service's error
-   * like {@link send}, or with SchemaSerializationError if it finds the value or a reply invalid.
+   * like {@link send}, or with SchemaSerializationError if it finds the value or a reply invalid. If the request has no
+   * input, pass undefined.
    */
   async requestFrom<Input, Reply>(
     request: RequestDefinition<unknown, Input, Reply>,
@@ -223,8 +216,7 @@ export class PulsarClientProxy extends ClientProxy {
     options?: Omit<PulsarRecordOptions, "schema">,
   ): Promise<Reply> {
     const reply = await lastValueFrom(this.streamFrom(request, value, options), { defaultValue: undefined });
-    const schema = reply === undefined ? partsOf(request)?.reply : undefined;
-    return (schema === undefined ? reply : decodeReply(undefined, schema, this.#topicOf(request))) as Reply;
+    return (reply === undefined ? missingReplyOf(request, this.#nameOf(request)) : reply) as Reply;
   }
 
   /** Like {@link requestFrom}, but sends on subscription and emits every reply. */
@@ -236,7 +228,10 @@ export class PulsarClientProxy extends ClientProxy {
     return this.send(request, new PulsarRecord(value, options));
   }
 
-  /** Publishes an event immediately, even without a subscriber. */
+  /**
+   * Prefer {@link publishTo}, which checks the value's type. This is Nest's untyped call, which also takes a topic name.
+   * It publishes an event immediately, even without a subscriber.
+   */
   override emit<TResult = PulsarReceipt, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
     // Nest's own chain of operators costs more than the publish, so it only gets the calls that it rejects.
     const isMissing = (pattern ?? null) === null || (data ?? null) === null;
@@ -271,10 +266,15 @@ export class PulsarClientProxy extends ClientProxy {
     }
   }
 
-  /** Publishes a request on subscription and emits its replies. `requestTimeoutMs` starts then. */
+  /**
+   * Prefer {@link requestFrom} or {@link streamFrom}, which check the types. This is Nest's untyped call, which also
+   * takes a topic name. It publishes a request on subscription and emits its replies. `requestTimeoutMs` starts then.
+   */
   // biome-ignore lint/suspicious/noExplicitAny: the defaults of Nest's own signature.
   override send<TResult = any, TInput = any>(pattern: unknown, data: TInput): Observable<TResult> {
-    const replies = super.send<TResult, TInput>(pattern, withOwnBytes(data));
+    // Nest refuses undefined, but a definition may have no input.
+    const given = data === undefined && isDefinition(pattern) ? new PulsarRecord(data) : withOwnBytes(data);
+    const replies = super.send<TResult>(pattern, given);
     if (!this.#options.eagerConnect) return replies;
     return new Observable((subscriber) => {
       this.#isDispatching = true;
@@ -400,49 +400,17 @@ export class PulsarClientProxy extends ClientProxy {
   }
 
   protected override publish(packet: ReadPacket, callback: (packet: WritePacket) => void): () => void {
-    const open = this.#opened();
+    const { sender } = this.#opened();
     const { requestTimeoutMs = this.#options.requestTimeoutMs } = toRecord(packet.data).options;
     const to = this.#destinationOf(packet.pattern, "request");
-    const request = open.replies.expect(to.topic, requestTimeoutMs, callback, partsOf(to.definition)?.reply);
-    const end = announceRequest(request, open.replies.topic, this);
-    void this.#request(open, to, packet, request);
+    const request = sender.expect(to, requestTimeoutMs, callback);
+    const end = announceRequest(request, sender.replyTopic, this);
+    // The turn keeps the call order, as in dispatchEvent().
+    void sender.publish(to, request, (own) => this.#messageOf(packet, to, own), this.#batchTurn);
     return () => {
-      open.replies.forget(request.id);
+      sender.cancel(request);
       end();
     };
-  }
-
-  /** Skips a request that ends while connecting. Never rejects: the request's callback gets the error. */
-  async #request(
-    { replies, producers, log }: Open,
-    to: Destination,
-    packet: ReadPacket,
-    request: PendingRequest,
-  ): Promise<void> {
-    const { id, topic } = request;
-    const fail = (error: unknown): void => replies.forget(id)?.callback({ err: explainRequestError(error, topic) });
-    try {
-      const message = this.#messageOf(packet, to, replies.propertiesOf(request));
-      // Key_Shared routes a whole batch by its first key.
-      const hasKey =
-        message.key !== undefined ||
-        message.orderingKey !== undefined ||
-        partsOf(to.definition)?.encodeWithKey !== undefined;
-      message[UNBATCHED] = hasKey || replies.countPending(topic) <= UNBATCHED_REQUESTS;
-      const subscribed = replies.isOpen ? undefined : replies.open().then(() => {}, fail);
-      // Keeps the call order, as in dispatchEvent().
-      await this.#batchTurn;
-      if (!replies.isPending(id)) return;
-      await producers.use(
-        to,
-        (producer) => (replies.isPending(id) ? producer.send(replies.complete(message)) : undefined),
-        subscribed,
-      );
-      request.isStored = true;
-    } catch (error) {
-      log.refusal(`failed to send a request to ${topic}`, refusalOf(explainRequestError(error, topic)));
-      fail(error);
-    }
   }
 
   #messageOf(packet: ReadPacket, to: Destination, own: Readonly<Record<string, string>> | undefined): MarkedMessage {
@@ -451,7 +419,9 @@ export class PulsarClientProxy extends ClientProxy {
     const isEncoded = to.definition !== undefined || options.schema !== undefined || this.#options.hasSchema(to.topic);
     // A schema says what the value is, and rejects a wrapper.
     if (!isEncoded) this.#advice.warn(to.topic, recordAdvice(packet.data));
-    const payload = isEncoded ? { value: record.value, properties: {} } : encodePayload(record.value);
+    const parts = own && partsOf(to.definition);
+    const { value } = record;
+    const payload = parts ? encodeInput(value, parts) : isEncoded ? { value, properties: {} } : encodePayload(value);
     return {
       ...options,
       value: payload.value,
@@ -496,48 +466,30 @@ export class PulsarClientProxy extends ClientProxy {
   }
 
   #openNow(): Open {
-    const { maxProducers, settingsOf, replyTopic } = this.#options;
-    const { client, isOwned } = openConnection(this.#options.client);
-    const { declareTopics } = this.#options;
-    const declaring = declareTopics && new DeclaringClient(client, declareTopics, this.#options, this.#logger);
-    const attacher = declaring?.attacher ?? client;
+    const options = this.#options;
+    const { client, isOwned } = openConnection(options.client);
+    const declaring =
+      options.declareTopics && new DeclaringClient(client, options.declareTopics, options, this.#logger);
     if (this.#closing !== undefined) this.#log = operatorLogOf("the proxy", this.#logger);
     const log = this.#log;
-    const producers = new Producers(attacher, maxProducers, settingsOf);
-    const events = new EventPublisher(producers, settingsOf);
-    const replies = new ReplyConsumer(attacher, replyTopicOf(this.#options, client), client, log);
-    // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
-    if (replyTopic !== undefined) {
-      replies.open().catch((error: unknown) => {
-        // The consumer has printed a refusal.
-        if (this.#open?.replies !== replies || refusalOf(error) !== undefined) return;
-        this.#logger.warn(`cannot receive replies yet: ${reasonOf(error)}`);
-      });
-    }
+    const sender = new RequestSender({
+      ...options,
+      client,
+      attacher: declaring?.attacher,
+      replyTopic: replyTopicOf(options),
+      log,
+      warn: (text) => this.#logger.warn(text),
+    });
+    const events = new EventPublisher(sender.producers, options.settingsOf);
     const watched = [
       client.on("connected", () => this._status$.next("connected")),
       client.on("disconnected", () => this._status$.next("disconnected")),
-      watchRefusals(
-        client,
-        (topic) => topic === replies.topic || producers.publishesTo(topic),
-        (topic, error, isRepeat) => {
-          const action = topic === replies.topic ? "receive replies on" : "publish to";
-          if (!isRepeat) log.refusal(`cannot ${action} ${topic}`, error);
-        },
-      ),
     ];
     const unwatch = (): void => {
       for (const off of watched) off();
     };
-    return { client, isOwned, declaring, producers, events, replies, log, unwatch };
+    return { client, isOwned, declaring, sender, events, log, unwatch };
   }
-}
-
-/** Where topics are not created automatically, a misspelled pattern fails before its timeout. */
-function explainRequestError(error: unknown, topic: string): unknown {
-  if (!PulsarError.isPulsarError(error) || error.code !== "TOPIC_NOT_FOUND" || error.topic !== topic) return error;
-  const message = `no service subscribes to ${topic}; check the spelling and the namespace: ${error.message}`;
-  return new TopicNotFoundError(message, { topic, serverError: error.serverError, cause: error });
 }
 
 /** Converts metadata from Nest 12's dispatch hook to message properties. */

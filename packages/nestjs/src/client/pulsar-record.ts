@@ -1,6 +1,5 @@
 import type { ProducerMessage } from "@pulsewire/client";
-import { copyBytes } from "../wire/payload.ts";
-import { areForwarded, isReserved, withoutReserved } from "../wire/properties.ts";
+import { copyBytes, sendableProperties } from "@pulsewire/client/internal";
 
 const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.record");
 
@@ -25,14 +24,10 @@ export class PulsarRecord<T = unknown> {
    * @throws TypeError if a property of your own has that prefix
    */
   constructor(value: T, options: PulsarRecordOptions = {}) {
-    const properties = options.properties ?? {};
-    const reserved = Object.keys(properties).filter(isReserved);
-    if (reserved.length > 0 && !areForwarded(properties)) {
-      throw new TypeError(`properties must not begin with pw-, got ${reserved.join(", ")}`);
-    }
+    const properties = options.properties && sendableProperties(options.properties);
     Object.defineProperty(this, BRAND, { value: true });
     this.value = value;
-    this.options = reserved.length === 0 ? options : { ...options, properties: withoutReserved(properties) };
+    this.options = properties === options.properties ? options : { ...options, properties };
   }
 }
 

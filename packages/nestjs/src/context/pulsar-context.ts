@@ -1,7 +1,6 @@
 import { BaseRpcContext } from "@nestjs/microservices";
 import type { Consumer, Message, MessageId, Transaction } from "@pulsewire/client";
-import { identityOf } from "@pulsewire/client/internal";
-import { withoutReserved } from "../wire/properties.ts";
+import { identityOf, withoutReserved } from "@pulsewire/client/internal";
 import { DEFAULT_NAMESPACE, patternOfTopic } from "../wire/topic-of-pattern.ts";
 import { transactionOf } from "./handler-transaction.ts";
 

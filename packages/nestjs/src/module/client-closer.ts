@@ -1,13 +1,21 @@
 import type { OnApplicationShutdown } from "@nestjs/common";
 import type { PulsarClient } from "@pulsewire/client";
 import { type ClosingServer, closeWorkers } from "@pulsewire/client/internal";
+import { flushEvents } from "../client/flush-events.ts";
+import type { PulsarClientProxy } from "../client/pulsar-client-proxy.ts";
 
-/** Closes a client and its resources after the microservices have closed. */
+/** Closes a connection's client and proxy, after the microservices have closed and every other hook has run. */
 export class ClientCloser implements OnApplicationShutdown {
-  readonly #client: PulsarClient;
+  readonly #client: PulsarClient | undefined;
+  readonly #proxy: Partial<PulsarClientProxy>;
 
-  constructor(client: PulsarClient) {
+  /**
+   * @param client undefined if the application closes it
+   * @param proxy may be a test's mock
+   */
+  constructor(client: PulsarClient | undefined, proxy: Partial<PulsarClientProxy>) {
     this.#client = client;
+    this.#proxy = proxy;
   }
 
   /**
@@ -15,10 +23,13 @@ export class ClientCloser implements OnApplicationShutdown {
    * their time limit.
    */
   closeWorkers(server: ClosingServer): boolean {
-    return closeWorkers(this.#client, Number.POSITIVE_INFINITY, server) !== undefined;
+    return this.#client !== undefined && closeWorkers(this.#client, Number.POSITIVE_INFINITY, server) !== undefined;
   }
 
+  /** The proxy closes last, because the client waits for workers that may still use it. */
   async onApplicationShutdown(): Promise<void> {
-    await this.#client.close();
+    await flushEvents(this.#proxy);
+    await this.#client?.close();
+    await this.#proxy.close?.();
   }
 }

@@ -1,6 +1,10 @@
 import type { DynamicModule } from "@nestjs/common";
-import { ModuleRef, ModulesContainer } from "@nestjs/core";
+import { HttpAdapterHost, ModuleRef, ModulesContainer } from "@nestjs/core";
+import type { PulsarClient } from "@pulsewire/client";
+import { isRecord } from "@pulsewire/protocol/internal";
+import { PulsarClientProxy } from "../client/pulsar-client-proxy.ts";
 import { type OpenConnection, openConnection, type PulsarConnection } from "../connection.ts";
+import { yieldProvider } from "../nest-patches/yield-provider.ts";
 import { PulsarHandlers } from "../server/pulsar-handlers.ts";
 import { ApplicationServers } from "./application-servers.ts";
 import { ClientCloser } from "./client-closer.ts";
@@ -11,10 +15,12 @@ import {
   type ResolvedModuleOptions,
 } from "./connection-options.ts";
 import { PulsarHealthIndicator } from "./health-indicator.ts";
-import { getPulsarClientToken } from "./tokens.ts";
+import { createModuleServer } from "./module-server.ts";
+import { StreamCloser } from "./stream-closer.ts";
+import { DEFAULT_CONNECTION, getPulsarClientToken, getPulsarProxyToken, getPulsarServerToken } from "./tokens.ts";
 
 /**
- * Provides a connection's client globally. Separate from `PulsarModule` because Nest calls `onModuleDestroy` on global
+ * Provides a connection's client, proxy and server globally. Separate from `PulsarModule` because Nest calls `onModuleDestroy` on global
  * modules last, which is too late for `ServerDrain`.
  */
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
@@ -25,6 +31,11 @@ export class PulsarConnectionModule {
     resolved: symbol,
   ): DynamicModule {
     const client = getPulsarClientToken(options.connection);
+    const proxy = getPulsarProxyToken(options.connection);
+    const server = getPulsarServerToken(options.connection);
+    const isDefault = (options.connection ?? DEFAULT_CONNECTION) === DEFAULT_CONNECTION;
+    const byClass = isDefault ? [{ provide: PulsarClientProxy, useExisting: proxy }] : [];
+    yieldProvider(PulsarConnectionModule, PulsarClientProxy);
     const opened = Symbol("opened connection");
     return {
       module: PulsarConnectionModule,
@@ -38,10 +49,19 @@ export class PulsarConnectionModule {
           inject: [resolved],
         },
         { provide: client, useFactory: ({ client }: OpenConnection) => client, inject: [opened] },
+        { provide: proxy, useFactory: createProxy, inject: [resolved, client] },
+        ...byClass,
+        { provide: server, useFactory: createModuleServer, inject: [resolved, client, HttpAdapterHost] },
         {
           provide: ClientCloser,
-          useFactory: ({ client, isOwned }: OpenConnection) => (isOwned ? new ClientCloser(client) : undefined),
-          inject: [opened],
+          useFactory: ({ client, isOwned }: OpenConnection, proxy: PulsarClientProxy) =>
+            new ClientCloser(isOwned ? client : undefined, proxy),
+          inject: [opened, proxy],
+        },
+        {
+          provide: StreamCloser,
+          useFactory: (host: HttpAdapterHost) => new StreamCloser(host),
+          inject: [HttpAdapterHost],
         },
         {
           provide: PulsarHealthIndicator,
@@ -51,9 +71,14 @@ export class PulsarConnectionModule {
         },
         { provide: PulsarHandlers, useFactory: handlersOf, inject: [ModulesContainer] },
       ],
-      exports: [resolved, client, PulsarHealthIndicator, PulsarHandlers],
+      exports: [resolved, client, proxy, ...byClass, server, PulsarHealthIndicator, PulsarHandlers],
     };
   }
+}
+
+/** A test that never uses the proxy may have replaced the client with anything. */
+function createProxy({ proxy }: ResolvedModuleOptions, client: PulsarClient): PulsarClientProxy {
+  return new PulsarClientProxy({ ...proxy, client: isRecord(client) ? client : ({} as PulsarClient) });
 }
 
 function handlersOf(modules: ModulesContainer): PulsarHandlers {

@@ -6,18 +6,27 @@ import {
   type Provider,
   type Type,
 } from "@nestjs/common";
-import { isRecord } from "@pulsewire/protocol/internal";
-import type { PulsarConnection } from "../connection.ts";
+import { type AnyDefinition, isRecord } from "@pulsewire/protocol/internal";
+import type { PulsarClientProxyOptions } from "../client/client-proxy-options.ts";
+import { FROM_MODULE, type PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
+import type { PulsarServerOptions } from "../server/server-options.ts";
 import { DEFAULT_CONNECTION } from "./tokens.ts";
 
 /** `isGlobal` is common in Nest, and this module is always global. */
-const KNOWN_OPTIONS = ["client", "connection", "lameDuckMs", "isGlobal"];
+const KNOWN_OPTIONS = ["client", "connection", "lameDuckMs", "server", "proxy", "isGlobal"];
 
 /** Options for `PulsarModule.forRoot`. */
 export interface PulsarModuleOptions {
   /** Client options (at least `serviceUrl`), or an existing client that you are responsible for closing. */
   readonly client: PulsarConnection;
+  /**
+   * Options for the server of `PulsarModule.microservice()`, and defaults for its handlers. Only `subscription` is
+   * required. Leave this out if the application has no handlers.
+   */
+  readonly server?: Omit<PulsarServerOptions<string | AnyDefinition>, "client"> | undefined;
+  /** Options for the injected `PulsarClientProxy`. Its `namespace` defaults to the server's. */
+  readonly proxy?: Omit<PulsarClientProxyOptions<string | AnyDefinition>, "client"> | undefined;
   /** Connection name, if the application has several. */
   readonly connection?: string | undefined;
   /**
@@ -61,7 +70,13 @@ export type PulsarModuleAsyncOptions<Result = PulsarConnection> = {
   readonly imports?: DynamicModule["imports"];
 } & (ByFactory<Result> | ByClass<Result> | ByProvider<Result>);
 
-export interface ResolvedModuleOptions {
+/** The options of the module's server and proxy, which only lack the client. */
+interface PartOptions {
+  readonly server: PulsarModuleOptions["server"];
+  readonly proxy: NonNullable<PulsarModuleOptions["proxy"]>;
+}
+
+export interface ResolvedModuleOptions extends PartOptions {
   readonly client: PulsarConnection;
   readonly lameDuckMs: number;
 }
@@ -95,10 +110,26 @@ function resolveOptions(result: FactoryResult, connection: string, defaultLameDu
   read.finish();
   const ignored = Object.keys(options).filter((name) => !KNOWN_OPTIONS.includes(name));
   if (ignored.length > 0) {
-    const advice = "put client options in client, and give handler and startup options to PulsarServer";
+    const advice =
+      "put client options in client, handler and startup options in server, and options for sending in proxy";
     new Logger("PulsarModule").warn(`ignoring ${ignored.join(", ")}: ${advice}`);
   }
-  return { client: options.client, lameDuckMs };
+  return { client: options.client, lameDuckMs, ...partOptionsOf(options) };
+}
+
+/** The server and the proxy validate their own options. @throws InvalidConfigurationError */
+export function partOptionsOf({ server, proxy }: Pick<PulsarModuleOptions, "server" | "proxy">): PartOptions {
+  const read = new OptionReader("PulsarModule options", { server, proxy });
+  for (const name of ["server", "proxy"]) {
+    const { client } = read.value(name, {} as Record<string, unknown>, isRecord, "an object");
+    if (client !== undefined) read.problem(`${name}.client`, client, "omitted, because it uses the module's client");
+  }
+  read.finish();
+  const mark = { [FROM_MODULE]: true };
+  return {
+    server: server && { ...server, ...mark },
+    proxy: { ...proxy, namespace: proxy?.namespace ?? server?.namespace, ...mark },
+  };
 }
 
 /** A wrapped or mocked client may have a `client` property too. */

@@ -1,18 +1,23 @@
 import { type DynamicModule, type FactoryProvider, Logger, type Provider } from "@nestjs/common";
 import { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
+import type { AsyncMicroserviceOptions } from "@nestjs/microservices";
 import type { ProducerOptions, PulsarClient, ReaderOptions, TableViewOptions } from "@pulsewire/client";
+import { watchTopicRefusals } from "@pulsewire/client/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
-import { operatorLogOf, watchRefusals } from "../refusals.ts";
+import { operatorLogOf } from "../refusals.ts";
+import type { PulsarServer } from "../server/pulsar-server.ts";
 import { isTemporary } from "../server/startup.ts";
 import { PulsarConnectionModule } from "./connection-module.ts";
 import type { PulsarModuleAsyncOptions, PulsarModuleOptions, ResolvedModuleOptions } from "./connection-options.ts";
 import { FeatureCloser } from "./feature-closer.ts";
+import { requireServer } from "./module-server.ts";
 import { ServerDrain } from "./server-drain.ts";
 import {
   DECLARED_TOPICS,
   getProducerToken,
   getPulsarClientToken,
+  getPulsarServerToken,
   getReaderToken,
   getTableViewToken,
 } from "./tokens.ts";
@@ -27,8 +32,8 @@ export type PulsarFeature<Topic = string> =
   | { readonly tableView: TableViewOptions<any, Topic> };
 
 /**
- * Provides clients, producers, readers and table views. On shutdown, drains `PulsarServer` handlers before closing
- * them.
+ * Provides a service's client, its `PulsarClientProxy` and its server. On shutdown, it lets running handlers finish before
+ * their providers are destroyed, and closes the proxy after every other hook.
  */
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
 export class PulsarModule {
@@ -44,7 +49,23 @@ export class PulsarModule {
     return root(options);
   }
 
-  /** Registers producers, readers and table views for one module. Startup fails if any cannot be created. */
+  /**
+   * Returns the options for `NestFactory.createMicroservice()`, `app.connectMicroservice()` or a testing module's
+   * `createNestMicroservice()`. They select the server that the module's `server` option configures.
+   *
+   * @param connection the connection's name, if it has one
+   */
+  static microservice(connection?: string): AsyncMicroserviceOptions {
+    return {
+      inject: [getPulsarServerToken(connection)],
+      useFactory: (server: PulsarServer | null) => ({ strategy: requireServer(server) }),
+    };
+  }
+
+  /**
+   * Registers producers, readers and table views for one module. Startup fails if any cannot be created. To publish,
+   * prefer `PulsarClientProxy.publishTo()`, which needs no registration.
+   */
   static forFeature(features: readonly PulsarFeature<string | TopicDefinition>[], connection?: string): DynamicModule {
     const providers = features.map((feature) => provide(feature, connection));
     const closer: Provider = {
@@ -80,7 +101,7 @@ interface Feature {
 
 function printRefusals(client: PulsarClient, feature: Feature): void {
   const log = operatorLogOf("forFeature()", new Logger(PulsarModule.name));
-  const unwatch = watchRefusals(
+  const unwatch = watchTopicRefusals(
     client,
     (topic) => topic === feature.topic,
     (topic, error, isRepeat) => {
@@ -101,7 +122,7 @@ function provide(feature: PulsarFeature<string | TopicDefinition>, connection: s
       printRefusals(client, created);
       return created;
     } catch (error) {
-      const advice = 'to start without it, send through PulsarClientProxy and give PulsarServer startup: "background"';
+      const advice = 'to start without it, send through PulsarClientProxy and give the server startup: "background"';
       if (isTemporary(error)) new Logger(PulsarModule.name).warn(`forFeature() needs the broker; ${advice}`);
       throw error;
     }

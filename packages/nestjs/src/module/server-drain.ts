@@ -27,7 +27,7 @@ export class ServerDrain implements OnModuleDestroy {
     this.#servers = new ApplicationServers(modules);
     this.lameDuckMs = lameDuckMs;
     destroyFirst(modules, ServerDrain);
-    // A proxy in a global module needs the client to flush its events.
+    // The hooks of every other module, even a global one, may still publish.
     destroyLast(modules, ClientCloser);
     // A hybrid application's requests are already tracked. Those of any other may still wait for a worker.
     host.listen$.subscribe(() => {

@@ -12,6 +12,16 @@ export function getPulsarClientToken(connection: string = DEFAULT_CONNECTION): s
   return Symbol.for(`pulsewire.nestjs.client.${connection}`);
 }
 
+/** Returns the injection token for a connection's `PulsarClientProxy`. That of the unnamed one is also its class. */
+export function getPulsarProxyToken(connection: string = DEFAULT_CONNECTION): symbol {
+  return Symbol.for(`pulsewire.nestjs.proxy.${connection}`);
+}
+
+/** Returns the injection token for a connection's `PulsarServer`, which is null without the module's `server` option. */
+export function getPulsarServerToken(connection: string = DEFAULT_CONNECTION): symbol {
+  return Symbol.for(`pulsewire.nestjs.server.of.${connection}`);
+}
+
 /** Returns the injection token for a producer. @param topic as written in `PulsarModule.forFeature` */
 export function getProducerToken(topic: string | TopicDefinition, connection: string = DEFAULT_CONNECTION): symbol {
   return Symbol.for(`pulsewire.nestjs.producer.${connection}.${topicNameOf(topic)}`);
@@ -34,7 +44,16 @@ export function InjectPulsarClient(connection?: string): Injection {
   return Inject(getPulsarClientToken(connection));
 }
 
-/** Injects a `Producer`. @param topic as written in `PulsarModule.forFeature` */
+/** Injects a named connection's `PulsarClientProxy`. The unnamed connection's needs no decorator. */
+export function InjectPulsarProxy(connection?: string): Injection {
+  return Inject(getPulsarProxyToken(connection));
+}
+
+/**
+ * Prefer `PulsarClientProxy.publishTo()`, whose value is typed by its definition. This injects the client's own `Producer`.
+ *
+ * @param topic as written in `PulsarModule.forFeature`
+ */
 export function InjectProducer(topic: string | TopicDefinition, connection?: string): Injection {
   return Inject(getProducerToken(topic, connection));
 }

@@ -1,7 +1,7 @@
 import { type ArgumentsHost, HttpException } from "@nestjs/common";
 import { BaseRpcExceptionFilter, RpcException } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
-import { controlOf } from "@pulsewire/client/internal";
+import { controlOf, PROPERTIES } from "@pulsewire/client/internal";
 import { catchError, from, isObservable, mergeMap, type Observable, of, throwError } from "rxjs";
 import { filterOutsideTransaction } from "../context/handler-transaction.ts";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
@@ -10,7 +10,6 @@ import { reasonOf } from "../reason-of.ts";
 import { FilteredError, isError, replyOf } from "../server/outcome.ts";
 import { failureLogs } from "../server/server-reports.ts";
 import { filteredErrors } from "../server/swallowed-errors.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 
 let isInstalled = false;
 

@@ -1,6 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { type Consumer, type Message, type PulsarClient, PulsarError } from "@pulsewire/client";
-import { inRootContext, retriedRefusalOf, temporarySubscription } from "@pulsewire/client/internal";
+import {
+  inRootContext,
+  PROPERTIES,
+  retriedRefusalOf,
+  temporarySubscription,
+  watchTopicRefusals,
+} from "@pulsewire/client/internal";
 import {
   anySignal,
   isNonPersistent,
@@ -10,8 +16,6 @@ import {
   withoutDomain,
 } from "@pulsewire/protocol/internal";
 import { isString, type OptionReader } from "../option-reader.ts";
-import { watchRefusals } from "../refusals.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 import { topicOfPattern, WITHOUT_DOMAIN } from "../wire/topic-of-pattern.ts";
 
 type Listener = (message: Message<unknown>) => void;
@@ -153,7 +157,7 @@ export class ControlTopic {
         { signal: anySignal(signal, refused.signal) },
       );
       this.#refusedAtMs = undefined;
-      const unwatch = watchRefusals(
+      const unwatch = watchTopicRefusals(
         this.#client,
         (topic) => topic === this.topic,
         (_, error) => {

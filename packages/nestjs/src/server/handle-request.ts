@@ -1,9 +1,16 @@
 import { PulsarError, type Schema } from "@pulsewire/client";
-import { ABANDONED, controlOf, DONE, type Outcome, type RunningCall, StoppingError } from "@pulsewire/client/internal";
+import {
+  ABANDONED,
+  controlOf,
+  DONE,
+  type Outcome,
+  PROPERTIES,
+  type Producers,
+  type RunningCall,
+  StoppingError,
+} from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
-import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 import type { ControlTopic } from "./control-topic.ts";
 import { replyOf, thrownOf } from "./outcome.ts";
 import { ReplyWriter } from "./reply-writer.ts";

@@ -49,9 +49,10 @@ export interface PulsarConsumerOptions extends ProtectionOptions {
   /** Default `Shared`, or `Key_Shared` for `ordering: "key"` and `Failover` for `ordering: "topic"`. */
   readonly subscriptionType?: SubscriptionType | undefined;
   /**
-   * Start position for a new subscription. Default `Latest`, which skips existing messages.
+   * Start position for a new subscription. Default `Earliest`, or `Latest` for a `broadcast`.
    *
-   * The server logs a reminder at each start until this is set.
+   * With `new PulsarServer()`, the default is `Latest`, which skips existing messages. That server logs a reminder at each
+   * start until this is set.
    */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
   /** Maximum concurrent handler calls. Default 16, or 1 for `ordering: "topic"`. Minimum 1. */

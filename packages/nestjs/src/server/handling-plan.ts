@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
-import { type HandlingPlan, temporarySubscription } from "@pulsewire/client/internal";
+import { BROKER_TICK_MS, type HandlingPlan, PROPERTIES, temporarySubscription } from "@pulsewire/client/internal";
 import { isNonPersistent, sharedDeadLetterTopicOf } from "@pulsewire/protocol/internal";
-import { PROPERTIES } from "../wire/properties.ts";
 import { sourceOf } from "../wire/topics-pattern.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
 
@@ -29,10 +28,14 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     },
     isManual: options.ackMode === "manual",
     isTransactional: plan.events.some(({ transactional }) => transactional),
+    ...(plan.hasWorkerDefaults && { maxLocalDelayMs: BROKER_TICK_MS, skipsFailureTopics: true }),
   };
 }
 
-export function readsNonPersistent({ topic, options }: ConsumerPlan): boolean {
+export function readsNonPersistent({
+  topic,
+  options,
+}: Pick<ConsumerPlan, "topic"> & { readonly options: Pick<ConsumerPlan["options"], "consumer"> }): boolean {
   if (typeof topic === "string") return isNonPersistent(topic);
   const mode = options.consumer.regexSubscriptionMode;
   return mode === undefined ? isNonPersistent(sourceOf(topic)) : mode !== "PersistentOnly";

@@ -4,11 +4,15 @@ import {
   type Attempts,
   type Dispatch,
   DONE,
+  decodePayload,
+  decodeValue,
   type HandlerStatistics,
   isFinal,
   type MessageStatistics,
   newScope,
   type Outcome,
+  PROPERTIES,
+  type Producers,
   type RunningCall,
   SKIPPED,
   UNSETTLED,
@@ -17,11 +21,7 @@ import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
 import { missingMethodAdvice, requestErrorAdvice } from "../migration/contexts.ts";
 import { replyAdvice } from "../migration/records.ts";
-import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
-import { decodeValue } from "../wire/defined-payload.ts";
-import { decodePayload } from "../wire/payload.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
 import type { ControlTopic } from "./control-topic.ts";
 import { EventBatches } from "./event-batches.ts";

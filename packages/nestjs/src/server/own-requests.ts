@@ -1,9 +1,9 @@
 import type { LoggerService } from "@nestjs/common";
 import type { Message } from "@pulsewire/client";
+import { callerIdOf, PROPERTIES } from "@pulsewire/client/internal";
 import { monotonicNow, systemClock, type Timer } from "@pulsewire/protocol/internal";
 import { type OpenRequest, openRequests } from "../outgoing.ts";
 import { reasonOf } from "../reason-of.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 import type { ManagedConsumer } from "./managed-consumer.ts";
 import { RequestCycles } from "./request-cycles.ts";
 
@@ -15,6 +15,7 @@ interface Request {
   readonly consumer: ManagedConsumer;
   readonly proxy: object;
   readonly replyTopic: string;
+  readonly callerId: string;
   readonly isFromHandler: boolean;
   readonly sentAtMs: number;
 }
@@ -81,12 +82,13 @@ export class OwnRequests {
   }
 
   readonly #onRequest = (message: unknown): void => {
-    const { topic, replyTopic, proxy, onEnd } = message as OpenRequest;
+    const { id = "", topic, replyTopic, proxy, onEnd } = message as OpenRequest;
     const consumer = this.#consumers.find((each) => each.handles({ topic, isRequest: true }));
     if (consumer === undefined) return;
     const sender = [...this.#consumers, ...this.standIns].find(({ processor }) => processor.isInHandler);
     this.#cycles.add(message as OpenRequest, sender, consumer);
-    const request = { consumer, proxy, replyTopic, isFromHandler: sender !== undefined, sentAtMs: monotonicNow() };
+    const isFromHandler = sender !== undefined;
+    const request = { consumer, proxy, replyTopic, callerId: callerIdOf(id), isFromHandler, sentAtMs: monotonicNow() };
     this.#pending.add(request);
     this.#schedule();
     onEnd.push(() => {
@@ -99,8 +101,12 @@ export class OwnRequests {
   readonly #isOwn = ({ isFromHandler, proxy }: Request): boolean => isFromHandler || this.providers.has(proxy);
 
   /** Goes by the sender, because a pending request can share a batch with one that has timed out. */
-  readonly #isWanted = ({ properties }: Message<unknown>): boolean =>
-    [...this.#pending].some((request) => request.replyTopic === properties[PROPERTIES.replyTo] && this.#isOwn(request));
+  readonly #isWanted = ({ properties }: Message<unknown>): boolean => {
+    const { [PROPERTIES.replyTo]: replyTopic, [PROPERTIES.id]: id = "" } = properties;
+    return [...this.#pending].some(
+      (request) => request.replyTopic === replyTopic && request.callerId === callerIdOf(id) && this.#isOwn(request),
+    );
+  };
 
   #schedule(): void {
     if (!this.#isAnswering || this.#pending.size + this.#standIns.size === 0) return;

@@ -10,6 +10,7 @@ import {
   isDeadLetterOrRetryTopic,
   scopedProblem,
 } from "@pulsewire/protocol/internal";
+import { isFromModule } from "../connection.ts";
 import { isString, OptionReader } from "../option-reader.ts";
 import { matchesPattern } from "../wire/topics-pattern.ts";
 import { checkTransactional } from "./check-transactional.ts";
@@ -18,6 +19,7 @@ import { PER_HANDLER_OPTIONS, type PulsarConsumerOptions, type PulsarHandlerOpti
 import { readsNonPersistent } from "./handling-plan.ts";
 import { mergeOptions } from "./merge-options.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "./resolve-consumer-options.ts";
+import { CONSTRUCTOR_DEFAULTS, moduleDefaultsOf } from "./server-defaults.ts";
 
 const SUBJECT = "Pulsar handler options";
 
@@ -40,6 +42,8 @@ export interface ConsumerPlan {
   readonly namespace: string;
   readonly options: ResolvedConsumerOptions;
   readonly definition: DefinitionParts | undefined;
+  /** Whether the server is that of `PulsarModule`. */
+  readonly hasWorkerDefaults: boolean;
   /** Whether neither the server nor a handler sets `subscriptionInitialPosition`. */
   readonly hasDefaultPosition: boolean;
   /** Names of the handlers. Those that set a rate limit come first. */
@@ -125,7 +129,9 @@ function planConsumer(
   if (definition !== undefined) given.set("schema", schemaOfDefinition(definition));
   const merged = mergeOptions(defaults, Object.fromEntries(given));
   const read = readerOf(merged);
-  const options = resolveConsumerOptions(merged, read, namespace);
+  const hasWorkerDefaults = isFromModule(defaults);
+  const builtIn = hasWorkerDefaults ? moduleDefaultsOf(topic, group, merged) : CONSTRUCTOR_DEFAULTS;
+  const options = resolveConsumerOptions(merged, read, namespace, builtIn);
   for (const handler of group) checkHandler(readerOf(handler.options), handler.isEvent, options);
   if (options.retry.mode === "retryTopic" && (options.broadcast || topic instanceof RegExp)) {
     const kind = options.broadcast ? "a broadcast" : "a topic pattern";
@@ -145,6 +151,7 @@ function planConsumer(
     namespace,
     options: { ...options, concurrency: Math.max(options.concurrency, ...sizes) },
     definition,
+    hasWorkerDefaults,
     hasDefaultPosition: merged.subscriptionInitialPosition === undefined,
     names: [...new Set([...limited, ...group].flatMap((handler) => handler.options.name ?? []))],
     events: group

@@ -1,7 +1,7 @@
 import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import type { Metric, MetricSource } from "@pulsewire/client";
-import { handlingMetrics, RateLimit, StoppingError } from "@pulsewire/client/internal";
+import { handlingMetrics, Producers, RateLimit, StoppingError, watchTopicRefusals } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   formatProblem,
@@ -19,8 +19,6 @@ import { watchApplications } from "../nest-patches/watch-applications.ts";
 import { watchControllers } from "../nest-patches/watch-controllers.ts";
 import { watchMicroservices } from "../nest-patches/watch-microservices.ts";
 import { requireNestMember } from "../nest-version.ts";
-import { Producers } from "../producers.ts";
-import { watchRefusals } from "../refusals.ts";
 import { declaringStep } from "../topics/server-topics.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
@@ -54,6 +52,9 @@ export function isPulsarServer(value: unknown): value is Pick<PulsarServer, "dra
 /**
  * A Nest transport for Apache Pulsar, used as a microservice's `strategy`. Creates a consumer for each handled topic
  * and acknowledges a message when its handler completes.
+ *
+ * Prefer `PulsarModule.microservice()`, whose server has safer defaults. With this constructor, a new subscription skips
+ * earlier events, and a restart can reset the count of attempts.
  *
  * `status` is `connected` (all consumers are ready), `reconnecting`, `failed` (a consumer has failed permanently) or
  * `closed`.
@@ -128,7 +129,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       this.#reports.onCancellationUnavailable(this.#controlTopic.topic, error),
     );
     this.#deadlines = new RequestDeadlines(client, this.#controlTopic, (topic) => this.#reports.onCallerSilent(topic));
-    this.#unwatch = watchRefusals(
+    this.#unwatch = watchTopicRefusals(
       client,
       (topic) => this.#replies.publishesTo(topic),
       (topic, error) => {
@@ -309,7 +310,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   /** The broker does not say whether a subscription is new, so this is logged at each start until a position is set. */
   #logDefaultPosition(plans: readonly ConsumerPlan[]): void {
     const subscriptions = plans
-      .filter((plan) => plan.hasDefaultPosition && plan.events.length > 0)
+      .filter((plan) => plan.hasDefaultPosition && !plan.hasWorkerDefaults && plan.events.length > 0)
       .filter((plan) => !plan.options.broadcast && !readsNonPersistent(plan))
       .map(({ topic, options }) => `"${options.subscription}" on ${topic}`);
     if (subscriptions.length === 0) return;

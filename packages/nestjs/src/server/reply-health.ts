@@ -1,7 +1,6 @@
 import type { PulsarError } from "@pulsewire/client";
-import { explainFault } from "@pulsewire/client/internal";
+import { explainFault, refusalOf } from "@pulsewire/client/internal";
 import { type Clock, systemClock } from "@pulsewire/protocol/internal";
-import { refusalOf } from "../refusals.ts";
 
 const MAX_TOPICS = 5;
 /** A caller that has gone must not keep the service down, and its topic may never accept the service. */

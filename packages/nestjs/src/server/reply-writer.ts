@@ -1,8 +1,13 @@
 import { type Producer, PulsarError, type Schema } from "@pulsewire/client";
+import {
+  copyBytes,
+  encodePayload,
+  encodeReply,
+  isInvalidValue,
+  type Payload,
+  PROPERTIES,
+} from "@pulsewire/client/internal";
 import { messageOf } from "../reason-of.ts";
-import { encodeReply, isInvalidValue } from "../wire/defined-payload.ts";
-import { copyBytes, encodePayload, type Payload } from "../wire/payload.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 
 const LAST_ERROR: Readonly<Record<string, string>> = { [PROPERTIES.end]: "1", [PROPERTIES.error]: "1" };
 

@@ -1,10 +1,6 @@
-import { randomUUID } from "node:crypto";
 import type { Message, PulsarClient } from "@pulsewire/client";
+import { callerIdOf, encodePayload, GRACE_MS, newRequestId, PROPERTIES, Producers } from "@pulsewire/client/internal";
 import { Deferred, monotonicNow, systemClock } from "@pulsewire/protocol/internal";
-import { Producers } from "../producers.ts";
-import { GRACE_MS } from "../wire/heartbeats.ts";
-import { encodePayload } from "../wire/payload.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 import type { ControlTopic } from "./control-topic.ts";
 
 /** Clocks can jump, so no request is skipped because of an older reading. */
@@ -26,7 +22,7 @@ interface Caller {
  * Decides whether a request has expired, by its caller's clock. The local clock only decides when to read that clock,
  * so requests that arrive in time need no round trip.
  *
- * The probe is a reply with an unknown id. Every release of `PulsarClientProxy` answers that with a cancellation, whose
+ * The probe is a reply with an unknown id. A caller of any release answers that with a cancellation, whose
  * publish time is the reading. A caller that does not answer is presumed gone.
  */
 export class RequestDeadlines {
@@ -34,7 +30,7 @@ export class RequestDeadlines {
   /** Caches nothing, so that the broker can delete a dead caller's reply topic. */
   readonly #producers: Producers;
   readonly #onUnanswered: (replyTopic: string) => void;
-  /** By reply topic, least recently probed first. */
+  /** By {@link keyOf}, least recently probed first. */
   readonly #callers: Map<string, Caller> = new Map();
 
   constructor(client: PulsarClient, control: ControlTopic, onUnanswered: (replyTopic: string) => void) {
@@ -47,13 +43,14 @@ export class RequestDeadlines {
   isExpired({ properties, publishTime }: Message<unknown>): boolean | Promise<boolean> {
     const deadline = Number(properties[PROPERTIES.deadline]);
     const replyTopic = properties[PROPERTIES.replyTo] ?? "";
-    const known = this.#callers.get(replyTopic);
+    const callerId = callerIdOf(properties[PROPERTIES.id] ?? "");
+    const known = this.#callers.size === 0 ? undefined : this.#callers.get(keyOf(replyTopic, callerId));
     const nowMs = timeOf(known);
     const isLate = nowMs > deadline;
     const isEarly = publishTime > nowMs + MAX_SKEW_MS && properties[PROPERTIES.timeout] !== undefined;
     if (replyTopic === "" || !(isLate || isEarly)) return isLate;
     const isRecent = known !== undefined && monotonicNow() - known.probedAtMs < MAX_READING_AGE_MS;
-    const caller = isRecent ? known : this.#startProbe(replyTopic);
+    const caller = isRecent ? known : this.#startProbe(replyTopic, callerId);
     return caller.probed.promise.then(() => timeOf(caller) > deadline);
   }
 
@@ -62,10 +59,11 @@ export class RequestDeadlines {
     return this.#producers.close();
   }
 
-  #startProbe(replyTopic: string): Caller {
-    const id = randomUUID();
+  #startProbe(replyTopic: string, callerId: string): Caller {
+    const id = newRequestId(callerId);
+    const key = keyOf(replyTopic, callerId);
     const caller: Caller = {
-      offsetMs: this.#callers.get(replyTopic)?.offsetMs,
+      offsetMs: this.#callers.get(key)?.offsetMs,
       probedAtMs: Number.POSITIVE_INFINITY,
       probed: new Deferred(),
       // Outlives the probe, because a late answer is still a valid reading.
@@ -74,8 +72,8 @@ export class RequestDeadlines {
         caller.probed.resolve();
       }),
     };
-    this.#forget(replyTopic);
-    this.#callers.set(replyTopic, caller);
+    this.#forget(key);
+    this.#callers.set(key, caller);
     const [oldest = ""] = this.#callers.keys();
     if (this.#callers.size > MAX_CALLERS) this.#forget(oldest);
     void this.#probe(replyTopic, id, caller);
@@ -105,10 +103,15 @@ export class RequestDeadlines {
     return true;
   }
 
-  #forget(replyTopic: string): void {
-    this.#callers.get(replyTopic)?.unlisten();
-    this.#callers.delete(replyTopic);
+  #forget(key: string): void {
+    this.#callers.get(key)?.unlisten();
+    this.#callers.delete(key);
   }
+}
+
+/** Replicas that share a reply topic have their own clocks. */
+function keyOf(replyTopic: string, callerId: string): string {
+  return `${callerId} ${replyTopic}`;
 }
 
 function timeOf(caller: Caller | undefined): number {

@@ -4,6 +4,7 @@ import { isRecord, type Resolved } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../option-reader.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import type { PulsarConsumerOptions } from "./handler-options.ts";
+import type { ServerDefaults } from "./server-defaults.ts";
 
 export type ResolvedConsumerOptions = HandlingOptions &
   Omit<Resolved<PulsarConsumerOptions, "schema" | "maxMessagesPerSecond">, keyof HandlingOptions>;
@@ -17,12 +18,12 @@ export function resolveConsumerOptions(
   options: PulsarConsumerOptions,
   read: OptionReader,
   namespace: string,
+  defaults: ServerDefaults,
 ): ResolvedConsumerOptions {
   const { deadLetter, ...handling } = readHandlingOptions(read, options, {
-    subscriptionInitialPosition: "Latest",
+    ...defaults,
     concurrency: 16,
     nonRetriable: [BadRequestException],
-    retryMode: "nack",
   });
   return {
     ...handling,

@@ -1,7 +1,5 @@
-import { type RunningCall, StoppingError } from "@pulsewire/client/internal";
+import { GRACE_MS, heartbeatTimeoutMs, PROPERTIES, type RunningCall, StoppingError } from "@pulsewire/client/internal";
 import { type Clock, systemClock, type Timer } from "@pulsewire/protocol/internal";
-import { GRACE_MS, heartbeatTimeoutMs } from "../wire/heartbeats.ts";
-import { PROPERTIES } from "../wire/properties.ts";
 import type { ControlTopic } from "./control-topic.ts";
 
 /** Most reply streams end sooner and never need the control topic. */

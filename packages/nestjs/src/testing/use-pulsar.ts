@@ -12,8 +12,8 @@ export interface PulsarFixture {
   /** `pulsar://host:port` */
   readonly serviceUrl: string;
   /**
-   * A client that closes with the broker. Pass it to `PulsarServer`, `PulsarClientProxy` or `PulsarModule.forRoot`, or
-   * replace the application's client: `overrideProvider(getPulsarClientToken()).useValue(pulsar.client)`.
+   * A client that closes with the broker. The module's server and proxy use it after
+   * `overrideProvider(getPulsarClientToken()).useValue(pulsar.client)`.
    */
   readonly client: PulsarClient;
 

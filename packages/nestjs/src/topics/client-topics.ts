@@ -1,18 +1,16 @@
 import type { LoggerService } from "@nestjs/common";
 import { AlreadyClosedError, type CallOptions, type PulsarClient, type TopicDeclaration } from "@pulsewire/client";
+import { type Attacher, replyTopicDeclarations } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
-import type { ResolvedProxyOptions } from "../client/client-proxy-options.ts";
-import { replyTopicDeclaration } from "../client/reply-topic.ts";
-import type { Attacher } from "../connection.ts";
+import { type ResolvedProxyOptions, replyTopicOf } from "../client/client-proxy-options.ts";
 import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
 
 /** Returns the topics of the options `declareTopics`, `producers` and `replyTopic`. */
 export function clientTopicsOf(options: ResolvedProxyOptions): TopicDeclaration[] {
-  const reply = replyTopicDeclaration(options);
   return [
     ...(options.declareTopics?.topics ?? []),
     ...options.producerTopics.map((topic) => ({ topic })),
-    ...(reply === undefined ? [] : [reply]),
+    ...replyTopicDeclarations(replyTopicOf(options)),
   ];
 }
 

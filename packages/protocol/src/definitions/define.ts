@@ -45,7 +45,12 @@ export function defineTopic(options: object): AnyDefinition {
   return define("topic", Object(options));
 }
 
-/** Defines a NestJS request and its reply, for both the caller and the handler. @throws TypeError for an invalid option */
+/**
+ * Defines a request and its reply, for both the caller and the NestJS handler. If it has no input, use `z.void()` as its
+ * validator.
+ *
+ * @throws TypeError for an invalid option
+ */
 export function defineRequest<V extends StandardValidator, R extends StandardValidator>(
   options: RequestOptions<V, R>,
 ): RequestDefinition<OutputOf<V>, InputOf<V>, OutputOf<R>, InputOf<R>>;
@@ -70,7 +75,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
   const parts: DefinitionParts = {
     schema: schema ?? jsonSchema("validator", validator, whenMissing),
     validator,
-    avroDefinition,
+    avroDefinition: avroDefinition ?? (isRequest && takesNoInput(validator) ? false : undefined),
     whenMissing,
     encodeWithKey: key && keyedEncode(key),
     reply: isRequest ? jsonSchema("reply", reply) : undefined,
@@ -99,6 +104,11 @@ function jsonSchema(
 ): Schema<unknown> {
   check(option, validator, validator !== undefined && isValidator(validator), "a Standard Schema validator");
   return unregisteredSchema(validator, undefined, whenMissing);
+}
+
+/** Such a request has no schema to register. Zod and Valibot name a validator's type. */
+function takesNoInput(validator: StandardValidator | undefined): boolean {
+  return /^(void|undefined)$/u.test(Object(validator).type);
 }
 
 function checkWhenMissing(option: string, rules: unknown, expected: string, seen: unknown[]): void {

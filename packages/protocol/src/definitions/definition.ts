@@ -34,7 +34,7 @@ export interface TopicDefinition<Value = unknown, Input = unknown, Lenient = str
   readonly "~types"?: { readonly value: Value; readonly input: Input };
 }
 
-/** A NestJS request and its reply, from `defineRequest()`. */
+/** A request and its reply, from `defineRequest()`. */
 export interface RequestDefinition<Value = unknown, Input = unknown, Reply = unknown, ReplyInput = unknown> {
   readonly kind: "request";
   /** The name of the request topic, as it was given. */

@@ -20,6 +20,7 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./consumer-options.ts";
 import { readMessageLimits } from "./message-limits.ts";
 import { type ResolvedRedeliveryBackoff, readRedeliveryBackoff } from "./redelivery-backoff.ts";
+import { skipFailureTopics } from "./skip-failure-topics.ts";
 import { readTopicSelection, type TopicSelection } from "./topic-selection.ts";
 
 /** Values that are computed from the options, or that differ in type from the option of the same name. */
@@ -72,7 +73,7 @@ const NAME_LENGTH = 5;
 export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: Random): ResolvedConsumerOptions<T> {
   const read = new OptionReader("consumer options", options);
   const internal = options as { readonly [PATTERN_COMPILER]?: PatternCompiler } | undefined;
-  const selection = readTopicSelection(read, internal?.[PATTERN_COMPILER]);
+  const selection = skipFailureTopics(readTopicSelection(read, internal?.[PATTERN_COMPILER]), options);
   const retryEnable = read.boolean("retryEnable", false);
   const withDefault = retryEnable ? { maxRedeliverCount: DEFAULT_MAX_RECONSUME_TIMES } : undefined;
   const resolved: ResolvedConsumerOptions<T> = {

@@ -17,8 +17,9 @@ export type RetryMode = "nack" | "retryTopic" | "inline";
 /** Retry policy for failed messages. */
 export interface RetryOptions {
   /**
-   * Default `inline` for Exclusive, Failover and ordered handlers, otherwise `nack`. `createWorker` uses `retryTopic`
-   * instead of `nack` for a single topic, and `inline` for non-persistent topics.
+   * Default `retryTopic` for a single topic, `nack` for several, and `inline` for non-persistent topics and for
+   * Exclusive, Failover and ordered handlers. NestJS also uses `nack` for requests, broadcasts, manual acknowledgement and
+   * transactions, and `new PulsarServer()` for every shared subscription without ordering.
    */
   readonly mode?: RetryMode | undefined;
   /** Attempts before the message is dead-lettered. Default 5, minimum 1. */
@@ -119,6 +120,18 @@ export function readHandlingOptions(
     read.reject("shareWork", "false unless the subscription is Shared and retry.mode is retryTopic");
   }
   return { ...options, circuitBreaker: readCircuitBreaker(read, retry.mode === "inline" && ordering !== "key") };
+}
+
+/**
+ * Returns the default retry mode of workers. A retry topic stores the attempt count, and does not redeliver the rest of a
+ * producer's batch. But it is named after one topic, and non-persistent topics cannot redeliver at all.
+ */
+export function safestRetryMode(topics: {
+  readonly readsNonPersistent: boolean;
+  readonly mayUseRetryTopic: boolean;
+}): RetryMode {
+  if (topics.readsNonPersistent) return "inline";
+  return topics.mayUseRetryTopic ? "retryTopic" : "nack";
 }
 
 /** Records the protections that cannot work on these topics. */

@@ -6,6 +6,9 @@ import { OptionReader } from "../../options/option-reader.ts";
 import { CRASH_TOPIC_PREFIX } from "../../topics/crash-topic-name.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
+/** Apache Pulsar ignores a delivery delay that is within `delayedDeliveryTickTimeMillis`. This is its default. */
+export const BROKER_TICK_MS = 1000;
+
 /** What a `Processor` subscribes to, and how it handles the messages. */
 export interface HandlingPlan {
   /** Names the topics in logs and metrics. */
@@ -25,6 +28,8 @@ export interface HandlingPlan {
   readonly requests?: RequestPlan | undefined;
   /** Delays of the `retryTopic` mode up to this length pass in process, before the copy is published. */
   readonly maxLocalDelayMs?: number | undefined;
+  /** Whether a pattern skips the retry and dead letter topics of every subscription. */
+  readonly skipsFailureTopics?: boolean | undefined;
 }
 
 export interface RequestPlan {

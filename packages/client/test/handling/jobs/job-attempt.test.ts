@@ -1,11 +1,11 @@
 import { MessageId } from "@pulsewire/protocol";
 import { Deferred, silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
+import { resolveConsumerOptions } from "../../../src/consumer/options/resolve-consumer-options.ts";
 import { createConsumer } from "../../../src/create/create-consumer.ts";
 import { DONE, type Outcome, UNSETTLED } from "../../../src/handling/calls/outcome.ts";
 import type { Attempt } from "../../../src/handling/dispatch.ts";
 import { Processor } from "../../../src/handling/processor.ts";
-import { resolveWorkerConsumer } from "../../../src/worker/resolve-worker-consumer.ts";
 import { planWorker } from "../../../src/worker/worker-options.ts";
 import { WorkerReports } from "../../../src/worker/worker-reports.ts";
 import { FakeConsumerBroker } from "../../consumer/consumer-fixture.ts";
@@ -33,7 +33,7 @@ async function start(options: Options, entries: Entry[], result: Outcome | Promi
       },
     }),
   });
-  const resolved = resolveWorkerConsumer(processor.consumerOptions, context.random);
+  const resolved = resolveConsumerOptions(processor.consumerOptions, context.random);
   await processor.subscribe(() => createConsumer(resolved, context, signal), signal);
   const { connection } = broker;
   const advance = (ms: number) => outcome(Promise.resolve()).then(() => clock.advance(ms));

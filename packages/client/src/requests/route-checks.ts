@@ -1,7 +1,8 @@
-import { PulsarError } from "@pulsewire/client";
-import type { OperatorLog } from "@pulsewire/client/internal";
-import { explain } from "../reason-of.ts";
-import { refusalOf } from "../refusals.ts";
+import type { CallerProblem } from "../core/callers.ts";
+import { PulsarError } from "../errors.ts";
+import { explainFault } from "../faults/operator-faults.ts";
+import type { OperatorLog } from "../faults/operator-log.ts";
+import { refusalOf } from "./refusals.ts";
 
 /** Something that must work once before a new instance is ready. */
 export interface Route {
@@ -10,6 +11,7 @@ export interface Route {
 }
 
 interface Unchecked extends Route {
+  code: string;
   reason: string;
   running: Promise<void> | undefined;
 }
@@ -20,12 +22,14 @@ export class RouteChecks {
   readonly #log: OperatorLog;
 
   constructor(routes: readonly Route[], log: OperatorLog) {
-    this.#unchecked = new Set(routes.map((route) => ({ ...route, reason: "not checked yet", running: undefined })));
+    this.#unchecked = new Set(
+      routes.map((route) => ({ ...route, code: "UNCHECKED", reason: "not checked yet", running: undefined })),
+    );
     this.#log = log;
   }
 
-  get problems(): string[] {
-    return [...this.#unchecked].map(({ topic, reason }) => `${topic}: ${reason}`);
+  get problems(): CallerProblem[] {
+    return [...this.#unchecked].map(({ topic, code, reason }) => ({ topic, code, text: `${topic}: ${reason}` }));
   }
 
   /** Never rejects. */
@@ -38,7 +42,8 @@ export class RouteChecks {
       await route.check();
       this.#unchecked.delete(route);
     } catch (error) {
-      route.reason = explain(error);
+      route.code = PulsarError.isPulsarError(error) ? (refusalOf(error) ?? error).code : "ERROR";
+      route.reason = explainFault(error);
       const what = `cannot use ${route.topic}`;
       if (!this.#log.refusal(what, refusalOf(error)) && !isClosedError(error)) {
         this.#log.failure("failed route check", "PULSEWIRE_SEND_FAILED", what, error);

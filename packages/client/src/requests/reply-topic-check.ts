@@ -1,5 +1,5 @@
-import { PulsarError } from "@pulsewire/client";
 import { monotonicNow } from "@pulsewire/protocol/internal";
+import { PulsarError } from "../errors.ts";
 
 const MIN_REPEAT_INTERVAL_MS = 5000;
 

@@ -1,5 +1,6 @@
-import { type Message, Schema } from "@pulsewire/client";
 import { formatJson, parseJson } from "@pulsewire/protocol/internal";
+import type { Message } from "../../message.ts";
+import { Schema } from "../../schema/schema.ts";
 import { PROPERTIES } from "./properties.ts";
 
 /** An encoded value and the properties needed to decode it. */
@@ -18,9 +19,9 @@ export function encodePayload(data: unknown): Payload {
 
 /** @throws SyntaxError if the payload is invalid JSON */
 export function decodePayload(message: Message<unknown>): unknown {
-  if (message.isNull) return null;
   const content = message.properties[PROPERTIES.content];
   if (content === "none") return undefined;
+  if (message.isNull) return null;
   return content === "bytes" ? message.data : parseJson(Schema.string.decode(message.data));
 }
 

@@ -1,7 +1,10 @@
-// Validates the payloads of a definition that the client's producers and consumers do not: replies and nulls.
-import { type Message, type Schema, SchemaSerializationError } from "@pulsewire/client";
-import { type DefinitionParts, isOwnException } from "@pulsewire/protocol/internal";
-import { messageOf } from "../reason-of.ts";
+// Validates the payloads of a definition that the client's producers and consumers do not: replies, nulls and missing input.
+import { type DefinitionParts, isOwnException, partsOf, validate } from "@pulsewire/protocol/internal";
+import { SchemaSerializationError } from "../../errors.ts";
+import { failureMessageOf } from "../../faults/failure-reason.ts";
+import type { Message } from "../../message.ts";
+import { toSchemaError } from "../../producer/outgoing-message.ts";
+import type { Schema } from "../../schema/schema.ts";
 import { encodePayload, type Payload } from "./payload.ts";
 import { PROPERTIES } from "./properties.ts";
 
@@ -13,10 +16,30 @@ export function isInvalidValue(error: unknown): error is Error {
 }
 
 /** Returns an event's or request's value. A handler's type only includes null if the validator accepts it. */
-export function decodeValue(message: Message<unknown>, { validator, schema }: DefinitionParts): unknown {
+export function decodeValue(message: Message<unknown>, { validator, schema, reply }: DefinitionParts): unknown {
+  if (validator !== undefined && reply !== undefined && hasNoValue(message)) return validate(validator, undefined);
   if (message.value !== null || !message.isNull) return message.value;
   if (validator === undefined) throw new TypeError("the value is null");
   return schema.decode(NULL);
+}
+
+/**
+ * Returns the value and properties to send a request's input with. No input travels as a null value, which any schema
+ * accepts.
+ *
+ * @throws SchemaSerializationError if the request needs an input
+ */
+export function encodeInput(
+  input: unknown,
+  { validator }: DefinitionParts,
+): { readonly value: unknown; readonly properties: Payload["properties"] } {
+  try {
+    // The validator may have a default.
+    const value = input === undefined && validator !== undefined ? validate(validator, undefined) : input;
+    return value === undefined ? { ...encodePayload(undefined), value: null } : { value, properties: {} };
+  } catch (error) {
+    throw toSchemaError(error);
+  }
 }
 
 /** @throws TypeError if the reply is invalid */
@@ -42,8 +65,14 @@ export function decodeReply(message: Message<unknown> | undefined, schema: Schem
     const { value } = encodeReply(undefined, schema);
     return value?.length ? schema.decode(value) : undefined;
   } catch (cause) {
-    throw new SchemaSerializationError(`invalid reply from ${topic}: ${messageOf(cause)}`, { topic, cause });
+    throw new SchemaSerializationError(`invalid reply from ${topic}: ${failureMessageOf(cause)}`, { topic, cause });
   }
+}
+
+/** Returns the result of a request that has ended without a reply. Throws like {@link decodeReply}. */
+export function missingReplyOf(request: unknown, topic: string): unknown {
+  const schema = partsOf(request)?.reply;
+  return schema && decodeReply(undefined, schema, topic);
 }
 
 export function hasNoValue({ properties }: Message<unknown>): boolean {

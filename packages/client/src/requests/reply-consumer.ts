@@ -1,41 +1,43 @@
 import { AsyncResource } from "node:async_hooks";
-import { randomUUID } from "node:crypto";
-import type { WritePacket } from "@nestjs/microservices";
-import {
-  AlreadyClosedError,
-  AuthorizationError,
-  type Consumer,
-  type Message,
-  type ProducerMessage,
-  type PulsarClient,
-  PulsarError,
-  type Schema,
-  TimeoutError,
-  TopicNotFoundError,
-} from "@pulsewire/client";
-import {
-  BusyMap,
-  explainFault,
-  inRootContext,
-  neverCloses,
-  type OperatorLog,
-  requiredPrefixOf,
-  retriedRefusalOf,
-  temporarySubscription,
-} from "@pulsewire/client/internal";
 import { isNonPersistent, now } from "@pulsewire/protocol/internal";
-import type { Attacher } from "../connection.ts";
-import { refusalOf } from "../refusals.ts";
-import { decodeReply, hasNoValue } from "../wire/defined-payload.ts";
-import { decodePayload } from "../wire/payload.ts";
-import { PROPERTIES } from "../wire/properties.ts";
-import type { ReplyTopic } from "./reply-topic.ts";
+import type { PulsarClient } from "../client.ts";
+import type { ConsumerStateChange } from "../consumer/consumer.ts";
+import type { CallerProblem } from "../core/callers.ts";
+import { retriedRefusalOf } from "../core/retried-refusals.ts";
+import { AlreadyClosedError, AuthorizationError, PulsarError, TimeoutError, TopicNotFoundError } from "../errors.ts";
+import { requiredPrefixOf } from "../faults/missing-grant.ts";
+import { explainFault } from "../faults/operator-faults.ts";
+import type { OperatorLog } from "../faults/operator-log.ts";
+import type { Message } from "../message.ts";
+import type { ProducerMessage } from "../producer-message.ts";
+import type { Schema } from "../schema/schema.ts";
+import { BusyMap } from "../util/busy-map.ts";
+import { inRootContext } from "../util/root-context.ts";
+import type { CallerReports } from "./caller-reports.ts";
+import type { Attacher } from "./producers.ts";
+import { refusalOf } from "./refusals.ts";
+import { ReplySubscriptions } from "./reply-subscriptions.ts";
+import { isDurable, type ReplyTopic } from "./reply-topic.ts";
 import { ReplyTopicCheck } from "./reply-topic-check.ts";
 import { StreamControl } from "./stream-control.ts";
+import { decodeReply, hasNoValue } from "./wire/defined-payload.ts";
+import { decodePayload } from "./wire/payload.ts";
+import { PROPERTIES } from "./wire/properties.ts";
+import { callerIdOf, newCallerId, newRequestId } from "./wire/request-id.ts";
 
 const MAX_ANSWERED_TOPICS = 1000;
 /** Bounds the memory of a stream whose next reply never arrives. */
 const MAX_EARLY_REPLIES = 10_000;
+
+/** A reply, the end of the replies, or an error. Nest's callbacks take this shape. */
+export interface ReplyPacket {
+  readonly response?: unknown;
+  /** Whether this ends the request. */
+  readonly isDisposed?: boolean;
+  readonly err?: unknown;
+  /** Whether `err` is the service's error, or says why its reply is invalid. */
+  readonly isFromService?: boolean;
+}
 
 export interface PendingRequest {
   readonly id: string;
@@ -45,7 +47,7 @@ export interface PendingRequest {
   /** Validates the replies of a definition. */
   readonly schema: Schema<unknown> | undefined;
   /** Runs in the async context of the request. */
-  readonly callback: (packet: WritePacket) => void;
+  readonly callback: (packet: ReplyPacket) => void;
   /** Lets the servers in this process explain a timeout. */
   readonly onTimeout: (() => string | undefined)[];
   /** Whether the broker has confirmed the request. */
@@ -61,7 +63,7 @@ export interface PendingRequest {
   controlTopics: Set<string> | undefined;
 }
 
-/** Consumes one client's reply topic and passes each reply to its request. */
+/** Consumes a caller's reply topic and passes each reply to its request. */
 export class ReplyConsumer {
   readonly topic: string;
   /** Whether replies can arrive without a call of {@link open}. */
@@ -76,24 +78,26 @@ export class ReplyConsumer {
   readonly #answeredTopics: Set<string> = new Set();
   readonly #closing: AbortController = new AbortController();
   readonly #log: OperatorLog;
-  #consumer: Promise<Consumer<Uint8Array>> | undefined;
+  readonly #callerId: string = newCallerId();
+  #subscriptions: Promise<ReplySubscriptions> | undefined;
   /** The refusal that has ended the last subscribe or consumer. */
   #openRefusal: PulsarError | undefined;
 
-  constructor(attacher: Attacher, replyTopic: ReplyTopic, client: PulsarClient, log: OperatorLog) {
-    this.#log = log;
+  constructor(attacher: Attacher, replyTopic: ReplyTopic, client: PulsarClient, reports: CallerReports) {
+    this.#log = reports.log;
     this.#attacher = attacher;
     this.#client = client;
     this.#replyTopic = replyTopic;
-    this.#control = new StreamControl(attacher, log);
+    this.#control = new StreamControl(attacher, reports);
     this.topic = replyTopic.topic;
   }
 
   /** Why no reply can arrive, if the broker refuses the reply topic. */
-  get problem(): string | undefined {
+  get problem(): CallerProblem | undefined {
     const refusal =
       this.#openRefusal ?? this.#topicRefusal(retriedRefusalOf(this.#client, this.topic) ?? this.#check.refusal);
-    return refusal && `replies on ${this.topic} are refused: ${explainFault(refusal)}`;
+    const { topic } = this;
+    return refusal && { topic, code: refusal.code, text: `replies on ${topic} are refused: ${explainFault(refusal)}` };
   }
 
   /** Tries again what the broker has refused. Never rejects. */
@@ -119,18 +123,18 @@ export class ReplyConsumer {
 
   /** Subscribes once. If that fails, rejects and retries on the next call. */
   open(): Promise<unknown> {
-    this.#consumer ??= inRootContext(() => this.#open());
-    return this.#consumer;
+    this.#subscriptions ??= inRootContext(() => this.#open());
+    return this.#subscriptions;
   }
 
   /** Registers a callback for a request's replies or error, and starts its timeout. */
   expect(
     topic: string,
     timeoutMs: number,
-    callback: (packet: WritePacket) => void,
+    callback: (packet: ReplyPacket) => void,
     schema?: Schema<unknown>,
   ): PendingRequest {
-    const id = randomUUID();
+    const id = newRequestId(this.#callerId);
     const context = new AsyncResource("PulsewireRequest");
     const request: PendingRequest = {
       id,
@@ -196,39 +200,46 @@ export class ReplyConsumer {
 
   /** Fails pending requests with AlreadyClosedError and closes the consumer. */
   async close(): Promise<void> {
-    for (const { id, topic } of Array.from(this.#pending.values())) {
-      this.forget(id)?.callback({ err: new AlreadyClosedError("the client is closed", { topic }) });
-    }
+    this.#failPending();
     this.#closing.abort();
     await Promise.all([
-      this.#consumer?.then(
-        (consumer) => consumer.close(),
+      this.#subscriptions?.then(
+        (subscriptions) => subscriptions.close(),
         () => {},
       ),
       this.#control.close(),
     ]);
   }
 
-  async #open(): Promise<Consumer<Uint8Array>> {
-    try {
-      const isDurable = await this.#replyTopic.isDurable(this.#closing.signal);
-      const consumer = await this.#subscribe(isDurable).catch((error: unknown) => {
-        // A cluster that does not create subscriptions automatically still allows non-durable ones.
-        if (PulsarError.isPulsarError(error) && error.code === "SUBSCRIPTION_NOT_FOUND") return this.#subscribe(false);
-        throw error;
-      });
+  #failPending(): void {
+    for (const { id, topic } of Array.from(this.#pending.values())) {
+      this.forget(id)?.callback({ err: new AlreadyClosedError("the client is closed", { topic }) });
+    }
+  }
+
+  async #open(): Promise<ReplySubscriptions> {
+    const { signal } = this.#closing;
+    const parts = {
+      attacher: this.#attacher,
+      replyTopic: this.#replyTopic,
+      log: this.#log,
+      signal,
+      onReply: (message: Message<unknown>) => this.#onReply(message),
       // The next request resubscribes, e.g. after the topic was deleted.
-      consumer.on("stateChange", ({ state, error }) => {
-        if (state !== "failed") return;
-        this.isOpen = false;
+      onEnded: ({ state, error }: ConsumerStateChange) => {
         this.#onEnded(error);
-        // The client is unready until a failed listener is closed, and the next one may use another subscription.
-        consumer.close().catch(() => {});
-      });
+        if (state === "closed") this.#failPending();
+      },
+    };
+    try {
+      const subscriptions = await ReplySubscriptions.open(
+        parts,
+        await isDurable(this.#replyTopic, this.#client, signal),
+      );
       this.#openRefusal = undefined;
       await this.#checkProducers();
-      this.isOpen = consumer.state !== "failed";
-      return consumer;
+      this.isOpen = subscriptions.isOpen;
+      return subscriptions;
     } catch (error) {
       const explained = explainOpenError(error, this.#replyTopic);
       this.#onEnded(explained);
@@ -237,26 +248,10 @@ export class ReplyConsumer {
   }
 
   #onEnded(error: unknown): void {
-    this.#consumer = undefined;
+    this.isOpen = false;
+    this.#subscriptions = undefined;
     this.#openRefusal = refusalOf(error);
     this.#report(this.#openRefusal);
-  }
-
-  async #subscribe(isDurable: boolean): Promise<Consumer<Uint8Array>> {
-    return await this.#attacher.subscribe(
-      {
-        topic: this.topic,
-        ...(isDurable ? { subscription: this.#replyTopic.subscription } : temporarySubscription("replies")),
-        subscriptionType: "Exclusive",
-        messageListener: neverCloses<Uint8Array>((message, consumer) => {
-          this.#onReply(message);
-          // The promise lets callers send their next requests between replies. Otherwise a batch of replies would leave no
-          // request pending, and the next ones would travel alone.
-          return consumer.acknowledge(message);
-        }),
-      },
-      { signal: this.#closing.signal },
-    );
   }
 
   #onReply(message: Message<unknown>): void {
@@ -265,7 +260,7 @@ export class ReplyConsumer {
     const pending = this.#pending.get(id);
     const controlTopic = properties[PROPERTIES.cancelTo];
     if (controlTopic !== undefined && (isNonPersistent(controlTopic) || controlTopic === this.topic)) {
-      this.#onControlTopic(controlTopic, id, pending);
+      if (this.#isAddressed(id, sequence)) this.#onControlTopic(controlTopic, id, pending);
     }
     if (pending === undefined) return;
     const isAhead = Number(sequence) > pending.next;
@@ -282,6 +277,12 @@ export class ReplyConsumer {
       pending.early ??= new Map();
       if (pending.early.size < MAX_EARLY_REPLIES) pending.early.set(Number(sequence), message);
     }
+  }
+
+  /** Another replica's stream must not be cancelled. A service of an older release asks every caller for its time. */
+  #isAddressed(id: string, sequence: string | undefined): boolean {
+    const callerId = callerIdOf(id);
+    return callerId === this.#callerId || (callerId === "" && sequence === undefined);
   }
 
   #deliver(pending: PendingRequest, message: Message<unknown>): void {
@@ -302,11 +303,11 @@ export class ReplyConsumer {
       response = schema !== undefined && isValue ? decodeReply(message, schema, topic) : decodePayload(message);
     } catch (error) {
       this.forget(id);
-      pending.callback({ err: error });
+      pending.callback({ err: error, isFromService: true });
       return;
     }
     // Nest only recognizes a truthy `err`.
-    if (isError) pending.callback({ err: response || { status: "error" } });
+    if (isError) pending.callback({ err: response || { status: "error" }, isFromService: true });
     else pending.callback({ response, isDisposed: isLast });
   }
 
@@ -356,7 +357,7 @@ export class ReplyConsumer {
   }
 }
 
-function explainOpenError(error: unknown, { topic, subscription }: ReplyTopic): unknown {
+function explainOpenError(error: unknown, { topic, subscription, kind }: ReplyTopic): unknown {
   if (!PulsarError.isPulsarError(error)) return error;
   const context = { topic, serverError: error.serverError, cause: error };
   const role = requiredPrefixOf(error);
@@ -365,6 +366,9 @@ function explainOpenError(error: unknown, { topic, subscription }: ReplyTopic): 
       `set replySubscription to a name that starts with "${role}": ${error.message}`,
       context,
     );
+  }
+  if (error.code === "AUTHORIZATION" && kind === "temporary") {
+    return new AuthorizationError(`set replyTopic to a topic that this role may consume: ${error.message}`, context);
   }
   if (error.code !== "TOPIC_NOT_FOUND") return error;
   const advice = `set replyTopic to a topic that exists and has the subscription "${subscription}"`;

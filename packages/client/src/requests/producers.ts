@@ -1,6 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { AlreadyClosedError, type Producer, type ProducerOptions } from "@pulsewire/client";
-import { inRootContext, OPENS_PARTLY } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   type DefinitionParts,
@@ -8,7 +6,14 @@ import {
   systemClock,
   type Timer,
 } from "@pulsewire/protocol/internal";
-import type { Attacher } from "./connection.ts";
+import type { PulsarClient } from "../client.ts";
+import { AlreadyClosedError } from "../errors.ts";
+import type { Producer } from "../producer/producer.ts";
+import { OPENS_PARTLY, type ProducerOptions } from "../producer/producer-options.ts";
+import { inRootContext } from "../util/root-context.ts";
+
+/** The part of a client that attaches producers and consumers. */
+export type Attacher = Pick<PulsarClient, "createProducer" | "subscribe">;
 
 /** Producer options without the topic. */
 export type ProducerSettings = Omit<ProducerOptions<unknown>, "topic">;

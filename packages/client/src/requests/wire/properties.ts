@@ -1,4 +1,4 @@
-import { withoutIdentity } from "@pulsewire/client/internal";
+import { withoutIdentity } from "../../message-identity.ts";
 
 /**
  * Message properties of the request-reply protocol. They are a public contract, so a service in any language can reply.
@@ -27,7 +27,7 @@ export const PROPERTIES = {
   cancelTo: "pw-cancel-to",
   /** The request's id, on a message to the `pw-cancel-to` topic that keeps its stream running. */
   heartbeat: "pw-heartbeat",
-  /** Payload type: `json` (default), `bytes`, or `none` for a reply without a value. */
+  /** Payload type: `json` (default), `bytes`, or `none` for a request or reply without a value. */
   content: "pw-content",
 } as const;
 
@@ -38,7 +38,7 @@ export function isReserved(name: string): boolean {
 }
 
 /** Whether the properties are those of a received request, reply, binary event, retry or dead letter. */
-export function areForwarded(properties: Readonly<Record<string, string>>): boolean {
+function areForwarded(properties: Readonly<Record<string, string>>): boolean {
   const has = (name: string): boolean => name in properties;
   return (
     [PROPERTIES.kind, PROPERTIES.id].every(has) ||
@@ -48,4 +48,17 @@ export function areForwarded(properties: Readonly<Record<string, string>>): bool
 
 export function withoutReserved(properties: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(Object.entries(withoutIdentity(properties)).filter(([name]) => !isReserved(name)));
+}
+
+/**
+ * Returns the properties that an application may send. Those of a received message lose the reserved ones, which
+ * describe only that message.
+ *
+ * @throws TypeError if the application has set a reserved property itself
+ */
+export function sendableProperties(properties: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const reserved = Object.keys(properties).filter(isReserved);
+  if (reserved.length === 0) return properties;
+  if (!areForwarded(properties)) throw new TypeError(`properties must not begin with pw-, got ${reserved.join(", ")}`);
+  return withoutReserved(properties);
 }

@@ -1,12 +1,12 @@
-import { Logger } from "@nestjs/common";
-import { type Producer, PulsarError } from "@pulsewire/client";
-import { explainFault, type OperatorLog } from "@pulsewire/client/internal";
 import { type Clock, systemClock } from "@pulsewire/protocol/internal";
-import type { Attacher } from "../connection.ts";
-import { Producers } from "../producers.ts";
-import { refusalOf } from "../refusals.ts";
-import { heartbeatTimeoutMs } from "../wire/heartbeats.ts";
-import { PROPERTIES } from "../wire/properties.ts";
+import { PulsarError } from "../errors.ts";
+import { explainFault } from "../faults/operator-faults.ts";
+import type { Producer } from "../producer/producer.ts";
+import type { CallerReports } from "./caller-reports.ts";
+import { type Attacher, Producers } from "./producers.ts";
+import { refusalOf } from "./refusals.ts";
+import { heartbeatTimeoutMs } from "./wire/heartbeats.ts";
+import { PROPERTIES } from "./wire/properties.ts";
 
 /** Control topics are non-persistent, so a heartbeat can be lost. */
 const HEARTBEATS_PER_TIMEOUT = 4;
@@ -15,15 +15,15 @@ const HEARTBEATS_PER_TIMEOUT = 4;
 export class StreamControl {
   /** False once the broker has rejected a heartbeat, so that later requests do not promise any. */
   canSendHeartbeats = true;
-  readonly #log: OperatorLog;
+  readonly #reports: CallerReports;
   readonly #clock: Clock;
   /** Caches nothing, so that the broker can delete the control topics of services that have exited. */
   readonly #producers: Producers;
   /** Requests with a cancellation in flight. */
   readonly #cancelling: Set<string> = new Set();
 
-  constructor(client: Attacher, log: OperatorLog, clock: Clock = systemClock) {
-    this.#log = log;
+  constructor(client: Attacher, reports: CallerReports, clock: Clock = systemClock) {
+    this.#reports = reports;
     this.#clock = clock;
     this.#producers = new Producers(client, 0, () => ({}));
   }
@@ -39,7 +39,9 @@ export class StreamControl {
     this.#cancelling.add(id);
     await this.#producers
       .use({ topic }, (producer) => send(producer, PROPERTIES.id, id))
-      .catch((error: unknown) => this.#log.refusal(`cannot cancel a reply stream through ${topic}`, refusalOf(error)));
+      .catch((error: unknown) =>
+        this.#reports.log.refusal(`cannot cancel a reply stream through ${topic}`, refusalOf(error)),
+      );
     this.#cancelling.delete(id);
   }
 
@@ -56,9 +58,7 @@ export class StreamControl {
       } catch (error) {
         if (isPending() && this.canSendHeartbeats && PulsarError.isPulsarError(error) && !error.retryable) {
           this.canSendHeartbeats = false;
-          new Logger("PulsarClientProxy").warn(
-            `cannot send reply stream heartbeats to ${topic}: ${explainFault(error)}`,
-          );
+          this.#reports.warn(`cannot send reply stream heartbeats to ${topic}: ${explainFault(error)}`);
         }
         await pause();
       }

@@ -1,0 +1,194 @@
+import { Deferred, onAbort, partsOf, silentLogger, warnOnce } from "@pulsewire/protocol/internal";
+import type { RequestDefinition } from "@pulsewire/protocol/topics";
+import { type Callers, callersOf } from "../core/callers.ts";
+import { AlreadyClosedError, MemoryBufferIsFullError } from "../errors.ts";
+import { operatorLogOf } from "../faults/background-faults.ts";
+import { RingQueue } from "../util/ring-queue.ts";
+import { inRootContext } from "../util/root-context.ts";
+import {
+  type CallerOptions,
+  checkCall,
+  destinationOf,
+  type RequestCallOptions,
+  resolveCallerOptions,
+} from "./caller-options.ts";
+import type { ReplyPacket } from "./reply-consumer.ts";
+import { RequestFailedError } from "./request-failed-error.ts";
+import { RequestSender } from "./request-sender.ts";
+import { encodeInput, missingReplyOf } from "./wire/defined-payload.ts";
+import { sendableProperties } from "./wire/properties.ts";
+
+/** A service cannot be asked to slow down, so this bounds the memory of a stream that is read slowly. */
+const MAX_UNREAD_REPLIES = 100_000;
+
+/** Sends requests to NestJS services, and returns their replies. */
+export interface Caller extends AsyncDisposable {
+  /**
+   * Sends a request, and resolves with its reply, or the last of several. Rejects with:
+   *
+   * - SchemaSerializationError if the value is invalid
+   * - {@link RequestFailedError} if the service answers with an error or an invalid reply
+   * - TimeoutError, whose message gives the likely cause. The service may still have handled the request.
+   * - the broker's error, such as AuthorizationError
+   *
+   * The value is encoded once the caller is connected, so don't change it until the call has ended. If the request has
+   * no input, pass undefined.
+   */
+  requestFrom<Input, Reply>(
+    request: RequestDefinition<unknown, Input, Reply>,
+    value: NoInfer<Input>,
+    options?: RequestCallOptions,
+  ): Promise<Reply>;
+
+  /**
+   * Like {@link requestFrom}, but sends when the iteration begins, and yields every reply. Leaving the loop cancels the
+   * stream. If 100 000 replies are unread, the stream is cancelled, and throws MemoryBufferIsFullError after them.
+   */
+  streamFrom<Input, Reply>(
+    request: RequestDefinition<unknown, Input, Reply>,
+    value: NoInfer<Input>,
+    options?: RequestCallOptions,
+  ): AsyncIterableIterator<Reply>;
+
+  /** Rejects pending and later requests with AlreadyClosedError, and leaves the client open. Idempotent. */
+  close(): Promise<void>;
+}
+
+/**
+ * Creates a caller. One is enough for a process, and it needs no broker until its first request. With `replyTopic` or
+ * `checkRoutes`, it connects in the background, and the client's readiness check fails until the broker has accepted them.
+ *
+ * @throws InvalidConfigurationError listing every invalid option
+ */
+export function createCaller(options: CallerOptions): Caller {
+  // Its connections outlive the code that creates it.
+  return inRootContext(() => new ClientCaller(options));
+}
+
+interface Receiver {
+  readonly onReply: (reply: unknown) => void;
+  /** Called once, unless the request is cancelled. */
+  readonly onEnd: (failure?: { readonly error: unknown }) => void;
+}
+
+class ClientCaller implements Caller {
+  readonly #sender: RequestSender;
+  readonly #callers: Callers | undefined;
+  readonly #requestTimeoutMs: number;
+  #closed: Promise<void> | undefined;
+
+  constructor(given: CallerOptions) {
+    const options = resolveCallerOptions(given);
+    this.#callers = callersOf(options.client);
+    this.#requestTimeoutMs = options.requestTimeoutMs;
+    const logger = this.#callers?.logger ?? silentLogger;
+    const warn = (text: string): void => warnOnce(logger, "PULSEWIRE_SEND_FAILED", text);
+    this.#sender = new RequestSender({ ...options, log: operatorLogOf(logger), warn });
+    this.#callers?.open.add(this.#sender);
+    this.#sender.startChecks();
+    void this.#sender.recheck();
+  }
+
+  requestFrom<Reply>(
+    request: RequestDefinition<unknown, unknown, Reply>,
+    value: unknown,
+    options?: RequestCallOptions,
+  ): Promise<Reply> {
+    return new Promise((resolve, reject) => {
+      let last: unknown;
+      this.#send(request, value, options, {
+        onReply: (reply) => {
+          last = reply;
+        },
+        onEnd: (failure) => {
+          if (failure !== undefined) return reject(failure.error as Error);
+          try {
+            resolve((last === undefined ? missingReplyOf(request, destinationOf(request).topic) : last) as Reply);
+          } catch (error) {
+            reject(new RequestFailedError(destinationOf(request).topic, error));
+          }
+        },
+      });
+    });
+  }
+
+  async *streamFrom<Reply>(
+    request: RequestDefinition<unknown, unknown, Reply>,
+    value: unknown,
+    options?: RequestCallOptions,
+  ): AsyncIterableIterator<Reply> {
+    const unread = new RingQueue<unknown>();
+    let changed = new Deferred<void>();
+    let end: { readonly failure: { readonly error: unknown } | undefined } | undefined;
+    const onEnd: Receiver["onEnd"] = (failure) => {
+      end ??= { failure };
+      changed.resolve();
+    };
+    const onReply = (reply: unknown): void => {
+      changed.resolve();
+      unread.push(reply);
+      if (unread.length < MAX_UNREAD_REPLIES) return;
+      cancel();
+      const { topic } = destinationOf(request);
+      const message = `${MAX_UNREAD_REPLIES} replies from ${topic} are unread; read the stream faster, or request less`;
+      onEnd({ error: new MemoryBufferIsFullError(message, { topic }) });
+    };
+    const cancel = this.#send(request, value, options, { onReply, onEnd });
+    try {
+      while (unread.length > 0 || end === undefined) {
+        options?.signal?.throwIfAborted();
+        if (unread.length > 0) yield unread.shift() as Reply;
+        else {
+          changed = new Deferred();
+          await changed.promise;
+        }
+      }
+      if (end.failure !== undefined) throw end.failure.error;
+    } finally {
+      cancel();
+    }
+  }
+
+  close(): Promise<void> {
+    this.#callers?.open.delete(this.#sender);
+    this.#closed ??= this.#sender.close();
+    return this.#closed;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** Returns a function that cancels the request. @throws if it cannot be sent at all */
+  #send(
+    definition: RequestDefinition,
+    value: unknown,
+    options: RequestCallOptions | undefined,
+    receiver: Receiver,
+  ): () => void {
+    const timeoutMs = checkCall(definition, options, this.#requestTimeoutMs);
+    const { signal, key, properties } = options ?? {};
+    const to = destinationOf(definition);
+    if (this.#closed !== undefined) throw new AlreadyClosedError("the caller is closed", { topic: to.topic });
+    signal?.throwIfAborted();
+    const input = encodeInput(value, partsOf(definition));
+    const given = { ...(properties && sendableProperties(properties)), ...input.properties };
+    const cancel = (): void => {
+      stopListening();
+      this.#sender.cancel(request);
+    };
+    const end: Receiver["onEnd"] = (failure) => {
+      cancel();
+      receiver.onEnd(failure);
+    };
+    const request = this.#sender.expect(to, timeoutMs, ({ err, isFromService, response, isDisposed }: ReplyPacket) => {
+      if (err !== undefined) return end({ error: isFromService ? new RequestFailedError(to.topic, err) : err });
+      // A last message without a value only ends the stream.
+      if (response !== undefined || !isDisposed) receiver.onReply(response);
+      if (isDisposed) end();
+    });
+    const stopListening = onAbort(signal, () => end({ error: signal?.reason }));
+    void this.#sender.publish(to, request, (own) => ({ value: input.value, key, properties: { ...given, ...own } }));
+    return cancel;
+  }
+}

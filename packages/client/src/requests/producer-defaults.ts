@@ -1,0 +1,61 @@
+// The producer options of callers and of the NestJS proxy.
+import {
+  type AnyDefinition,
+  DEFINITION_PARTS,
+  type DefinitionParts,
+  isNonPersistent,
+  partsOf,
+} from "@pulsewire/protocol/internal";
+import { applyProducerDefinition } from "../producer/definition-options.ts";
+import { keyOrderOptions } from "../producer/key-order.ts";
+import type { ProducerMessage } from "../producer-message.ts";
+import type { ProducerSettings } from "./producers.ts";
+
+/** Marks a message that the default batching keeps out of batches. Other batching ignores it. */
+export const UNBATCHED: unique symbol = Symbol("unbatched");
+
+export type MarkedMessage = ProducerMessage<unknown> & { [UNBATCHED]?: boolean };
+
+/** Apache Pulsar drops non-persistent entries once a connection has 1000 in flight. */
+const MAX_PENDING_NON_PERSISTENT = 250;
+
+/** The client refuses a request's parts, and derives a schema for each new copy. */
+const withoutReply: WeakMap<DefinitionParts, DefinitionParts> = new WeakMap();
+
+/** Completes one producer's settings. @throws InvalidConfigurationError if they contradict the definition */
+export function withProducerDefaults(
+  topic: string,
+  given: ProducerSettings,
+  definition?: AnyDefinition,
+): ProducerSettings {
+  const settings = definition === undefined ? given : withDefinition(definition, given);
+  const { batchingEnabled = true, blockIfQueueFull = true } = settings;
+  const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption(settings));
+  const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
+  return { ...settings, ...defaultBatching(topic, settings), blockIfQueueFull, maxPendingMessages };
+}
+
+/** Adds a definition's schema and key. */
+function withDefinition(definition: AnyDefinition, settings: ProducerSettings): ProducerSettings {
+  const parts = partsOf(definition);
+  if (parts.reply !== undefined && !withoutReply.has(parts)) withoutReply.set(parts, { ...parts, reply: undefined });
+  const topic = { ...definition, [DEFINITION_PARTS]: withoutReply.get(parts) ?? parts };
+  // The default batching also separates keys, and would take the client's batcher for the application's.
+  return { ...applyProducerDefinition({ ...settings, topic }), batcher: settings.batcher };
+}
+
+function hasBatchOption(settings: ProducerSettings): boolean {
+  return Object.entries(settings).some(([name, value]) => name.startsWith("batch") && value !== undefined);
+}
+
+/** Returns the batching and routing options to add to one producer's settings. */
+function defaultBatching(topic: string, settings: ProducerSettings): ProducerSettings {
+  if (hasBatchOption(settings)) return keyOrderOptions({ ...settings, topic });
+  return {
+    // A batch goes to a single consumer, so a large one would keep one instance busy and the others idle. 16 is a
+    // handler's default concurrency.
+    batchingMaxMessages: 16,
+    batchingMaxPublishDelayMs: 0,
+    ...keyOrderOptions({ ...settings, topic }, (message: MarkedMessage) => message[UNBATCHED] === true),
+  };
+}

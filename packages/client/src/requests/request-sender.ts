@@ -1,0 +1,154 @@
+// The calling side of requests. `createCaller()` and the NestJS proxy are adapters over it.
+import { partsOf } from "@pulsewire/protocol/internal";
+import type { PulsarClient } from "../client.ts";
+import type { CallerProblem } from "../core/callers.ts";
+import { PulsarError, TopicNotFoundError } from "../errors.ts";
+import { failureReasonOf } from "../faults/failure-reason.ts";
+import type { CallerReports } from "./caller-reports.ts";
+import { type MarkedMessage, UNBATCHED } from "./producer-defaults.ts";
+import { type Attacher, type Destination, Producers, type SettingsOf } from "./producers.ts";
+import { refusalOf, watchTopicRefusals } from "./refusals.ts";
+import { type PendingRequest, ReplyConsumer, type ReplyPacket } from "./reply-consumer.ts";
+import type { ReplyTopic } from "./reply-topic.ts";
+import { type Route, RouteChecks } from "./route-checks.ts";
+
+export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;
+export const DEFAULT_MAX_PRODUCERS = 1000;
+
+/** Enough to keep two instances busy. Later requests of a burst would wait anyway, so they may share a batch. */
+const UNBATCHED_REQUESTS = 32;
+
+export interface SenderOptions extends CallerReports {
+  readonly client: PulsarClient;
+  /** Default: the client. */
+  readonly attacher?: Attacher | undefined;
+  readonly replyTopic: ReplyTopic;
+  /** The destinations that must accept a producer before the instance is ready. */
+  readonly routes: readonly Destination[];
+  readonly maxProducers: number;
+  readonly settingsOf: SettingsOf;
+}
+
+/** Publishes requests and routes their replies. */
+export class RequestSender {
+  /** The proxy also publishes its events with these, which keeps them in order with its requests. */
+  readonly producers: Producers;
+  readonly #options: SenderOptions;
+  readonly #replies: ReplyConsumer;
+  readonly #unwatch: () => void;
+  #routeChecks: RouteChecks | undefined;
+  #isClosed = false;
+
+  constructor(options: SenderOptions) {
+    const { client, attacher = client, replyTopic, maxProducers, settingsOf, log, warn } = options;
+    this.#options = options;
+    this.producers = new Producers(attacher, maxProducers, settingsOf);
+    this.#replies = new ReplyConsumer(attacher, replyTopic, client, options);
+    // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
+    if (replyTopic.kind !== "temporary") {
+      this.#replies.open().catch((error: unknown) => {
+        // The consumer has printed a refusal.
+        if (this.#isClosed || client.state !== "open" || refusalOf(error) !== undefined) return;
+        warn(`cannot receive replies yet: ${failureReasonOf(error)}`);
+      });
+    }
+    this.#unwatch = watchTopicRefusals(
+      client,
+      (topic) => topic === replyTopic.topic || this.producers.publishesTo(topic),
+      (topic, error, isRepeat) => {
+        const action = topic === replyTopic.topic ? "receive replies on" : "publish to";
+        if (!isRepeat) log.refusal(`cannot ${action} ${topic}`, error);
+      },
+    );
+  }
+
+  get replyTopic(): string {
+    return this.#replies.topic;
+  }
+
+  /** Why requests cannot work. Includes the routes once {@link startChecks} was called. */
+  get problems(): CallerProblem[] {
+    const { problem } = this.#replies;
+    const routes = this.#routeChecks?.problems ?? [];
+    return problem === undefined ? routes : [problem, ...routes.filter(({ topic }) => topic !== problem.topic)];
+  }
+
+  /** Makes {@link recheck} check the routes and the reply topic, until each has passed once. Idempotent. */
+  startChecks(): void {
+    if (this.#routeChecks !== undefined) return;
+    const { routes, replyTopic, log } = this.#options;
+    const checks = routes.map((to): Route => ({ topic: to.topic, check: async () => this.producers.check(to) }));
+    // Any other proxy may only emit events, and then needs no grant for a reply topic.
+    if (replyTopic.kind !== "temporary" || routes.some(({ definition }) => definition?.kind === "request")) {
+      checks.push({ topic: replyTopic.topic, check: () => this.#replies.open() });
+    }
+    this.#routeChecks = new RouteChecks(checks, log);
+  }
+
+  /** Tries again what has failed. Never rejects. */
+  recheck(): Promise<unknown> {
+    return Promise.all([this.#replies.recheck(), this.#routeChecks?.run()]);
+  }
+
+  /** Starts a request's timeout. Call {@link publish} next. */
+  expect(to: Destination, timeoutMs: number, callback: (packet: ReplyPacket) => void): PendingRequest {
+    return this.#replies.expect(to.topic, timeoutMs, callback, partsOf(to.definition)?.reply);
+  }
+
+  /**
+   * Skips a request that ends while connecting. Never rejects: the request's callback gets the error.
+   *
+   * @param messageOf returns the message, with the given properties added
+   * @param turn delays the request, to keep it in order with the proxy's events
+   */
+  async publish(
+    to: Destination,
+    request: PendingRequest,
+    messageOf: (properties: Readonly<Record<string, string>>) => MarkedMessage,
+    turn?: Promise<unknown>,
+  ): Promise<void> {
+    const replies = this.#replies;
+    const { id, topic } = request;
+    const fail = (error: unknown): void => replies.forget(id)?.callback({ err: explainRequestError(error, topic) });
+    try {
+      const message = messageOf(replies.propertiesOf(request));
+      // Key_Shared routes a whole batch by its first key.
+      const hasKey =
+        message.key !== undefined ||
+        message.orderingKey !== undefined ||
+        partsOf(to.definition)?.encodeWithKey !== undefined;
+      message[UNBATCHED] = hasKey || replies.countPending(topic) <= UNBATCHED_REQUESTS;
+      const subscribed = replies.isOpen ? undefined : replies.open().then(() => {}, fail);
+      await turn;
+      if (!replies.isPending(id)) return;
+      await this.producers.use(
+        to,
+        (producer) => (replies.isPending(id) ? producer.send(replies.complete(message)) : undefined),
+        subscribed,
+      );
+      request.isStored = true;
+    } catch (error) {
+      this.#options.log.refusal(`failed to send a request to ${topic}`, refusalOf(explainRequestError(error, topic)));
+      fail(error);
+    }
+  }
+
+  /** Drops a request's later replies. A running reply stream is cancelled at its next value. */
+  cancel({ id }: PendingRequest): void {
+    this.#replies.forget(id);
+  }
+
+  /** Fails pending requests with AlreadyClosedError. @param flushed resolves once the producers may close */
+  async close(flushed?: Promise<void>): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all([this.#replies.close(), Promise.resolve(flushed).then(() => this.producers.close())]);
+    this.#unwatch();
+  }
+}
+
+/** Where topics are not created automatically, a misspelled pattern fails before its timeout. */
+function explainRequestError(error: unknown, topic: string): unknown {
+  if (!PulsarError.isPulsarError(error) || error.code !== "TOPIC_NOT_FOUND" || error.topic !== topic) return error;
+  const message = `no service subscribes to ${topic}; check the spelling and the namespace: ${error.message}`;
+  return new TopicNotFoundError(message, { topic, serverError: error.serverError, cause: error });
+}
