@@ -157,15 +157,6 @@ importers:
 
   apps/gateway:
     dependencies:
-      '@nestjs/common':
-        specifier: 12.5.1
-        version: 12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
-      '@nestjs/core':
-        specifier: 12.5.1
-        version: 12.5.1(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/microservices@12.1.1)(@nestjs/platform-express@12.5.1)(reflect-metadata@0.2.2)(rxjs@7.8.2)
-      '@nestjs/microservices':
-        specifier: 12.1.1
-        version: 12.1.1(@nats-io/transport-node@3.5.0)(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(ioredis@6.2.0(supports-color@8.1.1))(kafkajs@2.2.4)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@pulsewire/admin':
         specifier: workspace:*
         version: link:../../packages/admin
@@ -181,18 +172,9 @@ importers:
       '@pulsewire/messages':
         specifier: workspace:*
         version: link:../messages
-      '@pulsewire/nestjs':
-        specifier: workspace:*
-        version: link:../../packages/nestjs
       express:
         specifier: 5.3.0
         version: 5.3.0(supports-color@8.1.1)
-      reflect-metadata:
-        specifier: 0.2.2
-        version: 0.2.2
-      rxjs:
-        specifier: 7.8.2
-        version: 7.8.2
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -850,6 +832,9 @@ importers:
       '@nestjs/microservices':
         specifier: 12.1.1
         version: 12.1.1(@nats-io/transport-node@3.5.0)(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(ioredis@6.2.0(supports-color@8.1.1))(kafkajs@2.2.4)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/platform-express':
+        specifier: 12.5.1
+        version: 12.5.1(@nestjs/common@12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1))(@nestjs/core@12.5.1)(rxjs@7.8.2)(supports-color@8.1.1)
       '@opentelemetry/api':
         specifier: 1.9.1
         version: 1.9.1

@@ -72,7 +72,7 @@ export async function startPair(target: Target): Promise<Pair> {
   };
 }
 
-function nextMessage<T>(child: ChildProcess): Promise<T> {
+export function nextMessage<T>(child: ChildProcess): Promise<T> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number | null): void => reject(new Error(`a benchmark process exited with code ${code}`));
     child.once("exit", onExit).once("message", (message) => {
@@ -82,7 +82,7 @@ function nextMessage<T>(child: ChildProcess): Promise<T> {
   });
 }
 
-async function startProcess(
+export async function startProcess(
   file: string,
   ...args: readonly string[]
 ): Promise<{ readonly child: ChildProcess; readonly message: string }> {
@@ -93,7 +93,7 @@ async function startProcess(
   return { child, message: await nextMessage<string>(child) };
 }
 
-async function end(child: ChildProcess): Promise<void> {
+export async function end(child: ChildProcess): Promise<void> {
   if (child.kill("SIGTERM")) await once(child, "exit");
 }
 

@@ -1,6 +1,7 @@
 import { Logger, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { ClientsModule } from "@nestjs/microservices";
+import { PulsarAdmin } from "@pulsewire/admin";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
 import { filter, finalize, firstValueFrom, interval } from "rxjs";
@@ -37,7 +38,10 @@ it("subscribes to a named reply topic when the application starts", async (test)
 
   const app = await NestFactory.createApplicationContext(AppModule, { logger: false });
   test.onTestFinished(() => app.close());
-  await expect.poll(() => pulsar.topics.get(options.replyTopic).subscription("replies").backlog, WAIT).toBe(0);
+  await using admin = new PulsarAdmin({ serviceUrl: pulsar.webServiceUrl });
+  await expect
+    .poll(() => admin.topics.getSubscriptions(options.replyTopic), WAIT)
+    .toEqual([expect.stringMatching(/^replies-/u)]);
 });
 
 it("closes with the application if it was never used", async (test) => {

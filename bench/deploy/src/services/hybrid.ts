@@ -3,17 +3,14 @@ import "reflect-metadata";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Controller, Get, Inject, Module, Param, ServiceUnavailableException } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
-import { ClientsModule, Payload } from "@nestjs/microservices";
-import type { PulsarClient } from "@pulsewire/client";
+import { Payload } from "@nestjs/microservices";
 import {
-  getPulsarClientToken,
   PulsarClientProxy,
   PulsarEvent,
   PulsarHealthIndicator,
   PulsarModule,
   PulsarRecord,
   PulsarRequest,
-  PulsarServer,
 } from "@pulsewire/nestjs";
 import { firstValueFrom, type Observable, of, timeout, toArray } from "rxjs";
 import { JOB_MS, LAME_DUCK_MS, type Update } from "./contract.ts";
@@ -24,7 +21,7 @@ import { durationMsOf, store } from "./store.ts";
 class Handlers {
   readonly #proxy: PulsarClientProxy;
 
-  constructor(@Inject("SHOP") proxy: PulsarClientProxy) {
+  constructor(@Inject(PulsarClientProxy) proxy: PulsarClientProxy) {
     this.#proxy = proxy;
   }
 
@@ -60,7 +57,10 @@ class Routes {
   readonly #proxy: PulsarClientProxy;
   readonly #health: PulsarHealthIndicator;
 
-  constructor(@Inject("SHOP") proxy: PulsarClientProxy, @Inject(PulsarHealthIndicator) health: PulsarHealthIndicator) {
+  constructor(
+    @Inject(PulsarClientProxy) proxy: PulsarClientProxy,
+    @Inject(PulsarHealthIndicator) health: PulsarHealthIndicator,
+  ) {
     this.#proxy = proxy;
     this.#health = health;
   }
@@ -87,24 +87,19 @@ const checkRoutes = ["invoices", "orders.price", "orders.history"];
 
 @Module({
   imports: [
-    PulsarModule.forRoot({ client: clientOptions, lameDuckMs: LAME_DUCK_MS }),
-    ClientsModule.register([
-      { name: "SHOP", customClass: PulsarClientProxy, options: { client: clientOptions, checkRoutes } },
-    ]),
+    PulsarModule.forRoot({
+      client: clientOptions,
+      server: { subscription: "shop", startup: "background" },
+      proxy: { checkRoutes, replyTopic: "shop-replies" },
+      lameDuckMs: LAME_DUCK_MS,
+    }),
   ],
   controllers: [Handlers, Routes],
 })
 class AppModule {}
 
 const app = await NestFactory.create(AppModule, { logger: ["warn", "error"] });
-const client = app.get<PulsarClient>(getPulsarClientToken());
-const strategy = new PulsarServer({
-  client,
-  subscription: "shop",
-  subscriptionInitialPosition: "Earliest",
-  startup: "background",
-});
-app.connectMicroservice({ strategy }, { inheritAppConfig: true });
+app.connectMicroservice(PulsarModule.microservice(), { inheritAppConfig: true });
 app.enableShutdownHooks();
 await app.startAllMicroservices();
 await app.listen(settings.port, "127.0.0.1");

@@ -87,8 +87,15 @@ export class OwnRequests {
     if (consumer === undefined) return;
     const sender = [...this.#consumers, ...this.standIns].find(({ processor }) => processor.isInHandler);
     this.#cycles.add(message as OpenRequest, sender, consumer);
-    const isFromHandler = sender !== undefined;
-    const request = { consumer, proxy, replyTopic, callerId: callerIdOf(id), isFromHandler, sentAtMs: monotonicNow() };
+    const callerId = callerIdOf(id);
+    const request = {
+      consumer,
+      proxy,
+      replyTopic,
+      callerId,
+      isFromHandler: sender !== undefined,
+      sentAtMs: monotonicNow(),
+    };
     this.#pending.add(request);
     this.#schedule();
     onEnd.push(() => {

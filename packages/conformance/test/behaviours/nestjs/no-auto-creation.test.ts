@@ -14,6 +14,9 @@ type Context = BehaviourContext<BehaviourBroker>;
 
 const WAIT = { timeout: 30_000, interval: 50 };
 
+/** Each replica's own subscription. */
+const OWN = expect.stringMatching(/^replies-/u);
+
 const config = {
   brokerDeleteInactiveTopicsEnabled: true,
   brokerDeleteInactiveTopicsFrequencySeconds: 1,
@@ -41,6 +44,10 @@ async function createNamespace({ admin }: Context) {
   return { namespace, topic: await create("requests", "service"), create, untilIdleTopicsAreDeleted };
 }
 
+async function subscriptionsOf({ admin }: Context, topic: string): Promise<string[]> {
+  return (await admin.topics.getSubscriptions(topic)).sort();
+}
+
 function ticksController(topic: string, running: Set<string>): Type {
   @Controller()
   class Ticks {
@@ -60,7 +67,7 @@ onOwnBroker("Nest on a broker that deletes idle topics", { config }, (behaviour)
     const proxy = connectNestClient(context, { namespace, replyTopic: "replies" });
     const replyTopic = await create("replies");
     await proxy.connect();
-    await expect.poll(() => context.admin.topics.getSubscriptions(replyTopic), WAIT).toEqual(["caller"]);
+    await expect.poll(() => subscriptionsOf(context, replyTopic), WAIT).toEqual(["caller", OWN]);
     await proxy.close();
     await untilIdleTopicsAreDeleted();
     expect(await firstValueFrom(proxy.send(topic, 3))).toBe(9);
@@ -74,10 +81,7 @@ onOwnBroker("Nest on a broker that deletes idle topics", { config }, (behaviour)
     await startNestService(context, [squaresController(topic)], { replyProducerIdleMs: 200 });
     const proxy = connectNestClient(context, { replyTopic });
     expect(await firstValueFrom(proxy.send(topic, 3))).toBe(9);
-    // Callers of older releases use this name. Two callers on one topic would cancel each other's streams.
-    await expect(
-      context.connect().subscribe({ topic: replyTopic, subscription: "replies", subscriptionMode: "NonDurable" }),
-    ).rejects.toMatchObject({ code: "CONSUMER_BUSY" });
+    expect(await subscriptionsOf(context, replyTopic)).toEqual([OWN]);
     await proxy.close();
     await expect.poll(() => admin.topics.getList(context.namespace), WAIT).not.toContain(replyTopic);
   });
@@ -91,7 +95,7 @@ onOwnBroker("Nest on a broker that deletes idle topics", { config }, (behaviour)
     await startNestService(context, [squaresController(topic)], { namespace });
     const replyTopic = await create("replies", "caller");
     expect(await firstValueFrom(connectNestClient(context, { replyTopic }).send(topic, 3))).toBe(9);
-    expect(await admin.topics.getSubscriptions(replyTopic)).toEqual(["caller"]);
+    expect(await subscriptionsOf(context, replyTopic)).toEqual(["caller", OWN]);
     expect(await admin.topics.getPartitionedTopicList(namespace)).toEqual([]);
   });
 
@@ -148,7 +152,7 @@ onOwnBroker("Nest on a broker that deletes idle topics", { config }, (behaviour)
     expect(kept.closed).toBe(false);
     kept.unsubscribe();
     await expect.poll(() => [...running], WAIT).toEqual([]);
-    await expect.poll(() => context.admin.topics.getSubscriptions(replyTopic), WAIT).toEqual(["caller"]);
+    await expect.poll(() => subscriptionsOf(context, replyTopic), WAIT).toEqual(["caller", OWN]);
   });
 
   behaviour(

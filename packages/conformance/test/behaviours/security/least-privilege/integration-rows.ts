@@ -153,7 +153,8 @@ export function integrationRows(behaviour: DeclareBehaviour<OwnBroker>): void {
     };
     await firstValueFrom(connectNestClient(context, options).send(topic, 1));
     await cancelled.promise;
-    expect(await context.admin.topics.getSubscriptions(replyTopic)).toEqual([caller.subscription]);
+    const subscriptions = await context.admin.topics.getSubscriptions(replyTopic);
+    expect(subscriptions.filter((name) => !name.includes("replies-"))).toEqual([caller.subscription]);
   });
 
   row(behaviour, "Express routes", (scene) => {
