@@ -141,6 +141,25 @@ it("yields a stream's replies before its end or its error", async (test) => {
   expect(before).toEqual([1, 2]);
 });
 
+it("ends a stream whose replies are not read, after those that it has", { tags: "long" }, async (test) => {
+  const { caller, client } = connect(test);
+  const request = history.named("flood");
+  const service = await client.subscribe({ topic: request.name, subscription: "s" });
+  const stream = caller.streamFrom(request, "hangs");
+  const first = stream.next();
+  const { "pw-id": id = "", "pw-reply-to": topic = "" } = (await service.receive()).properties;
+  const replies = await client.createProducer({ topic, blockIfQueueFull: true });
+  const reply = (n: number) => ({ value: Buffer.from(String(n)), properties: { "pw-id": id, "pw-seq": String(n) } });
+  await replies.sendMany(Array.from({ length: 110_000 }, (_, n) => reply(n)));
+  await pulsar.broker.waitUntilHandled(topic);
+  let last: unknown = (await first).value;
+  const read = async (): Promise<void> => {
+    for await (last of stream);
+  };
+  await expect(read()).rejects.toMatchObject({ code: "MEMORY_BUFFER_IS_FULL" });
+  expect(last).toBe(100_000);
+});
+
 it("ends a call at its timeout or its signal", async (test) => {
   const { caller } = connect(test, { requestTimeoutMs: 50 });
   const nowhere = price.named("nowhere");

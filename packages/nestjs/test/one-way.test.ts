@@ -156,7 +156,7 @@ it("replays nothing to a broadcast, and no retries or dead letters to a pattern"
   for (const topic of ["news", "audit-a-other-RETRY", "audit-a-other-DLQ", "audit-a"]) await pulsar.emit(topic, topic);
   await start(test, { imports: [PulsarModule.forRoot({ client: pulsar.client, server })], controllers: [Handlers] });
   await pulsar.emit("news", "later");
-  await expect.poll(() => [...seen].sort(), SOON).toEqual(["audit-a", "later"]);
+  await expect.poll(() => seen.map(String).sort(), SOON).toEqual(["audit-a", "later"]);
   expect(() => pulsar.broker.topics.get("audit-a-other-RETRY").subscription("billing")).toThrow("no subscription");
 });
 

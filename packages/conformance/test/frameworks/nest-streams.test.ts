@@ -35,6 +35,7 @@ async function start(test: TestContext, { isOwnClient = false, onShutdown = asyn
 
 it.for([false, true])(
   "ends event streams and long polls (own client: %s)",
+  { timeout: 20_000 },
   async (isOwnClient, test) => {
     const { app, url, topic, logger } = await start(test, { isOwnClient });
     const pages = await Promise.all(["own", "shared"].map((path) => fetch(`${url}/${path}`, PAGE)));
@@ -46,7 +47,6 @@ it.for([false, true])(
     expect(await (await poll).json()).toMatchObject({ messages: [] });
     expect([...logger.warn.mock.calls, ...logger.error.mock.calls]).toEqual([]);
   },
-  20_000,
 );
 
 it.for(["express", "gateway"])("closes the sessions of the %s package with code 1001", async (name, test) => {
@@ -77,23 +77,18 @@ it("streams what a shutdown hook publishes", async (test) => {
   expect(read.isSettled).toBe(true);
 });
 
-it(
-  "drops a page that does not confirm the close, and sends later pages away",
-  { tags: "slow" },
-  async (test) => {
-    const { app, url, pulsar } = await start(test);
-    pulsar.websocket().attach(app.getHttpServer());
-    const stalled = connect(Number(new URL(url).port), "127.0.0.1");
-    test.onTestFinished(() => void stalled.destroy());
-    const key = "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13";
-    stalled.write(`GET ${READER} HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n${key}\r\n\r\n`);
-    await once(stalled, "data");
-    const closed = app.close();
-    await once(stalled, "data");
-    const [late, session] = [await fetch(`${url}/own`, PAGE), new WebSocket(`${url}${READER}`)];
-    expect((await once(session, "close"))[0]).toBe(1001);
-    expect([late.status, await late.text()]).toEqual([200, expect.stringContaining("shutting down")]);
-    await closed;
-  },
-  20_000,
-);
+it("drops a page that does not confirm the close, and sends later pages away", { tags: "slow" }, async (test) => {
+  const { app, url, pulsar } = await start(test);
+  pulsar.websocket().attach(app.getHttpServer());
+  const stalled = connect(Number(new URL(url).port), "127.0.0.1");
+  test.onTestFinished(() => void stalled.destroy());
+  const key = "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13";
+  stalled.write(`GET ${READER} HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n${key}\r\n\r\n`);
+  await once(stalled, "data");
+  const closed = app.close();
+  await once(stalled, "data");
+  const [late, session] = [await fetch(`${url}/own`, PAGE), new WebSocket(`${url}${READER}`)];
+  expect((await once(session, "close"))[0]).toBe(1001);
+  expect([late.status, await late.text()]).toEqual([200, expect.stringContaining("shutting down")]);
+  await closed;
+});
