@@ -1,16 +1,15 @@
-import { Injectable } from "@nestjs/common";
-import type { Producer } from "@pulsewire/client";
+import { Inject, Injectable } from "@nestjs/common";
 import { type Alert, alertsTopic } from "@pulsewire/messages";
-import { InjectProducer } from "@pulsewire/nestjs";
+import { PulsarClientProxy } from "@pulsewire/nestjs";
 
 /** Publishes alerts for the on-call team. */
 @Injectable()
 export class Alerts {
-  readonly #producer: Producer<Alert>;
+  readonly #pulsar: PulsarClientProxy;
   #raised = 0;
 
-  constructor(@InjectProducer(alertsTopic) producer: Producer<Alert>) {
-    this.#producer = producer;
+  constructor(@Inject(PulsarClientProxy) pulsar: PulsarClientProxy) {
+    this.#pulsar = pulsar;
   }
 
   get raised(): number {
@@ -19,7 +18,7 @@ export class Alerts {
 
   /** Resolves once the broker has stored the alert. */
   async raise(alert: Alert): Promise<void> {
-    await this.#producer.send({ value: alert, eventTime: alert.at });
+    await this.#pulsar.publishTo(alertsTopic, alert, { eventTime: alert.at });
     this.#raised += 1;
   }
 }

@@ -1,16 +1,24 @@
 import { Module } from "@nestjs/common";
-import { alertsTopic, sharedTopics } from "@pulsewire/messages";
+import { PulsarAdmin } from "@pulsewire/admin";
+import { sharedTopics } from "@pulsewire/messages";
 import { PulsarModule } from "@pulsewire/nestjs";
 import { PulsarAdminModule } from "@pulsewire/nestjs/admin";
 import { Alerts } from "./alerts.ts";
 import { admin, client } from "./settings.ts";
+import { subscription } from "./subscription.ts";
 import { TelemetryController } from "./telemetry.controller.ts";
 
 @Module({
   imports: [
-    PulsarModule.forRoot({ client }),
     ...(admin === undefined ? [] : [PulsarAdminModule.forRoot({ ...admin, topics: sharedTopics })]),
-    PulsarModule.forFeature([{ producer: { topic: alertsTopic, sendTimeoutMs: 0 } }]),
+    PulsarModule.forRootAsync({
+      inject: [{ token: PulsarAdmin, optional: true }],
+      useFactory: (admin?: PulsarAdmin) => ({
+        client,
+        // Creates the handlers' topics and subscriptions, and their retry, dead letter and control topics.
+        server: { subscription, declareTopics: admin && { admin } },
+      }),
+    }),
   ],
   controllers: [TelemetryController],
   providers: [Alerts],

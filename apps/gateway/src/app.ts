@@ -1,8 +1,8 @@
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { Caller } from "@pulsewire/client/requests";
 import { type ExpressPulsar, HttpProblem } from "@pulsewire/express";
 import { alertsTopic, summaryRequest, telemetryTopic } from "@pulsewire/messages";
-import type { PulsarClientProxy } from "@pulsewire/nestjs";
 import express, { type Express } from "express";
 import { z } from "zod";
 import { findStarts } from "./find-starts.ts";
@@ -14,7 +14,7 @@ const report = z
   .object({ host: z.string().trim().min(1).max(100), text: z.string().trim().min(1).max(500) })
   .transform((alert) => ({ ...alert, at: Date.now() }));
 
-export function createApp(pulsar: ExpressPulsar, worker: PulsarClientProxy): Express {
+export function createApp(pulsar: ExpressPulsar, caller: Caller): Express {
   const app = express();
   app.disable("x-powered-by");
   app.use((_request, response, next) => {
@@ -35,7 +35,7 @@ export function createApp(pulsar: ExpressPulsar, worker: PulsarClientProxy): Exp
   });
 
   app.get("/api/summary", async (_request, response) => {
-    response.json(await worker.requestFrom(summaryRequest, {}));
+    response.json(await caller.requestFrom(summaryRequest, undefined));
   });
 
   app.get("/livez", pulsar.liveness());

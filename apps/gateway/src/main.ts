@@ -1,9 +1,8 @@
-import { hostname } from "node:os";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { TokenAuthentication } from "@pulsewire/client";
+import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar } from "@pulsewire/express";
 import { sharedTopics } from "@pulsewire/messages";
-import { PulsarClientProxy } from "@pulsewire/nestjs";
 import { createApp } from "./app.ts";
 import { allowTopics, mayOpen } from "./web-socket-access.ts";
 
@@ -18,18 +17,18 @@ const {
 const authentication = token === undefined ? undefined : new TokenAuthentication(token);
 const pulsar = createPulsar({ serviceUrl, clientOptions: { authentication } });
 
-// Without an admin URL, the gateway relies on topic auto-creation.
-const admin = adminUrl ? new PulsarAdmin({ serviceUrl: adminUrl, authentication }) : undefined;
-const worker = new PulsarClientProxy({
-  client: pulsar.client,
-  requestTimeoutMs: 3000,
-  // A declared reply topic stays until it is deleted, so an instance must keep its host name across restarts.
-  ...(admin && { replyTopic: `gateway-${hostname()}-${port}`, declareTopics: { admin, topics: sharedTopics } }),
-});
-await worker.connect();
-await admin?.close();
+// All replicas of the gateway share this topic.
+const replyTopic = "gateway-replies";
 
-const server = createApp(pulsar, worker).listen(Number(port), host);
+// Without an admin URL, the gateway relies on topic auto-creation.
+if (adminUrl) {
+  const admin = new PulsarAdmin({ serviceUrl: adminUrl, authentication });
+  await admin.declareTopics([...sharedTopics, { topic: replyTopic, subscriptions: ["caller"] }]);
+  await admin.close();
+}
+const caller = createCaller({ client: pulsar.client, replyTopic, requestTimeoutMs: 3000 });
+
+const server = createApp(pulsar, caller).listen(Number(port), host);
 pulsar.websocket({ allowTopics, authorize: mayOpen }).attach(server);
 pulsar.gracefulShutdown(server, { signals: ["SIGTERM", "SIGINT"], timeoutMs: 2000 });
 

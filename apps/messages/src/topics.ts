@@ -30,7 +30,7 @@ export const deadAlertsTopic = alertsTopic.named(`${alertsTopic.name}-${onCall}-
 /** Asks the alerts worker for its statistics since startup. */
 export const summaryRequest = defineRequest({
   name: "alerts-worker.summary",
-  validator: z.object({}),
+  validator: z.void(),
   reply: z.object({ hosts: z.array(z.string()), measurements: z.int(), alerts: z.int(), deadLetters: z.int() }),
 });
 export type Summary = ReplyOf<typeof summaryRequest>;

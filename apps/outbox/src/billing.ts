@@ -3,7 +3,7 @@ import { Controller, Inject, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { Ctx, Payload } from "@nestjs/microservices";
 import type { PulsarClient } from "@pulsewire/client";
-import { type PulsarContext, PulsarEvent, PulsarModule, PulsarServer } from "@pulsewire/nestjs";
+import { type PulsarContext, PulsarEvent, PulsarModule } from "@pulsewire/nestjs";
 import { Pool } from "pg";
 import { transaction } from "./database.ts";
 import { queueUpdate } from "./order-state.ts";
@@ -18,7 +18,6 @@ class BillingController {
   }
 
   @PulsarEvent(ordersTopic, {
-    subscriptionInitialPosition: "Earliest",
     // Stops taking events while the database is down.
     circuitBreaker: true,
     // A dead letter would be an order without a charge, so keep retrying.
@@ -46,10 +45,10 @@ export async function startBilling(pool: Pool, client: PulsarClient): Promise<()
   const app = await NestFactory.createMicroservice(
     {
       module: BillingModule,
-      imports: [PulsarModule.forRoot({ client })],
+      imports: [PulsarModule.forRoot({ client, server: { subscription: "billing" } })],
       providers: [{ provide: Pool, useValue: pool }],
     },
-    { strategy: new PulsarServer({ client, subscription: "billing" }), logger: ["warn", "error"] },
+    { ...PulsarModule.microservice(), logger: ["warn", "error"] },
   );
   await app.listen();
   return () => app.close();
