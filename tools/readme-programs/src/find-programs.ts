@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { extractPrograms, type ReadmeProgram } from "./extract-programs.ts";
+import { parseSteps } from "./steps.ts";
 
 export interface FoundProgram extends ReadmeProgram {
   /** Path from the repository root, such as `packages/client/README.md`. */
@@ -33,7 +34,8 @@ export function findPrograms(): readonly FoundProgram[] {
       name: `${prefix}-${program.line}`,
     }));
   });
-  return [...programs, findNestTest("nestjs", "Testing"), findNestTest("from-rabbitmq-and-nats", "Move the tests")];
+  const nestTests = [findNestTest("nestjs", "Testing"), findNestTest("from-rabbitmq-and-nats", "Move the tests")];
+  return [...programs, ...nestTests, findRequestsProgram()];
 }
 
 /** Returns the tutorial's files except its test. They import each other, so each keeps the name in its first line. */
@@ -54,10 +56,47 @@ function findNestTest(guideName: string, title: string): FoundProgram {
   const source = [
     'import { afterAll, beforeAll, expect, it } from "vitest";',
     service.source.split("const app =")[0],
-    // The service already has these names.
-    test.replaceAll(/^import .* from "(@pulsewire\/nestjs|\.\/.*)";$/gmu, ""),
+    // The service already imports the module.
+    withoutLocalImports(test).replace(", PulsarModule }", " }"),
   ].join("\n");
   return { ...service, title, document, name: `docs-${guideName}-test`, runner: "vitest", source, steps: [] };
+}
+
+/** The guide to requests leaves this to the NestJS guide. */
+const startPricing = `
+import { Module } from "@nestjs/common";
+import { NestFactory } from "@nestjs/core";
+import { PulsarModule } from "@pulsewire/nestjs";
+const options = { client: { serviceUrl: "pulsar://localhost:6650" }, server: { subscription: "pricing" } };
+@Module({ imports: [PulsarModule.forRoot(options)], controllers: [Pricing] })
+class AppModule {}
+const service = await NestFactory.createMicroservice(AppModule, PulsarModule.microservice());
+await service.listen();
+process.once("SIGTERM", () => service.close());
+`;
+
+/** Returns the definition, the service and the Express API of the guide to requests as one program. */
+function findRequestsProgram(): FoundProgram {
+  const document = "docs/requests.md";
+  const guide = readFileSync(join(repository, document), "utf8");
+  const [definition, controller, api] = guide.matchAll(/```ts fragment\n(\/\/ [\w.]+\.ts\n.*?)```/gsu);
+  if (definition === undefined || controller === undefined || api === undefined) {
+    throw new Error(`${document} has no definition, controller or API`);
+  }
+  return {
+    document,
+    name: "docs-requests",
+    title: "From Express",
+    line: guide.slice(0, api.index).split("\n").length,
+    language: "ts",
+    runner: "node",
+    source: withoutLocalImports([definition[1], controller[1], startPricing, api[1]].join("\n")),
+    steps: parseSteps(guide.slice(api.index + api[0].length)),
+  };
+}
+
+function withoutLocalImports(source: string): string {
+  return source.replaceAll(/^import .* from "\.\/.*";$/gmu, "");
 }
 
 /** These programs run on Apache Pulsar 5 only. */

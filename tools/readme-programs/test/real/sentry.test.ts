@@ -24,7 +24,7 @@ Sentry.init({ dsn: "https://key@sentry.invalid/1", spotlight: false, transport: 
 const serviceWith = (recipe: string): string => `
 import { Controller, Module, UseFilters } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
-import { PulsarContext, PulsarEvent, PulsarServer } from "@pulsewire/nestjs";
+import { getPulsarServerToken, PulsarContext, PulsarEvent, PulsarModule } from "@pulsewire/nestjs";
 class Billing {
   bill(order) {
     if (order.customer) Sentry.setUser({ id: order.customer });
@@ -34,9 +34,9 @@ class Billing {
 PulsarEvent("orders")(Billing.prototype, "bill", Object.getOwnPropertyDescriptor(Billing.prototype, "bill"));
 Controller()(Billing);
 class AppModule {}
-Module({ controllers: [Billing] })(AppModule);
-const strategy = new PulsarServer({ client: { serviceUrl: process.env.PULSAR_SERVICE_URL }, subscription: "billing" });
-const app = await NestFactory.createMicroservice(AppModule, { strategy });
+const options = { client: { serviceUrl: process.env.PULSAR_SERVICE_URL }, server: { subscription: "billing" } };
+Module({ imports: [PulsarModule.forRoot(options)], controllers: [Billing] })(AppModule);
+const app = await NestFactory.createMicroservice(AppModule, PulsarModule.microservice());
 ${recipe}
 UseFilters(sentryFilter)(Billing);
 await app.listen();
@@ -55,7 +55,7 @@ it("gives each message its own Sentry scope with the recipe of the NestJS guide"
     { kind: "prints", text: "attempt 2 of 5 failed" },
     { kind: "stop" },
   ];
-  const source = `${init}${serviceWith(recipe.replace(": unknown", ""))}`;
+  const source = `${init}${serviceWith(recipe.replaceAll(/: (unknown|PulsarServer)/gu, ""))}`;
   const program = {
     document,
     title: "Sentry",
