@@ -224,6 +224,18 @@ it.for(["PRODUCER", "SUBSCRIBE"] as const)(
   },
 );
 
+it("no longer counts for its client's readiness once it is closed", async (test) => {
+  const topic = "persistent://public/default/never";
+  const fault = pulsar.broker.faults
+    .incoming("PRODUCER", { topic, times: Number.POSITIVE_INFINITY })
+    .refuse("AuthorizationError");
+  test.onTestFinished(() => fault.remove());
+  const { caller, client } = connect(test, { checkRoutes: [price.named(topic)] });
+  expect(await client.checkReadiness({ timeoutMs: 20_000 })).toMatchObject({ isReady: false });
+  await caller.close();
+  expect(await client.checkReadiness({ timeoutMs: 20_000 })).toMatchObject({ isReady: true });
+});
+
 it("names an invalid option or definition", async (test) => {
   const { caller, client } = connect(test);
   const orders = defineTopic({ name: "orders", validator: Basket }) as never;

@@ -3,7 +3,7 @@ import { Ctx, Payload } from "@nestjs/microservices";
 import { Test } from "@nestjs/testing";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { PulsarClient } from "@pulsewire/client";
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, systemClock } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { afterAll, beforeAll, expect, it, type TestContext, vi } from "vitest";
 import { z } from "zod";
@@ -194,7 +194,7 @@ it("keeps the proxy open for a worker that waits for a reply", async (test) => {
     }
   }
   await start(test, { imports: [PulsarModule.forRoot({ client: pulsar.client, server })], controllers: [Prices] });
-  const imports = [PulsarModule.forRoot({ client: { serviceUrl: pulsar.serviceUrl } })];
+  const imports = [PulsarModule.forRoot({ client: { serviceUrl: pulsar.serviceUrl }, proxy: { replyTopic: "late" } })];
   const app = await (await Test.createTestingModule({ imports }).compile()).init();
   const client = app.get<PulsarClient>(getPulsarClientToken());
   const replies: unknown[] = [];
@@ -287,22 +287,66 @@ it.for([{}, () => {}, null])("starts and closes with a mock for its client: %s",
   await expect((await module.init()).close()).resolves.toBeUndefined();
 });
 
-it("says what a module or a main.ts lacks", async (test) => {
+it.for([{ server: { port: 3000 } }, { proxy: { host: "a" } }, { proxy: "http://a" }])(
+  "ignores %j, which is meant for something else",
+  async (other, test) => {
+    const warn = vi.spyOn(Logger.prototype, "warn").mockReturnValue();
+    test.onTestFinished(() => warn.mockRestore());
+    const root = PulsarModule.forRootAsync({ useFactory: () => ({ client: pulsar.client, ...(other as object) }) });
+    await (await Test.createTestingModule({ imports: [root] }).compile()).close();
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(`ignoring ${Object.keys(other).join()}, which`)]]);
+  },
+);
+
+it("closes its proxy, but not a client that it was given", async () => {
+  const replyTopic = "closed-replies";
+  const imports = [PulsarModule.forRoot({ client: pulsar.client, proxy: { replyTopic } })];
+  const app = await (await Test.createTestingModule({ imports }).compile()).init();
+  const isSubscribed = () => pulsar.client.statistics().some(({ topic }) => topic.endsWith(replyTopic));
+  await expect.poll(isSubscribed, SOON).toBe(true);
+  await app.close();
+  expect([isSubscribed(), pulsar.client.state]).toEqual([false, "open"]);
+});
+
+it("says what the options lack", async () => {
   const compile = (options: object) =>
     Test.createTestingModule({ imports: [PulsarModule.forRoot({ client: pulsar.client, ...options })] }).compile();
   const withoutServer = await compile({});
   expect(() => withoutServer.createNestMicroservice(PulsarModule.microservice())).toThrow(
-    'server: { subscription: "billing" }',
+    'such as { subscription: "billing" }',
   );
   await expect(compile({ proxy: { client: pulsar.client } })).rejects.toThrow("proxy.client must be omitted");
-  await expect(compile({ server: { subscripton: "a" } })).rejects.toThrow('unknown option "subscripton"');
-  const warn = vi.spyOn(Logger.prototype, "warn").mockReturnValue();
-  test.onTestFinished(() => warn.mockRestore());
-  for (const isConnected of [true, false]) {
-    const app = (await compile({ server })).createNestApplication();
-    if (isConnected) app.connectMicroservice(PulsarModule.microservice());
-    await app.listen(0, "127.0.0.1");
-    await app.close();
-    expect(warn.mock.calls).toEqual(isConnected ? [] : [[expect.stringContaining("app.connectMicroservice(")]]);
-  }
+  await expect(compile({ server: { ...server, startp: "retry" } })).rejects.toThrow('unknown option "startp"');
+  await expect(moduleTopics(PulsarModule, server as never)).rejects.toThrow('unknown option "subscription"');
 });
+
+it.for([
+  ["starts them after HTTP", { server }, "started", undefined],
+  ["has no server option", {}, "nothing", "set the module's server option"],
+  ["does not connect them", { server }, "nothing", "to run them, call app.connectMicroservice("],
+  ["does not start them", { server }, "connected", "app.startAllMicroservices()"],
+] as const)(
+  "checks that the handlers run in an application that %s",
+  { tags: "slow" },
+  async ([, options, steps, remedy], test) => {
+    @Controller()
+    class Handlers {
+      @PulsarEvent("idle") onEvent(): void {}
+    }
+    const imports = [PulsarModule.forRoot({ client: pulsar.client, ...options })];
+    const app = (
+      await Test.createTestingModule({ imports, controllers: [Handlers] }).compile()
+    ).createNestApplication();
+    test.onTestFinished(() => app.close());
+    const warn = vi.spyOn(Logger.prototype, "warn").mockReturnValue();
+    test.onTestFinished(() => warn.mockRestore());
+    if (steps !== "nothing") app.connectMicroservice(PulsarModule.microservice());
+    await app.listen(0, "127.0.0.1");
+    if (steps === "started") await app.startAllMicroservices();
+    // Timers of the same length run in order, so the check has run by then.
+    await new Promise((resolve) => systemClock.setTimeout(() => resolve(undefined), 1000));
+    expect(warn.mock.calls).toEqual(remedy === undefined ? [] : [[expect.stringContaining(remedy)]]);
+    const isUp = steps === "started" || !("server" in options);
+    expect((await app.get(PulsarHealthIndicator).isReady())["pulsar"]?.status).toBe(isUp ? "up" : "down");
+  },
+);

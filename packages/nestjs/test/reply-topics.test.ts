@@ -21,6 +21,23 @@ it("sends a stream to one partition, as callers of older releases require", asyn
   expect(new Set(replies.map(({ messageId }) => messageId.partitionIndex)).size).toBe(1);
 });
 
+it.for(["NotAllowedError", "AuthorizationError"] as const)(
+  "uses only the durable subscription after a %s for sharing",
+  async (error, test) => {
+    const [topic, replyTopic] = [pulsar.topic(), pulsar.topic()];
+    await using admin = new PulsarAdmin({ serviceUrl: pulsar.webServiceUrl });
+    const client = { serviceUrl: pulsar.serviceUrl };
+    await listen(createServer(test, { client }, topic, () => 1));
+    pulsar.faults.incoming("SUBSCRIBE", { topic: replyTopic }).refuse(error);
+    expect(
+      await firstValueFrom(createProxy(test, { client, replyTopic, declareTopics: { admin } }).send(topic, 0)),
+    ).toBe(1);
+    expect((await admin.topics.getStats(replyTopic)).subscriptions).toEqual({
+      caller: expect.objectContaining({ type: "Exclusive" }),
+    });
+  },
+);
+
 it("puts replies in order and drops duplicates", async (test) => {
   const topic = pulsar.topic();
   await using client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });

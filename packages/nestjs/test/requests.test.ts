@@ -21,7 +21,7 @@ it("says that no service subscribes to a pattern, unless it has replied before",
   for (const topic of ["prcies", "prices"]) await lastValueFrom(proxy.emit(topic, 0));
   vi.advanceTimersByTime(30_000);
   expect(await Promise.all(errors)).toEqual([
-    expect.stringContaining("/prcies: no service subscribes to this pattern"),
+    expect.stringContaining("/prcies: no service subscribes to this topic"),
     expect.stringContaining("/prices: the service has replied before"),
   ]);
 });

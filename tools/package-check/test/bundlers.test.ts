@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -86,6 +86,33 @@ describe.each(PEERS)("the client with its optional peers %s", (peers) => {
     const run = (addresses: string) => promisify(execFile)(process.execPath, [file, addresses], { cwd, env: {} });
     expect(await withServers(run)).toEqual({ stdout: `${checkResult(peers)}\n`, stderr: "" });
   });
+});
+
+it("sends a request from a bundled Express API, which has no NestJS", async () => {
+  const program = `
+    import { EmbeddedBroker } from "@pulsewire/broker";
+    import { createCaller } from "@pulsewire/client/requests";
+    import { createPulsar } from "@pulsewire/express";
+    import { defineRequest } from "@pulsewire/protocol/topics";
+
+    const validator = { "~standard": { version: 1, vendor: "test", validate: (value) => ({ value }) } };
+    const price = defineRequest({ name: "price", validator, reply: validator, avroDefinition: false });
+    EmbeddedBroker.start().then(async (broker) => {
+      const pulsar = createPulsar({ serviceUrl: broker.serviceUrl });
+      const service = await pulsar.client.subscribe({ topic: "price", subscription: "s" });
+      const reply = createCaller({ client: pulsar.client }).requestFrom(price, 4);
+      const { properties } = await service.receive();
+      const replies = await pulsar.client.createProducer({ topic: properties["pw-reply-to"] });
+      await replies.send({ value: Buffer.from("200"), properties: { "pw-id": properties["pw-id"], "pw-seq": "0", "pw-end": "1" } });
+      console.log(String(await reply));
+      await pulsar.close();
+      await broker.close();
+    });
+  `;
+  const folder = createEmptyFolder();
+  const file = await esbuild("cjs")(createOutsideFolder({ "main.mjs": program }), "main.mjs", folder);
+  expect(readFileSync(join(folder, file), "utf8")).not.toContain("@nestjs/");
+  expect(runProgram(process.execPath, [file], folder)).toEqual({ code: 0, output: "200\n" });
 });
 
 it.each([

@@ -27,7 +27,7 @@ export interface CallerOptions {
   readonly replySubscription?: string | undefined;
   /**
    * The requests that this caller sends. The instance is not ready until the broker has accepted the topic, grant and
-   * schema of each, and the reply topic. Default none.
+   * schema of each. The reply topic is checked too. Default none.
    */
   readonly checkRoutes?: readonly RequestDefinition[] | undefined;
   /** Milliseconds to wait for each reply, including time spent connecting. Default 30 000, minimum 1. */

@@ -212,8 +212,9 @@ export class ReplyConsumer {
   }
 
   #failPending(): void {
+    const message = `the ${this.#client.state === "open" ? "caller" : "client"} is closed`;
     for (const { id, topic } of Array.from(this.#pending.values())) {
-      this.forget(id)?.callback({ err: new AlreadyClosedError("the client is closed", { topic }) });
+      this.forget(id)?.callback({ err: new AlreadyClosedError(message, { topic }) });
     }
   }
 
@@ -225,10 +226,11 @@ export class ReplyConsumer {
       log: this.#log,
       signal,
       onReply: (message: Message<unknown>) => this.#onReply(message),
+      isOwn: ({ properties }: Message<unknown>) => callerIdOf(properties[PROPERTIES.id] ?? "") === this.#callerId,
       // The next request resubscribes, e.g. after the topic was deleted.
       onEnded: ({ state, error }: ConsumerStateChange) => {
         this.#onEnded(error);
-        if (state === "closed") this.#failPending();
+        if (state === "closing") this.#failPending();
       },
     };
     try {
@@ -279,7 +281,7 @@ export class ReplyConsumer {
     }
   }
 
-  /** Another replica's stream must not be cancelled. A service of an older release asks every caller for its time. */
+  /** Another replica's stream must not be cancelled. An older service's clock probe names no caller, so all answer it. */
   #isAddressed(id: string, sequence: string | undefined): boolean {
     const callerId = callerIdOf(id);
     return callerId === this.#callerId || (callerId === "" && sequence === undefined);
@@ -353,7 +355,7 @@ export class ReplyConsumer {
     const known = onTimeout.map((explain) => explain()).find((reason) => reason !== undefined);
     if (known !== undefined) return known;
     if (this.#answeredTopics.has(topic)) return "the service has replied before, so it is slow or has stopped";
-    return "no service subscribes to this pattern, or it is too slow; check the spelling and the namespace";
+    return "no service subscribes to this topic, or it is too slow; check that it runs, and the topic's name and namespace";
   }
 }
 

@@ -4,17 +4,16 @@ import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
 import type { ConsumerSettings } from "../consumer/options/consumer-options.ts";
 import { type MessageListener, neverCloses, servesHandlers } from "../consumer/receiving/message-listener.ts";
 import { temporarySubscription } from "../consumer/subscription/role-prefix.ts";
-import { AlreadyClosedError } from "../errors.ts";
+import { AlreadyClosedError, ConsumerBusyError } from "../errors.ts";
 import type { OperatorLog } from "../faults/operator-log.ts";
 import type { Message } from "../message.ts";
 import { hasCode } from "../util/has-code.ts";
 import type { Attacher } from "./producers.ts";
 import { refusalOf } from "./refusals.ts";
+import { ReplyBacklog } from "./reply-backlog.ts";
 import type { ReplyTopic } from "./reply-topic.ts";
 
-/** The durable subscription keeps each reply at least this long, for a replica that is reconnecting. */
-const KEEP_MS = 5000;
-/** The broker logs each refusal. */
+/** Long, because the broker logs each refusal. */
 const RETRY_MS = 5000;
 const POLICY_CODES = ["NOT_ALLOWED", "AUTHORIZATION", "CONSUMER_BUSY"] as const;
 
@@ -24,25 +23,25 @@ interface Parts {
   readonly attacher: Attacher;
   readonly replyTopic: ReplyTopic;
   readonly log: OperatorLog;
-  /** Cancels the subscribing. */
+  /** Cancels a pending subscribe. */
   readonly signal: AbortSignal;
   /** May get a reply twice, and gets the replies to other replicas. */
   readonly onReply: (message: Message<Uint8Array>) => void;
+  /** Whether a reply is for this replica. */
+  readonly isOwn: (message: Message<Uint8Array>) => boolean;
   /** Called once, if a consumer fails or its client closes it. The others are then closed too. */
   readonly onEnded: (change: ConsumerStateChange) => void;
 }
 
 /**
  * Subscribes to a reply topic. Each replica reads all of it through a non-durable subscription of its own. The replicas
- * also share the durable subscription as Failover consumers, so that one of them clears its backlog.
+ * also share the durable subscription as Failover consumers, to clear its backlog.
  */
 export class ReplySubscriptions {
   readonly #parts: Parts;
   readonly #consumers: Set<Consumer<Uint8Array>> = new Set();
   readonly #closing: AbortController = new AbortController();
-  /** The last reply of each partition since the timer started. */
-  #latest: Map<string, Message<Uint8Array>> = new Map();
-  #ackTimer: Timer | undefined;
+  #backlog: ReplyBacklog | undefined;
   #retryTimer: Timer | undefined;
   #closed: Promise<unknown> | undefined;
 
@@ -53,18 +52,17 @@ export class ReplySubscriptions {
   /** Rejects like `subscribe`. */
   static async open(parts: Parts, isDurable: boolean): Promise<ReplySubscriptions> {
     if (!isDurable) return ReplySubscriptions.#attempt(parts, (self) => self.#subscribeOwn());
+    const canShare = !isScalable(parts.replyTopic.topic);
     try {
-      if (isScalable(parts.replyTopic.topic))
-        return await ReplySubscriptions.#attempt(parts, (self) => self.#subscribeAlone());
-      return await ReplySubscriptions.#attempt(parts, (self) => self.#share());
+      return await ReplySubscriptions.#attempt(parts, (self) => (canShare ? self.#share() : self.#subscribeAlone()));
     } catch (error) {
       // A cluster that does not create subscriptions automatically still allows non-durable ones.
       if (hasCode(error, "SUBSCRIPTION_NOT_FOUND")) return ReplySubscriptions.open(parts, false);
-      if (!POLICY_CODES.some((code) => hasCode(error, code))) throw error;
+      if (!canShare || !POLICY_CODES.some((code) => hasCode(error, code))) throw error;
       // A policy may allow only Exclusive subscriptions, one name or one consumer. That is enough for one replica.
       return ReplySubscriptions.#attempt(parts, (self) => self.#subscribeAlone()).catch((second: unknown) => {
         if (hasCode(second, "SUBSCRIPTION_NOT_FOUND")) return ReplySubscriptions.open(parts, false);
-        throw hasCode(second, "CONSUMER_BUSY") ? error : second;
+        throw hasCode(second, "CONSUMER_BUSY") ? explainBusy(error, parts.replyTopic) : second;
       });
     }
   }
@@ -90,7 +88,7 @@ export class ReplySubscriptions {
   /** Never rejects. */
   async close(): Promise<void> {
     this.#closing.abort(new AlreadyClosedError("the client is closed"));
-    systemClock.clearTimeout(this.#ackTimer);
+    this.#backlog?.close();
     systemClock.clearTimeout(this.#retryTimer);
     this.#closed ??= Promise.allSettled([...this.#consumers].map((consumer) => consumer.close()));
     await this.#closed;
@@ -105,24 +103,24 @@ export class ReplySubscriptions {
     await this.#subscribeOwn();
   }
 
-  #subscribeOwn(): Promise<void> {
+  async #subscribeOwn(): Promise<void> {
     const name = this.#parts.replyTopic.kind === "temporary" ? "replies" : `replies-${randomUUID()}`;
-    return this.#subscribe({ ...temporarySubscription(name), subscriptionType: "Exclusive" }, acknowledge);
-  }
-
-  #subscribeAlone(): Promise<void> {
-    return this.#subscribe(
-      { subscription: this.#parts.replyTopic.subscription, subscriptionType: "Exclusive" },
-      acknowledge,
-    );
-  }
-
-  #joinDurable(): Promise<void> {
-    const { subscription } = this.#parts.replyTopic;
-    return this.#subscribe({ subscription, subscriptionType: "Failover" }, (message, consumer) => {
-      this.#latest.set(message.topic, message);
-      if (this.#ackTimer === undefined) this.#acknowledgeLater(consumer, []);
+    await this.#subscribe({ ...temporarySubscription(name), subscriptionType: "Exclusive" }, (message, consumer) => {
+      this.#backlog?.add(message, this.#parts.isOwn(message));
+      return acknowledge(message, consumer);
     });
+  }
+
+  async #subscribeAlone(): Promise<void> {
+    const { subscription } = this.#parts.replyTopic;
+    await this.#subscribe({ subscription, subscriptionType: "Exclusive" }, acknowledge);
+  }
+
+  async #joinDurable(): Promise<void> {
+    const { subscription } = this.#parts.replyTopic;
+    const backlogOf = (consumer: Consumer<Uint8Array>): ReplyBacklog => (this.#backlog ??= new ReplyBacklog(consumer));
+    const settle: MessageListener<Uint8Array> = (message, consumer) => backlogOf(consumer).hold(message);
+    backlogOf(await this.#subscribe({ subscription, subscriptionType: "Failover" }, settle));
   }
 
   #joinLater(): void {
@@ -136,17 +134,7 @@ export class ReplySubscriptions {
     this.#retryTimer = systemClock.setTimeout(() => void this.#joinDurable().catch(onFailed), RETRY_MS);
   }
 
-  #acknowledgeLater(consumer: Consumer<Uint8Array>, due: readonly Message<Uint8Array>[]): void {
-    this.#ackTimer = systemClock.setTimeout(() => {
-      // A later acknowledgement covers one that fails.
-      for (const message of due) consumer.acknowledgeCumulative(message).catch(() => {});
-      this.#ackTimer = undefined;
-      if (this.#latest.size > 0) this.#acknowledgeLater(consumer, [...this.#latest.values()]);
-      this.#latest = new Map();
-    }, KEEP_MS);
-  }
-
-  async #subscribe(subscription: Subscription, settle: MessageListener<Uint8Array>): Promise<void> {
+  async #subscribe(subscription: Subscription, settle: MessageListener<Uint8Array>): Promise<Consumer<Uint8Array>> {
     const { attacher, replyTopic, signal, onReply, onEnded } = this.#parts;
     const listener: MessageListener<Uint8Array> = (message, consumer) => {
       onReply(message);
@@ -156,15 +144,22 @@ export class ReplySubscriptions {
       { topic: replyTopic.topic, ...subscription, messageListener: servesHandlers(neverCloses(listener)) },
       { signal: anySignal(signal, this.#closing.signal) },
     );
-    if (!this.isOpen) return consumer.close();
+    if (!this.isOpen) await consumer.close();
     this.#consumers.add(consumer);
     consumer.on("stateChange", (change) => {
-      if (!this.isOpen || (change.state !== "failed" && change.state !== "closed")) return;
+      if (!this.isOpen || (change.state !== "failed" && change.state !== "closing")) return;
       // The client is unready until a failed listener is closed.
       void this.close();
       onEnded(change);
     });
+    return consumer;
   }
+}
+
+/** @param cause why the replicas cannot share the topic */
+function explainBusy(cause: unknown, { topic, subscription }: ReplyTopic): ConsumerBusyError {
+  const remedy = "change the policy that keeps them from sharing it, or give each replica its own replyTopic";
+  return new ConsumerBusyError(`another replica uses ${topic}; ${remedy}`, { topic, subscription, cause });
 }
 
 /**

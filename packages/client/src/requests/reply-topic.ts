@@ -14,7 +14,7 @@ export interface ReplyTopic {
   readonly topic: string;
   /** The name of the durable subscription. */
   readonly subscription: string;
-  /** `temporary` has a random name. Replicas may share the others, and the caller creates a `declared` one itself. */
+  /** `temporary`: has a random name. `named`: the user has chosen it. `declared`: the caller also creates it. */
   readonly kind: "temporary" | "named" | "declared";
 }
 
@@ -30,7 +30,7 @@ export function replyTopicDeclarations({ topic, subscription, kind }: ReplyTopic
 /**
  * Whether to use the durable subscription, which keeps the broker from deleting the topic while the callers are down.
  *
- * A topic that the broker creates automatically stays temporary, because its name may change with each pod. If it has
+ * A topic that the broker creates automatically gets none, because its name may change with each pod. If it has
  * the durable subscription anyway, the callers must use that, or its backlog would grow forever.
  */
 export async function isDurable(

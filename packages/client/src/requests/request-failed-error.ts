@@ -12,7 +12,7 @@ export class RequestFailedError extends PulsarError {
    */
   readonly details: unknown;
 
-  /** @param failure the service's error, or the `Error` that its reply has caused */
+  /** @param failure the service's error, or the error from decoding its reply */
   constructor(topic: string, failure: unknown) {
     const cause = failure instanceof Error ? failure : undefined;
     super(`the request to ${topic} failed: ${textOf(failure)}`, { topic, cause });

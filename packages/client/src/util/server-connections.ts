@@ -19,6 +19,14 @@ const CHECK_MS = 10;
 /** For this long after a connection was opened or used, its next request may already be on the way. */
 const IN_TRANSIT_MS = 250;
 
+/** A registered symbol, because the framework and the routes may use different copies of this package. */
+const LONG_POLL: unique symbol = Symbol.for("pulsewire.longPoll");
+
+/** Marks a response that only waits for messages, and that a shutdown ends instead of waiting for it. */
+export function markLongPoll(response: object): void {
+  Object.assign(response, { [LONG_POLL]: true });
+}
+
 /** Tracks an HTTP server's requests and connections, and ends the connections without cutting off a request. */
 export class ServerConnections {
   readonly #sockets: Set<Socket> = new Set();
@@ -52,10 +60,12 @@ export class ServerConnections {
     );
   }
 
-  /** Until {@link close}, this leaves out responses that have begun, because event streams are still open. */
+  /** Until {@link close}, this leaves out responses that have begun, because event streams are still open, and long polls. */
   unanswered(): object[] {
     const responses = [...this.#running];
-    return this.#isClosing ? [...responses, ...this.#sessions] : responses.filter(({ headersSent }) => !headersSent);
+    return this.#isClosing
+      ? [...responses, ...this.#sessions]
+      : responses.filter((response) => !response.headersSent && !(LONG_POLL in response));
   }
 
   /**

@@ -16,9 +16,11 @@ const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const READER = "/ws/v2/reader/persistent/public/default/news";
 const PAGE = { headers: { accept: "text/event-stream" } };
 
-async function start(test: TestContext, { isOwnClient = false, onShutdown = async () => {} } = {}) {
+async function start(test: TestContext, { isOwnClient = false, isHybrid = false, onShutdown = async () => {} } = {}) {
+  // Half of the drain timeout is the time to wait for HTTP requests.
+  const server = isHybrid ? { subscription: "s", drainTimeoutMs: 3_600_000 } : undefined;
   const hook = { provide: "hook", useValue: { beforeApplicationShutdown: onShutdown } };
-  @Module({ imports: [PulsarModule.forRoot({ client: { serviceUrl: broker.serviceUrl } })], providers: [hook] })
+  @Module({ imports: [PulsarModule.forRoot({ client: { serviceUrl: broker.serviceUrl }, server })], providers: [hook] })
   class AppModule {}
   const app = await NestFactory.create(AppModule, new ExpressAdapter(), { logger: false });
   const client = app.get<PulsarClient>(getPulsarClientToken());
@@ -29,15 +31,17 @@ async function start(test: TestContext, { isOwnClient = false, onShutdown = asyn
   app.use("/own", pulsar.sse({ topic }));
   app.use("/shared", pulsar.sse.shared({ topic }));
   app.use("/pull", pulsar.pull({ allow: [{ topic, subscription: "s" }] }));
+  if (isHybrid) app.connectMicroservice(PulsarModule.microservice());
+  await app.startAllMicroservices();
   await app.listen(0, "127.0.0.1");
   return { app, client, pulsar, logger, topic, url: await app.getUrl() };
 }
 
-it.for([false, true])(
-  "ends event streams and long polls (own client: %s)",
+it.for([{}, { isOwnClient: true }, { isHybrid: true }])(
+  "ends event streams and long polls: %j",
   { timeout: 20_000 },
-  async (isOwnClient, test) => {
-    const { app, url, topic, logger } = await start(test, { isOwnClient });
+  async (options, test) => {
+    const { app, url, topic, logger } = await start(test, options);
     const pages = await Promise.all(["own", "shared"].map((path) => fetch(`${url}/${path}`, PAGE)));
     const poll = fetch(`${url}/pull/s?waitMs=30000`, { method: "POST" });
     await expect.poll(() => broker.topics.get(topic).subscription("s").backlog).toBe(0);

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
+import { markLongPoll } from "@pulsewire/client/internal";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { RouteTopic } from "../broker/route-topic.ts";
@@ -107,6 +108,7 @@ class PullRoute {
     const ended = new AbortController();
     whenClosed(response, () => ended.abort());
     endWithServer(response, () => ended.abort());
+    markLongPoll(response);
     const pulled = new PullResponse(response, max, gone.signal);
     await subscription.pull(pulled, waitMs, anySignal(ended.signal, this.#ending.signal));
     if (gone.signal.aborted) {

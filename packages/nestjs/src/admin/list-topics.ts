@@ -6,7 +6,8 @@ import { ListenerMetadataExplorer } from "@nestjs/microservices/listener-metadat
 import type { TopicDeclaration } from "@pulsewire/client";
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { type PulsarClientProxyOptions, resolveProxyOptions } from "../client/client-proxy-options.ts";
-import { type PulsarModuleOptions, partOptionsOf } from "../module/connection-options.ts";
+import { MODULE_OPTIONS, type PulsarModuleOptions, partOptionsOf } from "../module/connection-options.ts";
+import { OptionReader } from "../option-reader.ts";
 import { PulsarServer } from "../server/pulsar-server.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { type PulsarServerOptions, resolveServerOptions } from "../server/server-options.ts";
@@ -35,6 +36,9 @@ export async function moduleTopics(
   module: Type | DynamicModule,
   options: Partial<PulsarModuleOptions>,
 ): Promise<TopicDeclaration[]> {
+  const read = new OptionReader("moduleTopics() options", options);
+  read.skip(...MODULE_OPTIONS);
+  read.finish();
   const { server, proxy } = partOptionsOf(options);
   return [...(server === undefined ? [] : await serverTopics(module, server)), ...clientTopics(proxy)];
 }

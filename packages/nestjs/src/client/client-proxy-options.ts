@@ -78,6 +78,25 @@ export interface PulsarClientProxyOptions<Topic = string> {
   readonly declareTopics?: PulsarTopicSetup<Topic> | undefined;
 }
 
+const OPTION_NAMES: readonly string[] = Object.keys({
+  client: true,
+  namespace: true,
+  eagerConnect: true,
+  checkRoutes: true,
+  requestTimeoutMs: true,
+  producer: true,
+  producers: true,
+  maxProducers: true,
+  replyTopic: true,
+  replySubscription: true,
+  declareTopics: true,
+} satisfies Record<keyof PulsarClientProxyOptions, true>);
+
+/** Whether a value is meant for a proxy: it is empty, or has at least one of the options. */
+export function areProxyOptions(value: unknown): boolean {
+  return isRecord(value) && (Object.keys(value).length === 0 || OPTION_NAMES.some((name) => name in value));
+}
+
 export interface ResolvedProxyOptions
   extends Resolved<
     Omit<PulsarClientProxyOptions, "producer" | "producers" | "checkRoutes">,

@@ -107,11 +107,11 @@ export class PulsarClientProxy extends ClientProxy {
       this.#logger.warn("replySubscription has no effect without replyTopic; set both, or neither");
     }
     // The module's client has a check of its own, which must not include the module's other connections.
-    const sharesClient = isFromModule(options);
-    const hasChecks = !sharesClient || this.#options.routes.length > 0 || this.#options.replyTopic !== undefined;
+    const isProvided = isFromModule(options);
+    const hasChecks = !isProvided || this.#options.routes.length > 0 || this.#options.replyTopic !== undefined;
     const health: HealthSource = {
       startChecks: () => void (hasChecks && this.#startChecks()),
-      client: () => (sharesClient ? undefined : this.#open?.client),
+      client: () => (isProvided ? undefined : this.#open?.client),
       recheck: async () => this.#open?.sender.recheck(),
       problems: () => this.#open?.sender.problems.map(({ text }) => text) ?? [],
     };
@@ -127,10 +127,10 @@ export class PulsarClientProxy extends ClientProxy {
       Object.assign(this, { onApplicationBootstrap: () => void this.#opened() });
     }
     // An application may only close a proxy that it has used. The connection for `replyTopic` or for a readiness probe
-    // would then keep the process alive.
+    // would then keep the process alive. The module closes its own proxy.
     const onApplicationShutdown = (): Promise<void> | undefined =>
       this.#isUsed || this.#open === undefined ? undefined : this.close();
-    if (!("onApplicationShutdown" in this)) Object.assign(this, { onApplicationShutdown });
+    if (!isProvided && !("onApplicationShutdown" in this)) Object.assign(this, { onApplicationShutdown });
   }
 
   /** A proxy that the application has closed stays closed. */

@@ -51,7 +51,11 @@ export class PulsarConnectionModule {
         { provide: client, useFactory: ({ client }: OpenConnection) => client, inject: [opened] },
         { provide: proxy, useFactory: createProxy, inject: [resolved, client] },
         ...byClass,
-        { provide: server, useFactory: createModuleServer, inject: [resolved, client, HttpAdapterHost] },
+        {
+          provide: server,
+          useFactory: createModuleServer,
+          inject: [resolved, client, ModulesContainer, HttpAdapterHost],
+        },
         {
           provide: ClientCloser,
           useFactory: ({ client, isOwned }: OpenConnection, proxy: PulsarClientProxy) =>

@@ -7,14 +7,14 @@ import {
   type Type,
 } from "@nestjs/common";
 import { type AnyDefinition, isRecord } from "@pulsewire/protocol/internal";
-import type { PulsarClientProxyOptions } from "../client/client-proxy-options.ts";
+import { areProxyOptions, type PulsarClientProxyOptions } from "../client/client-proxy-options.ts";
 import { FROM_MODULE, type PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
 import type { PulsarServerOptions } from "../server/server-options.ts";
 import { DEFAULT_CONNECTION } from "./tokens.ts";
 
 /** `isGlobal` is common in Nest, and this module is always global. */
-const KNOWN_OPTIONS = ["client", "connection", "lameDuckMs", "server", "proxy", "isGlobal"];
+export const MODULE_OPTIONS: readonly string[] = ["client", "connection", "lameDuckMs", "server", "proxy", "isGlobal"];
 
 /** Options for `PulsarModule.forRoot`. */
 export interface PulsarModuleOptions {
@@ -108,13 +108,20 @@ function resolveOptions(result: FactoryResult, connection: string, defaultLameDu
   if ((options.connection ?? connection) !== connection) read.reject("connection", "set beside the factory, not in it");
   const lameDuckMs = read.int32("lameDuckMs", defaultLameDuckMs, 0);
   read.finish();
-  const ignored = Object.keys(options).filter((name) => !KNOWN_OPTIONS.includes(name));
+  // An application's configuration may use these names for other things, such as its HTTP port.
+  const server = isRecord(options.server) && "subscription" in options.server ? options.server : undefined;
+  const proxy = areProxyOptions(options.proxy) ? options.proxy : undefined;
+  const ignored = [
+    ...Object.keys(options).filter((name) => !MODULE_OPTIONS.includes(name)),
+    ...(options.server && !server ? ["server, which has no subscription"] : []),
+    ...(options.proxy && !proxy ? ["proxy, which has no known option"] : []),
+  ];
   if (ignored.length > 0) {
     const advice =
       "put client options in client, handler and startup options in server, and options for sending in proxy";
-    new Logger("PulsarModule").warn(`ignoring ${ignored.join(", ")}: ${advice}`);
+    new Logger("PulsarModule").warn(`ignoring ${ignored.join(" and ")}: ${advice}`);
   }
-  return { client: options.client, lameDuckMs, ...partOptionsOf(options) };
+  return { client: options.client, lameDuckMs, ...partOptionsOf({ server, proxy }) };
 }
 
 /** The server and the proxy validate their own options. @throws InvalidConfigurationError */

@@ -12,7 +12,7 @@ export function getPulsarClientToken(connection: string = DEFAULT_CONNECTION): s
   return Symbol.for(`pulsewire.nestjs.client.${connection}`);
 }
 
-/** Returns the injection token for a connection's `PulsarClientProxy`. That of the unnamed one is also its class. */
+/** Returns the injection token for a connection's `PulsarClientProxy`. The unnamed one is also injected by class. */
 export function getPulsarProxyToken(connection: string = DEFAULT_CONNECTION): symbol {
   return Symbol.for(`pulsewire.nestjs.proxy.${connection}`);
 }

@@ -9,7 +9,7 @@ import {
   systemClock,
   topicNameOf,
 } from "@pulsewire/protocol/internal";
-import { type OpenConnection, openConnection } from "../connection.ts";
+import { isFromModule, type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 import { HEALTH, type HealthSource } from "../health-source.ts";
 import { handlerWarnings } from "../migration/handlers.ts";
@@ -41,6 +41,7 @@ import type { StartGate } from "./start-gate.ts";
 import { Startup } from "./startup.ts";
 
 const MAX_REPLY_PRODUCERS = 1000;
+const NOT_SUBSCRIBED = "the server has not subscribed yet";
 
 const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.server");
 
@@ -90,6 +91,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #shutdown: ServerShutdown;
   readonly #unwatch: () => void;
   #gate: StartGate | undefined;
+  #hasListened = false;
   #isListening = false;
   #closed: Promise<void> | undefined;
 
@@ -106,6 +108,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
         this.#gate = gate;
       },
       drainWith: (application) => this.#shutdown.drainWith(application),
+      hasListened: () => this.#hasListened,
       whyNotReady: () => this.#whyNotReady(),
     };
     Object.defineProperty(this, INTERNALS, { value: internals });
@@ -140,7 +143,11 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     const health: HealthSource = {
       client: () => client,
       recheck: () => replyHealth.recheck(),
-      problems: () => [...this.#consumers, replyHealth].flatMap(({ problem }) => problem ?? []),
+      problems: () => [
+        ...[...this.#consumers, replyHealth].flatMap(({ problem }) => problem ?? []),
+        // The application may never connect the module's server.
+        ...(isFromModule(options) && !this.#hasListened ? [NOT_SUBSCRIBED] : []),
+      ],
     };
     Object.defineProperty(this, HEALTH, { value: health });
   }
@@ -166,6 +173,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   /** Subscribes to all topics. Passes any error, including InvalidConfigurationError, to the callback. */
   listen(callback: (error?: unknown) => void): void {
+    this.#hasListened = true;
     void this.#listen(callback);
   }
 
@@ -261,7 +269,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   #whyNotReady(): string | undefined {
     if (this.#shutdown.hasBegun) return "the server is shutting down";
-    if (!this.#isListening) return "the server has not subscribed yet";
+    if (!this.#isListening) return NOT_SUBSCRIBED;
     return this.#gate?.isOpen === false ? "the handlers are waiting for the application's start hooks" : undefined;
   }
 

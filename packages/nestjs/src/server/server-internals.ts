@@ -26,6 +26,8 @@ export interface ServerInternals {
   waitFor(gate: StartGate): void;
   /** Drains the server, and waits for the application's HTTP requests. An older copy of the package lacks it. */
   drainWith?(application: ClosingApplication): Promise<void>;
+  /** Whether `listen()` was called. An older copy of the package lacks it. */
+  hasListened?(): boolean;
   /** Returns undefined from the end of the start until shutdown begins. */
   whyNotReady(): string | undefined;
 }

@@ -59,7 +59,12 @@ async function startShop(context: Context, { partitions = 0 } = {}) {
     const replies = await Promise.all(values.map((value) => caller.requestFrom(square, value)));
     expect(replies).toEqual(values.map((value) => value * value));
   };
-  const durable = async () => (await admin.topics.getStats(replyTopic)).subscriptions["caller"];
+  const durable = async () => {
+    const stats = await (partitions > 0
+      ? admin.topics.getPartitionedStats(replyTopic)
+      : admin.topics.getStats(replyTopic));
+    return stats.subscriptions["caller"];
+  };
   return { replyTopic, square, ticks, running, hold, startReplica, squares, durable };
 }
 
@@ -81,6 +86,18 @@ onEachBroker("Replicas that share a reply topic", (behaviour) => {
       }
       hold.released.resolve();
       expect(await pending).toBe(9);
+    });
+
+    behaviour(`leave no backlog after short runs, with ${partitions} partitions`, async (context) => {
+      const { startReplica, squares, durable } = await startShop(context, { partitions });
+      for (const closed of ["caller", "client"] as const) {
+        const client = context.connect();
+        const caller = startReplica(client);
+        // The larger burst has batches of replies.
+        for (const count of [1, 100]) await squares(caller, 0, count);
+        await { caller, client }[closed].close();
+        await expect.poll(async () => (await durable())?.msgBacklog, WAIT).toBe(0);
+      }
     });
   }
 
