@@ -31,7 +31,8 @@ export class ServerStreams {
 
   /** Adds a stream to its socket's server, and ends it at once if that is closing. Returns a function that removes it. */
   static add(socket: Duplex & { readonly server?: EventEmitter }, end: () => void): () => void {
-    return ServerStreams.of(socket.server)?.add({ socket, end }) ?? (() => {});
+    // A mocked request may have no socket.
+    return ServerStreams.of(socket?.server)?.add({ socket, end }) ?? (() => {});
   }
 
   add(stream: Stream): () => void {

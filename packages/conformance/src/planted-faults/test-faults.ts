@@ -122,6 +122,13 @@ export const TEST_FAULTS: readonly Fault[] = [
     caughtBy: "nestjs/test/replica-clocks.test.ts",
   },
   {
+    name: "a reconnecting replica's reply is acknowledged at once",
+    file: "client/src/requests/reply-backlog.ts",
+    find: "const KEEP_MS = 5000;",
+    replace: "const KEEP_MS = 1;",
+    caughtBy: "client/test/requests/reply-backlog.test.ts",
+  },
+  {
     name: "a worker gets no reply while its client closes",
     file: "client/src/client-shutdown.ts",
     find: "closable.servesHandlers ? undefined : ",
