@@ -1,10 +1,10 @@
-import { type Clock, Deferred, type Logger, systemClock } from "@pulsewire/protocol/internal";
+import { type Clock, type Logger, waitFor } from "@pulsewire/protocol/internal";
 
 /** A registered symbol, because the client may come from another copy of this package. */
 export const CALLERS: unique symbol = Symbol.for("pulsewire.client.callers");
 
 /** Within the second that Kubernetes gives a probe. A slower check continues, and a later probe gets its result. */
-const RECHECK_WAIT_MS = 500;
+export const RECHECK_WAIT_MS = 500;
 
 /** A reason why a caller's requests cannot work. */
 export interface CallerProblem {
@@ -26,7 +26,7 @@ export class Callers {
   readonly open: Set<CallerHealth> = new Set();
   readonly #clock: Clock;
 
-  constructor(logger: Logger, clock: Clock = systemClock) {
+  constructor(logger: Logger, clock: Clock) {
     this.logger = logger;
     this.#clock = clock;
   }
@@ -34,10 +34,9 @@ export class Callers {
   /** Repeats the checks that have failed, so that an instance recovers without traffic. Never rejects. */
   async check(timeoutMs: number = RECHECK_WAIT_MS): Promise<CallerProblem[]> {
     if (this.open.size === 0) return [];
-    const due = new Deferred<void>();
-    const timer = this.#clock.setTimeout(() => due.resolve(), Math.min(timeoutMs, RECHECK_WAIT_MS), true);
-    await Promise.race([Promise.all([...this.open].map((caller) => caller.recheck())), due.promise]);
-    this.#clock.clearTimeout(timer);
+    const rechecked = Promise.all([...this.open].map((caller) => caller.recheck()));
+    const limit = { clock: this.#clock, timeoutMs: Math.min(timeoutMs, RECHECK_WAIT_MS), onTimeout: Error };
+    await waitFor(rechecked, limit).catch(() => {});
     return [...this.open].flatMap(({ problems }) => problems);
   }
 }

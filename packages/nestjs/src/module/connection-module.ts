@@ -20,8 +20,8 @@ import { StreamCloser } from "./stream-closer.ts";
 import { DEFAULT_CONNECTION, getPulsarClientToken, getPulsarProxyToken, getPulsarServerToken } from "./tokens.ts";
 
 /**
- * Provides a connection's client, proxy and server globally. Separate from `PulsarModule` because Nest calls `onModuleDestroy` on global
- * modules last, which is too late for `ServerDrain`.
+ * Provides a connection's client, proxy and server globally. Separate from `PulsarModule` because Nest calls
+ * `onModuleDestroy` on global modules last, which is too late for `ServerDrain`.
  */
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
 export class PulsarConnectionModule {

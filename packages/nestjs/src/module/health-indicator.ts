@@ -1,7 +1,7 @@
 import { Logger } from "@nestjs/common";
 import { type ModuleRef, ModulesContainer } from "@nestjs/core";
 import type { PulsarClient } from "@pulsewire/client";
-import { explainFault, type OperatorLog, refusesCredentials } from "@pulsewire/client/internal";
+import { explainFault, type OperatorLog, RECHECK_WAIT_MS, refusesCredentials } from "@pulsewire/client/internal";
 import { type HealthSource, healthOf } from "../health-source.ts";
 import { messageOf } from "../reason-of.ts";
 import { operatorLogOf } from "../refusals.ts";
@@ -12,8 +12,6 @@ import type { ApplicationServers } from "./application-servers.ts";
 import { getPulsarClientToken } from "./tokens.ts";
 
 const SHUTTING_DOWN = "the application is shutting down";
-/** Within the second that Kubernetes gives a probe. A slower check continues, and a later probe gets its result. */
-const RECHECK_WAIT_MS = 500;
 
 /** Options for a health check. */
 export interface PulsarHealthOptions {
