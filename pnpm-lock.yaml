@@ -662,6 +662,12 @@ importers:
 
   packages/broker:
     dependencies:
+      '@pulsewire/admin':
+        specifier: workspace:*
+        version: link:../admin
+      '@pulsewire/client':
+        specifier: workspace:*
+        version: link:../client
       '@pulsewire/gateway':
         specifier: workspace:*
         version: link:../gateway
@@ -678,9 +684,6 @@ importers:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
         version: 0.18.5
-      '@pulsewire/client':
-        specifier: workspace:*
-        version: link:../client
       publint:
         specifier: 0.3.25
         version: 0.3.25

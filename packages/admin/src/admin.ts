@@ -77,7 +77,9 @@ export class PulsarAdmin {
    * anything or moves a subscription, and changes nothing if everything exists. Several instances may call it at once.
    * After a failure the changes so far remain, and another call completes them.
    *
-   * An existing subscription gets every message of an added partition.
+   * An existing subscription gets every message of an added partition. But keys move to other partitions and can lose
+   * their order, so the call then warns with `PULSEWIRE_PARTITIONS_ADDED`. It leaves grants, schemas and policies to
+   * `pulsewire apply`.
    *
    * A `topic://` name means the classic topic of that name until it is migrated. The broker does not show whether a
    * scalable topic's subscriptions would outlast a split. So the call may create them again, which does not move them.
@@ -90,7 +92,8 @@ export class PulsarAdmin {
     topics: readonly (Name extends string ? TopicDeclaration : Declaration)[],
     options?: DeclareTopicsOptions,
   ): Promise<TopicChange[]> {
-    return await declareTopics(this, topics, this.#service.callOptions(options, ["onChange"]), options?.onChange);
+    const call = this.#service.callOptions(options, ["onChange"]);
+    return await declareTopics(this, this.#service, topics, call, options?.onChange);
   }
 
   /**

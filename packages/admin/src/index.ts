@@ -1,9 +1,7 @@
-export type { SubscriptionDeclaration, TopicDeclaration } from "@pulsewire/client";
+export type { GrantAction, NamespaceDeclaration, SubscriptionDeclaration, TopicDeclaration } from "@pulsewire/client";
 export { PulsarAdmin } from "./admin.ts";
 export type { Brokers, Clusters, Lookups } from "./cluster.ts";
 export type { DeclareTopicsOptions, TopicChange } from "./declare/changes.ts";
-export { topicCommands } from "./declare/topic-commands.ts";
-export { workerTopics } from "./declare/worker-topics.ts";
 export { PulsarAdminError, type PulsarAdminErrorCode } from "./errors.ts";
 export type { CreateNamespaceOptions, Namespaces } from "./namespaces.ts";
 export type { DeleteOptions, PulsarAdminOptions, RequestOptions } from "./options.ts";
@@ -30,6 +28,17 @@ export type {
   SubscribeRate,
   SubscriptionAuthMode,
 } from "./policies.ts";
+export { checkRole } from "./roles/check-role.ts";
+export type { ClusterDeclaration, RoleDeclaration } from "./roles/cluster-declaration.ts";
+export {
+  callerTopics,
+  consumerTopics,
+  producerTopics,
+  readerTopics,
+  transactionTopics,
+  workerTopics,
+} from "./roles/part-topics.ts";
+export { topicCommands } from "./roles/topic-commands.ts";
 export type {
   AutoScalePolicy,
   ScalableSubscriptionStats,

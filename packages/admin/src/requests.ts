@@ -1,7 +1,24 @@
-import { PulsarAdminError } from "./errors.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { CallOptions } from "@pulsewire/client";
+import { PulsarAdminError, type PulsarAdminErrorCode } from "./errors.ts";
 import type { WebService } from "./web-service.ts";
 
 const CONCURRENCY = 8;
+/** The pauses after failed attempts. */
+const BACKOFF_MS = [50, 100, 200, 400, 800, 1600];
+
+/**
+ * Pulsar answers with these while another client makes the same change, or while it is busy. A server error is final,
+ * because it can leave a new subscription at the wrong position, which no inspection would show.
+ */
+const TRANSIENT: readonly PulsarAdminErrorCode[] = [
+  "CONFLICT",
+  "PRECONDITION_FAILED",
+  "SERVICE_NOT_READY",
+  "TOO_MANY_REQUESTS",
+];
+/** The answer to growing a topic that another client has just grown further. */
+const UNPROCESSABLE = 422;
 
 /** Returns undefined if the broker does not find the resource. */
 export async function unlessMissing<T>(request: Promise<T>): Promise<T | undefined> {
@@ -51,4 +68,22 @@ export async function mapLimited<T, R>(items: readonly T[], map: (item: T) => Pr
   await Promise.all(Array.from({ length: CONCURRENCY }, () => work().catch((error: unknown) => failures.push(error))));
   if (failures.length > 0) throw failures[0];
   return results;
+}
+
+/** Repeats idempotent work while another client interferes, for about three seconds. */
+export async function retryTransient<T>(call: CallOptions, work: (attempt: number) => Promise<T>): Promise<T> {
+  for (let attempt = 0; ; attempt++) {
+    try {
+      return await work(attempt);
+    } catch (error) {
+      const pauseMs = BACKOFF_MS[attempt];
+      if (pauseMs === undefined || !isTransient(error)) throw error;
+      // The jitter separates instances that failed together.
+      await sleep(pauseMs * (0.5 + Math.random()), undefined, call).catch(() => call.signal?.throwIfAborted());
+    }
+  }
+}
+
+function isTransient(error: unknown): boolean {
+  return error instanceof PulsarAdminError && (TRANSIENT.includes(error.code) || error.status === UNPROCESSABLE);
 }

@@ -103,20 +103,20 @@ export class Schemas {
     await uploadSchema(topic, info, {
       preferred,
       request: `POST ${path}`,
-      upload: (form) => this.#service.send("POST", path, options, { body: bodyOf(form) }),
+      upload: (form) => this.#service.send("POST", path, options, { body: schemaBodyOf(form) }),
       get: (version) => this.getSchemaInfoWithVersion(topic, { ...options, version }),
     });
   }
 }
 
-function schemasPath(topic: string): string {
+export function schemasPath(topic: string): string {
   const { namespace, localName } = parseAnyTopic(topic).partitionedTopic;
   // Brokers decode the name twice on these routes.
   const name = encodeURIComponent(segment("topic", localName));
   return `/admin/v2/schemas/${namespaceSegments(namespace.toString())}/${name}`;
 }
 
-function bodyOf({ type, schemaData, properties }: Omit<SchemaInfo, "name">): object {
+export function schemaBodyOf({ type, schemaData, properties }: Omit<SchemaInfo, "name">): object {
   if (!isSchemaType(type) || type === "AUTO_CONSUME")
     throw invalidArgument("schema.type", type, 'a type such as "AVRO"');
   // A Map would be sent as an empty object, and Apache Pulsar fails on null.

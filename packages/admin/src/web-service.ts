@@ -101,9 +101,9 @@ export class WebService {
     return { signal: readCallOptions("an admin call", [...takes, "signal"], given, this.#options.logger).signal };
   }
 
-  /** Reports the part of a call that was left out. */
-  warn(message: string): void {
-    reportEach(this.#options.logger, "warn", "PULSEWIRE_ADMIN_INCOMPLETE", message);
+  /** By default, reports the part of a call that was left out. */
+  warn(message: string, code: `PULSEWIRE_${string}` = "PULSEWIRE_ADMIN_INCOMPLETE"): void {
+    reportEach(this.#options.logger, "warn", code, message);
   }
 
   close(): void {

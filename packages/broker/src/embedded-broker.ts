@@ -1,7 +1,7 @@
 import { BrokerHandle } from "./core/broker-handle.ts";
-import { BrokerRuntime } from "./core/broker-runtime.ts";
+import type { BrokerRuntime } from "./core/broker-runtime.ts";
+import { startRuntime } from "./core/locked-down.ts";
 import type { BrokerOptions } from "./options/broker-options.ts";
-import { resolveOptions } from "./options/resolve-options.ts";
 
 /**
  * An in-process broker compatible with Apache Pulsar. Connect any client to {@link EmbeddedBroker.serviceUrl}, inspect
@@ -34,10 +34,10 @@ export class EmbeddedBroker extends BrokerHandle {
    * STORAGE_CORRUPT, STORAGE_IO
    */
   static async start(options: BrokerOptions = {}): Promise<EmbeddedBroker> {
-    const resolved = resolveOptions(options);
-    const { port, webServicePort, tls } = resolved;
-    const ports = { port, webServicePort, tlsPort: tls?.port ?? 0, tlsWebServicePort: tls?.webServicePort ?? 0 };
-    return new EmbeddedBroker(await BrokerRuntime.start(resolved, [ports]));
+    const runtime = await startRuntime(options, ({ port, webServicePort, tls }) => [
+      { port, webServicePort, tlsPort: tls?.port ?? 0, tlsWebServicePort: tls?.webServicePort ?? 0 },
+    ]);
+    return new EmbeddedBroker(runtime);
   }
 
   /** Unloads a topic or all its partitions, which makes clients reconnect. @throws BrokerError NOT_FOUND */

@@ -1,5 +1,5 @@
 /** The exit codes of `pulsewire`. A signal that cuts work short exits with 128 plus its number. */
-export const EXIT = { failed: 1, usage: 2, unreachable: 3, notFound: 4, denied: 5 } as const;
+export const EXIT = { failed: 1, usage: 2, unreachable: 3, notFound: 4, denied: 5, changes: 6, problems: 7 } as const;
 
 /** An expected failure, which is reported without a stack trace. */
 export class CommandError extends Error {

@@ -8,6 +8,7 @@ import { examples } from "./program/define.ts";
 import { addMessageCommands } from "./program/messages.ts";
 import { addNamespaceCommands } from "./program/namespaces.ts";
 import { addPermissionCommands } from "./program/permissions.ts";
+import { addPlanCommands } from "./program/plan.ts";
 import { addPolicyCommands } from "./program/policies.ts";
 import { addSchemaCommands } from "./program/schemas.ts";
 import { addStatusCommand } from "./program/status.ts";
@@ -45,6 +46,7 @@ export function createProgram(version: string): Command {
   addMessageCommands(program.commandsGroup("Messages:"));
   addDeadLetterCommands(program);
   program.commandsGroup("Administration:");
+  addPlanCommands(program);
   addTopicCommands(program);
   addSubscriptionCommands(program);
   addNamespaceCommands(program);
@@ -61,6 +63,7 @@ export function createProgram(version: string): Command {
 
 Exit codes:
   0 done, 1 failed, 2 invalid arguments or input, 3 cannot connect, 4 not found,
-  5 access denied, 130 interrupted`,
+  5 access denied, 6 plan found changes, 7 plan or apply found problems,
+  130 interrupted`,
   );
 }

@@ -48,6 +48,7 @@ import type {
   HealthReport,
   ReadinessReport,
 } from "./monitoring/health-report.ts";
+import { START_CHECK, StartCheck } from "./needs/start-check.ts";
 import { type CallOptions, callOptions } from "./options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./options/close-options.ts";
 import { applyProducerDefinition } from "./producer/definition-options.ts";
@@ -195,6 +196,7 @@ export class PulsarClient {
   readonly #creating: Set<Promise<Closable>> = new Set();
   readonly #transactions: Transactions;
   readonly #callers: Callers;
+  readonly #startCheck: StartCheck;
   /** Held by calls that create a resource, by open consumers, readers and table views, and by `close()`. */
   readonly #keepAlive: KeepAlive;
   readonly #statisticsReports: PeriodicCheck;
@@ -283,6 +285,13 @@ export class PulsarClient {
       statisticsReports: this.#statisticsReports,
       serviceUrlProvider,
     });
+    this.#startCheck = new StartCheck({
+      context: this.#context,
+      closing: this.#shutdown.closing,
+      hasCredentials: () => clusters.target.authentication.methodName !== "none",
+      attachments: () => [...this.#closables],
+    });
+    Object.defineProperty(this, START_CHECK, { value: this.#startCheck });
     if (statsIntervalMs > 0) this.#statisticsReports.start();
     serviceUrlProvider?.start({
       logger,
@@ -513,6 +522,9 @@ export class PulsarClient {
    * consumers and callers can do their job. Unlike {@link checkHealth}, it ignores a topic that is moving or has lost its
    * broker, because every instance would report that at once.
    *
+   * A new instance is not ready until the cluster has what its workers, callers and `checkRole()` list, including the
+   * topics and grants for later retries and dead letters.
+   *
    * Without a connection, it opens one. Readers, table views and producers do not count. A failed worker or
    * `messageListener` counts until you close it or subscribe again. The call only rejects with InvalidConfigurationError
    * or the signal's reason.
@@ -523,7 +535,8 @@ export class PulsarClient {
       context: this.#context,
       closing: this.#shutdown.closing,
       isConnected: () => this.#connections > 0,
-      callers: this.#callers,
+      checkParts: async (waitMs) =>
+        (await Promise.all([this.#callers.check(waitMs), this.#startCheck.check(waitMs)])).flat(),
       attachments: () => [...this.#attachments(), ...this.#failedListeners],
     });
   }

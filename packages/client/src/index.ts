@@ -107,7 +107,6 @@ export {
 export { DeadLetterError, RetryLaterError } from "./handling/calls/control-errors.ts";
 export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "./handling/plan/handling-options.ts";
 export type { CircuitBreakerOptions, ProtectionOptions } from "./handling/plan/protection-options.ts";
-export type { SubscriptionDeclaration, TopicDeclaration } from "./handling/plan/topic-declaration.ts";
 export type { Message } from "./message.ts";
 export { identityOf } from "./message-identity.ts";
 export type {
@@ -131,6 +130,12 @@ export type {
   ReadinessReport,
   TopicHealth,
 } from "./monitoring/health-report.ts";
+export type {
+  GrantAction,
+  NamespaceDeclaration,
+  SubscriptionDeclaration,
+  TopicDeclaration,
+} from "./needs/topic-declaration.ts";
 export type { CallOptions } from "./options/call-options.ts";
 export type { CloseClientOptions } from "./options/close-options.ts";
 // Producing

@@ -219,7 +219,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     givenConnectTimeoutMs,
   });
   const lifecycle = new Lifecycle();
-  const checks = new RouteChecks(lifecycle, log);
+  const checks = new RouteChecks(client, lifecycle, log);
   const health = { client, availability, producers, lifecycle, callbacks, checks };
   // Separate limits, so that long polls and streams cannot block publishing or acknowledgements.
   const pulls = new PendingRequests(maxPendingBytes);
@@ -233,6 +233,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   const close = async (timeoutMs: number): Promise<void> => {
     const { signal } = forceClose;
     const expired = once(signal, "abort");
+    checks.close();
     await Promise.race([lifecycle.close(timeoutMs), expired]);
     // A route with `wait: "none"` has already answered for the messages that wait for their producer.
     await Promise.race([producers.whenCreated(), expired]);

@@ -1,5 +1,6 @@
 // Setup
 
+export { type GatewaySessions, gatewayTopics } from "@pulsewire/gateway";
 export type { MessageOptions, PublishCallOptions, PublishResult } from "./broker/publisher.ts";
 export type { RouteProducerOptions } from "./broker/route-producers.ts";
 export type { CreateSse, ExpressPulsar, ExpressPulsarOptions } from "./create-pulsar.ts";
@@ -19,6 +20,8 @@ export type { FromRequest, PublishOptions } from "./publish/publish-options.ts";
 export type { Validate, ValidationIssue, ValidationResult, Validator } from "./publish/validation.ts";
 export type { PullOptions, PullSubscription } from "./pull/pull-options.ts";
 export type { RequestPulsar } from "./request-pulsar.ts";
+// Preparing a cluster
+export { publishTopics, pullTopics, sseTopics } from "./route-topics.ts";
 // Shutdown
 export type { GracefulShutdownOptions } from "./shutdown/graceful-shutdown.ts";
 export type { HttpServer } from "./shutdown/http-server.ts";

@@ -8,4 +8,5 @@ export { WebSocketGateway } from "./gateway.ts";
 export type { Authorize, GatewayOptions, SessionRequest } from "./options/gateway-options.ts";
 export { type KeyFiles, keyReaderFromFiles } from "./options/key-files.ts";
 export type { ConsumerStatistics, ProducerStatistics, TopicStatistics } from "./statistics/session-statistics.ts";
+export { type GatewaySessions, gatewayTopics } from "./topics/gateway-topics.ts";
 export type { Refusal, UpgradeRejection } from "./upgrade/refusal.ts";

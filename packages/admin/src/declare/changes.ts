@@ -31,6 +31,11 @@ export interface Inspector {
   nextSteps(): Promise<Step[]>;
 }
 
+/** Nothing shows whether a topic's publishers use keys, so this applies to every topic that grows. */
+export const KEY_ORDER_RISK: string =
+  "more partitions move keys, so a key's messages can be handled out of order. If the messages have keys, first stop " +
+  "the publishers and let the backlog empty";
+
 export function topicCreated(topic: string, count: number, unit: "partition" | "segment"): TopicChange {
   const size = count === 0 ? "" : ` with ${count} ${unit}${count === 1 ? "" : "s"}`;
   return { kind: "topicCreated", topic, description: `created ${topic}${size}` };

@@ -36,21 +36,27 @@ export interface DeclaredSubscription {
 }
 
 export const SUBJECT = "topic declarations";
+/** Only `pulsewire apply` acts on these. */
+const ROLE_FIELDS = ["actions", "schema", "retentionMs", "needsRetention", "replyTopic", "controlTopic", "namespaces"];
 const MAX_COUNT = 2 ** 31 - 1;
 
 /**
  * Returns one entry per topic, with single partitions last.
  *
+ * @param pathOf names a declaration in an error
  * @throws InvalidConfigurationError listing every invalid declaration, or InvalidTopicNameError
  */
-export function readDeclarations(given: readonly Declaration[]): DeclaredTopic[] {
+export function readDeclarations(
+  given: readonly Declaration[],
+  pathOf = (index: number): string => `topics[${index}]`,
+): DeclaredTopic[] {
   if (!Array.isArray(given)) throw new InvalidConfigurationError(SUBJECT, [invalidOption("topics", given, "an array")]);
   const problems: OptionProblem[] = [];
   const readerOf = (path: string, value: unknown): OptionReader =>
     new OptionReader(SUBJECT, value, { prefix: `${path}.`, problems });
   const topics = new Map<string, DeclaredTopic>();
   for (const [index, declaration] of given.entries()) {
-    const read = readerOf(`topics[${index}]`, withName(declaration));
+    const read = readerOf(pathOf(index), withName(declaration));
     const name = read.requiredText("topic");
     if (name === "") continue;
     const named = topicNamed(name);
@@ -62,9 +68,10 @@ export function readDeclarations(given: readonly Declaration[]): DeclaredTopic[]
       read.reject("subscriptions", "omitted for a non-persistent topic");
     }
     for (const [position, one] of subscriptions.entries()) {
-      const path = `topics[${index}].subscriptions[${position}]`;
+      const path = `${pathOf(index)}.subscriptions[${position}]`;
       readSubscription(readerOf(path, typeof one === "string" ? { name: one } : one), declared);
     }
+    read.skip(...ROLE_FIELDS);
     read.finish();
   }
   if (problems.length > 0) throw new InvalidConfigurationError(SUBJECT, problems);

@@ -1,57 +1,55 @@
 // Changes topics until an inspection finds them as declared.
 
-import { setTimeout as sleep } from "node:timers/promises";
 import type { CallOptions } from "@pulsewire/client";
 import type { PulsarAdmin } from "../admin.ts";
-import { PulsarAdminError, type PulsarAdminErrorCode } from "../errors.ts";
+import { PulsarAdminError } from "../errors.ts";
 import { invalidArgument } from "../paths.ts";
-import { mapLimited } from "../requests.ts";
-import type { DeclareTopicsOptions, Inspector, Step, TopicChange } from "./changes.ts";
+import { mapLimited, retryTransient } from "../requests.ts";
+import type { WebService } from "../web-service.ts";
+import { type DeclareTopicsOptions, type Inspector, KEY_ORDER_RISK, type Step, type TopicChange } from "./changes.ts";
 import { ClassicInspector } from "./classic-inspector.ts";
-import type { Declaration } from "./declarations.ts";
-import { readDeclarations } from "./declarations.ts";
+import { type Declaration, type DeclaredTopic, readDeclarations } from "./declarations.ts";
 import { scalableInspector } from "./scalable-inspector.ts";
 
-/** The pauses after a topic's failed attempts. */
-const BACKOFF_MS = [50, 100, 200, 400, 800, 1600];
 /** A new topic needs two rounds of changes. More than this means that they do not last. */
 const MAX_ROUNDS = 8;
 
-/**
- * Pulsar answers with these while another client makes the same change, or while it is busy. A server error is final,
- * because it can leave a new subscription at the wrong position, which no inspection would show.
- */
-const TRANSIENT: readonly PulsarAdminErrorCode[] = [
-  "CONFLICT",
-  "PRECONDITION_FAILED",
-  "SERVICE_NOT_READY",
-  "TOO_MANY_REQUESTS",
-];
-/** The answer to growing a topic that another client has just grown further. */
-const UNPROCESSABLE = 422;
-
 export async function declareTopics(
   admin: PulsarAdmin,
+  service: WebService,
   declarations: readonly Declaration[],
   call: CallOptions,
   onChange: DeclareTopicsOptions["onChange"] = () => {},
 ): Promise<TopicChange[]> {
   if (typeof onChange !== "function") throw invalidArgument("onChange", onChange, "a function");
-  const declared = readDeclarations(declarations);
-  const inspectors = (arePartitions: boolean): Inspector[] =>
-    declared
-      .filter(({ kind }) => (kind === "partition") === arePartitions)
-      .map((one) =>
-        one.kind === "scalable" ? scalableInspector(admin, one, call) : new ClassicInspector(admin, one, call),
-      );
+  return await convergeTopics(admin, readDeclarations(declarations), call, (change) => {
+    if (change.kind === "partitionsAdded") {
+      service.warn(`${change.description}; ${KEY_ORDER_RISK}`, "PULSEWIRE_PARTITIONS_ADDED");
+    }
+    onChange(change);
+  });
+}
+
+export async function convergeTopics(
+  admin: PulsarAdmin,
+  topics: readonly DeclaredTopic[],
+  call: CallOptions,
+  onChange: (change: TopicChange, declared: DeclaredTopic) => void,
+): Promise<TopicChange[]> {
   const changes: TopicChange[] = [];
-  for (const group of [inspectors(false), inspectors(true)]) {
+  for (const arePartitions of [false, true]) {
+    const group = topics.filter(({ kind }) => (kind === "partition") === arePartitions);
     // Inspecting all topics first finds one of the wrong kind before anything is changed.
-    const plans = await mapLimited(group, async (inspector) => ({
-      inspector,
-      steps: await retry(call, () => inspector.nextSteps()),
-    }));
-    const made = await mapLimited(plans, ({ inspector, steps }) => converge(inspector, steps, call, onChange));
+    const plans = await mapLimited(group, async (declared) => {
+      const inspector =
+        declared.kind === "scalable"
+          ? scalableInspector(admin, declared, call)
+          : new ClassicInspector(admin, declared, call);
+      return { declared, inspector, steps: await retryTransient(call, () => inspector.nextSteps()) };
+    });
+    const made = await mapLimited(plans, ({ declared, inspector, steps }) =>
+      converge(inspector, steps, call, (change) => onChange(change, declared)),
+    );
     changes.push(...made.flat());
   }
   return changes;
@@ -65,7 +63,7 @@ async function converge(
 ): Promise<TopicChange[]> {
   const changes: TopicChange[] = [];
   let rounds = 0;
-  await retry(call, async (attempt) => {
+  await retryTransient(call, async (attempt) => {
     let steps = attempt === 0 ? first : await inspector.nextSteps();
     for (; steps[0] !== undefined; steps = await inspector.nextSteps()) {
       for (const { change, apply } of steps) {
@@ -80,21 +78,4 @@ async function converge(
     }
   });
   return changes;
-}
-
-async function retry<T>(call: CallOptions, work: (attempt: number) => Promise<T>): Promise<T> {
-  for (let attempt = 0; ; attempt++) {
-    try {
-      return await work(attempt);
-    } catch (error) {
-      const pauseMs = BACKOFF_MS[attempt];
-      if (pauseMs === undefined || !isTransient(error)) throw error;
-      // The jitter separates instances that failed together.
-      await sleep(pauseMs * (0.5 + Math.random()), undefined, call).catch(() => call.signal?.throwIfAborted());
-    }
-  }
-}
-
-function isTransient(error: unknown): boolean {
-  return error instanceof PulsarAdminError && (TRANSIENT.includes(error.code) || error.status === UNPROCESSABLE);
 }

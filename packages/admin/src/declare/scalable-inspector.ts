@@ -7,8 +7,17 @@ import { type Inspector, type Step, subscriptionCreated, topicCreated } from "./
 import { ClassicInspector } from "./classic-inspector.ts";
 import type { DeclaredTopic } from "./declarations.ts";
 
-/** Inspects a `topic://` topic. Its segments are left to the broker once it exists. */
-export function scalableInspector(admin: PulsarAdmin, declared: DeclaredTopic, call: CallOptions): Inspector {
+/**
+ * Inspects a `topic://` topic. Its segments are left to the broker once it exists.
+ *
+ * @param isReadOnly skips the repair of subscriptions that the broker cannot show to be incomplete
+ */
+export function scalableInspector(
+  admin: PulsarAdmin,
+  declared: DeclaredTopic,
+  call: CallOptions,
+  isReadOnly = false,
+): Inspector {
   const { scalableTopics, topics } = admin;
   const { topic, segments = 1, subscriptions } = declared;
   const classicName = parseAnyTopic(topic).toString();
@@ -32,7 +41,7 @@ export function scalableInspector(admin: PulsarAdmin, declared: DeclaredTopic, c
           scalableTopics.createSubscription(topic, name, type ?? fallback, call);
         if (stats === undefined || stats.uncoveredSegmentIds?.length) {
           steps.push({ change: subscriptionCreated(topic, name), apply: create });
-        } else if (stats.type !== "STREAM" || stats.consumers.length > 0) {
+        } else if (!isReadOnly && (stats.type !== "STREAM" || stats.consumers.length > 0)) {
           // A subscription that a consumer created looks the same, but a split would drop it.
           await create(stats.type).catch(unlessDenied);
         }

@@ -1,4 +1,4 @@
-// Shared with the `pulsewire` command. Not part of the public API.
+// Shared with the `pulsewire` command and the embedded broker. Not part of the public API.
 
 export { describePartitions, partitionsOf } from "../paths.ts";
 export { checkPolicy, isEmptyRate, isOptional, valueTypeOf } from "../policies/check.ts";
@@ -8,4 +8,10 @@ export { isSameValue } from "../policies/policy-client.ts";
 export { type Level, type Place, POLICIES, type Policy } from "../policies/table.ts";
 export type { Field, IntegerType, ScalarType } from "../policies/values.ts";
 export { mapLimited, unlessMissing } from "../requests.ts";
+export { applyChanges } from "../roles/apply-plan.ts";
+export { type ClusterChange, type ClusterPlan, type ClusterProblem, describeChange } from "../roles/cluster-change.ts";
+export { type ClusterNeeds, readCluster } from "../roles/cluster-declaration.ts";
+export { planCluster } from "../roles/plan-cluster.ts";
+export { allCommandsOf, commandOf } from "../roles/topic-commands.ts";
+export { namespaceOf, wantedNamespaces } from "../roles/wanted.ts";
 export { findStranded, inspectEntry, readPartitions } from "./inspect.ts";

@@ -67,10 +67,9 @@ function checkCompatibility(core: BrokerCore, request: AdminRequest): HttpRespon
   const topic = schemaTopic(request);
   const strategy = strategyOf(core, topic);
   const schema = readSchema(request, topic);
-  if (!core.schemas.isCompatible(topic, schema, strategy)) {
-    // Pulsar 4.0.7 responds with 500 for an incompatible schema.
-    throw httpError(500, `Incompatible schema: the check with strategy ${strategy} failed`);
-  }
+  const conflict = core.schemas.conflictOf(topic, schema, strategy);
+  // Pulsar 4.0.7 responds with 500 for an incompatible schema.
+  if (conflict !== undefined) throw httpError(500, conflict);
   return json({ schemaCompatibilityStrategy: strategy, compatibility: true }, 202);
 }
 

@@ -2,11 +2,11 @@ import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerAddress } from "../catalog/ownership.ts";
 import type { EndpointPorts } from "../core/broker-endpoint.ts";
 import { BrokerHandle, type RestartOptions } from "../core/broker-handle.ts";
-import { BrokerRuntime } from "../core/broker-runtime.ts";
+import type { BrokerRuntime } from "../core/broker-runtime.ts";
+import { startRuntime } from "../core/locked-down.ts";
 import { BrokerError } from "../errors.ts";
 import { parseTopic } from "../faults/fault-options.ts";
 import type { BrokerOptions } from "../options/broker-options.ts";
-import { resolveOptions } from "../options/resolve-options.ts";
 import { moveTopic } from "./move-topic.ts";
 
 /** Options for {@link EmbeddedCluster.start}. All brokers listen on ephemeral ports. */
@@ -32,9 +32,8 @@ export class EmbeddedCluster extends BrokerHandle {
     if (!Number.isInteger(brokers) || brokers < 1 || brokers > MAX_BROKERS) {
       throw new BrokerError("INVALID_OPTIONS", `brokers must be an integer from 1 to ${MAX_BROKERS}, got ${brokers}`);
     }
-    const resolved = resolveOptions(options);
     const ports = Array.from({ length: brokers }, () => ANY_PORT);
-    return new EmbeddedCluster(await BrokerRuntime.start(resolved, ports));
+    return new EmbeddedCluster(await startRuntime(options, () => ports));
   }
 
   /** The running brokers. */

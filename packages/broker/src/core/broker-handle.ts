@@ -13,6 +13,7 @@ import type { Clock } from "../util/clock.ts";
 import type { BrokerEvent, BrokerEventMap } from "./broker-events.ts";
 import type { BrokerRuntime } from "./broker-runtime.ts";
 import { existingTopics } from "./existing-topics.ts";
+import { tokenOf } from "./locked-down.ts";
 import { withBrokerErrors } from "./to-broker-error.ts";
 
 /** Options for restarting or stopping a broker. */
@@ -51,6 +52,15 @@ export abstract class BrokerHandle implements AsyncDisposable {
   /** The connected clients. */
   get connections(): readonly InspectedClient[] {
     return Array.from(this.runtime.connections(), clientOf);
+  }
+
+  /**
+   * Returns a role's token on a broker with the `lockedDown` option. The role `superuser` may do everything.
+   *
+   * @throws BrokerError NOT_ALLOWED without that option
+   */
+  token(role: string): string {
+    return tokenOf(this.runtime, role);
   }
 
   /** Creates a namespace, and its tenant if necessary. @throws BrokerError ALREADY_EXISTS */

@@ -1,3 +1,4 @@
+import type { ClusterDeclaration } from "@pulsewire/admin";
 import type { GatewayOptions } from "@pulsewire/gateway";
 import type { Logger } from "@pulsewire/protocol/internal";
 import type { AuthenticationOptions } from "../auth/authentication-options.ts";
@@ -64,6 +65,13 @@ export interface BrokerOptions {
   readonly authentication?: AuthenticationOptions | undefined;
   /** Enables permission checks. Requires `authentication`. By default, all operations are allowed. */
   readonly authorization?: AuthorizationOptions | undefined;
+  /**
+   * Starts like a production cluster that `pulsewire apply` has prepared from this declaration. The broker requires
+   * tokens, creates no topics or subscriptions by itself, and lets only administrators register schemas in the namespaces
+   * that exist at the start. `broker.token(role)` returns a role's token. Incompatible with `authentication` and
+   * `authorization`.
+   */
+  readonly lockedDown?: ClusterDeclaration | undefined;
   /** Keys that the WebSocket service uses to encrypt and decrypt on behalf of its clients. Default: none. */
   readonly webSocket?: BrokerWebSocketOptions | undefined;
   /**

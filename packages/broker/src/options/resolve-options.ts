@@ -14,7 +14,7 @@ import { loadProblem, type ResolvedTlsOptions, readTls } from "./resolve-tls.ts"
 /** `maxMemoryBytes` is Infinity for no limit. An undefined `proxyThroughServiceUrl` depends on the number of brokers. */
 export interface ResolvedBrokerOptions
   extends Resolved<
-    BrokerOptions,
+    Omit<BrokerOptions, "lockedDown">,
     "proxyThroughServiceUrl" | "tls" | "authentication" | "authorization" | "webSocket" | "dataDir"
   > {
   readonly tls: ResolvedTlsOptions | undefined;
@@ -53,6 +53,8 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
   if (resolved.authorization !== undefined && resolved.authentication === undefined) {
     options.report("authorization", "requires authentication");
   }
+  // Read by `startRuntime()`.
+  options.skip("lockedDown");
   checkPorts(options, resolved);
   options.finish();
   const defaultPolicies = readPolicies(resolved.config.defaultPolicies, resolved.logger, "config.defaultPolicies");

@@ -90,13 +90,14 @@ export class SchemaRegistry {
     else checkAll(existing, schema, strategy);
   }
 
-  isCompatible(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): boolean {
+  /** Returns why a new version would be refused, or undefined if it is compatible. */
+  conflictOf(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): string | undefined {
     validateSchemaData(schema);
     try {
       this.#check(this.all(topic), schema, strategy);
-      return true;
+      return undefined;
     } catch (error) {
-      if (error instanceof ServerFailure) return false;
+      if (error instanceof ServerFailure) return error.message;
       throw error;
     }
   }

@@ -89,8 +89,8 @@ it.each([
 ] as const)("checks %s against the latest", (strategy, first, good, bad) => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("AVRO", first), strategy, true);
-  expect(schemas.isCompatible(TOPIC, info("AVRO", good), strategy)).toBe(true);
-  expect(schemas.isCompatible(TOPIC, info("AVRO", bad), strategy)).toBe(false);
+  expect(schemas.conflictOf(TOPIC, info("AVRO", good), strategy)).toBeUndefined();
+  expect(schemas.conflictOf(TOPIC, info("AVRO", bad), strategy)).toBeDefined();
   expect(() => schemas.getOrAdd(TOPIC, info("AVRO", bad), strategy, true)).toThrow(refusal());
   expect(schemas.getOrAdd(TOPIC, info("AVRO", good), strategy, true)).toBe(1);
 });
@@ -100,8 +100,8 @@ it("checks transitive strategies against every version since the last deletion",
   schemas.getOrAdd(TOPIC, info("AVRO", record(A)), "BACKWARD", true);
   schemas.getOrAdd(TOPIC, info("AVRO", record(A, B_WITH_DEFAULT)), "BACKWARD", true);
   const third = info("AVRO", record(A, B));
-  expect(schemas.isCompatible(TOPIC, third, "BACKWARD")).toBe(true);
-  expect(schemas.isCompatible(TOPIC, third, "BACKWARD_TRANSITIVE")).toBe(false);
+  expect(schemas.conflictOf(TOPIC, third, "BACKWARD")).toBeUndefined();
+  expect(schemas.conflictOf(TOPIC, third, "BACKWARD_TRANSITIVE")).toBeDefined();
   expect(() => schemas.getOrAdd(TOPIC, third, "BACKWARD_TRANSITIVE", true)).toThrow(
     /^Error during schema compatibility check with strategy BACKWARD_TRANSITIVE: org\.apache\.avro\.SchemaValidationException/,
   );
@@ -174,7 +174,7 @@ it.each([
 ])("rejects an invalid definition: %#", (schema, message) => {
   const schemas = registry();
   expect(() => schemas.getOrAdd(TOPIC, schema, "ALWAYS_COMPATIBLE", true)).toThrow(refusal(message, 422));
-  expect(() => schemas.isCompatible(TOPIC, schema, "ALWAYS_COMPATIBLE")).toThrow(refusal(message, 422));
+  expect(() => schemas.conflictOf(TOPIC, schema, "ALWAYS_COMPATIBLE")).toThrow(refusal(message, 422));
   expect(schemas.all(TOPIC)).toEqual([]);
 });
 
@@ -198,8 +198,10 @@ it("checks both parts of a key/value schema", () => {
   const pair = (key: SchemaInfo, value: SchemaInfo): SchemaInfo =>
     packKeyValueSchema({ key, value, encodingType: "SEPARATED" });
   schemas.getOrAdd(TOPIC, pair(info("STRING"), info("AVRO", record(A))), "FULL", true);
-  expect(schemas.isCompatible(TOPIC, pair(info("STRING"), info("AVRO", record(A, B_WITH_DEFAULT))), "FULL")).toBe(true);
-  expect(schemas.isCompatible(TOPIC, pair(info("STRING"), info("AVRO", record(A, B))), "FULL")).toBe(false);
+  expect(
+    schemas.conflictOf(TOPIC, pair(info("STRING"), info("AVRO", record(A, B_WITH_DEFAULT))), "FULL"),
+  ).toBeUndefined();
+  expect(schemas.conflictOf(TOPIC, pair(info("STRING"), info("AVRO", record(A, B))), "FULL")).toBeDefined();
   expect(() => schemas.getOrAdd(TOPIC, pair(info("INT32"), info("AVRO", record(B))), "FULL", true)).toThrow(
     refusal(
       "Key schemas or Value schemas are different schema type, from key schema type is STRING and to key schema is INT32, from value schema is AVRO and to value schema is AVRO",
@@ -251,7 +253,7 @@ it("rejects deeply nested definitions without a stack overflow", { timeout: 30_0
       { name: "last", type: ["null", "C2499"] },
     );
   schemas.getOrAdd("deep", info("AVRO", chain("int")), "FULL", true);
-  expect(schemas.isCompatible("deep", info("AVRO", chain("string")), "FULL")).toBe(false);
+  expect(schemas.conflictOf("deep", info("AVRO", chain("string")), "FULL")).toBeDefined();
 });
 
 it("validates nested record defaults without exponential work", () => {

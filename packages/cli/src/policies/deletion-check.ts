@@ -1,4 +1,4 @@
-// The step of `doctor` that reports policies that delete work.
+// Reports policies that delete work, for `doctor` and `plan`.
 import type { PulsarAdmin } from "@pulsewire/admin";
 import { mapLimited, policyClientOf, policyInEffect, type Setting, unlessMissing } from "@pulsewire/admin/internal";
 import type { CallOptions } from "@pulsewire/client";
@@ -13,6 +13,8 @@ export interface Finding {
   readonly status: "ok" | "skip" | "warn";
   readonly detail: string;
   readonly advice?: string;
+  /** The name of the policy that a warning is about. */
+  readonly policy?: string;
 }
 
 /** Returns the options for one read, so that each has its own timeout. */
@@ -20,19 +22,49 @@ type NewCall = () => CallOptions;
 type TargetSetting = Setting & { readonly target: Target };
 
 /** Checks a classic topic, its retry and dead letter topics, and its namespace. The topic need not exist. Never rejects. */
-export async function checkDeletion(admin: PulsarAdmin, topic: string, newCall: NewCall): Promise<Finding[]> {
+export function checkDeletion(admin: PulsarAdmin, topic: string, newCall: NewCall): Promise<Finding[]> {
   const { namespace } = parseTarget(topic);
+  return check(admin, namespace, newCall, (existing) => [...relatedTopics(existing, topic), namespace]);
+}
+
+/** Checks some topics of a namespace, which need not exist. Never rejects. */
+export function checkTopics(
+  admin: PulsarAdmin,
+  namespace: string,
+  topics: readonly string[],
+  newCall: NewCall,
+): Promise<Finding[]> {
+  const wanted = [...new Set(topics.map(parentTopicOf))];
+  const select = (existing: readonly string[]): string[] => [
+    ...wanted.filter((topic) => existing.some((name) => parentTopicOf(name) === topic)),
+    namespace,
+  ];
+  return check(admin, namespace, newCall, select, wanted.length);
+}
+
+/**
+ * @param select returns the topics to read, followed by the namespace
+ * @param topicCount if that many topics have their own policy, the namespace's does not matter
+ */
+async function check(
+  admin: PulsarAdmin,
+  namespace: string,
+  newCall: NewCall,
+  select: (existing: readonly string[]) => string[],
+  topicCount?: number,
+): Promise<Finding[]> {
   const findings: Finding[] = [];
   const unknown: string[] = [];
   try {
-    const topics = relatedTopics(await admin.topics.getList(namespace, newCall()), topic);
-    const targets = [...topics, namespace].map(parseTarget);
+    const targets = select(await admin.topics.getList(namespace, newCall())).map(parseTarget);
     // Only a superuser may read this, and a hosted cluster may block the route.
     const broker = await admin
       .request<BrokerConfiguration>("GET", "/admin/v2/brokers/configuration/runtime", newCall())
       .catch(() => undefined);
     for (const deleting of DELETING_POLICIES) {
-      const settings = await settingsOf(admin, deleting, targets, broker, newCall);
+      const all = await settingsOf(admin, deleting, targets, broker, newCall);
+      const own = all.filter(({ source }) => source === "topic" || source === "global");
+      const settings = own.length === topicCount ? own : all;
       findings.push(...warningsOf(deleting, settings));
       if (settings.some(({ value }) => value === undefined)) unknown.push(deleting.policy.name);
     }
@@ -93,6 +125,7 @@ function warningsOf(deleting: DeletingPolicy, settings: readonly TargetSetting[]
       const scope = level === "topic" ? "" : `, for ${names && `${names} and `}new topics`;
       return {
         status: "warn",
+        policy: policy.name,
         detail: `${policy.name} is ${formatValue(policy, value)} ${origin}${scope}: ${effect}`,
         advice: `To keep them, run "pulsewire policies set ${name} ${policy.name} ${safeValue}".`,
       };

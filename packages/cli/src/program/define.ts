@@ -42,8 +42,8 @@ export function define(
 
 function urlsNeededBy(topLevel: Command): UrlName[] {
   const name = topLevel.name();
-  // doctor confirms the admin URL itself, after the checks that explain a failed connection.
-  if (name === "doctor" || name === "context") return [];
+  // doctor and plan confirm the admin URL themselves: one after its other checks, and the other unless it is offline.
+  if (name === "doctor" || name === "plan" || name === "context") return [];
   if (name === "dead-letters") return ["serviceUrl", "adminUrl"];
   return ["produce", "consume", "read", "perf"].includes(name) ? ["serviceUrl"] : ["adminUrl"];
 }

@@ -35,7 +35,7 @@ export class Callers {
   async check(timeoutMs: number = RECHECK_WAIT_MS): Promise<CallerProblem[]> {
     if (this.open.size === 0) return [];
     const rechecked = Promise.all([...this.open].map((caller) => caller.recheck()));
-    const limit = { clock: this.#clock, timeoutMs: Math.min(timeoutMs, RECHECK_WAIT_MS), onTimeout: Error };
+    const limit = { clock: this.#clock, timeoutMs, onTimeout: Error };
     await waitFor(rechecked, limit).catch(() => {});
     return [...this.open].flatMap(({ problems }) => problems);
   }

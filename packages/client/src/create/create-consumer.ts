@@ -16,13 +16,14 @@ import { PatternTopics } from "../consumer/multi-topics/pattern-topics.ts";
 import { TopicDiscovery } from "../consumer/multi-topics/topic-discovery.ts";
 import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
-import { fullName, type TopicSelection } from "../consumer/options/topic-selection.ts";
+import type { TopicSelection } from "../consumer/options/topic-selection.ts";
 import { PartitionConsumer } from "../consumer/partition-consumer.ts";
 import { takerOf } from "../consumer/receiving/message-taker.ts";
 import type { Closable } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
 import { ScalableConsumer } from "../scalable/scalable-consumer.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
+import { fullName } from "../topics/full-name.ts";
 import { findPartitions, parseTopic } from "../topics/topic-partitions.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
 

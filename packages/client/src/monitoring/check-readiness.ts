@@ -1,6 +1,6 @@
 import { anySignal, MAX_TIMER_MS, untilAborted } from "@pulsewire/protocol/internal";
 import { reportsOutage } from "../connection/outage.ts";
-import type { Callers } from "../core/callers.ts";
+import { RECHECK_WAIT_MS } from "../core/callers.ts";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import { explainFault } from "../faults/operator-faults.ts";
@@ -18,7 +18,8 @@ export interface ReadinessSources {
   readonly context: ClientContext;
   /** Aborts when the client starts to close. */
   readonly closing: AbortSignal;
-  readonly callers: Callers;
+  /** Repeats the failed checks of callers and of the start. Never rejects. */
+  checkParts(waitMs: number): Promise<readonly { readonly text: string }[]>;
   isConnected(): boolean;
   /** The open producers, consumers and readers, and the failed workers and listeners. */
   attachments(): readonly Closable[];
@@ -41,14 +42,17 @@ export async function checkReadiness(
   signal?.throwIfAborted();
   const isKnown = sources.isConnected() || sources.closing.aborted;
   if (isKnown) confirmIfIdle(timeoutMs, sources);
-  const [found, ofCallers] = await untilAborted(signal, () =>
-    Promise.all([isKnown ? undefined : askCluster(timeoutMs, sources), sources.callers.check(timeoutMs)]),
+  const [found, ofParts] = await untilAborted(signal, () =>
+    Promise.all([
+      isKnown ? undefined : askCluster(timeoutMs, sources),
+      sources.checkParts(Math.min(timeoutMs, RECHECK_WAIT_MS)),
+    ]),
   );
   if (sources.closing.aborted) {
     const clusterError = new AlreadyClosedError("the client is closed");
     return { isReady: false, problems: [clusterError.message], clusterError };
   }
-  const problems = [...sources.attachments().flatMap(problemsOf), ...ofCallers.map(({ text }) => text)];
+  const problems = [...sources.attachments().flatMap(problemsOf), ...ofParts.map(({ text }) => text)];
   if (found !== undefined) problems.unshift(explainFault(found));
   return { isReady: problems.length === 0, problems, clusterError: found };
 }

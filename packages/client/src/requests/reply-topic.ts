@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { domainOf, isNonPersistent, partitionNameOf } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import { PulsarError } from "../errors.ts";
-import type { TopicDeclaration } from "../handling/plan/topic-declaration.ts";
 import { hasCode } from "../util/has-code.ts";
 
 /** Not `replies`: older releases use that for a non-durable subscription, which must not have a durable one's name. */
@@ -20,11 +19,6 @@ export interface ReplyTopic {
 
 export function temporaryReplyTopic(namespace: string, subscription: string): ReplyTopic {
   return { topic: `persistent://${namespace}/reply-${randomUUID()}`, subscription, kind: "temporary" };
-}
-
-/** Returns what must exist for a caller to receive replies. */
-export function replyTopicDeclarations({ topic, subscription, kind }: ReplyTopic): TopicDeclaration[] {
-  return kind === "temporary" ? [] : [{ topic, subscriptions: isNonPersistent(topic) ? [] : [subscription] }];
 }
 
 /**

@@ -4,12 +4,13 @@ import type { PulsarClient } from "../client.ts";
 import type { CallerProblem } from "../core/callers.ts";
 import { PulsarError, TopicNotFoundError } from "../errors.ts";
 import { failureReasonOf } from "../faults/failure-reason.ts";
+import { startCheckOf } from "../needs/start-check.ts";
+import { type CallerPlan, callerNeeds } from "./caller-needs.ts";
 import type { CallerReports } from "./caller-reports.ts";
 import { type MarkedMessage, UNBATCHED } from "./producer-defaults.ts";
-import { type Attacher, type Destination, Producers, type SettingsOf } from "./producers.ts";
+import { type Attacher, type Destination, Producers } from "./producers.ts";
 import { refusalOf, watchTopicRefusals } from "./refusals.ts";
 import { type PendingRequest, ReplyConsumer, type ReplyPacket } from "./reply-consumer.ts";
-import type { ReplyTopic } from "./reply-topic.ts";
 import { type Route, RouteChecks } from "./route-checks.ts";
 
 export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;
@@ -18,15 +19,11 @@ export const DEFAULT_MAX_PRODUCERS = 1000;
 /** Enough to keep two instances busy. Later requests of a burst would wait anyway, so they may share a batch. */
 const UNBATCHED_REQUESTS = 32;
 
-export interface SenderOptions extends CallerReports {
+export interface SenderOptions extends CallerReports, CallerPlan {
   readonly client: PulsarClient;
   /** Default: the client. */
   readonly attacher?: Attacher | undefined;
-  readonly replyTopic: ReplyTopic;
-  /** The destinations that must accept a producer before the instance is ready. */
-  readonly routes: readonly Destination[];
   readonly maxProducers: number;
-  readonly settingsOf: SettingsOf;
 }
 
 /** Publishes requests and routes their replies. */
@@ -36,6 +33,7 @@ export class RequestSender {
   readonly #options: SenderOptions;
   readonly #replies: ReplyConsumer;
   readonly #unwatch: () => void;
+  readonly #withdrawNeeds: (() => void) | undefined;
   #routeChecks: RouteChecks | undefined;
   #isClosed = false;
 
@@ -52,6 +50,8 @@ export class RequestSender {
         warn(`cannot receive replies yet: ${failureReasonOf(error)}`);
       });
     }
+    // An attacher creates the topics first.
+    if (attacher === client) this.#withdrawNeeds = startCheckOf(client)?.add(callerNeeds(options));
     this.#unwatch = watchTopicRefusals(
       client,
       (topic) => topic === replyTopic.topic || this.producers.publishesTo(topic),
@@ -141,6 +141,7 @@ export class RequestSender {
   /** Fails pending requests with AlreadyClosedError. @param flushed resolves once the producers may close */
   async close(flushed?: Promise<void>): Promise<void> {
     this.#isClosed = true;
+    this.#withdrawNeeds?.();
     await Promise.all([this.#replies.close(), Promise.resolve(flushed).then(() => this.producers.close())]);
     this.#unwatch();
   }

@@ -13,7 +13,7 @@ import type {
   SubscriptionType,
 } from "../consumer/options/consumer-options.ts";
 import { readSchema } from "../consumer/options/resolve-consumer-options.ts";
-import { fullName, readTopicSelection, type TopicSelection } from "../consumer/options/topic-selection.ts";
+import { namesOf, readTopicSelection, type TopicSelection } from "../consumer/options/topic-selection.ts";
 import {
   type BatchOptions,
   checkProtections,
@@ -30,6 +30,7 @@ import type { ProtectionOptions } from "../handling/plan/protection-options.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { applyDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";
+import { fullName } from "../topics/full-name.ts";
 import { checkScalableName, parseTopic } from "../topics/topic-partitions.ts";
 import type { WorkerBatchContext, WorkerContext } from "./worker.ts";
 
@@ -189,11 +190,6 @@ export function planWorker<T>(settings: WorkerSettings<T>): WorkerPlan {
     batch,
     allowNull,
   };
-}
-
-function namesOf(selection: TopicSelection): string[] {
-  if (selection.kind === "pattern") return [];
-  return (selection.kind === "topic" ? [selection.topic] : selection.topics).map(fullName);
 }
 
 function defaultDeadLetterTopic(selection: TopicSelection, subscription: string): string {

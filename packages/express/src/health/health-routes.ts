@@ -1,5 +1,5 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
-import { callersOf, retriedRefusalOf } from "@pulsewire/client/internal";
+import { callersOf, retriedRefusalOf, startCheckOf } from "@pulsewire/client/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
@@ -23,7 +23,8 @@ export interface HealthSources {
 export interface ReadinessOptions {
   /**
    * Connects at once, and keeps the instance unready until the broker has accepted the topic, grant and schema of each
-   * route with a fixed topic. Default false.
+   * route with a fixed topic. It also waits for what `allowTopics`, the client's workers and `checkRole()` list. Default
+   * false.
    *
    * A check does what the route's first request would, so it can create the topic, register the schema, or create a pull
    * route's subscription. It sends and takes no message.
@@ -70,15 +71,20 @@ export function createReadiness(options: ReadinessOptions, sources: HealthSource
     const shown =
       typeof showTopics === "function" ? await callbacks.wait("showTopics", showTopics(request)) : showTopics;
     const isOpen = (): boolean => client.state === "open" && lifecycle.phase === "open";
-    const [error, ofCallers = []] = isOpen()
-      ? await Promise.all([clusterErrorOf(sources, checkRoutes), callersOf(client)?.check()])
+    const [error, ofCallers = [], ofStart = []] = isOpen()
+      ? await Promise.all([
+          clusterErrorOf(sources, checkRoutes),
+          callersOf(client)?.check(),
+          checkRoutes ? startCheckOf(client)?.check() : [],
+        ])
       : [];
     if (error !== undefined) callbacks.log.report({ name: "the readiness check" }, unavailable(error));
+    const failed = [...(checkRoutes ? checks.problems : []), ...ofCallers];
+    // A topic's own check gives the more exact code.
+    const lacking = ofStart.filter(({ topic }) => !failed.some((other) => other.topic === topic));
     const problems = [
       ...(error === undefined && !availability.isUnreachable ? [] : [error?.code ?? "CONNECT"]),
-      ...[...(checkRoutes ? checks.problems : []), ...ofCallers].map(({ topic, code }) =>
-        shown === true ? `${code} ${topic}` : code,
-      ),
+      ...[...failed, ...lacking].map(({ topic, code }) => (shown === true ? `${code} ${topic}` : code)),
     ];
     const isReady = isOpen() && problems.length === 0;
     if (isReady && checkRoutes) checks.finish();

@@ -1,4 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { PulsarClient, TopicDeclaration } from "@pulsewire/client";
+import { startCheckOf } from "@pulsewire/client/internal";
 import { problemOf } from "../http/problem-of.ts";
 import type { RouteLog } from "../http/route-log.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
@@ -35,9 +37,14 @@ export class RouteChecks {
   readonly #lifecycle: Lifecycle;
   readonly #log: RouteLog;
   readonly #remaining: Map<RouteCheck, string> = new Map();
+  readonly #client: PulsarClient;
+  /** The lists of the routes that were created before {@link start}. */
+  readonly #needs: (() => readonly TopicDeclaration[])[] = [];
+  readonly #withdrawals: (() => void)[] = [];
   #state: "unrequested" | "idle" | "running" | "finished" = "unrequested";
 
-  constructor(lifecycle: Lifecycle, log: RouteLog) {
+  constructor(client: PulsarClient, lifecycle: Lifecycle, log: RouteLog) {
+    this.#client = client;
     this.#lifecycle = lifecycle;
     this.#log = log;
   }
@@ -53,9 +60,22 @@ export class RouteChecks {
     if (this.#state === "idle") void this.#run();
   }
 
+  /** Passes a route's list to the client's start check, whose one warning names all that is missing. */
+  addNeeds(list: () => readonly TopicDeclaration[]): void {
+    if (this.#state === "finished") return;
+    if (this.#state !== "unrequested") this.#withdrawals.push(startCheckOf(this.#client)?.add(list()) ?? (() => {}));
+    else if (this.#needs.length < MAX_UNREQUESTED) this.#needs.push(list);
+  }
+
   /** Checks the routes that exist, and those that are added until {@link finish}. */
   start(): void {
     if (this.#state === "unrequested") void this.#run();
+    for (const list of this.#needs.splice(0)) this.addNeeds(list);
+  }
+
+  /** A client that the application has supplied stays open. */
+  close(): void {
+    for (const withdraw of this.#withdrawals.splice(0)) withdraw();
   }
 
   /** Call once the instance has reported that it is ready. */

@@ -14,6 +14,7 @@ import type { PendingRequests } from "../http/pending-requests.ts";
 import type { Origin } from "../http/route-log.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import { checkPublishOptions } from "../ineffective-options.ts";
+import { publishNeeds } from "../route-topics.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { contentTypeOf, hasUnnamedFormat } from "./content-type.ts";
 import { type DefinedValue, definedValue } from "./defined-value.ts";
@@ -72,6 +73,7 @@ class PublishRoute {
     this.#publisher = parts.producers.publisherWith({ schema, name: producerName, batchingEnabled });
     checkPublishOptions(options, parts.producers.sendTimeoutMs, parts.logger);
     this.origin = originOf("publish route", options);
+    parts.checks.addNeeds(() => publishNeeds(options));
     for (const topic of fixedTopicsOf(options)) {
       parts.checks.add({ name: this.origin.name, topic: topicNameOf(topic), open: () => this.#publisher.check(topic) });
     }

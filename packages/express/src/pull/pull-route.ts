@@ -12,6 +12,7 @@ import { HttpProblem } from "../http/http-problem.ts";
 import type { PendingRequests } from "../http/pending-requests.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import { parsedBody } from "../publish/request-body.ts";
+import { pullNeeds } from "../route-topics.ts";
 import { endWithServer } from "../shutdown/end-with-server.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { checkTopics } from "../unmatchable-options.ts";
@@ -74,6 +75,7 @@ class PullRoute {
       ([name, subscription]) => [name, new PulledSubscription(subscription, { ...parts, options })] as const,
     );
     this.#subscriptions = new Map(subscriptions);
+    checks.addNeeds(() => pullNeeds(options));
     for (const [name, subscription] of subscriptions) {
       const { topic } = subscription.allowed;
       checks.add({ name: `the pull route for "${name}" on ${topic}`, topic, open: () => subscription.check() });

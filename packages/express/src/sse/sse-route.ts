@@ -13,6 +13,7 @@ import type { PendingRequests } from "../http/pending-requests.ts";
 import { problemOf, shuttingDown, tooMany } from "../http/problem-of.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import { checkSseOptions } from "../ineffective-options.ts";
+import { sseNeeds } from "../route-topics.ts";
 import { endWithServer } from "../shutdown/end-with-server.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { ChannelRules } from "./channels.ts";
@@ -53,6 +54,7 @@ export function createSseRoute(options: ResolvedSseOptions, parts: SseParts): Re
   checkSseOptions(options, parts.logger);
   const origin = originOf("stream route", options);
   const { log } = parts.callbacks;
+  parts.checks.addNeeds(() => sseNeeds(options));
   for (const topic of fixedTopicsOf(options)) {
     parts.checks.add({ name: origin.name, topic: topicNameOf(topic), open: () => tryReading(topic, parts) });
   }

@@ -1,18 +1,21 @@
-// Lists what the `declareTopics` option would declare, without a connection.
+// Lists what an application needs from a cluster, without a connection.
 
 import { type DynamicModule, Logger, type LoggerService, type Type } from "@nestjs/common";
 import { MetadataScanner, ModulesContainer, NestFactory } from "@nestjs/core";
 import { ListenerMetadataExplorer } from "@nestjs/microservices/listener-metadata-explorer.js";
 import type { TopicDeclaration } from "@pulsewire/client";
+import { asTopicList } from "@pulsewire/client/internal";
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { type PulsarClientProxyOptions, resolveProxyOptions } from "../client/client-proxy-options.ts";
 import { MODULE_OPTIONS, type PulsarModuleOptions, partOptionsOf } from "../module/connection-options.ts";
+import { featureNeedsOf } from "../module/feature-needs.ts";
+import { DEFAULT_CONNECTION } from "../module/tokens.ts";
 import { OptionReader } from "../option-reader.ts";
 import { PulsarServer } from "../server/pulsar-server.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { type PulsarServerOptions, resolveServerOptions } from "../server/server-options.ts";
 import { clientTopicsOf } from "../topics/client-topics.ts";
-import { controlTopicsOf, handlerTopicsOf, warnOfPatterns } from "../topics/server-topics.ts";
+import { serverNeeds, warnOfPatterns } from "../topics/server-topics.ts";
 
 /** A client only connects when it is used, which never happens here. */
 const client = { serviceUrl: "pulsar://localhost" };
@@ -25,8 +28,9 @@ class GlobalLogger extends Logger {
 }
 
 /**
- * Returns the topics and subscriptions that the server and the proxy of `PulsarModule` need, including retry, dead letter,
- * control and reply topics. Creates no provider and opens no connection.
+ * Returns what the server, the proxy and the `forFeature()` providers of `PulsarModule` need: topics, subscriptions, grants
+ * and schemas. That includes retry, dead letter, control and reply topics. The proxy's topics are only known from its
+ * `checkRoutes` and `producers`. Creates no provider and opens no connection.
  *
  * @param module the application's root module
  * @param options those of `PulsarModule.forRoot()`
@@ -40,11 +44,15 @@ export async function moduleTopics(
   read.skip(...MODULE_OPTIONS);
   read.finish();
   const { server, proxy } = partOptionsOf(options);
-  return [...(server === undefined ? [] : await serverTopics(module, server)), ...clientTopics(proxy)];
+  const features = (await previewOf(module))
+    .flatMap(({ providers }) => [...providers.values()].flatMap(({ metatype }) => featureNeedsOf(metatype) ?? []))
+    .filter(({ connection }) => (connection ?? DEFAULT_CONNECTION) === (options.connection ?? DEFAULT_CONNECTION));
+  const handlers = server === undefined ? [] : await serverTopics(module, server);
+  return [...handlers, ...clientTopics(proxy), ...features.flatMap(({ list }) => list())];
 }
 
 /**
- * Returns the topics and subscriptions that `new PulsarServer()` with these options needs for an application's handlers.
+ * Returns what `new PulsarServer()` with these options needs for an application's handlers.
  * Creates no provider and opens no connection. The server of `PulsarModule` also needs retry topics, so use
  * {@link moduleTopics} for it.
  *
@@ -57,11 +65,10 @@ export async function serverTopics(
 ): Promise<TopicDeclaration[]> {
   const complete = { ...options, client };
   const server = new PulsarServer(complete);
-  // Nest logs to the standard output, where the list is usually printed.
-  const logger = GlobalLogger.current();
   try {
     const explorer = new ListenerMetadataExplorer(new MetadataScanner());
-    for (const { prototype } of await controllersOf(module)) {
+    const controllers = (await previewOf(module)).flatMap((each) => [...each.controllers.values()]);
+    for (const { prototype } of controllers.flatMap(({ metatype }) => metatype ?? [])) {
       for (const { patterns, transport, isEventHandler, extras } of explorer.explore(Object.create(prototype))) {
         if (transport !== undefined && transport !== server.transportId) continue;
         for (const pattern of patterns) server.addHandler(pattern, async () => {}, isEventHandler, extras);
@@ -70,16 +77,15 @@ export async function serverTopics(
     const plans = internalsOf(server)?.plan() ?? [];
     const resolved = resolveServerOptions(complete);
     warnOfPatterns(plans, { warn: (message: string) => process.emitWarning(message) });
-    return [...handlerTopicsOf(plans, resolved), ...controlTopicsOf(plans, resolved)];
+    return asTopicList(serverNeeds(plans, resolved));
   } finally {
-    Logger.overrideLogger(logger);
     await server.close();
   }
 }
 
 /**
- * Returns the topics and subscriptions that a `PulsarClientProxy` with these options needs: its `replyTopic`, and those
- * in `producers` and `declareTopics`. Opens no connection.
+ * Returns what a `PulsarClientProxy` with these options needs: its `replyTopic`, and the topics in `checkRoutes`,
+ * `producers` and `declareTopics`. Opens no connection.
  *
  * @throws InvalidConfigurationError listing every invalid option
  */
@@ -89,13 +95,27 @@ export function clientTopics(
   return clientTopicsOf(resolveProxyOptions({ ...options, client }));
 }
 
-async function controllersOf(module: Type | DynamicModule): Promise<{ readonly prototype: object }[]> {
-  const app = await NestFactory.createApplicationContext(module, {
-    preview: true,
-    abortOnError: false,
-    logger: false,
+/** Resolves once the last preview has restored Nest's logger. */
+let previewing: Promise<unknown> = Promise.resolve();
+
+/** Returns an application's modules, without instances. */
+function previewOf(module: Type | DynamicModule): Promise<NonNullable<ReturnType<ModulesContainer["get"]>>[]> {
+  const preview = previewing.then(async () => {
+    // Nest logs to the standard output, where the list is usually printed.
+    const logger = GlobalLogger.current();
+    try {
+      const app = await NestFactory.createApplicationContext(module, {
+        preview: true,
+        abortOnError: false,
+        logger: false,
+      });
+      const modules = [...app.get(ModulesContainer).values()];
+      await app.close();
+      return modules;
+    } finally {
+      Logger.overrideLogger(logger);
+    }
   });
-  const wrappers = [...app.get(ModulesContainer).values()].flatMap(({ controllers }) => [...controllers.values()]);
-  await app.close();
-  return wrappers.flatMap(({ metatype }) => metatype ?? []);
+  previewing = preview.catch(() => {});
+  return preview;
 }

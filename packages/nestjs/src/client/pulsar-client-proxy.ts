@@ -123,7 +123,8 @@ export class PulsarClientProxy extends ClientProxy {
     if (this.#options.eagerConnect && !("onModuleInit" in this)) {
       Object.assign(this, { onModuleInit: () => this.connect() });
     }
-    if (this.#options.replyTopic !== undefined && !("onApplicationBootstrap" in this)) {
+    const hasNeeds = this.#options.routes.length > 0 || this.#options.replyTopic !== undefined;
+    if (hasNeeds && !("onApplicationBootstrap" in this)) {
       Object.assign(this, { onApplicationBootstrap: () => void this.#opened() });
     }
     // An application may only close a proxy that it has used. The connection for `replyTopic` or for a readiness probe

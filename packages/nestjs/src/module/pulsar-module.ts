@@ -1,8 +1,14 @@
 import { type DynamicModule, type FactoryProvider, Logger, type Provider } from "@nestjs/common";
 import { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { AsyncMicroserviceOptions } from "@nestjs/microservices";
-import type { ProducerOptions, PulsarClient, ReaderOptions, TableViewOptions } from "@pulsewire/client";
-import { watchTopicRefusals } from "@pulsewire/client/internal";
+import type {
+  ProducerOptions,
+  PulsarClient,
+  ReaderOptions,
+  TableViewOptions,
+  TopicDeclaration,
+} from "@pulsewire/client";
+import { producerNeed, topicNeed, watchTopicRefusals } from "@pulsewire/client/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
 import { operatorLogOf } from "../refusals.ts";
@@ -11,6 +17,7 @@ import { isTemporary } from "../server/startup.ts";
 import { PulsarConnectionModule } from "./connection-module.ts";
 import type { PulsarModuleAsyncOptions, PulsarModuleOptions, ResolvedModuleOptions } from "./connection-options.ts";
 import { FeatureCloser } from "./feature-closer.ts";
+import { withFeatureNeeds } from "./feature-needs.ts";
 import { requireServer } from "./module-server.ts";
 import { ServerDrain } from "./server-drain.ts";
 import {
@@ -127,7 +134,13 @@ function provide(feature: PulsarFeature<string | TopicDefinition>, connection: s
       throw error;
     }
   };
-  return { provide, useFactory, inject };
+  return { provide, useFactory: withFeatureNeeds(useFactory, { connection, list: () => needsOf(feature) }), inject };
+}
+
+function needsOf(feature: PulsarFeature<string | TopicDefinition>): TopicDeclaration[] {
+  if ("producer" in feature) return [producerNeed(feature.producer)];
+  const { topic, schema } = "reader" in feature ? feature.reader : feature.tableView;
+  return [topicNeed(topic, ["consume"], schema)];
 }
 
 function factoryFor(

@@ -1,7 +1,14 @@
 import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import type { Metric, MetricSource } from "@pulsewire/client";
-import { handlingMetrics, Producers, RateLimit, StoppingError, watchTopicRefusals } from "@pulsewire/client/internal";
+import {
+  handlingMetrics,
+  Producers,
+  RateLimit,
+  StoppingError,
+  startCheckOf,
+  watchTopicRefusals,
+} from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   formatProblem,
@@ -19,7 +26,7 @@ import { watchApplications } from "../nest-patches/watch-applications.ts";
 import { watchControllers } from "../nest-patches/watch-controllers.ts";
 import { watchMicroservices } from "../nest-patches/watch-microservices.ts";
 import { requireNestMember } from "../nest-version.ts";
-import { declaringStep } from "../topics/server-topics.ts";
+import { declaringStep, serverNeeds } from "../topics/server-topics.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { fullPattern } from "../wire/topics-pattern.ts";
@@ -91,6 +98,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #shutdown: ServerShutdown;
   readonly #unwatch: () => void;
   #gate: StartGate | undefined;
+  #withdrawNeeds: (() => void) | undefined;
   #hasListened = false;
   #isListening = false;
   #closed: Promise<void> | undefined;
@@ -299,14 +307,17 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       this.#gate?.add(consumer);
     }
     if (!this.#shutdown.hasBegun) this.#shutdown.ownRequests.watch();
+    const check = startCheckOf(this.#connection.client);
     let opening: Promise<void>[] = [];
     try {
       for (const step of this.#setupSteps) await step(plans, this.#stopping.signal);
+      if (!this.#stopping.signal.aborted) this.#withdrawNeeds = check?.add(serverNeeds(plans, this.#options));
       opening = this.#consumers.map((consumer) => consumer.open());
       await Promise.all(opening);
     } catch (error) {
       this.#stopping.abort(error);
       await Promise.allSettled(opening);
+      await check?.explain(error);
       await this.close();
       throw error;
     }
@@ -343,6 +354,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   async #close(): Promise<void> {
     this.#stopping.abort(new StoppingError("the server is closed"));
+    this.#withdrawNeeds?.();
     await this.drain();
     const isClosed = await this.#shutdown.close([
       this.#replies,

@@ -1,16 +1,17 @@
 import type { LoggerService } from "@nestjs/common";
 import { AlreadyClosedError, type CallOptions, type PulsarClient, type TopicDeclaration } from "@pulsewire/client";
-import { type Attacher, replyTopicDeclarations } from "@pulsewire/client/internal";
+import { type Attacher, callerNeeds } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import { type ResolvedProxyOptions, replyTopicOf } from "../client/client-proxy-options.ts";
 import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
 
-/** Returns the topics of the options `declareTopics`, `producers` and `replyTopic`. */
+/** Returns the topics of the options `declareTopics`, `producers`, `checkRoutes` and `replyTopic`. */
 export function clientTopicsOf(options: ResolvedProxyOptions): TopicDeclaration[] {
+  const listed = options.producerTopics.filter((topic) => !options.routes.some((route) => route.topic === topic));
+  const routes = [...listed.map((topic) => ({ topic })), ...options.routes];
   return [
     ...(options.declareTopics?.topics ?? []),
-    ...options.producerTopics.map((topic) => ({ topic })),
-    ...replyTopicDeclarations(replyTopicOf(options)),
+    ...callerNeeds({ ...options, routes, replyTopic: replyTopicOf(options) }),
   ];
 }
 
@@ -22,7 +23,9 @@ export class DeclaringClient {
   #declared: Promise<void> | undefined;
 
   constructor(client: PulsarClient, { admin }: PulsarTopicSetup, options: ResolvedProxyOptions, logger: LoggerService) {
-    this.#declare = () => declareTopics(admin, clientTopicsOf(options), logger, this.#closing.signal);
+    // The topics in `checkRoutes` belong to other services, which choose their partitions.
+    const topics = clientTopicsOf({ ...options, routes: [] });
+    this.#declare = () => declareTopics(admin, topics, logger, this.#closing.signal);
     const after =
       <O, R>(attach: (options: O, call?: CallOptions) => Promise<R>) =>
       async (given: O, call?: CallOptions): Promise<R> => {

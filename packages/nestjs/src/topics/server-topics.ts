@@ -1,6 +1,6 @@
 import type { LoggerService } from "@nestjs/common";
 import { PulsarError, type TopicDeclaration } from "@pulsewire/client";
-import { requiredTopicsOf } from "@pulsewire/client/internal";
+import { handlingNeeds, isTopicNeed, type Need } from "@pulsewire/client/internal";
 import { controlTopicDeclaration } from "../server/control-topic.ts";
 import { handlingPlanOf } from "../server/handling-plan.ts";
 import type { ConsumerPlan } from "../server/plan-consumers.ts";
@@ -10,14 +10,25 @@ import type { ServerReports } from "../server/server-reports.ts";
 import { repeat, type Startup } from "../server/startup.ts";
 import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
 
-/** Returns the topics of the option, and those that the handlers consume, retry through or dead-letter to. */
-export function handlerTopicsOf(plans: readonly ConsumerPlan[], options: ResolvedServerOptions): TopicDeclaration[] {
-  return [...(options.declareTopics?.topics ?? []), ...plans.flatMap((plan) => requiredTopicsOf(handlingPlanOf(plan)))];
+/** Returns everything that a server needs, except the reply topics of its callers. */
+export function serverNeeds(plans: readonly ConsumerPlan[], options: ResolvedServerOptions): Need[] {
+  return [...handlerNeeds(plans, options), ...controlTopicsOf(plans, options)];
+}
+
+/** Returns the topics of the option, and what the handlers need to consume, retry and dead-letter. */
+function handlerNeeds(plans: readonly ConsumerPlan[], options: ResolvedServerOptions): Need[] {
+  const controlTopic = controlTopicDeclaration(options).topic;
+  const needsOf = (plan: ConsumerPlan): Need[] =>
+    handlingNeeds(handlingPlanOf(plan)).map((need) =>
+      plan.request !== undefined && isTopicNeed(need) && need.topic === plan.topic ? { ...need, controlTopic } : need,
+    );
+  return [...(options.declareTopics?.topics ?? []), ...plans.flatMap(needsOf)];
 }
 
 /** Returns the control topic, which only request handlers need. */
-export function controlTopicsOf(plans: readonly ConsumerPlan[], options: ResolvedServerOptions): TopicDeclaration[] {
-  return plans.some(({ request }) => request !== undefined) ? [controlTopicDeclaration(options)] : [];
+function controlTopicsOf(plans: readonly ConsumerPlan[], options: ResolvedServerOptions): TopicDeclaration[] {
+  const hasRequests = plans.some(({ request }) => request !== undefined);
+  return hasRequests ? [{ ...controlTopicDeclaration(options), actions: ["consume"] }] : [];
 }
 
 /** Warns of the dead letter topics that cannot be listed. */
@@ -37,7 +48,7 @@ export function declaringStep(
   reports: ServerReports,
 ): SetupStep {
   const declare: SetupStep = async (plans, signal) => {
-    await declareTopics(admin, handlerTopicsOf(plans, options), logger, signal);
+    await declareTopics(admin, handlerNeeds(plans, options).filter(isTopicNeed), logger, signal);
     for (const control of controlTopicsOf(plans, options)) {
       await declareTopics(admin, [control], logger, signal).catch((error: unknown) => {
         // Running instances may have auto-created it without partitions. It works that way until they all stop.

@@ -46,7 +46,16 @@ export async function declareTopics(
   logger: LoggerService,
   signal?: AbortSignal,
 ): Promise<void> {
-  await admin.declareTopics(topics, { signal, onChange: ({ description }) => logger.log(description) });
+  await admin.declareTopics(topics.map(withoutGrants), {
+    signal,
+    onChange: ({ description }) => logger.log(description),
+  });
+}
+
+/** An admin client of an earlier release rejects the fields that only `pulsewire apply` reads. */
+function withoutGrants(declaration: TopicDeclaration): TopicDeclaration {
+  const { actions: _actions, schema: _schema, replyTopic: _reply, controlTopic: _control, ...others } = declaration;
+  return others;
 }
 
 function areDeclarations(value: unknown): value is readonly TopicDeclaration<string | AnyDefinition>[] {

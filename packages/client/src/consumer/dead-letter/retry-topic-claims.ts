@@ -1,10 +1,10 @@
 // Gives an application's own consumer of a retry topic priority over the handlers that only empty that topic.
 import { isRetryTopic, parentTopicOf } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
+import { fullName } from "../../topics/full-name.ts";
 import { hasCode } from "../../util/has-code.ts";
 import { sleep } from "../../util/sleep.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { fullName } from "../options/topic-selection.ts";
 
 /** A handler leaves a retry topic that has delivered nothing for this long, although it has a backlog. */
 export const IDLE_VISIT_MS = 3000;

@@ -13,9 +13,9 @@ import {
 import type { ClientContext } from "../../core/client-context.ts";
 import { AuthorizationError, TopicNotFoundError } from "../../errors.ts";
 import { isCrashTopic } from "../../topics/crash-topic-name.ts";
+import { fullName } from "../../topics/full-name.ts";
 import { findPartitions, parseTopic, type TopicPartitions } from "../../topics/topic-partitions.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { fullName } from "../options/topic-selection.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { RetryTopicSearch } from "./retry-topic-search.ts";
 

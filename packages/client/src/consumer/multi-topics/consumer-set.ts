@@ -1,8 +1,8 @@
 import { MessageId } from "@pulsewire/protocol";
 import { InvalidMessageError, type PulsarErrorContext } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { fullName } from "../../topics/full-name.ts";
 import type { ConsumerState } from "../consumer.ts";
-import { fullName } from "../options/topic-selection.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import { ReceivedMessage } from "../receiving/received-message.ts";
 import type { FanInQueue } from "./fan-in-queue.ts";

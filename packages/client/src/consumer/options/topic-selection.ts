@@ -1,6 +1,6 @@
-import { TopicName } from "@pulsewire/protocol";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import type { OptionReader } from "../../options/option-reader.ts";
+import { fullName } from "../../topics/full-name.ts";
 import {
   InvalidPatternError,
   type PatternCompiler,
@@ -42,6 +42,12 @@ export function readTopicSelection(read: OptionReader, compiler?: PatternCompile
   return { kind: "topic", topic: read.requiredText("topic") };
 }
 
+/** Returns the full names of the selected topics. A pattern has none. */
+export function namesOf(selection: TopicSelection): string[] {
+  if (selection.kind === "pattern") return [];
+  return (selection.kind === "topic" ? [selection.topic] : selection.topics).map(fullName);
+}
+
 /** Reads a list of distinct topics. */
 export function readTopics(read: OptionReader): readonly string[] {
   const expected = "a non-empty array of topic names";
@@ -80,15 +86,6 @@ function parse(read: OptionReader, given: string | RegExp, compiler?: PatternCom
     if (!(error instanceof InvalidPatternError)) throw error;
     read.problem("topicsPattern", String(given), error.message);
     return parseTopicsPattern(".*");
-  }
-}
-
-export function fullName(topic: string): string {
-  try {
-    return TopicName.parse(topic).toString();
-  } catch {
-    // An invalid name is rejected later, with a more specific error.
-    return topic;
   }
 }
 

@@ -1,0 +1,76 @@
+import type { CallOptions } from "@pulsewire/client";
+import type { PulsarAdmin } from "../admin.ts";
+import { convergeTopics } from "../declare/declare-topics.ts";
+import { PulsarAdminError } from "../errors.ts";
+import { retryTransient } from "../requests.ts";
+import type { ClusterChange } from "./cluster-change.ts";
+import type { ClusterNeeds } from "./cluster-declaration.ts";
+import { planGrant } from "./plan-grants.ts";
+import { fromTopicChange } from "./plan-topics.ts";
+import { isNamespace, namespaceOf } from "./wanted.ts";
+
+/**
+ * Makes a plan's changes in order, and stops at the first failure. Another run may make the same changes at once.
+ *
+ * @param onChange called after each change
+ */
+export async function applyChanges(
+  admin: PulsarAdmin,
+  { topics }: ClusterNeeds,
+  changes: readonly ClusterChange[],
+  call: CallOptions,
+  onChange: (change: ClusterChange) => void,
+): Promise<void> {
+  for (const change of changes.filter(({ kind }) => kind === "namespace")) {
+    await admin.namespaces.createNamespace(change.target, call).then(() => onChange(change), unlessCreatedMeanwhile);
+  }
+  const kindsOf = (topic: string): string[] => changes.filter(({ target }) => target === topic).map(({ kind }) => kind);
+  const changing = topics
+    .filter(({ topic }) => kindsOf(topic).some((kind) => TOPIC_KINDS.includes(kind)))
+    .map((declared) => {
+      const setsCount = kindsOf(declared.topic).some((kind) => kind === "topic" || kind === "partitions");
+      return setsCount ? declared : { ...declared, partitions: undefined };
+    });
+  await convergeTopics(admin, changing, call, (change, declared) => onChange(fromTopicChange(change, declared)));
+  // One at a time, because Pulsar fails concurrent changes to the policies of one namespace.
+  for (const change of changes) {
+    if (await retryTransient(call, () => applyToTopic(admin, change, call))) onChange(change);
+  }
+}
+
+const TOPIC_KINDS: readonly string[] = ["topic", "partitions", "missing-partitions", "subscription"];
+
+/** Returns whether it has made the change. */
+async function applyToTopic(admin: PulsarAdmin, change: ClusterChange, call: CallOptions): Promise<boolean> {
+  const { target } = change;
+  if (change.kind === "grant") return await grant(admin, change, call);
+  if (change.kind === "schema") await admin.schemas.createSchema(target, change.schema, call);
+  else if (change.kind === "retention") {
+    const retention = { retentionTimeInMinutes: change.minutes, retentionSizeInMB: change.megabytes };
+    await admin.topicPolicies.setRetention(target, retention, call);
+  } else if (change.kind === "keep-idle") {
+    const idle = { deleteWhileInactive: false, inactiveTopicDeleteMode: "delete_when_no_subscriptions" } as const;
+    await admin.topicPolicies.setInactiveTopicPolicies(target, idle, call);
+  } else return false;
+  return true;
+}
+
+/** Reads the role's actions again, because the call replaces them, and they may have changed since the plan. */
+async function grant(
+  admin: PulsarAdmin,
+  planned: ClusterChange & { kind: "grant" },
+  call: CallOptions,
+): Promise<boolean> {
+  const { target, role } = planned;
+  const policies = await admin.namespaces.getPolicies(namespaceOf(target), call);
+  const [change] = (await planGrant(admin, planned, policies, call)).changes;
+  if (change?.kind !== "grant") return false;
+  const actions = [...change.kept, ...change.actions];
+  if (isNamespace(target)) await admin.namespaces.grantPermissionOnNamespace(target, role, actions, call);
+  else await admin.topics.grantPermission(target, role, actions, call);
+  return true;
+}
+
+function unlessCreatedMeanwhile(error: unknown): void {
+  if (!(error instanceof PulsarAdminError) || error.code !== "CONFLICT") throw error;
+}

@@ -1,0 +1,158 @@
+// Validates the lists of all roles, and joins them.
+import {
+  type GrantAction,
+  InvalidConfigurationError,
+  type NamespaceDeclaration,
+  type OptionProblem,
+  type Schema,
+  type TopicDeclaration,
+} from "@pulsewire/client";
+import { BOTH, isTopicNeed, type Need, OptionReader, topicNeed } from "@pulsewire/client/internal";
+import {
+  type AnyDefinition,
+  invalidOption,
+  isDefinition,
+  isNonPersistent,
+  isRecord,
+  isScalable,
+  isText,
+} from "@pulsewire/protocol/internal";
+import { type Declaration, type DeclaredTopic, readDeclarations } from "../declare/declarations.ts";
+import { namespacePath, segment } from "../paths.ts";
+
+/** What one role needs: entries, the lists that functions such as `workerTopics()` return, and promises of them. */
+export type RoleDeclaration =
+  | TopicDeclaration<string | AnyDefinition>
+  | AnyDefinition
+  | NamespaceDeclaration
+  | readonly RoleDeclaration[]
+  | PromiseLike<RoleDeclaration>;
+
+/** What each role needs from a cluster. The file of `pulsewire plan` and `pulsewire apply` exports one by default. */
+export type ClusterDeclaration = Readonly<Record<string, RoleDeclaration>>;
+
+export interface ClusterNeeds {
+  /** Includes the grants between callers and services. Every topic has its full name. */
+  readonly roles: ReadonlyMap<string, readonly Need[]>;
+  /** One entry per topic. */
+  readonly topics: readonly DeclaredTopic[];
+}
+
+const SUBJECT = "cluster declaration";
+const ACTIONS = 'an array of "produce" and "consume"';
+
+/** Waits for the promises in a declaration, and joins it. Rejects like {@link joinRoles}, or like one of them. */
+export async function readCluster(cluster: ClusterDeclaration): Promise<ClusterNeeds> {
+  const settle = async (item: unknown): Promise<unknown> => {
+    const value: unknown = await item;
+    return Array.isArray(value) ? await Promise.all(value.map(settle)) : value;
+  };
+  const roles = rolesOf(cluster).map(async ([role, list]) => [role, await settle(list)]);
+  return joinRoles(Object.fromEntries(await Promise.all(roles)));
+}
+
+/** @throws InvalidConfigurationError listing every invalid entry, or InvalidTopicNameError */
+export function joinRoles(cluster: ClusterDeclaration): ClusterNeeds {
+  const problems: OptionProblem[] = [];
+  const roles = new Map<string, Need[]>();
+  const declarations: { readonly path: string; readonly declaration: Declaration }[] = [];
+  for (const [role, list] of rolesOf(cluster)) {
+    segment("role", role);
+    const needs: Need[] = [];
+    for (const [path, entry] of entriesOf(role, list)) {
+      const found = readEntry(path, entry, problems);
+      if (found.some(isTopicNeed)) declarations.push({ path, declaration: entry as Declaration });
+      needs.push(...found);
+    }
+    roles.set(role, needs);
+  }
+  if (problems.length > 0) throw new InvalidConfigurationError(SUBJECT, problems);
+  for (const [role, need] of grantsForRequests(roles)) {
+    roles.get(role)?.push(need);
+    declarations.push({ path: role, declaration: need });
+  }
+  const topics = readDeclarations(
+    declarations.map(({ declaration }) => declaration),
+    (index) => declarations[index]?.path ?? "",
+  );
+  // Pulsar forgets a non-persistent topic that has no partitions, along with its grants.
+  for (const declared of topics)
+    if (isNonPersistent(declared.topic) && declared.kind !== "partition") declared.partitions ??= 1;
+  return { roles, topics };
+}
+
+/** Returns every role's entries for topics. */
+export function topicNeedsOf({ roles }: Pick<ClusterNeeds, "roles">): (TopicDeclaration & { readonly role: string })[] {
+  return [...roles].flatMap(([role, needs]) => needs.filter(isTopicNeed).map((need) => ({ ...need, role })));
+}
+
+/** A service publishes to its callers' reply topics, and they publish to its control topic. Neither knows the other's. */
+function grantsForRequests(roles: ClusterNeeds["roles"]): [role: string, need: TopicDeclaration][] {
+  const all = topicNeedsOf({ roles });
+  const grants = new Map<string, [string, TopicDeclaration]>();
+  const add = (role: string, topic: string): unknown =>
+    grants.set(JSON.stringify([role, topic]), [role, topicNeed(topic, ["produce"])]);
+  for (const service of all) {
+    if (service.controlTopic === undefined) continue;
+    for (const { role, topic, replyTopic } of all) {
+      if (topic !== service.topic || typeof replyTopic !== "string") continue;
+      add(service.role, replyTopic);
+      add(role, service.controlTopic);
+    }
+  }
+  return [...grants.values()];
+}
+
+function rolesOf(cluster: ClusterDeclaration): [string, unknown][] {
+  if (isRecord(cluster) && !Array.isArray(cluster) && Object.keys(cluster).length > 0) return Object.entries(cluster);
+  const expected = "an object with a list for each role, such as { billing: workerTopics(options) }";
+  throw new InvalidConfigurationError(SUBJECT, [invalidOption("the declaration", cluster, expected)]);
+}
+
+function entriesOf(path: string, item: unknown): [path: string, entry: unknown][] {
+  return Array.isArray(item) ? item.flatMap((each, index) => entriesOf(`${path}[${index}]`, each)) : [[path, item]];
+}
+
+/** Reads the fields that `readDeclarations()` skips. */
+function readEntry(path: string, given: unknown, problems: OptionProblem[]): Need[] {
+  const entry = isDefinition(given) ? { topic: given } : given;
+  if (!isRecord(entry) || !("topic" in entry || "namespace" in entry)) {
+    const isPromise = given instanceof Promise;
+    problems.push(invalidOption(path, given, isPromise ? "awaited first" : "an entry with a topic, or a list of them"));
+    return [];
+  }
+  const read = new OptionReader(SUBJECT, entry, { prefix: `${path}.`, problems });
+  const actions = read.value("actions", [], areActions, ACTIONS);
+  if (!("topic" in entry)) {
+    const namespace = read.requiredText("namespace");
+    if (namespace !== "") namespacePath(namespace);
+    read.finish();
+    return [{ namespace, actions }];
+  }
+  const isTopic = (value: unknown): value is string | AnyDefinition => isText(value) || isDefinition(value);
+  const named = topicNeed(read.required("topic", "", isTopic, "a name or a definition"), actions);
+  const schema = read.object<Schema<unknown>>("schema", ["encode"]) ?? named.schema;
+  const retentionMs = read.has("retentionMs")
+    ? read.integer("retentionMs", { default: 1, min: 1, max: 2 ** 46 })
+    : undefined;
+  if (retentionMs !== undefined && (isNonPersistent(named.topic) || isScalable(named.topic))) {
+    read.reject("retentionMs", "omitted, except for a persistent topic");
+  }
+  const needsRetention = read.boolean("needsRetention", false);
+  const fullNameIn = (name: string): string | undefined => {
+    const topic = read.text(name);
+    return topic && topicNeed(topic, []).topic;
+  };
+  const replyTopic = entry["replyTopic"] === null ? null : fullNameIn("replyTopic");
+  const controlTopic = fullNameIn("controlTopic");
+  const namespaces = entriesOf(`${path}.namespaces`, read.value("namespaces", [], Array.isArray, "an array"));
+  const { subscriptions } = entry as Partial<TopicDeclaration>;
+  return [
+    { ...named, schema, subscriptions, retentionMs, needsRetention, replyTopic, controlTopic },
+    ...namespaces.flatMap(([inner, each]) => readEntry(inner, each, problems)),
+  ];
+}
+
+function areActions(value: unknown): value is readonly GrantAction[] {
+  return Array.isArray(value) && value.every((action) => BOTH.includes(action));
+}

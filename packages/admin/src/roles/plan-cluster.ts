@@ -1,0 +1,107 @@
+// Compares a cluster with what its roles need. Only reads.
+import type { CallOptions, SchemaInfo } from "@pulsewire/client";
+import type { PulsarAdmin } from "../admin.ts";
+import type { Policies } from "../policies.ts";
+import { isDenied, mapLimited, unlessMissing } from "../requests.ts";
+import type { ClusterPlan, ClusterProblem } from "./cluster-change.ts";
+import { type ClusterNeeds, topicNeedsOf } from "./cluster-declaration.ts";
+import { planGrant } from "./plan-grants.ts";
+import { planPolicies } from "./plan-policies.ts";
+import { planSchemas } from "./plan-schemas.ts";
+import { planTopic } from "./plan-topics.ts";
+import { isSystemNamespace, namespaceOf, wantedGrants, wantedNamespaces, wantedSchemas } from "./wanted.ts";
+
+export interface PlanOptions extends CallOptions {
+  /** Whether an existing topic may get more partitions. */
+  readonly addsPartitions?: boolean | undefined;
+  /** Rejects if a new schema must not be registered. */
+  readonly checkSchema?: ((info: SchemaInfo) => Promise<void>) | undefined;
+}
+
+export async function planCluster(admin: PulsarAdmin, needs: ClusterNeeds, options: PlanOptions): Promise<ClusterPlan> {
+  const call = { signal: options.signal };
+  const namespaces = await mapLimited(wantedNamespaces(needs), (name) => planNamespace(admin, name, call));
+  const usable = new Map(namespaces.filter(({ problems }) => problems.length === 0).map((each) => [each.name, each]));
+  const policiesOf = (target: string): Policies | undefined => usable.get(namespaceOf(target))?.policies;
+  const isUsable = (target: string): boolean => usable.has(namespaceOf(target));
+  const topics = needs.topics.filter(({ topic }) => isUsable(topic));
+  const ofTopics = await mapLimited(topics, (declared) => planTopic(admin, declared, options.addsPartitions, call));
+  const created = ofTopics.flatMap(({ changes }) => changes.filter(({ kind }) => kind === "topic"));
+  const isNew = (topic: string): boolean => created.some(({ target }) => target === topic);
+  const schemas = [...wantedSchemas(needs)].filter(([topic]) => isUsable(topic));
+  const grants = wantedGrants(needs).filter(({ target }) => isUsable(target));
+  const plans: Partial<ClusterPlan>[] = [
+    ...namespaces,
+    ...ofTopics,
+    ...(await mapLimited(schemas, ([topic, uses]) => planSchemas(admin, topic, uses, options))),
+    ...(await mapLimited(grants, (grant) => planGrant(admin, grant, policiesOf(grant.target), call))),
+    ...(await mapLimited(topics, (declared) =>
+      planPolicies(
+        admin,
+        needs,
+        declared,
+        isNew(declared.topic) ? (policiesOf(declared.topic) ?? {}) : undefined,
+        call,
+      ),
+    )),
+    { problems: [...prefixProblems(needs, policiesOf), ...replyProblems(needs)] },
+  ];
+  return {
+    changes: plans.flatMap(({ changes = [] }) => changes),
+    problems: [...new Map(plans.flatMap(({ problems = [] }) => problems).map((each) => [each.text, each])).values()],
+  };
+}
+
+async function planNamespace(
+  admin: PulsarAdmin,
+  name: string,
+  call: CallOptions,
+): Promise<ClusterPlan & { readonly name: string; readonly policies?: Policies }> {
+  const problem = (kind: string, text: string) => ({ name, changes: [], problems: [{ kind, target: name, text }] });
+  const [tenant = ""] = name.split("/");
+  try {
+    const policies = await unlessMissing(admin.namespaces.getPolicies(name, call));
+    if (policies !== undefined) return { name, policies, changes: [], problems: [] };
+    if (isSystemNamespace(name))
+      return problem("namespace", `${name} does not exist; enable transactions on the cluster`);
+    if ((await unlessMissing(admin.namespaces.getNamespaces(tenant, call))) === undefined) {
+      return problem("tenant", `the tenant of ${name} does not exist; correct the name, or have a superuser create it`);
+    }
+    return { name, changes: [{ kind: "namespace", target: name }], problems: [] };
+  } catch (error) {
+    if (!isDenied(error)) throw error;
+    return problem("access", `cannot inspect ${name}; use a superuser, or an admin of the tenant "${tenant}"`);
+  }
+}
+
+function prefixProblems(needs: ClusterNeeds, policiesOf: (topic: string) => Policies | undefined): ClusterProblem[] {
+  return topicNeedsOf(needs).flatMap(({ role, topic, actions, subscriptions = [] }) => {
+    if (policiesOf(topic)?.["subscription_auth_mode"] !== "Prefix" || !actions?.includes("consume")) return [];
+    const names = subscriptions.map((each) => (typeof each === "string" ? each : each.name));
+    const target = namespaceOf(topic);
+    return names
+      .filter((name) => !name.startsWith(role))
+      .map((name) => ({
+        kind: "subscription",
+        target,
+        text: `${target} requires subscription names that start with the role; rename "${name}" to "${role}-${name}"`,
+      }));
+  });
+}
+
+/** Finds the requests whose replies could never arrive. */
+function replyProblems(needs: ClusterNeeds): ClusterProblem[] {
+  const all = topicNeedsOf(needs);
+  const isAnswered = (topic: string): boolean => all.some((need) => need.topic === topic && need.controlTopic);
+  const hasWriter = (topic: string): boolean =>
+    all.some((need) => need.topic === topic && need.actions?.includes("produce"));
+  return all.flatMap(({ role, topic, replyTopic }) => {
+    if (replyTopic === null && isAnswered(topic)) {
+      const text = `${role} sends requests to ${topic}, but no grant can cover a temporary reply topic; set replyTopic`;
+      return [{ kind: "replies", target: topic, text }];
+    }
+    if (typeof replyTopic !== "string" || hasWriter(replyTopic)) return [];
+    const remedy = 'list the requests in checkRoutes, and add the service that answers them, or its "produce" grant';
+    return [{ kind: "replies", target: replyTopic, text: `no role may publish to ${replyTopic}; ${remedy}` }];
+  });
+}

@@ -1,0 +1,55 @@
+import type { CallOptions } from "@pulsewire/client";
+import type { PulsarAdmin } from "../admin.ts";
+import type { DeclaredTopic } from "../declare/declarations.ts";
+import { partitionsOf } from "../paths.ts";
+import type { InactiveTopicPolicies, Policies, RetentionPolicies } from "../policies.ts";
+import { unlessMissing } from "../requests.ts";
+import type { ClusterPlan } from "./cluster-change.ts";
+import { type ClusterNeeds, topicNeedsOf } from "./cluster-declaration.ts";
+import { ownerOf, wantedRetention } from "./wanted.ts";
+
+const UNLIMITED = -1;
+
+/**
+ * Plans a persistent topic's retention, and keeps the broker from deleting it as idle.
+ *
+ * @param inherited the namespace's policies if the topic does not exist yet. Pulsar's defaults apply to the others.
+ */
+export async function planPolicies(
+  admin: PulsarAdmin,
+  needs: ClusterNeeds,
+  { topic: target, kind, subscriptions }: DeclaredTopic,
+  inherited: Policies | undefined,
+  call: CallOptions,
+): Promise<ClusterPlan> {
+  const plan: ClusterPlan = { changes: [], problems: [] };
+  if (kind !== "persistent") return plan;
+  const applied = { ...call, applied: true };
+  const minutes = wantedRetention(needs, target);
+  const hasPages = topicNeedsOf(needs).some((need) => need.needsRetention && ownerOf(need.topic) === target);
+  if (minutes > 0 || hasPages) {
+    const found = inherited ? inherited["retention_policies"] : await admin.topicPolicies.getRetention(target, applied);
+    const { retentionTimeInMinutes: time = 0, retentionSizeInMB: size = 0 } = (found ??
+      {}) as Partial<RetentionPolicies>;
+    const kept = Number(size) === 0 ? 0 : time;
+    if (kept !== UNLIMITED && kept < minutes) {
+      plan.changes.push({ kind: "retention", target, minutes, megabytes: Number(size) === 0 ? UNLIMITED : size });
+    } else if (kept === 0) {
+      const remedy = "add an entry with retentionMs for it, or set retention on its namespace";
+      const text = `${target} has no retention, so a page that reconnects misses messages; ${remedy}`;
+      plan.problems.push({ kind: "retention", target, text });
+    }
+  }
+  if (subscriptions.size > 0 || (!inherited && (await hasDurableSubscription(admin, target, call)))) return plan;
+  const idle = inherited
+    ? (inherited["inactive_topic_policies"] as InactiveTopicPolicies | undefined)
+    : await admin.topicPolicies.getInactiveTopicPolicies(target, applied);
+  if (idle?.deleteWhileInactive !== false) plan.changes.push({ kind: "keep-idle", target });
+  return plan;
+}
+
+async function hasDurableSubscription(admin: PulsarAdmin, topic: string, call: CallOptions): Promise<boolean> {
+  const { partitions } = await admin.topics.getPartitionedTopicMetadata(topic, call);
+  const stats = await unlessMissing(admin.topics.getStats(partitionsOf(topic, partitions)[0] ?? topic, call));
+  return Object.values(stats?.subscriptions ?? {}).some(({ isDurable }) => isDurable !== false);
+}

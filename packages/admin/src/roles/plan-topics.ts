@@ -1,0 +1,54 @@
+import { type CallOptions, PulsarError } from "@pulsewire/client";
+import type { PulsarAdmin } from "../admin.ts";
+import { KEY_ORDER_RISK, type TopicChange } from "../declare/changes.ts";
+import { ClassicInspector } from "../declare/classic-inspector.ts";
+import type { DeclaredTopic } from "../declare/declarations.ts";
+import { scalableInspector } from "../declare/scalable-inspector.ts";
+import { retryTransient, unlessMissing } from "../requests.ts";
+import { type ClusterChange, type ClusterPlan, creationOf, subscriptionOf } from "./cluster-change.ts";
+
+/** Lists all of a topic's changes. An inspector only sees the next ones. */
+export async function planTopic(
+  admin: PulsarAdmin,
+  declared: DeclaredTopic,
+  addsPartitions: boolean | undefined,
+  call: CallOptions,
+): Promise<ClusterPlan> {
+  const { topic: target, kind } = declared;
+  if (kind === "partition" && !(await unlessMissing(admin.topics.getPartitionedTopicMetadata(target, call)))) {
+    return { changes: creationOf(declared), problems: [] };
+  }
+  const inspector =
+    kind === "scalable" ? scalableInspector(admin, declared, call, true) : new ClassicInspector(admin, declared, call);
+  let changes: ClusterChange[];
+  try {
+    const steps = await retryTransient(call, () => inspector.nextSteps());
+    changes = steps.map(({ change }) => fromTopicChange(change, declared));
+  } catch (error) {
+    if (!PulsarError.isPulsarError(error) || error.code !== "INVALID_CONFIGURATION") throw error;
+    const [is, listed] = declared.partitions === 0 ? ["", "without"] : ["not ", "with"];
+    const text = `${target} is ${is}partitioned, but is listed ${listed} partitions; change the list, or use another topic`;
+    return { changes: [], problems: [{ kind: "topic", target, text }] };
+  }
+  const [first] = changes;
+  if (first?.kind === "topic") return { changes: creationOf(declared), problems: [] };
+  if (first?.kind !== "partitions") return { changes, problems: [] };
+  const rest = await planTopic(admin, { ...declared, partitions: undefined }, false, call);
+  if (addsPartitions) return { ...rest, changes: [first, ...rest.changes] };
+  const text = `${target} has ${first.from} of ${first.to} partitions; ${KEY_ORDER_RISK}, then pass --add-partitions`;
+  return { ...rest, problems: [{ kind: "partitions", target, text }] };
+}
+
+export function fromTopicChange(change: TopicChange, declared: DeclaredTopic): ClusterChange {
+  const { topic: target } = declared;
+  switch (change.kind) {
+    case "topicCreated":
+      return creationOf(declared)[0] ?? { kind: "topic", target };
+    case "partitionsAdded":
+      return { kind: "partitions", target, from: change.from, to: change.to };
+    case "partitionsRestored":
+      return { kind: "missing-partitions", target, indexes: change.indexes };
+    case "subscriptionCreated":
+      return subscriptionOf(declared, change.subscription);
+  }
+}

@@ -1,0 +1,86 @@
+// Loads the file of `plan` and `apply`, which is a user's program.
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { writeSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { ClusterDeclaration } from "@pulsewire/admin";
+import { type ClusterNeeds, readCluster } from "@pulsewire/admin/internal";
+import { isRecord, untilAborted } from "@pulsewire/protocol/internal";
+import { CommandError, codeOf, EXIT, messageOf } from "./errors.ts";
+import { escapeControls } from "./terminal/escape.ts";
+import { encodingOf } from "./text-file.ts";
+
+const TIMEOUT_MS = 60_000;
+
+/** What only a running application does, by its diagnostics channel. */
+const STARTS: Readonly<Record<string, string>> = {
+  "pulsewire:lookup:start": "connects to a broker",
+  "pulsewire:connection:opened": "connects to a broker",
+  "tracing:net.server.listen:asyncStart": "starts a server",
+};
+
+const COMPILE =
+  "Node cannot run decorators, and some other TypeScript. Compile the project, and pass the compiled file";
+
+export async function loadClusterFile(file: string, signal: AbortSignal): Promise<ClusterNeeds> {
+  const invalid = (problem: string): CommandError => new CommandError(`cannot load ${file}: ${problem}`, EXIT.usage);
+  const bytes = await readFile(file, { signal }).catch((error: unknown) => {
+    signal.throwIfAborted();
+    throw invalid(codeOf(error) === "ENOENT" ? "it does not exist" : messageOf(error));
+  });
+  if (encodingOf(bytes) !== "utf-8") throw invalid("it is saved as UTF-16; save it as UTF-8");
+  const restore = isolate(file);
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error(`it is still loading after ${TIMEOUT_MS} ms`)), TIMEOUT_MS);
+  });
+  try {
+    return await untilAborted(signal, () => Promise.race([importCluster(file).then(readCluster), late]));
+  } catch (error) {
+    signal.throwIfAborted();
+    throw invalid(needsCompiler(error, file) ? `${messageOf(error)}. ${COMPILE}` : messageOf(error));
+  } finally {
+    clearTimeout(timer);
+    restore();
+  }
+}
+
+async function importCluster(file: string): Promise<ClusterDeclaration> {
+  const { default: exported } = (await import(pathToFileURL(resolve(file)).href)) as { readonly default?: unknown };
+  // A module that was compiled to CommonJS has its default export one level down.
+  const cluster = isRecord(exported) && exported["__esModule"] === true ? exported["default"] : exported;
+  if (cluster === undefined) throw new Error("it has no default export; write export default { role: [...] }");
+  return (await cluster) as ClusterDeclaration;
+}
+
+/** Ends the process if the file starts a service, and keeps what it prints out of the results. Returns the undo. */
+function isolate(file: string): () => void {
+  const listeners = Object.entries(STARTS).map(([channel, action]) => {
+    const stop = (): void => {
+      const remedy = "import the options from a module that does not start the application";
+      writeSync(2, `pulsewire: ${escapeControls(`cannot load ${file}: it ${action}; ${remedy}`)}\n`);
+      // A worker would take messages as soon as this function returns.
+      process.exit(EXIT.usage);
+    };
+    subscribe(channel, stop);
+    return [channel, stop] as const;
+  });
+  const { stdout, stderr } = process;
+  const write = Object.getOwnPropertyDescriptor(stdout, "write");
+  stdout.write = stderr.write.bind(stderr);
+  return () => {
+    if (write === undefined) Reflect.deleteProperty(stdout, "write");
+    else Object.defineProperty(stdout, "write", write);
+    for (const [channel, stop] of listeners) unsubscribe(channel, stop);
+  };
+}
+
+function needsCompiler(error: unknown, file: string): boolean {
+  const codes = ["ERR_UNKNOWN_FILE_EXTENSION", "ERR_UNSUPPORTED_DIR_IMPORT", "ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX"];
+  const isRelativeImport = codeOf(error) === "ERR_MODULE_NOT_FOUND" && /find module/.test(messageOf(error));
+  return (
+    /\.[cm]?tsx?$/.test(file) &&
+    (error instanceof SyntaxError || isRelativeImport || codes.includes(codeOf(error) ?? ""))
+  );
+}

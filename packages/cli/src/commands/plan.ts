@@ -1,0 +1,129 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  allCommandsOf,
+  applyChanges,
+  type ClusterChange,
+  type ClusterNeeds,
+  type ClusterPlan,
+  type ClusterProblem,
+  commandOf,
+  describeChange,
+  namespaceOf,
+  planCluster,
+} from "@pulsewire/admin/internal";
+import type { SchemaInfo } from "@pulsewire/client";
+import { loadClusterFile } from "../cluster-file.ts";
+import type { Context } from "../context.ts";
+import { EXIT, Stopped } from "../errors.ts";
+import { requireUsableSchema } from "../messages/schema-check.ts";
+import { checkTopics } from "../policies/deletion-check.ts";
+import { counted } from "../terminal/text.ts";
+
+interface Flags {
+  readonly addPartitions?: boolean;
+  readonly allow?: readonly string[];
+  readonly commands?: boolean;
+  readonly offline?: boolean;
+}
+
+/** A broker learns of a change through another one a moment later. */
+const SETTLE_MS = [0, 250, 500, 1000, 2000];
+
+export async function plan(context: Context, file: string, flags: Flags): Promise<void> {
+  const { terminal } = context;
+  const needs = await loadClusterFile(file, context.signal);
+  if (flags.offline) return await terminal.lines(allCommandsOf(needs));
+  await context.confirmUrl("adminUrl");
+  const found = await compare(context, needs, flags);
+  const problems = await allProblemsOf(context, needs, found, flags);
+  if (flags.commands) {
+    await terminal.lines([...found.changes.map(commandOf), ...problems.map(({ text }) => `# problem: ${text}`)]);
+  } else {
+    for (const change of found.changes) await printChange(context, change, "missing");
+    for (const problem of problems) await printProblem(context, problem);
+  }
+  terminal.note(
+    `${counted(found.changes.length, "change")}, ${counted(problems.length, "problem")} on ${context.cluster}`,
+  );
+  exitFor(found.changes, problems);
+}
+
+export async function apply(context: Context, file: string, flags: Flags): Promise<void> {
+  const { terminal, admin, signal } = context;
+  const needs = await loadClusterFile(file, signal);
+  let found = await compare(context, needs, flags);
+  const planned = found.changes.length;
+  const printed: Promise<void>[] = [];
+  const onChange = (change: ClusterChange): void => {
+    // A closed output must not leave the cluster half prepared.
+    printed.push(printChange(context, change, "applied").catch(() => {}));
+  };
+  try {
+    await applyChanges(admin, needs, found.changes, { signal }, onChange);
+  } catch (error) {
+    await Promise.all(printed);
+    terminal.note(
+      `Stopped after ${printed.length} of ${counted(planned, "change")}. They remain; run it again for the rest.`,
+    );
+    throw error;
+  }
+  await Promise.all(printed);
+  for (const delayMs of planned === 0 ? [] : SETTLE_MS) {
+    await sleep(delayMs);
+    found = await compare(context, needs, flags);
+    if (found.changes.length === 0) break;
+  }
+  const problems = await allProblemsOf(context, needs, found, flags);
+  for (const change of found.changes) await printChange(context, change, "missing");
+  for (const problem of problems) await printProblem(context, problem);
+  const rest = found.changes.length === 0 ? "" : `, ${found.changes.length} still missing`;
+  terminal.note(
+    `${counted(printed.length, "change")} made${rest}, ${counted(problems.length, "problem")} on ${context.cluster}`,
+  );
+  exitFor(found.changes, problems);
+}
+
+function compare(context: Context, needs: ClusterNeeds, { addPartitions }: Flags): Promise<ClusterPlan> {
+  const checkSchema = (info: SchemaInfo): Promise<void> => requireUsableSchema(context, info);
+  return planCluster(context.admin, needs, { addsPartitions: addPartitions, checkSchema, signal: context.signal });
+}
+
+/** Adds the policies that delete waiting messages, and leaves out what the user allows. */
+async function allProblemsOf(
+  { admin, signal, terminal }: Context,
+  { topics }: ClusterNeeds,
+  { changes, problems }: ClusterPlan,
+  { allow = [] }: Flags,
+): Promise<ClusterProblem[]> {
+  const all = [...problems];
+  const absent = [...changes.filter(({ kind }) => kind === "namespace"), ...problems].map(({ target }) => target);
+  const holdingWork = topics.filter(({ subscriptions }) => subscriptions.size > 0).map(({ topic }) => topic);
+  for (const target of new Set(holdingWork.map(namespaceOf))) {
+    if (absent.includes(target)) continue;
+    const names = holdingWork.filter((topic) => namespaceOf(topic) === target);
+    for (const { status, policy, detail, advice } of await checkTopics(admin, target, names, () => ({ signal }))) {
+      signal.throwIfAborted();
+      const text = advice === undefined ? detail : `${detail}. ${advice}`;
+      if (status === "warn") all.push({ kind: policy ?? "access", target, text });
+      else if (status === "skip") terminal.note(`warning: ${text}`);
+    }
+  }
+  return all.filter(({ kind }) => !allow.includes(kind));
+}
+
+function printChange({ terminal }: Context, change: ClusterChange, status: "missing" | "applied"): Promise<void> {
+  const text = describeChange(change);
+  // A definition can be long, and `--commands` prints it.
+  const details = change.kind === "schema" ? { ...change, schema: change.schema.type } : change;
+  const { kind, target } = change;
+  return terminal.result(Object.assign({ status, kind, target }, details, { text }), `+ ${kind.padEnd(12)} ${text}`);
+}
+
+function printProblem({ terminal }: Context, problem: ClusterProblem): Promise<void> {
+  return terminal.result({ status: "problem", ...problem }, `! ${problem.kind.padEnd(12)} ${problem.text}`);
+}
+
+function exitFor(changes: readonly ClusterChange[], problems: readonly ClusterProblem[]): void {
+  if (problems.length > 0) throw new Stopped("the cluster has problems", EXIT.problems);
+  if (changes.length > 0) throw new Stopped("the cluster needs changes", EXIT.changes);
+}

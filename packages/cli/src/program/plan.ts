@@ -1,0 +1,69 @@
+import { type Command, Option } from "commander";
+import { oneOf } from "../arguments.ts";
+import { define } from "./define.ts";
+
+/** The problems that a team may have chosen, or may solve outside the file. */
+const ALLOWABLE = [
+  "message-ttl",
+  "subscription-expiry",
+  "backlog-size-quota",
+  "backlog-age-quota",
+  "inactive-topics",
+  "retention",
+  "replies",
+  "access",
+] as const;
+
+const FILE = `
+The file's default export lists what each role needs:
+
+  export default { api: publishTopics(route), billing: workerTopics(options) };
+
+It must not start the application. Compile it first if it uses decorators.
+The command needs an admin of each tenant, and a superuser for transactions.`;
+
+const ALLOW = `
+Problems that --allow accepts: message-ttl, subscription-expiry,
+backlog-size-quota, backlog-age-quota, inactive-topics, retention, replies and
+access.`;
+
+function allowed(text: string, previous: readonly string[] = []): readonly string[] {
+  return [...previous, ...text.split(",").map(oneOf(...ALLOWABLE))];
+}
+
+export function addPlanCommands(program: Command): void {
+  const load = () => import("../commands/plan.ts");
+  const plan = define(program, "plan <file>", "show what a cluster lacks for your services, and change nothing", {
+    run: async () => (await load()).plan,
+    examples: ["plan cluster.ts", "plan dist/cluster.js --json", "plan cluster.ts --commands"],
+    notes: `${FILE}
+
+It exits with 0 if the cluster is prepared, with 6 if "apply" has changes to
+make, and with 7 if there is a problem that "apply" does not fix.
+${ALLOW}`,
+  })
+    .option("--commands", "print the changes as pulsar-admin commands")
+    .addOption(
+      new Option("--offline", "print the commands for everything, without connecting").implies({ commands: true }),
+    );
+  const apply = define(
+    program,
+    "apply <file>",
+    "create the topics, subscriptions, schemas and grants that are missing",
+    {
+      run: async () => (await load()).apply,
+      examples: ["apply cluster.ts", "apply cluster.ts --allow message-ttl"],
+      notes: `${FILE}
+
+It never deletes, revokes or moves anything, and a second run changes nothing.
+It prints each change once it is made, then any problems, and exits with 7 if
+there are some. After a failure, run it again to make the other changes.
+${ALLOW}`,
+    },
+  );
+  for (const command of [plan, apply]) {
+    command
+      .option("--add-partitions", "let existing topics grow, which can break the order of keys")
+      .option("--allow <problems>", "accept these kinds of problem", allowed);
+  }
+}

@@ -1,0 +1,70 @@
+// What the parts of a service need from a cluster. The commands and the start check read the same lists.
+import { type AnyDefinition, isDefinition, isNonPersistent, isScalable, partsOf } from "@pulsewire/protocol/internal";
+import { schemaOfDefinition } from "../schema/definition-schema.ts";
+import type { Schema } from "../schema/schema.ts";
+import { fullName } from "../topics/full-name.ts";
+import type {
+  GrantAction,
+  NamespaceDeclaration,
+  SubscriptionDeclaration,
+  TopicDeclaration,
+} from "./topic-declaration.ts";
+
+export type Need = TopicDeclaration | NamespaceDeclaration;
+
+export const BOTH: readonly GrantAction[] = ["produce", "consume"];
+
+/** A transaction looks up its coordinator through a topic of this namespace. */
+export const TRANSACTION_NEED: NamespaceDeclaration = { namespace: "pulsar/system", actions: ["produce"] };
+
+export function isTopicNeed(need: Need): need is TopicDeclaration {
+  return "topic" in need;
+}
+
+/** Lists a topic under its full name. A definition brings its own schema. */
+export function topicNeed(
+  topic: string | AnyDefinition,
+  actions: readonly GrantAction[],
+  given?: Schema<unknown>,
+): TopicDeclaration {
+  const schema = isDefinition(topic) ? schemaOfDefinition(partsOf(topic)) : given;
+  const name = fullName(isDefinition(topic) ? topic.name : topic);
+  return { topic: name, actions, ...(schema?.info !== undefined && { schema }) };
+}
+
+/** Lists a producer's topic. The broker checks the grant for an initial subscription even if it exists. */
+export function producerNeed(options: {
+  readonly topic: string | AnyDefinition;
+  readonly schema?: Schema<unknown> | undefined;
+  readonly initialSubscriptionName?: string | undefined;
+}): TopicDeclaration {
+  const { topic, schema, initialSubscriptionName: name } = options;
+  return withSubscription(topicNeed(topic, name === undefined ? ["produce"] : BOTH, schema), name);
+}
+
+/** Lists a topic that pages read, and resume after a lost connection. */
+export function pageNeed(topic: string | AnyDefinition, actions: readonly GrantAction[]): TopicDeclaration {
+  const need = topicNeed(topic, actions);
+  return isNonPersistent(need.topic) ? need : { ...need, needsRetention: true };
+}
+
+/** Adds a durable subscription, if one can be created without a consumer. */
+export function withSubscription(
+  need: TopicDeclaration,
+  name: string | undefined,
+  initialPosition: "Earliest" | "Latest" = "Earliest",
+  type: "STREAM" | "QUEUE" = "QUEUE",
+): TopicDeclaration & { readonly subscriptions: SubscriptionDeclaration[] } {
+  const { topic } = need;
+  // Only a consumer can subscribe to a non-persistent topic, or at the end of a scalable one.
+  const needsConsumer = isNonPersistent(topic) || (isScalable(topic) && initialPosition === "Latest");
+  if (name === undefined || needsConsumer) return { ...need, subscriptions: [] };
+  return { ...need, subscriptions: [isScalable(topic) ? { name, type } : { name, initialPosition }] };
+}
+
+/** Moves the namespaces into the first topic's entry, for the functions that were released as returning only topics. */
+export function asTopicList(needs: readonly Need[]): TopicDeclaration[] {
+  const namespaces = needs.flatMap((need) => (isTopicNeed(need) ? [] : [need]));
+  const topics = needs.filter(isTopicNeed);
+  return topics.map((need, index) => (index === 0 && namespaces.length > 0 ? { ...need, namespaces } : need));
+}

@@ -1,0 +1,126 @@
+// The binary protocol cannot list grants or subscriptions. These requests reveal them, and create nothing.
+import { type SchemaInfo, SubType, schemaInfoToWire } from "@pulsewire/protocol";
+import { partitionNameOf } from "@pulsewire/protocol/internal";
+import type { Connection, RequestOptions } from "../connection/connection.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import { PulsarError } from "../errors.ts";
+import { requiredPrefixOf } from "../faults/missing-grant.ts";
+import { parseTopic } from "../topics/topic-partitions.ts";
+import { crypto } from "../util/on-demand.cjs";
+
+const NO_SCHEMA: SchemaInfo = { name: "", type: "NONE", schemaData: new Uint8Array(0), properties: {} };
+/** A string schema has no definition, so every broker refuses this one. */
+const INVALID_SCHEMA: SchemaInfo = { ...NO_SCHEMA, type: "STRING", schemaData: Buffer.from("pulsewire-check") };
+/** These say nothing about what is missing. */
+const NO_ANSWERS: readonly string[] = ["AUTHENTICATION", "TLS", "ALREADY_CLOSED"];
+
+/** The broker's refusal, or undefined if it has accepted the request. */
+export type Answer = PulsarError | undefined;
+
+/** Asks a broker what the client's role can do. A method rejects if the broker gives no final answer. */
+export class Probes {
+  readonly #context: ClientContext;
+  readonly #signal: AbortSignal;
+
+  constructor(context: ClientContext, signal: AbortSignal) {
+    this.#context = context;
+    this.#signal = signal;
+  }
+
+  /** Returns the name of a topic that does not exist, and that no lookup creates. Only namespace grants cover it. */
+  missingTopicIn(namespace: string): string {
+    return partitionNameOf(`persistent://${namespace}/pulsewire-check-${crypto().randomUUID()}`, 0);
+  }
+
+  /** Returns the topic's first partition, the topic itself if it has none, or the refusal. Either grant allows this. */
+  async find(topic: string): Promise<string | PulsarError> {
+    let count = 0;
+    const find = async (): Promise<void> => {
+      count = await this.#context.lookup.partitions(topic, { signal: this.#signal, autoCreate: false });
+    };
+    return (await answerOf(find())) ?? (count === 0 ? topic : partitionNameOf(topic, 0));
+  }
+
+  /** Whether the broker would create a missing topic. The lookup of a partition's name creates nothing. */
+  async createsTopics(topic: string): Promise<boolean> {
+    const missing = this.missingTopicIn(parseTopic(topic).namespace.toString());
+    return (await answerOf(this.#context.lookup.partitions(missing, { signal: this.#signal }))) === undefined;
+  }
+
+  /** Looks a name up, whether or not the topic exists. */
+  lookup(topic: string): Promise<Answer> {
+    return answerOf(this.#context.lookup.lookup(topic, { signal: this.#signal }));
+  }
+
+  /**
+   * Subscribes with options that contradict each other. The broker first checks the grant, then the topic, then the
+   * subscription, and answers NOT_ALLOWED if they are all fine.
+   *
+   * @param subscription undefined for a reader
+   */
+  async subscribe(topic: string, subscription: string | undefined): Promise<Answer> {
+    const name = subscription ?? `pulsewire-check-${crypto().randomUUID()}`;
+    const attempt = async (prefix: string): Promise<Answer> => {
+      const consumerId = this.#context.nextConsumerId();
+      const body = { topic, consumerId, subscription: prefix + name, durable: subscription !== undefined };
+      const refused = { subType: SubType.Shared, readCompacted: true, forceTopicCreation: false };
+      return await this.#ask(topic, (connection, call) =>
+        connection.request("SUBSCRIBE", { ...body, ...refused }, call),
+      );
+    };
+    const answer = await attempt("");
+    const role = subscription === undefined ? requiredPrefixOf(answer) : undefined;
+    return role === undefined ? answer : await attempt(`${role}-`);
+  }
+
+  /**
+   * Attaches a producer and closes it. The broker checks the grant first, so any other refusal proves it.
+   *
+   * @param mustNotAttach while a producer without a schema is attached, a consumer cannot register the topic's first one
+   */
+  async produce(topic: string, mustNotAttach: boolean): Promise<Answer> {
+    // A producer would create a missing partition.
+    const found = await this.#useSchema(topic, NO_SCHEMA);
+    if (found?.code === "TOPIC_NOT_FOUND" && parseTopic(topic).isPersistent) return found;
+    const producerId = this.#context.nextProducerId();
+    const schema = mustNotAttach ? schemaInfoToWire(INVALID_SCHEMA) : undefined;
+    const answer = this.#ask(topic, async (connection, call) => {
+      try {
+        await connection.request("PRODUCER", { topic, producerId, schema, encrypted: true, txnEnabled: true }, call);
+      } finally {
+        await connection.request("CLOSE_PRODUCER", { producerId }, call).catch(() => {});
+      }
+    });
+    return await answer.catch((error: unknown) => {
+      // A full backlog or too many producers can pass, but the role is accepted.
+      if (PulsarError.isPulsarError(error) && error.serverError?.startsWith("Producer")) return error;
+      throw error;
+    });
+  }
+
+  /** Whether only administrators may register the topic's schemas. */
+  async refusesNewSchemas(topic: string): Promise<boolean> {
+    return (await this.#useSchema(topic, INVALID_SCHEMA))?.message.includes("auto updating is disabled") === true;
+  }
+
+  #useSchema(topic: string, info: SchemaInfo): Promise<Answer> {
+    const body = { topic, schema: schemaInfoToWire(info) };
+    return this.#ask(topic, (connection, call) => connection.request("GET_OR_CREATE_SCHEMA", body, call));
+  }
+
+  #ask(topic: string, request: (connection: Connection, call: RequestOptions) => Promise<unknown>): Promise<Answer> {
+    const call = { topic, signal: this.#signal };
+    return answerOf(this.#context.connector.connect(topic, call).then((connection) => request(connection, call)));
+  }
+}
+
+/** Resolves with a final refusal, and passes any other error on. */
+export async function answerOf(request: Promise<unknown>): Promise<Answer> {
+  try {
+    await request;
+    return undefined;
+  } catch (error) {
+    if (!PulsarError.isPulsarError(error) || error.retryable || NO_ANSWERS.includes(error.code)) throw error;
+    return error;
+  }
+}
