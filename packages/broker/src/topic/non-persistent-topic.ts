@@ -147,6 +147,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
 
   onPoliciesChanged(): void {
     this.policies = this.core.catalog.policiesOf(this.name);
+    this.attachedProducers.onPoliciesChanged();
   }
 
   stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {

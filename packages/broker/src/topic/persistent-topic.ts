@@ -225,6 +225,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
 
   onPoliciesChanged(): void {
     this.policies = this.core.catalog.policiesOf(this.name);
+    this.attachedProducers.onPoliciesChanged();
     this.#publisher.onPoliciesChanged();
     this.#applyDeduplication();
   }

@@ -30,6 +30,7 @@ export class TopicProducer implements AttachedProducer {
   readonly producerId: number | bigint;
   readonly producerName: string;
   readonly isUserProvidedName: boolean;
+  readonly isEncrypted: boolean;
   readonly epoch: number | bigint;
   readonly accessMode: AccessMode;
   /** A reconnecting producer's previous topic epoch. */
@@ -57,6 +58,7 @@ export class TopicProducer implements AttachedProducer {
     this.producerId = request.producerId;
     this.producerName = producerName;
     this.isUserProvidedName = request.isUserProvidedName;
+    this.isEncrypted = request.isEncrypted;
     this.epoch = request.epoch;
     this.accessMode = request.accessMode;
     this.requestedTopicEpoch = request.topicEpoch === undefined ? undefined : Number(request.topicEpoch);

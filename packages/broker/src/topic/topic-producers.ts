@@ -108,6 +108,12 @@ export class TopicProducers {
     for (const producer of this.attached) producer.disconnect();
   }
 
+  /** Disconnects the producers that do not encrypt, if the policies require encryption. */
+  onPoliciesChanged(): void {
+    if (this.#context.policies.encryptionRequired !== true) return;
+    for (const producer of this.attached) if (!producer.isEncrypted) producer.disconnect();
+  }
+
   /** Returns false if the name is in use and its holder needs a liveness check. */
   #tryAdd(producer: TopicProducer): boolean {
     this.#context.checkAcceptsProducers();

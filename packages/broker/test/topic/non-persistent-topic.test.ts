@@ -43,7 +43,8 @@ describe("a non-persistent topic", () => {
     fixture.policies = { encryptionRequired: true };
     topic.onPoliciesChanged();
     const connection = producer.connection as FakeConnection;
-    publish(producer, 0);
+    expect(connection.all("CLOSE_PRODUCER")).toHaveLength(1);
+    publish(await topic.addProducer({ ...producerRequest(connection), isEncrypted: true }), 0);
     expect(connection.all("SEND_ERROR")).toMatchObject([{ error: ServerError.MetadataError }]);
   });
 

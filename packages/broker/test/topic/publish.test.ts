@@ -104,9 +104,11 @@ describe("publishing to a persistent topic", () => {
   });
 
   it("enforces the size and encryption policies", async () => {
-    const { fixture, topic, connection, producer } = await attached();
+    const { fixture, topic, connection } = await attached();
     fixture.policies = { maxMessageSize: 200, encryptionRequired: true };
     topic.onPoliciesChanged();
+    expect(connection.all("CLOSE_PRODUCER")).toHaveLength(1);
+    const producer = await topic.addProducer({ ...producerRequest(connection), isEncrypted: true });
     publish(producer, 0);
     const encryptionKeys = [{ key: "k", value: Buffer.from("v") }];
     publish(producer, 1, { payload: "x".repeat(300), metadata: { encryptionKeys } });
