@@ -1,3 +1,5 @@
+import { ENCRYPTION_REQUIRED } from "../faults/encryption-refusal.ts";
+
 const NOT_JSON_SCHEMA = "It must be Avro, not JSON Schema; a validator needs no definition";
 
 /** The refusal of a consumer's schema on a topic that is in use without one. */
@@ -12,6 +14,12 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
   ConsumerBusy: [
     [/Exclusive consumer/, 'close that consumer, use another subscription, or set subscriptionType: "Shared" on both'],
     [/different type/, "use the settings of the connected consumers, close them first, or use another subscription"],
+  ],
+  MetadataError: [
+    [
+      ENCRYPTION_REQUIRED,
+      "use a namespace without encryptionRequired or, if you create the producer, set encryptionKeys and cryptoKeyReader",
+    ],
   ],
   ProducerBusy: [[/Producer with name/, "close that producer, or use another name"]],
   IncompatibleSchema: [

@@ -1,4 +1,5 @@
 import { PulsarError, type PulsarErrorCode } from "../errors.ts";
+import { isEncryptionRefusal } from "./encryption-refusal.ts";
 import { failureReasonOf } from "./failure-reason.ts";
 import { namesMissingGrant } from "./missing-grant.ts";
 
@@ -19,9 +20,9 @@ const REMEDIES: Readonly<Partial<Record<PulsarErrorCode, string | undefined>>> =
   CRYPTO: "check the encryption keys and cryptoKeyReader",
 };
 
-/** Whether an error lasts until an operator changes the credentials, a grant, a schema or a topic. */
+/** Whether an error lasts until an operator changes the credentials, a grant, a schema, a policy or a topic. */
 export function isOperatorFault(error: unknown): error is PulsarError {
-  return PulsarError.isPulsarError(error) && error.code in REMEDIES;
+  return PulsarError.isPulsarError(error) && (error.code in REMEDIES || isEncryptionRefusal(error));
 }
 
 /** Whether an error means that no new connection can work with the client's credentials or certificates. */

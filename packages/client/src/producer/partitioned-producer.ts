@@ -1,6 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import { InvalidMessageError, type PulsarError } from "../errors.ts";
 import { reportIfRefused } from "../faults/background-faults.ts";
+import { isTransient } from "../faults/encryption-refusal.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import {
   type ProducerStatistics,
@@ -11,7 +12,7 @@ import { PartitionUpdates } from "../topics/partition-updates.ts";
 import { hasCode } from "../util/has-code.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
 import { openAll } from "../util/open-all.ts";
-import { isRetryable, openSome } from "../util/open-some.ts";
+import { openSome } from "../util/open-some.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import { PartitionProducer } from "./partition-producer.ts";
@@ -170,7 +171,7 @@ export class PartitionedProducer<T> implements SendTarget {
   /** Keeps trying a partition that could not be opened in time. A refused one is tried again on its next message. */
   #restart(index: number, error: unknown): void {
     if (hasCode(error, "TOPIC_TERMINATED")) this.#onPartitionFailed(error);
-    else if (this.#opensPartly && !this.#isStopped && isRetryable(error)) this.#producerOf(index);
+    else if (this.#opensPartly && !this.#isStopped && isTransient(error)) this.#producerOf(index);
   }
 
   /** Adds partitions up to `count`, all or none. Lazy ones connect on first use. */

@@ -1,5 +1,6 @@
 import { type Clock, systemClock } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
+import { isTransient } from "../faults/encryption-refusal.ts";
 import { explainFault } from "../faults/operator-faults.ts";
 import type { Producer } from "../producer/producer.ts";
 import type { CallerReports } from "./caller-reports.ts";
@@ -56,7 +57,7 @@ export class StreamControl {
       try {
         await this.#producers.use({ topic }, sendHeartbeats);
       } catch (error) {
-        if (isPending() && this.canSendHeartbeats && PulsarError.isPulsarError(error) && !error.retryable) {
+        if (isPending() && this.canSendHeartbeats && PulsarError.isPulsarError(error) && !isTransient(error)) {
           this.canSendHeartbeats = false;
           this.#reports.warn(`cannot send reply stream heartbeats to ${topic}: ${explainFault(error)}`);
         }

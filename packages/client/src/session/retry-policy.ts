@@ -1,4 +1,5 @@
 import { PulsarError, type PulsarErrorCode } from "../errors.ts";
+import { isEncryptionRefusal } from "../faults/encryption-refusal.ts";
 
 // After a successful attach these are usually temporary: the broker still holds the previous registration, credentials
 // are being rotated, or the broker cannot load permissions, policies or schemas.
@@ -22,6 +23,8 @@ const RETRIED_ONCE_ATTACHED: ReadonlySet<PulsarErrorCode> = new Set([
  */
 export function isFinal(error: unknown, isFirst: boolean): boolean {
   if (!PulsarError.isPulsarError(error)) return true;
+  // A reconnecting producer keeps its pending messages, in case the policy is turned off again.
+  if (isEncryptionRefusal(error)) return isFirst;
   if (error.retryable) return false;
   return isFirst || !RETRIED_ONCE_ATTACHED.has(error.code);
 }

@@ -1,5 +1,4 @@
 import { type Clock, Deferred, onAbort, type Timer } from "@pulsewire/protocol/internal";
-import { PulsarError } from "../errors.ts";
 import { mapInSlices } from "./map-in-slices.ts";
 
 /** How long the others get after the latest one has opened or was refused. See also `FINISH_MS` of `openAll`. */
@@ -8,10 +7,6 @@ const OTHERS_MS = 1000;
 interface Openable {
   open(): Promise<void>;
   close(): Promise<void>;
-}
-
-export function isRetryable(error: unknown): boolean {
-  return PulsarError.isPulsarError(error) && error.retryable;
 }
 
 /**

@@ -236,10 +236,15 @@ onEachBroker("encrypted messages", (behaviour) => {
     const { admin, connect, newTopic, namespace } = context;
     await admin.request("POST", `${namespacePath(namespace)}/encryptionRequired`, { body: true });
     const topic = newTopic(namespace);
-    const client = connect({ operationTimeoutMs: 2000 });
+    // Longer than the test's timeout, so the refusal must not be retried.
+    const client = connect({ operationTimeoutMs: 120_000 });
     const producer = await client.createProducer({ topic, ...forAlice });
     expect((await producer.send({ value: Buffer.from("a") })).entry).toBe(0);
-    await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "BROKER_METADATA" });
+    await expect(client.createProducer({ topic })).rejects.toMatchObject({
+      name: "BrokerMetadataError",
+      code: "BROKER_METADATA",
+      message: expect.stringMatching(/^Encryption is required in .*set encryptionKeys and cryptoKeyReader$/),
+    });
   });
 
   behaviour("are deduplicated by sequence id", async ({ admin, connect, newTopic, namespace }) => {

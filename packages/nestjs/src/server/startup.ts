@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LoggerService } from "@nestjs/common";
 import { PulsarError } from "@pulsewire/client";
+import { isTransient } from "@pulsewire/client/internal";
 import { resolvesWithin } from "./resolves-within.ts";
 import type { ResolvedServerOptions } from "./server-options.ts";
 
@@ -63,6 +64,6 @@ export async function repeat(
 
 /** A proxy in front of the admin API answers 502 to 504 while the brokers start. */
 export function isTemporary(error: unknown): boolean {
-  if (PulsarError.isPulsarError(error)) return error.retryable;
+  if (PulsarError.isPulsarError(error)) return isTransient(error);
   return error instanceof Error && "status" in error && Number(error.status) >= 502;
 }
