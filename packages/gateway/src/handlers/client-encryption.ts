@@ -1,5 +1,4 @@
-import { generateKeyPairSync } from "node:crypto";
-import { MemoryCryptoKeyReader, type ProducerOptions, type ValueEncryption } from "@pulsewire/client";
+import type { ValueEncryption } from "@pulsewire/client";
 import type { CompressionType } from "@pulsewire/protocol";
 import { fromBase64, type Publish, type WrappedKeyJson } from "@pulsewire/protocol/websocket";
 
@@ -7,22 +6,6 @@ import { fromBase64, type Publish, type WrappedKeyJson } from "@pulsewire/protoc
 export type WrappedKeys = ValueEncryption["keys"];
 
 const COMPRESSION_TYPES: readonly CompressionType[] = ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"];
-
-/**
- * Returns options that register a producer as encrypting, which a namespace may require. The key never encrypts a
- * message, because each one is sent with the `encryptionContext` from {@link readEncryption}.
- */
-export function placeholderEncryption(): Pick<ProducerOptions, "encryptionKeys" | "cryptoKeyReader"> {
-  const { publicKey } = generateKeyPairSync("ec", {
-    namedCurve: "prime256v1",
-    publicKeyEncoding: { type: "spki", format: "pem" },
-    privateKeyEncoding: { type: "pkcs8", format: "pem" },
-  });
-  return {
-    encryptionKeys: ["unused"],
-    cryptoKeyReader: new MemoryCryptoKeyReader({ publicKeys: { unused: publicKey } }),
-  };
-}
 
 /** Decodes the already validated `encryptionKeys` parameter. */
 export function toDataKeys(keys: Readonly<Record<string, WrappedKeyJson>>): WrappedKeys {

@@ -1,8 +1,8 @@
-import { MEMORY_ACCOUNT, OPENS_PARTLY } from "@pulsewire/client/internal";
+import { MEMORY_ACCOUNT, OPENS_PARTLY, placeholderEncryption } from "@pulsewire/client/internal";
 import { parseEncryptionKeys, parseProducerParameters } from "@pulsewire/protocol/websocket";
 import { checkDefinedProducer, definedProducerOptions } from "../topics/defined-producer.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
-import { placeholderEncryption, toDataKeys } from "./client-encryption.ts";
+import { toDataKeys } from "./client-encryption.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
 import { ProducerHandler } from "./producer-handler.ts";
 

@@ -1,4 +1,5 @@
 import { identityOf, type Producer, Schema } from "@pulsewire/client";
+import { isEncryptionRefusal, placeholderEncryption } from "@pulsewire/client/internal";
 import type { Context } from "../../context.ts";
 import { CommandError } from "../../errors.ts";
 import { keyOf } from "../../messages/printer.ts";
@@ -15,6 +16,8 @@ export class Publisher {
   readonly #context: Context;
   readonly #flags: TargetFlags;
   readonly #producers = new Map<string, Promise<Producer<Uint8Array>>>();
+  /** For the targets that require encryption. They must get only messages that are encrypted already. */
+  readonly #encryptedProducers = new Map<string, Promise<Producer<Uint8Array>>>();
   readonly #checks = new Map<string, Promise<void>>();
 
   constructor(context: Context, flags: TargetFlags) {
@@ -53,8 +56,16 @@ export class Publisher {
     const { data, isNull, orderingKey, eventTime, encryptionContext } = message;
     const schema = message.value?.schema ?? Schema.bytes;
     const options = { topic, schema, batchingEnabled: false, chunkingEnabled: true, blockIfQueueFull: true };
-    const producer = this.#producers.get(topic) ?? client.createProducer(options, { signal });
-    this.#producers.set(topic, producer);
+    const plain = this.#producers.get(topic) ?? client.createProducer(options, { signal });
+    this.#producers.set(topic, plain);
+    const producer = plain.catch((error: unknown) => {
+      if (encryptionContext === undefined || !isEncryptionRefusal(error)) throw error;
+      const encrypted =
+        this.#encryptedProducers.get(topic) ??
+        client.createProducer({ ...options, ...placeholderEncryption() }, { signal });
+      this.#encryptedProducers.set(topic, encrypted);
+      return encrypted;
+    });
     const value = isNull ? null : data;
     const properties = replayPropertiesOf(message);
     const key = keyOf(message);

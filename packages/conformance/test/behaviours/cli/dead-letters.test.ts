@@ -1,5 +1,6 @@
 // @module-tag long-on-pulsar
 // @module-tag slow
+import { namespacePath } from "@pulsewire/admin";
 import { MemoryCryptoKeyReader, Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { type CliContext, cliJson, runCli, startCli } from "../../../src/cli/run-cli.ts";
@@ -140,14 +141,20 @@ onEachBroker("pulsewire dead-letters", (behaviour) => {
     expect(await backlogOf(context, dlq, "on hold")).toBe(1);
   });
 
-  behaviour("replays an encrypted dead letter without its key", async (context) => {
-    const { publicKey, privateKey } = createRsaKeyPair();
-    const cryptoKeyReader = new MemoryCryptoKeyReader({ publicKeys: { k: publicKey }, privateKeys: { k: privateKey } });
-    const { consumer, dlq } = await deadLetter(context, ["secret"], { cryptoKeyReader, encryptionKeys: ["k"] });
-    await cliJson(context, "dead-letters", "replay", dlq);
-    expect(await consumer.receive()).toMatchObject({
-      value: "secret",
-      encryptionContext: { isDecryptionFailed: false },
+  for (const body of [false, true]) {
+    behaviour(`replays an encrypted dead letter without its key (encryptionRequired: ${body})`, async (context) => {
+      await context.admin.request("POST", `${namespacePath(context.namespace)}/encryptionRequired`, { body });
+      const { publicKey, privateKey } = createRsaKeyPair();
+      const cryptoKeyReader = new MemoryCryptoKeyReader({
+        publicKeys: { k: publicKey },
+        privateKeys: { k: privateKey },
+      });
+      const { consumer, dlq } = await deadLetter(context, ["secret"], { cryptoKeyReader, encryptionKeys: ["k"] });
+      await cliJson(context, "dead-letters", "replay", dlq);
+      expect(await consumer.receive()).toMatchObject({
+        value: "secret",
+        encryptionContext: { isDecryptionFailed: false },
+      });
     });
-  });
+  }
 });
