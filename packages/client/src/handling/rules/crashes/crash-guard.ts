@@ -2,6 +2,7 @@ import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import type { ReceivedEntry } from "../../../consumer/receiving/received-message.ts";
 import { explainFault } from "../../../faults/operator-faults.ts";
 import type { Message } from "../../../message.ts";
+import type { CryptoKeyReader } from "../../../security/crypto/crypto-key-reader.ts";
 import { DUPLICATE, type Outcome } from "../../calls/outcome.ts";
 import type { HeldEntry } from "../../jobs/held-entry.ts";
 import type { Call, Job, Jobs } from "../../jobs/job.ts";
@@ -56,8 +57,12 @@ export class CrashGuard implements Rule, CrashLogMember {
     this.#entries = new RecordedEntries(context, this.#log, maxCrashes);
   }
 
+  get cryptoKeyReader(): CryptoKeyReader | undefined {
+    return this.#context.plan.consumer.cryptoKeyReader;
+  }
+
   open(signal: AbortSignal): Promise<void> {
-    return untilAborted(signal, () => this.#log.open());
+    return untilAborted(signal, () => this.#log.open(this));
   }
 
   close(): Promise<void> {

@@ -1,10 +1,13 @@
 import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../../../errors.ts";
+import type { CryptoKeyReader } from "../../../security/crypto/crypto-key-reader.ts";
 import { hasCode } from "../../../util/has-code.ts";
 import { inRootContext } from "../../../util/root-context.ts";
 import { type Activity, type CrashRecord, CrashRecords, type Mark } from "./crash-records.ts";
-import { CrashTopic, type CrashTopicOptions, WRITE_TIMEOUT_MS } from "./crash-topic.ts";
+import { CrashTopic, type CrashTopicOptions } from "./crash-topic.ts";
 import { type PlainCount, recordsOfCount } from "./plain-counts.ts";
+import { RecordKeys } from "./record-keys.ts";
+import { WRITE_TIMEOUT_MS } from "./record-producer.ts";
 import { resolvesWithin } from "./resolves-within.ts";
 import { RollCall } from "./roll-call.ts";
 
@@ -16,6 +19,7 @@ const SHUTDOWN_MS = 60_000;
 
 /** A handler's part in its client's record. */
 export interface CrashLogMember {
+  readonly cryptoKeyReader: CryptoKeyReader | undefined;
   marks(): Iterable<Mark>;
   onError(error: unknown): void;
   /** Called once, if an instance of an earlier release turns out to use the topic. */
@@ -28,6 +32,7 @@ const byClient: WeakMap<object, Map<string, CrashLog>> = new WeakMap();
 export class CrashLog {
   /** This process has not crashed, so its own records are left out. */
   readonly others: CrashRecords = new CrashRecords();
+  readonly keys: RecordKeys = new RecordKeys(() => this.#keyReaders());
   readonly #process: string = [0, 1].map(() => Math.random().toString(36).slice(2)).join("");
   readonly #options: CrashTopicOptions;
   readonly #clock: Clock;
@@ -52,10 +57,11 @@ export class CrashLog {
     this.#clock = options.clock;
     this.#warnsAfter = options.clock.now();
     this.#rollCall = new RollCall(options.clock);
-    this.#topic = new CrashTopic(options, {
+    this.#topic = new CrashTopic(options, this.keys, {
       onRecord: (record, isInOrder) => this.#onRecord(record, isInOrder),
       onPlainCount: (count, isMigrated) => this.#onPlainCount(count, isMigrated),
       onRecordDeleted: () => this.#onEarlierRelease(),
+      onUndecryptable: (error) => this.#firstMember?.onError(error),
       renew: (records) => this.#renew(records),
       onDisconnected: () => this.#rollCall.onDisconnected(),
       onReconnected: () => {
@@ -72,17 +78,20 @@ export class CrashLog {
     const logs = byClient.get(options.client) ?? new Map<string, CrashLog>();
     const log = logs.get(options.topic) ?? new CrashLog(options);
     byClient.set(options.client, logs.set(options.topic, log));
+    const { cryptoKeyReader } = member;
+    if (cryptoKeyReader !== undefined && !log.#keyReaders().includes(cryptoKeyReader)) log.#topic.onKeyReaderAdded();
     log.#members.add(member);
     return log;
   }
 
-  open(): Promise<void> {
-    return inRootContext(() => this.#topic.open());
+  open(member: CrashLogMember): Promise<void> {
+    return inRootContext(() => this.#topic.open(member.cryptoKeyReader !== undefined));
   }
 
   async leave(member: CrashLogMember): Promise<void> {
     if (!this.#members.delete(member)) return;
     this.flush();
+    if (member.cryptoKeyReader !== undefined) this.keys.reset();
     if (this.#members.size > 0) return;
     byClient.get(this.#options.client)?.delete(this.#options.topic);
     this.#isClosed = true;
@@ -109,7 +118,7 @@ export class CrashLog {
   /** Sends all changes without waiting for earlier writes, because the client may be about to close. */
   flush(): void {
     if (!this.#collectChanges()) return;
-    this.#publish().catch((error: unknown) => this.#onError(error));
+    this.#publish(true).catch((error: unknown) => this.#onError(error));
   }
 
   /** Leaves the stored marks in place and stops answering, so that the shutdown counts as a crash. */
@@ -146,6 +155,14 @@ export class CrashLog {
     return this.#isFailing || this.#changed.size > 0 || this.#marks().join() !== (this.#latest?.marks.join() ?? "");
   }
 
+  get #firstMember(): CrashLogMember | undefined {
+    return this.#members.values().next().value;
+  }
+
+  #keyReaders(): CryptoKeyReader[] {
+    return [...new Set([...this.#members].flatMap(({ cryptoKeyReader }) => cryptoKeyReader ?? []))];
+  }
+
   #marks(): Mark[] {
     return [...this.#members].flatMap((member) => [...member.marks()]);
   }
@@ -161,10 +178,15 @@ export class CrashLog {
   }
 
   async #write(): Promise<boolean> {
+    // A handler that waits for its first message has nothing to record, so the missing key is no failure.
+    if (this.#topic.awaitsKey && this.#marks().length === 0) {
+      this.#isFailing = false;
+      return false;
+    }
     const readBack = new Deferred<void>();
     this.#readBack = readBack;
     let failure: unknown;
-    this.#publish().catch((error: unknown) => {
+    this.#publish(false).catch((error: unknown) => {
       failure = error;
       readBack.reject(error);
     });
@@ -173,7 +195,7 @@ export class CrashLog {
     return !this.#isFailing && !this.#isClosed;
   }
 
-  async #publish(): Promise<void> {
+  async #publish(isUrgent: boolean): Promise<void> {
     if (this.#keepsRecord) throw new Error("the process is shutting down after an uncaught exception");
     const changed = [...this.#changed].filter(([, isDue]) => isDue).map(([process]) => process);
     for (const process of changed) this.#changed.delete(process);
@@ -186,7 +208,7 @@ export class CrashLog {
     };
     const records = [...changed.flatMap((process) => this.others.get(process) ?? []), this.#latest];
     try {
-      await inRootContext(() => this.#topic.publish(records));
+      await inRootContext(() => this.#topic.publish(records, isUrgent));
     } catch (error) {
       for (const process of changed) this.#changed.set(process, true);
       throw error;
@@ -218,8 +240,7 @@ export class CrashLog {
 
   #onEarlierRelease(): void {
     this.#warnsAfter = Number.POSITIVE_INFINITY;
-    const [member] = this.#members;
-    member?.onEarlierRelease();
+    this.#firstMember?.onEarlierRelease();
   }
 
   async #renew(records: readonly CrashRecord[]): Promise<void> {
@@ -235,8 +256,7 @@ export class CrashLog {
   #onError(error: unknown): void {
     this.#isFailing = true;
     if (this.#isClosed || hasCode(error, "ALREADY_CLOSED")) return;
-    const [member] = this.#members;
-    if (!this.#keepsRecord) member?.onError(error);
+    if (!this.#keepsRecord) this.#firstMember?.onError(error);
     this.storeLater();
   }
 }

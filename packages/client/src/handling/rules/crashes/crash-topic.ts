@@ -2,19 +2,18 @@ import { MessageId } from "@pulsewire/protocol";
 import { anySignal, type Clock, type Timer } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../../../consumer/consumer.ts";
 import { compareEntries } from "../../../consumer/entry-map.ts";
-import { PulsarError, TimeoutError } from "../../../errors.ts";
+import { CryptoError, PulsarError, TimeoutError } from "../../../errors.ts";
 import type { Message } from "../../../message.ts";
-import type { Producer } from "../../../producer/producer.ts";
 import type { CursorReader } from "../../../reader/cursors.ts";
 import type { Reader, ReaderState } from "../../../reader/reader.ts";
 import { hasCode } from "../../../util/has-code.ts";
+import { receivedEntryOf } from "../../jobs/job.ts";
 import type { HandlingClient } from "../../services.ts";
 import { type CrashRecord, isNeeded, parseCrashRecord } from "./crash-records.ts";
 import { type PlainCount, parsePlainCount, readLastMessage, readPlainCounts } from "./plain-counts.ts";
+import type { RecordKeys } from "./record-keys.ts";
+import { isUsable, RecordProducer, WRITE_TIMEOUT_MS } from "./record-producer.ts";
 import { resolvesWithin } from "./resolves-within.ts";
-
-/** Handlers wait this long for a record at most. An uncounted crash is better than a stopped worker. */
-export const WRITE_TIMEOUT_MS = 5000;
 
 /** A close waits this long for the last record. */
 const CLOSE_TIMEOUT_MS = 1000;
@@ -29,6 +28,13 @@ const RENEWAL_INTERVAL_MS = 10_000;
  */
 const LOOKBACK_RECORDS = 1000n;
 
+/** The handler that can decrypt a record may start this much later than the client's first one. */
+const KEY_WAIT_MS = 5000;
+
+const NO_KEY_READER =
+  "the handler has no cryptoKeyReader to encrypt the records of maxCrashes. Set consumer.cryptoKeyReader, or remove maxCrashes";
+const UNDECRYPTABLE =
+  "a record cannot be decrypted, so its crashes do not count here. Give all instances of the subscription the same private keys";
 const PURPOSE = ". The option maxCrashes needs this topic, with a producer, a reader and a Shared subscription";
 
 export interface CrashTopicOptions {
@@ -45,6 +51,7 @@ export interface CrashTopicListener {
   onPlainCount(count: PlainCount, isMigrated: boolean): void;
   /** A record that is still needed has been acknowledged, which only an earlier release does. */
   onRecordDeleted(): void;
+  onUndecryptable(error: CryptoError): void;
   /** The records are about to be deleted. Resolves once those that are still needed are published again. */
   renew(records: readonly CrashRecord[]): Promise<void>;
   onDisconnected(): void;
@@ -58,7 +65,9 @@ export interface CrashTopicListener {
  */
 export class CrashTopic {
   readonly #options: CrashTopicOptions;
+  readonly #keys: RecordKeys;
   readonly #listener: CrashTopicListener;
+  readonly #producer: RecordProducer;
   readonly #closing: AbortController = new AbortController();
   /** The unacknowledged records, by process. */
   readonly #held: Map<string, { readonly record: CrashRecord; readonly message: Message<Uint8Array> }> = new Map();
@@ -66,19 +75,25 @@ export class CrashTopic {
   #hasMigrated = false;
   #consumer: Consumer<Uint8Array> | undefined;
   #reader: Reader<Uint8Array> | undefined;
-  #producer: Producer<Uint8Array> | undefined;
+  #subscribedAtMs = 0;
+  #isReaderOutdated = false;
   #connecting: Promise<void> | undefined;
   #timer: Timer | undefined;
+  #warningTimer: Timer | undefined;
 
-  constructor(options: CrashTopicOptions, listener: CrashTopicListener) {
+  constructor(options: CrashTopicOptions, keys: RecordKeys, listener: CrashTopicListener) {
     this.#options = options;
+    this.#keys = keys;
     this.#listener = listener;
+    this.#producer = new RecordProducer({ ...options, keys, signal: this.#closing.signal });
   }
 
   /** Rejects like `subscribe` or `createProducer`. */
-  async open(): Promise<void> {
+  async open(hasKeyReader: boolean): Promise<void> {
     try {
       await this.#connect();
+      // A connect that was already running may have passed the reader.
+      if (this.#isReaderOutdated) await this.#connect();
     } catch (error) {
       // Old records can exceed a backlog quota while all instances are down. Their renewal ends that.
       if (hasCode(error, "PRODUCER_BLOCKED_QUOTA_EXCEEDED")) return;
@@ -86,28 +101,41 @@ export class CrashTopic {
       if (isRefusal && !error.message.endsWith(PURPOSE)) error.message += PURPOSE;
       throw error;
     }
+    if (this.#producer.mustEncrypt && !hasKeyReader) throw this.#producer.explainRefusal(NO_KEY_READER);
   }
 
-  async publish(records: readonly CrashRecord[]): Promise<void> {
+  /** Whether no record can be published until a handler has received an encrypted message. */
+  get awaitsKey(): boolean {
+    return this.#producer.mustEncrypt && !this.#keys.hasNames;
+  }
+
+  /** Makes the next {@link open} read the records again, because the new key reader may decrypt more of them. */
+  onKeyReaderAdded(): void {
+    this.#keys.reset();
+    this.#isReaderOutdated = true;
+  }
+
+  /** @param isUrgent whether to use the producer's current keys, instead of waiting for new ones */
+  async publish(records: readonly CrashRecord[], isUrgent: boolean): Promise<void> {
     // Sends at once if it can, so that a close which follows waits for the records.
     if (![this.#consumer, this.#reader, this.#producer].every(isUsable)) await this.#connect();
-    const send = (record: CrashRecord): unknown =>
-      this.#producer?.send({
-        key: record.process,
-        value: Buffer.from(JSON.stringify(record)),
-        disableReplication: true,
-      });
-    await Promise.all(records.map(send));
+    // A connect that is already running may have missed the latest key.
+    if (!isUrgent && this.#producer.hasOutdatedKeys) {
+      await this.#connecting;
+      await this.#connect();
+    }
+    if (!(await this.#producer.send(records))) await this.publish(records, isUrgent);
   }
 
   async close(): Promise<void> {
     this.#closing.abort();
     this.#options.clock.clearTimeout(this.#timer);
+    this.#options.clock.clearTimeout(this.#warningTimer);
     await this.#connecting?.catch(() => {});
     const parts = [this.#producer, this.#reader, this.#consumer];
     const closed = Promise.allSettled(parts.map(async (part) => part?.close()));
     if (!(await resolvesWithin(closed, CLOSE_TIMEOUT_MS, this.#options.clock))) {
-      this.#producer?.close({ drain: false }).catch(() => {});
+      this.#producer.close({ drain: false }).catch(() => {});
     }
   }
 
@@ -119,27 +147,41 @@ export class CrashTopic {
   }
 
   async #openMissing(): Promise<void> {
-    const { client, subscription } = this.#options;
+    const { client, clock, subscription } = this.#options;
     const call = { signal: this.#closing.signal };
     // One partition gives all records one order.
     this.#partitions ??= await client.getPartitionsForTopic(this.#options.topic, call);
     const topic = this.#partitions[0] as string;
+    const source = { topic, cryptoKeyReader: this.#keys, cryptoFailureAction: "CONSUME" } as const;
     if (!isUsable(this.#consumer)) {
       this.#held.clear();
-      this.#consumer = await client.subscribe({ topic, subscription, subscriptionType: "Shared" }, call);
+      const shared = { subscription, subscriptionType: "Shared", negativeAckRedeliveryDelayMs: KEY_WAIT_MS } as const;
+      this.#consumer = await client.subscribe({ ...source, ...shared }, call);
+      this.#subscribedAtMs = clock.monotonicNow();
       void this.#follow(this.#consumer, false);
     }
-    if (!isUsable(this.#reader)) {
+    if (this.#isReaderOutdated || !isUsable(this.#reader)) {
+      this.#dropReader();
       // A client from an older copy of the package cannot tell where the subscription stands.
       const cursors = await (this.#consumer as Partial<Pick<CursorReader<unknown>, "getCursors">>).getCursors?.(call);
-      this.#reader = await client.createReader({ topic, startMessageId: startBefore(cursors?.[0]?.markDelete) }, call);
+      this.#reader = await client.createReader(
+        { ...source, startMessageId: startBefore(cursors?.[0]?.markDelete) },
+        call,
+      );
       this.#reader.on("stateChange", ({ state }) => this.#onReaderState(state));
       void this.#follow(this.#reader, true);
       if (!this.#hasMigrated) await this.#migrate(this.#partitions, cursors?.[0]?.markDelete);
     }
-    if (isUsable(this.#producer)) return;
-    const options = { batchingEnabled: false, blockIfQueueFull: true, sendTimeoutMs: WRITE_TIMEOUT_MS };
-    this.#producer = await client.createProducer({ topic, compressionType: "LZ4", ...options }, call);
+    await this.#producer.open(topic);
+  }
+
+  #dropReader(): void {
+    this.#reader?.close().catch(() => {});
+    this.#reader = undefined;
+    this.#isReaderOutdated = false;
+    // The next reader sees the same records.
+    this.#options.clock.clearTimeout(this.#warningTimer);
+    this.#warningTimer = undefined;
   }
 
   /** Reads the counts of earlier releases, unless an instance has done so. A failure must not stop the worker. */
@@ -159,10 +201,11 @@ export class CrashTopic {
     this.#hasMigrated = true;
     const last = (await readLastMessage(client, partitions[0] as string, call).catch(onError)) ?? undefined;
     const record = last && parseCrashRecord(last.data.toString());
-    if (record === undefined) {
+    if (record === undefined && last?.encryptionContext === undefined) {
       // Those releases spread their counts over all partitions.
       await Promise.all(partitions.slice(last === undefined ? 1 : 0).map((topic) => read(topic).catch(onError)));
     } else if (
+      record &&
       isNeeded(record, clock.now()) &&
       last &&
       acknowledged &&
@@ -177,8 +220,7 @@ export class CrashTopic {
     if (state === "reconnecting") this.#listener.onDisconnected();
     if (state !== "ready") return;
     // The reader's position means nothing on another cluster, so a new one starts where the subscription stands.
-    this.#reader?.close().catch(() => {});
-    this.#reader = undefined;
+    this.#dropReader();
     // A pending write waits to read its own record, and holds up the next write that would open the reader.
     this.#connect().catch((error: unknown) => this.#listener.onError(error));
     this.#listener.onReconnected();
@@ -189,6 +231,7 @@ export class CrashTopic {
       for await (const message of messages) {
         const record = parseCrashRecord(message.data.toString());
         if (record !== undefined) this.#onRecord(record, message, isReader);
+        else if (message.encryptionContext?.isDecryptionFailed) this.#onUndecryptable(message, isReader);
         else if (isReader) this.#onOtherMessage(message);
         else this.#acknowledge(message);
       }
@@ -197,12 +240,29 @@ export class CrashTopic {
     }
   }
 
+  #onUndecryptable(message: Message<Uint8Array>, isReader: boolean): void {
+    if (this.#closing.signal.aborted) return;
+    const { clock, topic } = this.#options;
+    if (isReader) {
+      this.#warningTimer ??= clock.setTimeout(() => {
+        this.#warningTimer = undefined;
+        this.#listener.onUndecryptable(new CryptoError(UNDECRYPTABLE, { topic }));
+      }, KEY_WAIT_MS);
+      return;
+    }
+    // Another instance, or a handler that is still starting, may have the key and renew the record.
+    const isStarting = clock.monotonicNow() - this.#subscribedAtMs < KEY_WAIT_MS;
+    if (isStarting || !isDue(message, clock.now())) this.#consumer?.negativeAcknowledge(message);
+    else this.#acknowledge(message);
+  }
+
   #onOtherMessage(message: Message<Uint8Array>): void {
     const count = parsePlainCount(message);
     if (count !== undefined) this.#listener.onPlainCount(count, false);
   }
 
   #onRecord(record: CrashRecord, message: Message<Uint8Array>, isReader: boolean): void {
+    this.#keys.add(receivedEntryOf(message).metadata.encryptionKeys);
     this.#listener.onRecord(record, isReader);
     const held = this.#held.get(record.process);
     const order = held && (record.version - held.record.version || message.messageId.compareTo(held.message.messageId));
@@ -223,7 +283,7 @@ export class CrashTopic {
 
   async #renew(): Promise<void> {
     const now = this.#options.clock.now();
-    const due = [...this.#held.values()].filter(({ message }) => Math.abs(now - message.publishTime) > RENEWAL_AGE_MS);
+    const due = [...this.#held.values()].filter(({ message }) => isDue(message, now));
     await this.#listener.renew(due.map(({ record }) => record));
     for (const held of due) {
       if (this.#held.get(held.record.process) === held) this.#held.delete(held.record.process);
@@ -239,6 +299,10 @@ export class CrashTopic {
   }
 }
 
+function isDue({ publishTime }: Message<Uint8Array>, now: number): boolean {
+  return Math.abs(now - publishTime) > RENEWAL_AGE_MS;
+}
+
 function startBefore(position: MessageId | undefined): MessageId {
   if (position === undefined) return MessageId.earliest;
   const { ledgerId, entryId, partitionIndex } = position;
@@ -247,8 +311,4 @@ function startBefore(position: MessageId | undefined): MessageId {
     entryId: entryId > LOOKBACK_RECORDS ? entryId - LOOKBACK_RECORDS : -1,
     partitionIndex,
   });
-}
-
-function isUsable(part: { readonly state: string } | undefined): boolean {
-  return part !== undefined && part.state !== "failed" && part.state !== "closed";
 }

@@ -12,6 +12,8 @@ const DEAD_LETTERED = Number.MAX_SAFE_INTEGER;
 const MAX_COUNT = 1000;
 /** `<topic> <ledger>:<entry> <publish time>`, and the batch index if the count is a message's. */
 const KEY = /^(.+ \d+:\d+ \d+)(?: (-?\d+))?$/;
+/** A reader that skips an encrypted record would wait for the next message. */
+const KEEPS_ENCRYPTED = { cryptoFailureAction: "CONSUME" } as const;
 
 export interface PlainCount {
   readonly entry: string;
@@ -34,7 +36,8 @@ export async function readLastMessage(
   topic: string,
   call: CallOptions,
 ): Promise<Message<Uint8Array> | undefined> {
-  const reader = await client.createReader({ topic, startMessageId: "latest", startMessageIdInclusive: true }, call);
+  const start = { startMessageId: "latest", startMessageIdInclusive: true } as const;
+  const reader = await client.createReader({ topic, ...start, ...KEEPS_ENCRYPTED }, call);
   try {
     return (await reader.hasMessageAvailable(call)) ? await reader.readNext(call) : undefined;
   } finally {
@@ -48,7 +51,8 @@ export async function* readPlainCounts(
   topic: string,
   call: CallOptions,
 ): AsyncIterable<PlainCount> {
-  const reader = await client.createReader({ topic, startMessageFromRollbackDurationMs: MAX_AGE_MS }, call);
+  const start = { startMessageFromRollbackDurationMs: MAX_AGE_MS };
+  const reader = await client.createReader({ topic, ...start, ...KEEPS_ENCRYPTED }, call);
   try {
     while (await reader.hasMessageAvailable(call)) {
       const count = parsePlainCount(await reader.readNext(call));

@@ -78,6 +78,7 @@ export class RecordedEntries {
   }
 
   #classify(received: ReceivedEntry<unknown>): RecordedEntry | undefined {
+    this.#log.keys.add(received.metadata.encryptionKeys);
     const mayBeTakenOver = this.#takeovers.includes(received);
     if (!mayBeTakenOver && !this.#log.others.hasMarks) return undefined;
     const { source, ledger, entry, metadata } = received;
