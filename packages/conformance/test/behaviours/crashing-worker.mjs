@@ -1,11 +1,12 @@
 // A worker or NestJS handler that prints each value, and whose process ends on a value that starts with "!".
 import { writeSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { PulsarClient, Schema } from "@pulsewire/client";
+import { MemoryCryptoKeyReader, PulsarClient, Schema } from "@pulsewire/client";
 
-const { kind, serviceUrl, topic, ...settings } = JSON.parse(process.argv[2]);
+const { kind, serviceUrl, topic, privateKeys, ...settings } = JSON.parse(process.argv[2]);
 const client = new PulsarClient({ serviceUrl });
 const options = { subscription: "s", schema: Schema.string, maxCrashes: 3, concurrency: 4, ...settings };
+if (privateKeys) options.consumer = { cryptoKeyReader: new MemoryCryptoKeyReader({ privateKeys }) };
 
 async function handler(given) {
   const values = [given].flat();
