@@ -80,24 +80,30 @@ describe("declareTopics", () => {
 
 describe("workerTopics", () => {
   const earliest = [{ name: "s", initialPosition: "Earliest" }];
+  const [consume, both] = [["consume"], ["produce", "consume"]];
 
   it("names the retry and dead letter topics after the whole topic", () => {
     expect(
       workerTopics({ topic: "orders-partition-1", subscription: "s", subscriptionInitialPosition: "Latest" }),
     ).toEqual([
-      { topic: `${ORDERS}-partition-1`, subscriptions: [{ name: "s", initialPosition: "Latest" }] },
-      { topic: `${ORDERS}-s-RETRY`, subscriptions: earliest },
-      { topic: `${ORDERS}-s-DLQ`, subscriptions: earliest },
+      { topic: `${ORDERS}-partition-1`, subscriptions: [{ name: "s", initialPosition: "Latest" }], actions: consume },
+      { topic: `${ORDERS}-s-RETRY`, subscriptions: earliest, actions: both },
+      { topic: `${ORDERS}-s-DLQ`, subscriptions: earliest, actions: both },
     ]);
   });
 
   it("lists only the topics that the options use", () => {
     expect(workerTopics({ topics: ["orders"], subscription: "s", deadLetter: false })).toEqual([
-      { topic: ORDERS, subscriptions: earliest },
+      { topic: ORDERS, subscriptions: earliest, actions: consume },
     ]);
     const deadLetter = { topic: "orders", initialSubscriptionName: "hold" };
     expect(workerTopics({ topicsPattern: /a.*/, subscription: "s", deadLetter })).toEqual([
-      { topic: ORDERS, subscriptions: [{ name: "hold", initialPosition: "Earliest" }] },
+      {
+        topic: ORDERS,
+        subscriptions: [{ name: "hold", initialPosition: "Earliest" }],
+        actions: both,
+        namespaces: [{ namespace: "public/default", actions: consume }],
+      },
     ]);
   });
 
@@ -108,7 +114,11 @@ describe("workerTopics", () => {
       { topic: ORDERS, consumer: { subscriptionMode: "NonDurable" } },
       { topic: ORDERS, consumer: { subscriptionProperties: { team: "shop" } } },
     ] as const) {
-      expect(workerTopics({ ...options, subscription: "s" })[0]).toEqual({ topic: options.topic, subscriptions: [] });
+      expect(workerTopics({ ...options, subscription: "s" })[0]).toEqual({
+        topic: options.topic,
+        subscriptions: [],
+        actions: consume,
+      });
     }
   });
 });

@@ -51,7 +51,7 @@ async function importCluster(file: string): Promise<ClusterDeclaration> {
   // A module that was compiled to CommonJS has its default export one level down.
   const cluster = isRecord(exported) && exported["__esModule"] === true ? exported["default"] : exported;
   if (cluster === undefined) throw new Error("it has no default export; write export default { role: [...] }");
-  return (await cluster) as ClusterDeclaration;
+  return cluster as ClusterDeclaration;
 }
 
 /** Ends the process if the file starts a service, and keeps what it prints out of the results. Returns the undo. */

@@ -3,6 +3,9 @@ import { CommandError, codeOf, EXIT, exitCodeOf, messageOf, Stopped } from "./er
 import { createProgram } from "./program.ts";
 import { escapeControls, escapeLines } from "./terminal/escape.ts";
 
+/** Time to write the last error message. */
+const EXIT_DELAY_MS = 200;
+
 /** Runs the command line and returns the exit code. */
 export async function main(args: readonly string[], version: string): Promise<number> {
   const [name, ...rest] = args[0] === "help" ? [...args.slice(1), "--help"] : args;
@@ -12,13 +15,17 @@ export async function main(args: readonly string[], version: string): Promise<nu
 
   // A failed write is reported to its callback. Without a listener, it would also crash the process.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
+  const program = createProgram(version);
   try {
-    await createProgram(version).parseAsync([name ?? "--help", ...rest], { from: "user" });
+    await program.parseAsync([name ?? "--help", ...rest], { from: "user" });
     return 0;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT.usage;
     if (!(error instanceof Stopped)) process.stderr.write(`pulsewire: ${describe(error)}\n`);
     return exitCodeOf(error);
+  } finally {
+    // These commands load the user's code, whose timers or connections would keep the process alive.
+    if (["plan", "apply"].includes(program.args[0] ?? "")) setTimeout(() => process.exit(), EXIT_DELAY_MS).unref();
   }
 }
 

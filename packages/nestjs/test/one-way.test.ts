@@ -135,7 +135,11 @@ it("uses a retry topic only for the handlers that can have one", async () => {
   });
   const topics = declared.map(({ topic }) => topic);
   expect(topics.filter((topic) => topic.endsWith("-RETRY"))).toEqual(["persistent://a/b/plain-billing-RETRY"]);
-  expect(declared).toContainEqual({ topic: "persistent://a/b/replies", subscriptions: ["caller"] });
+  expect(declared).toContainEqual({
+    topic: "persistent://a/b/replies",
+    subscriptions: ["caller"],
+    actions: ["consume"],
+  });
   expect(declared[0]?.subscriptions).toEqual([{ name: "billing", initialPosition: "Earliest" }]);
 });
 

@@ -105,7 +105,7 @@ async function startCaller(options: PulsarClientProxyOptions) {
 /** Starts a service that answers requests, and dead-letters events. */
 async function startService({ client, createTopic, grant, feeder }: ReturnType<typeof createRole>) {
   const topic = await createTopic();
-  await grant(topic);
+  await Promise.all([topic, "non-persistent://public/default/s-control"].map(grant));
   @Controller()
   class Orders {
     @PulsarRequest(topic)
@@ -316,6 +316,7 @@ describe("a service", () => {
   it("recovers if it is refused its subscription after a long pause", { tags: "long" }, async () => {
     const role = createRole();
     const { server, ready, alive, topic } = await startService(role);
+    await role.grant(`${topic}-s-DLQ`);
     const handler = server.handlers.get("Orders.echo");
     handler.pause();
     await expect.poll(() => server.consumers, WAIT).toEqual([]);

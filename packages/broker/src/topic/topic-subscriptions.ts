@@ -113,6 +113,13 @@ export class TopicSubscriptions {
 
   #checkAllowed(request: SubscribeRequest, present: Subscription | undefined, policies: Policies): void {
     const { type, readCompacted, isDurable, subscription: name } = request;
+    // Pulsar checks this first, and a client's start check relies on that.
+    const mayCreate =
+      policies.autoSubscriptionCreation?.allowAutoSubscriptionCreation ??
+      this.#core.config.allowAutoSubscriptionCreation;
+    if (present === undefined && isDurable && !mayCreate) {
+      throw new ServerFailure(ServerError.SubscriptionNotFound, "Subscription does not exist");
+    }
     if (readCompacted && type !== "Exclusive" && type !== "Failover") {
       const message = "readCompacted only allowed on failover or exclusive subscriptions";
       throw new ServerFailure(ServerError.NotAllowedError, message);
@@ -122,12 +129,6 @@ export class TopicSubscriptions {
       const kind = present.isDurable ? "Durable" : "NonDurable";
       const message = `${kind} subscription with the same name already exists.`;
       throw new ServerFailure(ServerError.NotAllowedError, message);
-    }
-    const mayCreate =
-      policies.autoSubscriptionCreation?.allowAutoSubscriptionCreation ??
-      this.#core.config.allowAutoSubscriptionCreation;
-    if (present === undefined && isDurable && !mayCreate) {
-      throw new ServerFailure(ServerError.SubscriptionNotFound, "Subscription does not exist");
     }
     const limit = policies.maxConsumersPerTopic ?? 0;
     if (limit > 0 && this.consumerCount >= limit) {

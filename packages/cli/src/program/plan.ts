@@ -1,9 +1,8 @@
-import { type Command, Option } from "commander";
-import { oneOf } from "../arguments.ts";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { define } from "./define.ts";
 
 /** The problems that a team may have chosen, or may solve outside the file. */
-const ALLOWABLE = [
+const ALLOWABLE: readonly string[] = [
   "message-ttl",
   "subscription-expiry",
   "backlog-size-quota",
@@ -12,7 +11,7 @@ const ALLOWABLE = [
   "retention",
   "replies",
   "access",
-] as const;
+];
 
 const FILE = `
 The file's default export lists what each role needs:
@@ -28,7 +27,9 @@ backlog-size-quota, backlog-age-quota, inactive-topics, retention, replies and
 access.`;
 
 function allowed(text: string, previous: readonly string[] = []): readonly string[] {
-  return [...previous, ...text.split(",").map(oneOf(...ALLOWABLE))];
+  const kinds = text.split(",");
+  if (kinds.every((kind) => ALLOWABLE.includes(kind))) return [...previous, ...kinds];
+  throw new InvalidArgumentError(`Expected one of ${ALLOWABLE.join(", ")}.`);
 }
 
 export function addPlanCommands(program: Command): void {

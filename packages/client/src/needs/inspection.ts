@@ -33,7 +33,7 @@ export class Inspection {
   readonly #isSubscribed: IsSubscribed;
   /** The namespaces that have refused a producer, and so do not grant "produce" on all their topics. */
   readonly #refusing: Set<string> = new Set();
-  /** The topics that a producer will create. No probe can try that. */
+  /** The missing topics that depend on their namespace's grant. Trying a producer would create them. */
   readonly #untried: Set<Need> = new Set();
 
   constructor(context: ClientContext, signal: AbortSignal, isSubscribed: IsSubscribed) {
@@ -90,7 +90,8 @@ export class Inspection {
     }
     if (found.code !== "TOPIC_NOT_FOUND") return [];
     const missing = (await this.isCreatedOnUse(need)) ? [] : wholeTopic(need);
-    if (actions.includes("produce")) this.#untried.add(need);
+    const inherited = await this.#probes.lookup(this.#probes.missingTopicIn(namespaceOf(topic)));
+    if (actions.includes("produce") && inherited?.code !== "AUTHORIZATION") this.#untried.add(need);
     return actions.includes("consume") ? [...missing, ...(await this.#asConsumer(need, topic))] : missing;
   }
 

@@ -1,6 +1,6 @@
 // The binary protocol cannot list grants or subscriptions. These requests reveal them, and create nothing.
 import { type SchemaInfo, SubType, schemaInfoToWire } from "@pulsewire/protocol";
-import { partitionNameOf } from "@pulsewire/protocol/internal";
+import { parentTopicOf, partitionNameOf } from "@pulsewire/protocol/internal";
 import type { Connection, RequestOptions } from "../connection/connection.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { PulsarError } from "../errors.ts";
@@ -43,8 +43,13 @@ export class Probes {
 
   /** Whether the broker would create a missing topic. The lookup of a partition's name creates nothing. */
   async createsTopics(topic: string): Promise<boolean> {
-    const missing = this.missingTopicIn(parseTopic(topic).namespace.toString());
-    return (await answerOf(this.#context.lookup.partitions(missing, { signal: this.#signal }))) === undefined;
+    const ask = (name: string): Promise<Answer> =>
+      answerOf(this.#context.lookup.partitions(name, { signal: this.#signal }));
+    const answer = await ask(this.missingTopicIn(parseTopic(topic).namespace.toString()));
+    // Some brokers take a grant on a topic that does not exist yet.
+    return (
+      (answer?.code === "AUTHORIZATION" ? await ask(partitionNameOf(parentTopicOf(topic), 0)) : answer) === undefined
+    );
   }
 
   /** Looks a name up, whether or not the topic exists. */

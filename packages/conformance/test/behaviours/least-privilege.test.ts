@@ -5,6 +5,7 @@ import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { clientRows } from "./security/least-privilege/client-rows.ts";
 import { integrationRows } from "./security/least-privilege/integration-rows.ts";
 import { missingTopics } from "./security/least-privilege/missing-topics.ts";
+import { planAndApply } from "./security/least-privilege/plan-and-apply.ts";
 import { subscriptionPrefix } from "./security/least-privilege/subscription-prefix.ts";
 import { topicLists } from "./security/least-privilege/topic-lists.ts";
 
@@ -20,7 +21,7 @@ const locked = {
   },
 } as const;
 
-// The rows are those of docs/permissions.md.
+// The rows are those of docs/reference/permissions.md.
 onOwnBroker("a broker with authorization and without auto-creation", locked, (behaviour, brokerName) => {
   describe.concurrent("least privilege", () => {
     clientRows(behaviour, brokerName);
@@ -28,5 +29,6 @@ onOwnBroker("a broker with authorization and without auto-creation", locked, (be
     subscriptionPrefix(behaviour);
     missingTopics(behaviour);
     topicLists(behaviour);
+    planAndApply(behaviour);
   });
 });

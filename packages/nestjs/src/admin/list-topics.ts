@@ -48,7 +48,7 @@ export async function moduleTopics(
     .flatMap(({ providers }) => [...providers.values()].flatMap(({ metatype }) => featureNeedsOf(metatype) ?? []))
     .filter(({ connection }) => (connection ?? DEFAULT_CONNECTION) === (options.connection ?? DEFAULT_CONNECTION));
   const handlers = server === undefined ? [] : await serverTopics(module, server);
-  return [...handlers, ...clientTopics(proxy), ...features.flatMap(({ list }) => list())];
+  return [...handlers, ...clientTopics(proxy), ...features.flatMap((feature) => feature.list())];
 }
 
 /**

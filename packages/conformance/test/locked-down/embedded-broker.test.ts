@@ -1,0 +1,82 @@
+import { PulsarAdmin, producerTopics } from "@pulsewire/admin";
+import { EmbeddedBroker, EmbeddedCluster } from "@pulsewire/broker";
+import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
+import { silentLogger } from "@pulsewire/protocol/internal";
+import { expect, it } from "vitest";
+
+const topic = "shop/eu/orders";
+const lockedDown = {
+  api: producerTopics({ topic }),
+  any: { namespace: "shop/eu", actions: ["produce", "consume"] },
+} as const;
+
+it.for([EmbeddedBroker, EmbeddedCluster])(
+  "allows only what the declaration lists, also after a restart",
+  async (Broker) => {
+    await using broker = await Broker.start({ lockedDown });
+    await broker.restart();
+    const connect = (token?: string) =>
+      new PulsarClient({
+        serviceUrl: broker.serviceUrl,
+        authentication: token === undefined ? undefined : new TokenAuthentication(token),
+        logger: { ...silentLogger },
+      });
+    await using api = connect(broker.token("api"));
+    await using any = connect(broker.token("any"));
+    await using anonymous = connect();
+    const outcomes = [
+      api.createProducer({ topic }),
+      api.createReader({ topic, startMessageId: "latest" }),
+      anonymous.createProducer({ topic }),
+      any.createProducer({ topic: "shop/eu/other" }),
+      any.subscribe({ topic, subscription: "new" }),
+      any.createProducer({ topic, schema: Schema.string }),
+    ].map((opened) =>
+      opened.then(
+        () => "works",
+        ({ code }) => code,
+      ),
+    );
+    expect(await Promise.all(outcomes)).toEqual([
+      "works",
+      "AUTHORIZATION",
+      "AUTHENTICATION",
+      "TOPIC_NOT_FOUND",
+      "SUBSCRIPTION_NOT_FOUND",
+      "INCOMPATIBLE_SCHEMA",
+    ]);
+  },
+);
+
+it("gives the superuser a token for the admin API", async () => {
+  await using broker = await EmbeddedBroker.start({ lockedDown });
+  const authentication = new TokenAuthentication(broker.token("superuser"));
+  await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl, authentication });
+  expect(await admin.topics.getList("shop/eu")).toEqual([`persistent://${topic}`]);
+});
+
+it.for([
+  [{ lockedDown: {} }, /a list for each role/u],
+  [{ lockedDown: { api: [{ topic, action: "produce" }] } }, /api\[0\]\.action/u],
+  [{ lockedDown: { superuser: [] } }, /rename it/u],
+  [{ lockedDown, authentication: { basic: { users: {} } } }, /omit those/u],
+  [
+    {
+      lockedDown: {
+        a: producerTopics({ topic, schema: Schema.string }),
+        b: producerTopics({ topic, schema: Schema.int32 }),
+      },
+    },
+    /refuse the schema that b writes/u,
+  ],
+] as const)("rejects the options %#", async ([options, message]) => {
+  await expect(EmbeddedBroker.start(options as never)).rejects.toMatchObject({
+    code: "INVALID_OPTIONS",
+    message: expect.stringMatching(message),
+  });
+});
+
+it("has no tokens without the option", async () => {
+  await using broker = await EmbeddedBroker.start();
+  expect(() => broker.token("api")).toThrow(/lockedDown/u);
+});
