@@ -17,37 +17,55 @@ function createCache(root: string): string {
   return cache;
 }
 
-/** Matches a whole line of output, with any duration, message id and name for status 422. */
+/** Matches a whole line of output, with any duration, message id and name for status 422. It may end early with "…". */
 function patternOf(line: string): RegExp {
   const parts = line.split(/[\d.]+(?= ?ms)|(?<="messageId":")[^"]+|(?<=Unprocessable )\w+/u);
-  return new RegExp(`^${parts.map((part) => part.replace(/[$()*+.?[\\\]^{|}]/gu, "\\$&")).join('[^ "]+')}$`, "mu");
+  const pattern = parts.map((part) => part.replace(/[$()*+.?[\\\]^{|}]/gu, "\\$&")).join('[^ "]+');
+  return new RegExp(`^${pattern.replace(/…$/u, ".*")}$`, "mu");
+}
+
+/** Applies a `diff` block, in which blank lines separate the hunks. */
+function patch(source: string, diff: string): string {
+  let patched = source;
+  for (const hunk of diff.split(/(?<=\n)\n/u)) {
+    const side = (dropped: RegExp): string => hunk.replace(dropped, "").replace(/^./gmu, "");
+    const parts = patched.split(side(/^\+.*\n/gmu));
+    expect(parts, `the file must match this hunk once:\n${hunk}`).toHaveLength(2);
+    patched = parts.join(side(/^-.*\n/gmu));
+  }
+  return patched;
 }
 
 /** Follows a guide from an empty folder: writes its files, runs its commands and checks their output. */
 export class Guide {
   /** The guide, with the test's ports and repository. */
-  readonly text: string;
-  readonly settings: Settings;
+  text: string;
+  settings: Settings;
   readonly terminals: ShellCommand[] = [];
   readonly files: string[] = [];
   cwd: string;
   /** The output of the last commands in the first terminal. */
   output = "";
   readonly #root: string;
+  readonly #read: (document: string) => string;
 
   /** @param root an empty folder outside the repository */
   static async open(document: string, root: string, settings: Settings): Promise<Guide> {
     // The ports differ from the guide, since other programs may use the default ports.
     const [apiPort, brokerPort] = await Promise.all([freePort(), freePort()]);
-    const text = readFileSync(join(repository, document), "utf8")
-      .replaceAll("3000", String(apiPort))
-      .replaceAll("git+file:///path/to/pulsewire", snapshotWorkingTree(join(root, "repository")))
-      // Without a terminal, curl adds a progress meter and Node before 23 reports tests as TAP.
-      .replaceAll(/^curl /gmu, "$&--silent ")
-      .replace("node --test", "$& --test-reporter=spec")
-      .replaceAll(/^node /gmu, Reflect.get(process.features, "typescript") ? "$&" : "npx -y tsx ")
-      .replace(/^npx pulsewire broker/mu, `$& --port ${brokerPort} --web-service-port 0`);
-    return new Guide(text, root, {
+    const url = snapshotWorkingTree(join(root, "repository"));
+    const read = (name: string): string =>
+      readFileSync(join(repository, name), "utf8")
+        .replaceAll("3000", String(apiPort))
+        .replaceAll("git+file:///path/to/pulsewire", url)
+        // Without a terminal, curl adds a progress meter, Node before 23 reports tests as TAP, and a plan is JSON.
+        .replaceAll(/^curl /gmu, "$&--silent ")
+        .replace("node --test", "$& --test-reporter=spec")
+        .replaceAll(/^npx pulsewire (plan|apply)/gmu, "$& --no-json")
+        .replaceAll(/^(.*) # exits with (\d+)$/gmu, "code=0; $1 || code=$$?; test $$code = $2")
+        .replaceAll(/^node /gmu, Reflect.get(process.features, "typescript") ? "$&" : "npx -y tsx ")
+        .replace(/^npx pulsewire broker/mu, `$& --port ${brokerPort} --web-service-port 0`);
+    return new Guide(read, document, root, {
       ...settings,
       PULSAR_SERVICE_URL: `pulsar://127.0.0.1:${brokerPort}`,
       npm_config_allow_git: "root",
@@ -55,14 +73,21 @@ export class Guide {
     });
   }
 
-  private constructor(text: string, root: string, settings: Settings) {
-    this.text = text;
+  private constructor(read: (document: string) => string, document: string, root: string, settings: Settings) {
+    this.#read = read;
+    this.text = read(document);
     this.settings = settings;
     this.#root = root;
     this.cwd = createOutsideFolder({}, root);
     onTestFinished(() => {
       for (const terminal of this.terminals) terminal[Symbol.dispose]();
     });
+  }
+
+  /** Switches to a guide that continues in the same folder. */
+  continueWith(document: string, settings: Settings): void {
+    this.text = this.#read(document);
+    this.settings = { ...this.settings, ...settings };
   }
 
   /** Runs the code blocks in a part of the text. A file's first line is a comment with its name. */
@@ -73,9 +98,10 @@ export class Guide {
           if (!line.test(this.output)) await (this.terminals.at(-1) ?? expect.unreachable(this.output)).waitFor(line);
       } else if (language !== "sh") {
         const file =
-          /^(?:\/\/|<!--) (\S+)(?: -->)?\n/u.exec(text)?.[1] ?? expect.unreachable(`no file name in:\n${text}`);
-        writeFileSync(join(this.cwd, file), text);
-        this.files.push(file);
+          /^ ?(?:\/\/|<!--) (\S+)(?: -->)?\n/u.exec(text)?.[1] ?? expect.unreachable(`no file name in:\n${text}`);
+        const path = join(this.cwd, file);
+        writeFileSync(path, language === "diff" ? patch(readFileSync(path, "utf8"), text) : text);
+        if (!this.files.includes(file)) this.files.push(file);
       } else if (prose.includes("In a new terminal")) {
         this.terminals.push(new ShellCommand(text, this.cwd, this.settings));
       } else {

@@ -1,16 +1,17 @@
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
+import { EmbeddedBroker } from "@pulsewire/broker";
 import { expect, it } from "vitest";
 import { bundleForBrowsers } from "../src/bundle.ts";
 import { useEmptyFolder } from "../src/combined-package.ts";
 import { Guide } from "../src/guide.ts";
 import { watchRegistry } from "../src/registry.ts";
-import { shell } from "../src/shell.ts";
+import { ShellCommand, shell } from "../src/shell.ts";
 
 const root = useEmptyFolder();
 
-it("works as printed, from an empty folder", { timeout: 600_000 }, async () => {
+it("works as printed, from an empty folder to a locked-down cluster", { timeout: 600_000 }, async () => {
   await using registry = await watchRegistry();
   const guide = await Guide.open("docs/tutorial.md", root, registry.settings);
   await guide.follow(guide.text);
@@ -31,5 +32,50 @@ it("works as printed, from an empty folder", { timeout: 600_000 }, async () => {
 
   await guide.checkTypes();
   expect(await guide.stop()).not.toMatch(/error|A-2/iu);
+
+  await lockDown(guide, startApi);
   expect(registry.requestsForUs).toEqual([]);
 });
+
+/** Follows docs/permissions.md in the tutorial's folder. */
+async function lockDown(guide: Guide, startApi: string): Promise<void> {
+  // The cluster starts empty, and grants nothing.
+  await using broker = await EmbeddedBroker.start({ lockedDown: { unused: [] } });
+  for (const [file, role] of Object.entries({ admin: "superuser", api: "api", billing: "billing" })) {
+    writeFileSync(join(guide.cwd, `${file}.jwt`), broker.token(role));
+  }
+  const placeOrder = /^curl .*"A-1".*$/mu.exec(guide.text)?.[0] ?? expect.unreachable("no order");
+  const readyUrl = `http://${/localhost:\d+/u.exec(placeOrder)?.[0]}/readyz`;
+  guide.continueWith("docs/permissions.md", {
+    PULSAR_SERVICE_URL: broker.serviceUrl,
+    PULSAR_ADMIN_URL: broker.webServiceUrl,
+  });
+  const { cwd, settings } = guide;
+  const [setup = "", missing = "", inCi = ""] = guide.text
+    .replaceAll("https://pulsar.example:8443", broker.webServiceUrl)
+    .split(/^## (?:If something is missing|Check each change in CI)$/mu);
+  const pulsewire = (args: string): Promise<string> =>
+    shell(`npx pulsewire ${args} --no-json --token file:admin.jwt`, cwd, settings);
+
+  await guide.follow(setup);
+  await guide.checkTypes();
+  expect(readFileSync(join(cwd, "prepare.sh"), "utf8")).toContain("pulsar-admin topics grant-permission");
+  expect(await pulsewire("apply cluster.ts")).toContain("0 changes made");
+
+  await pulsewire("permissions revoke shop-orders-billing-DLQ billing");
+  using api = new ShellCommand(startApi, cwd, settings);
+  using worker = new ShellCommand(startApi.replace("api.ts", "worker.ts"), cwd, settings);
+  const warning = /^```text\n(.*)$/mu.exec(missing)?.[1] ?? expect.unreachable("no warning");
+  await worker.waitFor(`[PULSEWIRE_CLUSTER_NOT_PREPARED] PulsewireWarning: ${warning}\n`);
+  expect(await pulsewire("apply cluster.ts")).toContain("1 change made");
+  await api.waitFor("listening");
+  await expect.poll(async () => (await fetch(readyUrl)).status, { timeout: 30_000 }).toBe(200);
+  await shell(placeOrder, cwd);
+  await worker.waitFor("charged 995 cents for order A-1");
+
+  await guide.follow(inCi);
+  const topics = join(cwd, "topics.ts");
+  writeFileSync(topics, readFileSync(topics, "utf8").replace("currency: z.string()", '$&.default("EUR")'));
+  await shell(/npx pulsewire plan .*? = 6/u.exec(inCi)?.[0] ?? expect.unreachable("no step for CI"), cwd, settings);
+  expect(await pulsewire("apply cluster.ts")).toContain("+ schema");
+}

@@ -16,8 +16,8 @@ export const packageFolder: string = dirname(dirname(fileURLToPath(import.meta.u
 export const repository: string = dirname(dirname(packageFolder));
 
 const tutorial = "docs/tutorial.md";
-/** These guides start from an empty folder, and tools/package-check follows them. */
-const separatelyTested = [tutorial, "docs/live-data.md"];
+/** tools/package-check follows these guides, from an empty folder. */
+const separatelyTested = [tutorial, "docs/permissions.md", "docs/live-data.md"];
 
 /** Returns the programs in the root README, the package READMEs and `docs/`. */
 export function findPrograms(): readonly FoundProgram[] {
@@ -35,7 +35,7 @@ export function findPrograms(): readonly FoundProgram[] {
     }));
   });
   const nestTests = [findNestTest("nestjs", "Testing"), findNestTest("from-rabbitmq-and-nats", "Move the tests")];
-  return [...programs, ...nestTests, findRequestsProgram()];
+  return [...programs, ...nestTests, findRequestsProgram(), findLockedDownProgram()];
 }
 
 /** Returns the tutorial's files except its test. They import each other, so each keeps the name in its first line. */
@@ -92,6 +92,57 @@ function findRequestsProgram(): FoundProgram {
     runner: "node",
     source: withoutLocalImports([definition[1], controller[1], startPricing, api[1]].join("\n")),
     steps: parseSteps(guide.slice(api.index + api[0].length)),
+  };
+}
+
+/** Stands in for the two services, which the guide only describes. */
+const runLockedDown = `
+import assert from "node:assert/strict";
+import { NestFactory } from "@nestjs/core";
+import { checkRole } from "@pulsewire/admin";
+import { EmbeddedBroker } from "@pulsewire/broker";
+import { PulsarClient, TokenAuthentication } from "@pulsewire/client";
+import { createCaller } from "@pulsewire/client/requests";
+import { getPulsarClientToken } from "@pulsewire/nestjs";
+const broker = await EmbeddedBroker.start({ lockedDown: cluster });
+const as = (role: string) => ({ serviceUrl: broker.serviceUrl, authentication: new TokenAuthentication(broker.token(role)) });
+const service = await NestFactory.createMicroservice(AppModule, PulsarModule.microservice());
+await service.listen();
+const client = new PulsarClient(as("api"));
+assert.deepEqual(await createCaller({ client, ...callerOptions }).requestFrom(price, { apples: 4 }), { cents: 200 });
+assert.deepEqual(await checkRole(client, cluster, "api"), []);
+assert.deepEqual(await checkRole(service.get(getPulsarClientToken()), cluster, "pricing"), []);
+await client.close();
+await service.close();
+await broker.close();
+`;
+
+const pricingModule = `
+import { Module } from "@nestjs/common";
+import { PulsarModule } from "@pulsewire/nestjs";
+const pulsar = PulsarModule.forRootAsync({ useFactory: () => ({ ...pricingOptions, client: as("pricing") }) });
+@Module({ imports: [pulsar], controllers: [Pricing] })
+class AppModule {}
+`;
+
+/** Returns the cluster file of the guide to requests, with a request on a broker that is locked down from it. */
+function findLockedDownProgram(): FoundProgram {
+  const program = findRequestsProgram();
+  const guide = readFileSync(join(repository, program.document), "utf8");
+  const file = (name: string): string => {
+    const source = guide.split(`\`\`\`ts fragment\n// ${name}\n`)[1]?.split("```")[0];
+    if (source === undefined) throw new Error(`${program.document} has no ${name}`);
+    return source;
+  };
+  const shared = ["requests.ts", "pricing.controller.ts", "options.ts"].map(file);
+  const cluster = file("cluster.ts").replace("export default", "const cluster =");
+  return {
+    ...program,
+    name: "docs-requests-locked-down",
+    title: "Replicas on a locked-down cluster",
+    line: guide.slice(0, guide.indexOf("// cluster.ts")).split("\n").length - 1,
+    source: withoutLocalImports([...shared, pricingModule, cluster, runLockedDown].join("\n")),
+    steps: [],
   };
 }
 
