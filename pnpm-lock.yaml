@@ -432,6 +432,9 @@ importers:
       '@pulsewire/bench-client':
         specifier: workspace:*
         version: link:../client
+      '@pulsewire/cli':
+        specifier: workspace:*
+        version: link:../../packages/cli
       '@pulsewire/client':
         specifier: workspace:*
         version: link:../../packages/client
@@ -441,6 +444,9 @@ importers:
       '@pulsewire/nestjs':
         specifier: workspace:*
         version: link:../../packages/nestjs
+      '@pulsewire/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
       express:
         specifier: 5.3.0
         version: 5.3.0(supports-color@8.1.1)
@@ -453,6 +459,9 @@ importers:
       tsx:
         specifier: 4.23.15
         version: 4.23.15
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
     devDependencies:
       '@types/express':
         specifier: 5.0.6

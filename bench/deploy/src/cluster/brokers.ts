@@ -1,9 +1,8 @@
 import type { PulsarAdmin } from "@pulsewire/admin";
-import { type BrokerHandle, type Cluster, quickStart, startCluster } from "@pulsewire/apache-pulsar";
-import { brokerSettings } from "../fleet/broker.ts";
+import { type BrokerHandle, type Cluster, defaultSettings, quickStart, startCluster } from "@pulsewire/apache-pulsar";
 import { until } from "../fleet/until.ts";
+import { PARTITIONS } from "../services/contract.ts";
 
-export const PARTITIONS = 4;
 const NAMESPACE = "public/default";
 const ORDERS = Array.from({ length: PARTITIONS }, (_, index) => `orders-partition-${index}`);
 
@@ -13,7 +12,7 @@ export function partitionOf(key: string): number {
   return (hash & 0x7fff_ffff) % PARTITIONS;
 }
 
-/** Owns a cluster of two brokers that require tokens, and moves the partitions of `orders` between them. */
+/** Owns a cluster of two locked-down brokers, and moves the partitions of `orders` between them. */
 export class Brokers {
   readonly cluster: Cluster;
   readonly first: BrokerHandle;
@@ -21,7 +20,11 @@ export class Brokers {
 
   static async start(): Promise<Brokers> {
     const config = {
-      ...brokerSettings(PARTITIONS),
+      ...defaultSettings,
+      allowAutoTopicCreation: false,
+      allowAutoSubscriptionCreation: false,
+      isAllowAutoUpdateSchemaEnabled: false,
+      transactionCoordinatorEnabled: true,
       // A killed broker keeps its partitions for longer than Express waits for a receipt.
       metadataStoreSessionTimeoutMillis: 20_000,
       // Pulsar's default. On a busy machine, the launcher's shorter one could end a broker before its topics have moved.
@@ -35,15 +38,12 @@ export class Brokers {
     [this.first, this.second] = cluster.brokers as [BrokerHandle, BrokerHandle];
   }
 
-  /** The admin client of a running broker. */
-  get admin(): PulsarAdmin {
-    return (this.first.state === "running" ? this.first : this.second).admin;
+  get running(): BrokerHandle {
+    return this.first.state === "running" ? this.first : this.second;
   }
 
-  /** Lets a role produce and consume in the namespace, and returns its token. */
-  async grant(role: string): Promise<string> {
-    await this.admin.namespaces.grantPermissionOnNamespace(NAMESPACE, role, ["produce", "consume"]);
-    return this.cluster.token(role);
+  get admin(): PulsarAdmin {
+    return this.running.admin;
   }
 
   /** Returns the broker of each partition. */

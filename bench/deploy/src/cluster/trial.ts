@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { reservePort } from "@pulsewire/apache-pulsar";
 import { probe } from "../fleet/balancer.ts";
-import type { SharedSettings } from "../fleet/fleet.ts";
-import { Instance, type Service } from "../fleet/instance.ts";
+import { type FleetSettings, Instance, type Service } from "../fleet/instance.ts";
 
 /** Much shorter than the balancer's period, because one successful probe would let a rolling update continue. */
 const PROBE_PERIOD_MS = 100;
@@ -10,7 +9,6 @@ const REASON_TIMEOUT_MS = 30_000;
 const AFTER_REASON_MS = 5000;
 
 export interface Trial {
-  readonly service: Service;
   readonly wasReady: boolean;
   readonly output: string;
 }
@@ -19,7 +17,7 @@ export interface Trial {
  * Starts an instance that gets no traffic, and probes it. Ends when the instance exits, or five seconds after it has
  * printed `reason`.
  */
-export async function tryInstance(service: Service, settings: SharedSettings, reason: RegExp): Promise<Trial> {
+export async function tryInstance(service: Service, settings: FleetSettings, reason: RegExp): Promise<Trial> {
   let output = "";
   let wasReady = false;
   let deadline = performance.now() + REASON_TIMEOUT_MS;
@@ -37,5 +35,5 @@ export async function tryInstance(service: Service, settings: SharedSettings, re
   // What a shutdown prints would come too late for the operator.
   const beforeStop = instance.isRunning ? output : undefined;
   await instance.stop("SIGTERM");
-  return { service, wasReady, output: beforeStop ?? output };
+  return { wasReady, output: beforeStop ?? output };
 }

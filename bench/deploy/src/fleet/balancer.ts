@@ -46,8 +46,9 @@ export class Balancer {
     );
   }
 
-  stopProbing(instance: Instance): void {
+  remove(instance: Instance): void {
     clearInterval(this.#probes.get(instance));
+    this.#ready.delete(instance);
   }
 
   isReady(instance: Instance): boolean {

@@ -13,7 +13,7 @@ export function startBroker({ partitions, jvmArgs }: BrokerOptions): Promise<Sta
 }
 
 /** Returns Pulsar's defaults, with this number of partitions for automatically created topics. */
-export function brokerSettings(partitions: number): Settings {
+function brokerSettings(partitions: number): Settings {
   const policy = partitions > 0 && { allowAutoTopicCreationType: "partitioned", defaultNumPartitions: partitions };
   return { ...defaultSettings, ...policy };
 }

@@ -1,21 +1,18 @@
 import { reservePort } from "@pulsewire/apache-pulsar";
-import type { Settings } from "../services/contract.ts";
 import { Balancer } from "./balancer.ts";
-import { type Exit, Instance, type Service, type StopSignal } from "./instance.ts";
+import { type Exit, type FleetSettings, Instance, type Service, type StopSignal } from "./instance.ts";
 import { until } from "./until.ts";
 
 const INSTANCES: readonly Service[] = ["hybrid", "hybrid", "hybrid", "express", "express", "worker", "worker"];
-
-export type SharedSettings = Omit<Settings, "name" | "port">;
 
 /** Owns the services' processes and their balancer. */
 export class Fleet {
   readonly balancer: Balancer;
   readonly #instances: Instance[] = [];
-  readonly #settings: SharedSettings;
+  readonly #settings: FleetSettings;
   readonly #log: (line: string) => void;
 
-  constructor(settings: SharedSettings, log: (line: string) => void) {
+  constructor(settings: FleetSettings, log: (line: string) => void) {
     this.balancer = new Balancer(settings.callTimeoutMs);
     this.#settings = settings;
     this.#log = log;
@@ -47,8 +44,22 @@ export class Fleet {
     const exit = await instance.stop(signal);
     this.#log(`${instance.name} ended with ${exit.status}`);
     await until(`the balancer to drop ${instance.name}`, () => !this.balancer.isReady(instance));
-    this.balancer.stopProbing(instance);
+    this.balancer.remove(instance);
     return exit;
+  }
+
+  /** Starts each crashed instance again, on the same port, as Kubernetes does. Returns their names at once. */
+  restartCrashed(): string[] {
+    return this.#instances.flatMap((crashed, index) => {
+      if (!crashed.hasCrashed) return [];
+      const { service, name, port } = crashed;
+      this.#log(`${name} has crashed, and restarts`);
+      this.balancer.remove(crashed);
+      const instance = new Instance(service, { ...this.#settings, name, port }, this.#log);
+      this.#instances[index] = instance;
+      this.balancer.add(instance);
+      return [name];
+    });
   }
 
   /** Whether the balancer has every instance that was started. */

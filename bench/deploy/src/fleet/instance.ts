@@ -9,6 +9,15 @@ const GRACE_PERIOD_MS = 30_000;
 export type Service = "express" | "hybrid" | "worker";
 export type StopSignal = "SIGTERM" | "SIGKILL";
 
+export interface FleetSettings extends Settings {
+  readonly tokens?: Readonly<Record<Service, string>> | undefined;
+}
+
+interface InstanceSettings extends FleetSettings {
+  readonly name: string;
+  readonly port: number;
+}
+
 export interface Exit {
   readonly instance: string;
   /** The exit code, or the signal that ended the process. */
@@ -24,13 +33,15 @@ export class Instance {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #closed: Promise<unknown>;
 
-  constructor(service: Service, settings: Settings, log: (line: string) => void) {
+  constructor(service: Service, { name, port, tokens, ...settings }: InstanceSettings, log: (line: string) => void) {
     this.service = service;
-    this.name = settings.name;
-    this.port = settings.port;
+    this.name = name;
+    this.port = port;
     // Compiling at each start would take CPU time from the running instances.
     const program = fileURLToPath(new URL(`../../dist/esm/services/${service}.js`, import.meta.url));
-    this.#child = spawn(process.execPath, [program, JSON.stringify(settings)]);
+    const own = { INSTANCE_NAME: name, PORT: String(port), PULSAR_TOKEN: tokens?.[service] };
+    const env = { ...process.env, ...own, DEPLOY_SETTINGS: JSON.stringify(settings) };
+    this.#child = spawn(process.execPath, [program], { env });
     this.#closed = once(this.#child, "close");
     for (const input of [this.#child.stdout, this.#child.stderr]) {
       createInterface({ input }).on("line", (line) => log(`${this.name}: ${line}`));
@@ -41,9 +52,13 @@ export class Instance {
     return this.#status === null;
   }
 
-  /** Throws if the process has ended without being stopped. */
+  /** Whether the process has ended without being stopped. */
+  get hasCrashed(): boolean {
+    return !this.isRunning && !this.#child.killed;
+  }
+
   assertNotCrashed(): void {
-    if (!this.isRunning && !this.#child.killed) throw new Error(`${this.name} crashed with ${this.#status}`);
+    if (this.hasCrashed) throw new Error(`${this.name} crashed with ${this.#status}`);
   }
 
   /** Sends the signal, and SIGKILL after the grace period, as Kubernetes does. */

@@ -6,15 +6,20 @@ export const LAME_DUCK_MS = 5000;
 /** Outlasts each of the two above. With its final request, a job still fits the default `drainTimeoutMs` of 10 s. */
 export const JOB_MS = 7000;
 
-/** A process's only argument, as JSON. */
+/** The partitions of the topics under load, on two brokers. */
+export const PARTITIONS = 4;
+export const MAX_CRASHES = 2;
+/** Takes long enough for the caller to send heartbeats, which begin after a second. */
+export const PROGRESS_STEPS = 15;
+
+/** The `DEPLOY_SETTINGS` of every process, as JSON. An instance also has `INSTANCE_NAME`, `PORT` and `PULSAR_TOKEN`. */
 export interface Settings {
-  readonly name: string;
-  readonly port: number;
   readonly serviceUrl: string;
   readonly databaseFile: string;
   /** How long the balancer waits for a response, and a job for its reply. */
   readonly callTimeoutMs: number;
-  readonly token?: string | undefined;
+  /** Adds the payments, and makes a hybrid check its role. The rolling deploy runs without it. */
+  readonly isLockedDown?: boolean | undefined;
   /** The Avro definition of an `Update`, as JSON. Without one, the services register no schema. */
   readonly definition?: string | undefined;
 }
@@ -24,8 +29,11 @@ export interface Update {
   readonly version: number;
 }
 
-/** Hybrids write `orders` and `jobs`, and workers write `invoices`. Each is fed by the topic of the same name. */
-export type Table = "orders" | "invoices" | "jobs";
+/** Workers write `invoices` and `receipts`, and hybrids the others. Each is fed by the topic of the same name. */
+export type Table = "orders" | "invoices" | "jobs" | "payments" | "receipts" | "payments.progress";
+
+/** A payment's key, which chooses how the handlers fail. */
+export type PaymentKey = "valid" | "aborted-once" | "fails-once" | "always-fails" | "crashes";
 
 /** A line of the database file. */
 export interface Row extends Update {

@@ -1,16 +1,14 @@
 import { Schema, TokenAuthentication } from "@pulsewire/client";
 import type { Settings, Update } from "./contract.ts";
 
-export const settings = JSON.parse(process.argv[2] ?? "") as Settings;
+const { DEPLOY_SETTINGS = "", INSTANCE_NAME = "", PORT, PULSAR_TOKEN } = process.env;
 
-const { token, definition } = settings;
+export const settings = JSON.parse(DEPLOY_SETTINGS) as Settings;
+export const instanceName: string = INSTANCE_NAME;
+export const port: number = Number(PORT);
 export const authentication: TokenAuthentication | undefined =
-  token === undefined ? undefined : new TokenAuthentication(token);
+  PULSAR_TOKEN === undefined ? undefined : new TokenAuthentication(PULSAR_TOKEN);
+
+const { definition } = settings;
 export const schema: Schema<Update> | undefined =
   definition === undefined ? undefined : Schema.json<Update>({ definition });
-
-// Exits with the parent. The pipe is unreferenced, because a graceful shutdown must end the process by itself.
-process.stdin
-  .on("end", () => process.exit(1))
-  .resume()
-  .unref();

@@ -1,58 +1,75 @@
 import { randomBytes } from "node:crypto";
 import { createToken } from "@pulsewire/apache-pulsar";
-import { Schema } from "@pulsewire/client";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { Brokers, PARTITIONS, partitionOf } from "../../src/cluster/brokers.ts";
+import { Brokers, partitionOf } from "../../src/cluster/brokers.ts";
+import { type CommandResult, runCommand, summarizeItems } from "../../src/cluster/command.ts";
 import { type Impact, impactOf, waitUntilSteady } from "../../src/cluster/faults.ts";
-import { type Trial, tryInstance } from "../../src/cluster/trial.ts";
+import { readTopic } from "../../src/cluster/read-topic.ts";
+import { tryInstance } from "../../src/cluster/trial.ts";
 import { auditTables } from "../../src/fleet/audit.ts";
 import { waitUntilHandled } from "../../src/fleet/broker.ts";
 import { Database } from "../../src/fleet/database.ts";
-import { Fleet, type SharedSettings } from "../../src/fleet/fleet.ts";
-import type { Service } from "../../src/fleet/instance.ts";
+import { Fleet } from "../../src/fleet/fleet.ts";
+import type { FleetSettings, Service } from "../../src/fleet/instance.ts";
 import { Load } from "../../src/fleet/load.ts";
 import { failuresOf, summarizeCalls, summarizeTable } from "../../src/fleet/summary.ts";
+import { until } from "../../src/fleet/until.ts";
+import {
+  MAX_CRASHES,
+  PARTITIONS,
+  type PaymentKey,
+  PROGRESS_STEPS,
+  type Settings,
+  type Table,
+} from "../../src/services/contract.ts";
 import { EXAMPLES, skipped } from "./support.ts";
 
 /** Outlasts Express's send timeout of 10 s, so that a publish can wait for its partition to move. */
 const CALL_TIMEOUT_MS = 15_000;
-const ROLE = "shop";
 const SERVICES: readonly Service[] = ["express", "hybrid", "worker"];
 
-function definitionWith(versionType: string): string {
-  const fields = [
-    { name: "key", type: "string" },
-    { name: "version", type: versionType },
-  ];
+const NOT_PREPARED = /PULSEWIRE_CLUSTER_NOT_PREPARED|the cluster lacks/;
+
+function tokensFrom(tokenOf: (role: Service) => string): Record<Service, string> {
+  return { express: tokenOf("express"), hybrid: tokenOf("hybrid"), worker: tokenOf("worker") };
+}
+
+function definitionWith(versionType: string, ...moreFields: object[]): string {
+  const fields = [{ name: "key", type: "string" }, { name: "version", type: versionType }, ...moreFields];
   return JSON.stringify({ type: "record", name: "Update", fields });
 }
 
 // The tests share one system under load, and the last one audits all of its events.
-describe.skipIf(skipped)(`a system under load on two Apache Pulsar brokers${skipped}`, () => {
+describe.skipIf(skipped)(`a system under load on two locked-down Apache Pulsar brokers${skipped}`, () => {
   const lines: string[] = [];
   const log = (line: string): void => void lines.push(`${new Date().toISOString()} ${line}`);
   let brokers: Brokers;
   let database: Database;
-  let settings: SharedSettings;
+  let settings: Settings;
+  let tokens: Record<Service, string>;
+  let preparation: Record<"firstPlan" | "firstApply" | "secondApply" | "secondPlan", CommandResult>;
   let fleet: Fleet;
   let load: Load;
 
   beforeAll(async () => {
     brokers = await Brokers.start();
-    const definition = definitionWith("int");
-    for (const topic of ["orders", "invoices"]) {
-      await brokers.admin.topics.createPartitionedTopic(topic, PARTITIONS);
-      await brokers.admin.schemas.createSchema(topic, Schema.json({ definition }));
-    }
     database = new Database();
     settings = {
       serviceUrl: brokers.cluster.serviceUrl,
       databaseFile: database.file,
       callTimeoutMs: CALL_TIMEOUT_MS,
-      token: await brokers.grant(ROLE),
-      definition,
+      isLockedDown: true,
+      definition: definitionWith("int"),
     };
-    fleet = new Fleet(settings, log);
+    preparation = {
+      firstPlan: await runCommand("plan", brokers, settings),
+      firstApply: await runCommand("apply", brokers, settings),
+      secondApply: await runCommand("apply", brokers, settings),
+      secondPlan: await runCommand("plan", brokers, settings),
+    };
+    for (const [name, result] of Object.entries(preparation)) log(`${name}: ${JSON.stringify(result)}`);
+    tokens = tokensFrom((role) => brokers.cluster.token(role));
+    fleet = new Fleet({ ...settings, tokens }, log);
     await fleet.startAll().catch((cause: unknown) => {
       throw new Error(`the services did not start:\n${lines.join("\n")}`, { cause });
     });
@@ -90,22 +107,143 @@ describe.skipIf(skipped)(`a system under load on two Apache Pulsar brokers${skip
     expect.soft(drops, "dropped instances").toEqual([]);
   }
 
-  it.each([
-    ["a wrong token", { token: createToken(randomBytes(32), ROLE) }, /authenticat/i],
-    ["a refused schema", { definition: definitionWith("boolean") }, /incompatible/i],
-  ])("never reports a new instance with %s as ready, and prints the reason", async (_mistake, change, reason) => {
-    const wrong = { ...settings, ...change };
-    let trials: Trial[] = [];
-    const impact = await run(async () => {
-      trials = await Promise.all(SERVICES.map((service) => tryInstance(service, wrong, reason)));
-    });
-    for (const { service, wasReady, output } of trials) {
-      log(output);
-      expect.soft(wasReady, `${service} was ready`).toBe(false);
-      expect.soft(output, `output of ${service}`).toMatch(reason);
-      expect.soft(output, `output of ${service}`).not.toContain(wrong.token);
+  /** Checks that a new instance never passed a probe, and printed the reason but no token. */
+  async function expectRefused(service: Service, change: Partial<FleetSettings>, reason: RegExp): Promise<void> {
+    const wrong = { ...settings, tokens, ...change };
+    const { wasReady, output } = await tryInstance(service, wrong, reason);
+    log(output);
+    expect.soft(wasReady, `${service} was ready`).toBe(false);
+    expect.soft(output, `output of ${service}`).toMatch(reason);
+    expect.soft(output, `output of ${service}`).not.toContain(wrong.tokens?.[service]);
+  }
+
+  /** Returns the database's steps for a key, such as "started v1". */
+  function stepsOf(table: Table, key: PaymentKey): string[] {
+    const rows = database.read().filter((row) => row.table === table && row.key === key);
+    return rows.map(({ step, version }) => `${step} v${version}`);
+  }
+
+  /** Resolves once a worker has the payment's receipt. */
+  async function pay(key: PaymentKey): Promise<void> {
+    await fleet.balancer.call("express", "/payments", { key, version: 1 });
+    await until(`the receipt of the payment "${key}"`, () => stepsOf("receipts", key).length > 0);
+  }
+
+  async function waitUntilAcknowledged(topic: string, subscription: string): Promise<void> {
+    const isEmpty = async (): Promise<boolean> =>
+      (await brokers.admin.topics.getStats(topic)).subscriptions[subscription]?.msgBacklog === 0;
+    await until(`an empty backlog on ${topic}`, isEmpty, 200);
+  }
+
+  it("prepares the cluster with one apply, which makes the changes that plan lists", async () => {
+    const { firstPlan, firstApply, secondApply, secondPlan } = preparation;
+    console.log(`applied: ${summarizeItems(firstApply.items)}`);
+    expect.soft(firstPlan.exitCode, firstPlan.stderr).toBe(6);
+    expect.soft(firstApply.exitCode, firstApply.stderr).toBe(0);
+    const changesOf = ({ items }: CommandResult): string[] => items.map(({ kind, text }) => `${kind} ${text}`).sort();
+    expect.soft(changesOf(firstApply)).toEqual(changesOf(firstPlan));
+    expect.soft(secondApply, secondApply.stderr).toMatchObject({ exitCode: 0, items: [] });
+    expect.soft(secondPlan, secondPlan.stderr).toMatchObject({ exitCode: 0, items: [] });
+    expect.soft(await brokers.admin.namespaces.getPermissions("public/default"), "namespace grants").toEqual({});
+  });
+
+  it("starts every service without a warning that the cluster lacks something", () => {
+    expect.soft(lines.filter((line) => NOT_PREPARED.test(line))).toEqual([]);
+    expect
+      .soft(
+        lines.filter((line) => line.includes("role check: ")),
+        "role checks of the hybrids",
+      )
+      .toHaveLength(3);
+  });
+
+  it("answers a request from another role, and ends a reply stream that its caller cancels", async () => {
+    expect(await fleet.balancer.call("express", "/fee/valid")).toBe("fee of valid");
+    const steps: unknown = JSON.parse(await fleet.balancer.call("express", "/progress/valid"));
+    expect(steps).toEqual(Array.from({ length: PROGRESS_STEPS }, (_, index) => index));
+    // Without a cancellation on the control topic, the stream would run for at least 30 s.
+    await expect
+      .poll(() => stepsOf("payments.progress", "valid"), { timeout: 10_000 })
+      .toEqual(["started v1", "written v1"]);
+  });
+
+  it("delivers the event of a committed transaction, and not that of an aborted one", async () => {
+    // One at a time, because Apache Pulsar breaks a topic if two connections send its first transactional messages at once.
+    await pay("valid");
+    await pay("aborted-once");
+    await waitUntilAcknowledged("payments", "shop");
+    await waitUntilAcknowledged("receipts", "mailer");
+    expect.soft(stepsOf("payments", "valid")).toEqual(["started v1", "written v1"]);
+    expect.soft(stepsOf("receipts", "valid")).toEqual(["started v1", "written v1"]);
+    expect.soft(stepsOf("payments", "aborted-once")).toEqual(["started v1", "failed v1", "started v2", "written v2"]);
+    expect.soft(stepsOf("receipts", "aborted-once")).toEqual(["started v2", "written v2"]);
+    expect
+      .soft(await brokers.admin.topics.getStats("receipts"))
+      .toMatchObject({ committedTxnCount: 2, abortedTxnCount: 1 });
+  });
+
+  it("retries through the retry topic, and dead-letters a message that keeps failing", async () => {
+    await pay("fails-once");
+    await pay("always-fails");
+    await waitUntilAcknowledged("receipts", "mailer");
+    await waitUntilAcknowledged("receipts-mailer-RETRY", "mailer");
+    expect.soft(stepsOf("receipts", "fails-once")).toEqual(["started v1", "failed v1", "started v1", "written v1"]);
+    expect.soft(stepsOf("receipts", "always-fails")).toEqual(["started v1", "failed v1", "started v1", "failed v1"]);
+    const retries = await readTopic(brokers, "receipts-mailer-RETRY");
+    expect.soft(retries.map(({ key }) => key).sort()).toEqual(["always-fails", "fails-once"]);
+    expect
+      .soft(await readTopic(brokers, "receipts-mailer-DLQ"))
+      .toEqual([{ key: "always-fails", version: 1, reason: expect.stringContaining("no such address") }]);
+  });
+
+  it("dead-letters a message that keeps crashing its worker", async () => {
+    const crashed: string[] = [];
+    const restarts = setInterval(() => crashed.push(...fleet.restartCrashed()), 50);
+    try {
+      await pay("crashes");
+      await waitUntilAcknowledged("receipts", "mailer");
+    } finally {
+      clearInterval(restarts);
     }
+    console.log(`crashed: ${crashed.join(", ")}`);
+    // The first crash may go uncounted.
+    expect.soft(crashed.length, "crashes").toBeOneOf([MAX_CRASHES, MAX_CRASHES + 1]);
+    expect.soft(stepsOf("receipts", "crashes")).toEqual(crashed.map(() => "started v1"));
+    const deadLetters = await readTopic(brokers, "receipts-mailer-DLQ");
+    expect
+      .soft(deadLetters.filter(({ key }) => key === "crashes"))
+      .toEqual([
+        { key: "crashes", version: 1, reason: expect.stringContaining(`the process ended ${MAX_CRASHES} times`) },
+      ]);
+  });
+
+  it("never reports a new instance with a wrong token as ready, and prints the reason", async () => {
+    const change = { tokens: tokensFrom((role) => createToken(randomBytes(32), role)) };
+    expectUnnoticed(
+      await run(() => Promise.all(SERVICES.map((service) => expectRefused(service, change, /authenticat/i)))),
+    );
+  });
+
+  it("never reports a new instance with a refused schema as ready, and plan reports the schema", async () => {
+    const incompatible = { definition: definitionWith("boolean") };
+    const unregistered = { definition: definitionWith("int", { name: "note", type: "string", default: "" }) };
+    const impact = await run(async () => {
+      await Promise.all([
+        ...SERVICES.map((service) => expectRefused(service, incompatible, /incompatible/i)),
+        // Only a writer has to register its schema.
+        expectRefused("express", unregistered, /schema auto updating is disabled/i),
+      ]);
+    });
     expectUnnoticed(impact);
+
+    const planFor = (change: Partial<Settings>): Promise<CommandResult> =>
+      runCommand("plan", brokers, { ...settings, ...change });
+    const [ofIncompatible, ofUnregistered] = await Promise.all([planFor(incompatible), planFor(unregistered)]);
+    const onOrders = { kind: "schema", target: "persistent://public/default/orders" };
+    expect.soft(ofIncompatible.exitCode, ofIncompatible.stderr).toBe(7);
+    expect.soft(ofIncompatible.items).toContainEqual(expect.objectContaining({ ...onOrders, status: "problem" }));
+    expect.soft(ofUnregistered.exitCode, ofUnregistered.stderr).toBe(6);
+    expect.soft(ofUnregistered.items).toContainEqual(expect.objectContaining({ ...onOrders, status: "missing" }));
   });
 
   it.each([
