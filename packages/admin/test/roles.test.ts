@@ -54,14 +54,19 @@ describe("the lists of the parts", () => {
 
 describe("topicCommands with the lists of all roles", () => {
   it("covers namespaces, schemas, the grants between caller and service, and policies", () => {
-    const price = defineRequest({
-      name: "a/b/price",
-      schema: Schema.string,
-      reply: { "~standard": { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) } },
-    });
+    const validator = {
+      "~standard": { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) },
+    } as const;
+    const price = defineRequest({ name: "a/b/price", validator, avroDefinition: false, reply: validator });
     const commands = topicCommands({
       "it's": [callerTopics({ replyTopic: "a/b/replies", checkRoutes: [price] }), transactionTopics()],
-      shop: { topic: "a/b/price", actions: ["consume"], controlTopic: "non-persistent://a/b/c", retentionMs: 1 },
+      shop: {
+        topic: "a/b/price",
+        actions: ["consume"],
+        controlTopic: "non-persistent://a/b/c",
+        retentionMs: 1,
+        schema: Schema.string,
+      },
     });
     expect(commands.replaceAll("pulsar-admin ", "").replaceAll("persistent://a/b/", "").split("\n").slice(1)).toEqual([
       "namespaces create a/b",

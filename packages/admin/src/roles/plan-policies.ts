@@ -1,4 +1,4 @@
-import type { CallOptions } from "@pulsewire/client";
+import type { CallOptions, GrantAction } from "@pulsewire/client";
 import type { PulsarAdmin } from "../admin.ts";
 import type { DeclaredTopic } from "../declare/declarations.ts";
 import { partitionsOf } from "../paths.ts";
@@ -26,8 +26,12 @@ export async function planPolicies(
   if (kind !== "persistent") return plan;
   const applied = { ...call, applied: true };
   const minutes = wantedRetention(needs, target);
-  const hasPages = topicNeedsOf(needs).some((need) => need.needsRetention && ownerOf(need.topic) === target);
-  if (minutes > 0 || hasPages) {
+  const uses = topicNeedsOf(needs).filter((need) => ownerOf(need.topic) === target);
+  const hasPages = uses.some(({ needsRetention }) => needsRetention);
+  const isSubscribed = subscriptions.size > 0 || (!inherited && (await hasDurableSubscription(admin, target, call)));
+  const isUsedTo = (action: GrantAction): boolean => uses.some(({ actions }) => actions?.includes(action));
+  const isUnread = !isSubscribed && isUsedTo("produce") && !isUsedTo("consume");
+  if (minutes > 0 || hasPages || isUnread) {
     const found = inherited ? inherited["retention_policies"] : await admin.topicPolicies.getRetention(target, applied);
     const { retentionTimeInMinutes: time = 0, retentionSizeInMB: size = 0 } = (found ??
       {}) as Partial<RetentionPolicies>;
@@ -35,12 +39,13 @@ export async function planPolicies(
     if (kept !== UNLIMITED && kept < minutes) {
       plan.changes.push({ kind: "retention", target, minutes, megabytes: Number(size) === 0 ? UNLIMITED : size });
     } else if (kept === 0) {
-      const remedy = "add an entry with retentionMs for it, or set retention on its namespace";
-      const text = `${target} has no retention, so a page that reconnects misses messages; ${remedy}`;
+      const text = hasPages
+        ? `${target} has no retention, so a page that reconnects misses messages; add an entry with retentionMs for it, or set retention on its namespace`
+        : `${target} has no subscription or retention, so the broker deletes what is published; add an entry with subscriptions or retentionMs for it`;
       plan.problems.push({ kind: "retention", target, text });
     }
   }
-  if (subscriptions.size > 0 || (!inherited && (await hasDurableSubscription(admin, target, call)))) return plan;
+  if (isSubscribed) return plan;
   const idle = inherited
     ? (inherited["inactive_topic_policies"] as InactiveTopicPolicies | undefined)
     : await admin.topicPolicies.getInactiveTopicPolicies(target, applied);

@@ -47,6 +47,7 @@ export class Authentication {
 
   /** Uses the `Authorization` header (Bearer or Basic) or the client certificate. @throws ServerFailure */
   authenticateHttp(authorization: string | undefined, peer: PeerCertificate): Promise<Principal> | Principal {
+    if (authorization === undefined && !this.#acceptsCertificates) throw failure("the request has no credentials");
     if (authorization === undefined) return this.#byCertificate(peer);
     const [, scheme = "", credential = ""] = /^(\S+)\s+(.*)$/s.exec(authorization.trim()) ?? [];
     switch (scheme.toLowerCase()) {

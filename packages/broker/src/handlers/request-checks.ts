@@ -11,7 +11,11 @@ export function checkMayUse(session: Session, topic: TopicName, action: TopicAct
   for (const role of session.roles) {
     if (session.core.authorization.mayUse(role, topic, action)) continue;
     const who = role === undefined ? "an anonymous client" : `role ${role}`;
-    throw new ServerFailure(ServerError.AuthorizationError, `${who} may not ${action} ${topic.toString()}`, 401);
+    throw new ServerFailure(
+      ServerError.AuthorizationError,
+      `${who} may not ${action === "lookup" ? "look up" : action} ${topic.toString()}`,
+      401,
+    );
   }
 }
 

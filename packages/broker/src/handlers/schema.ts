@@ -53,7 +53,8 @@ function findSchema(
 /** Responds with the version of an additional schema that a producer wants to use. */
 export function onGetOrCreateSchema(session: Session, body: CommandGetOrCreateSchema): void {
   const topic = TopicName.parse(body.topic);
-  checkMayUse(session, topic, "produce");
+  // A consumer can register a schema too, and Pulsar checks no grant here.
+  checkMayUse(session, topic, "lookup");
   session.core.topics.getOrCreate(topic, false);
   const schema = schemaOf(body.schema);
   session.connection.send("GET_OR_CREATE_SCHEMA_RESPONSE", {

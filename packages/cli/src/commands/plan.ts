@@ -45,7 +45,7 @@ export async function plan(context: Context, file: string, flags: Flags): Promis
   terminal.note(
     `${counted(found.changes.length, "change")}, ${counted(problems.length, "problem")} on ${context.cluster}`,
   );
-  exitFor(found.changes, problems);
+  exitFor(flags.allow?.includes("changes") ? [] : found.changes, problems);
 }
 
 export async function apply(context: Context, file: string, flags: Flags): Promise<void> {
@@ -108,6 +108,7 @@ async function allProblemsOf(
       else if (status === "skip") terminal.note(`warning: ${text}`);
     }
   }
+  for (const { kind, target } of all) if (allow.includes(kind)) terminal.note(`allowed: ${kind} on ${target}`);
   return all.filter(({ kind }) => !allow.includes(kind));
 }
 

@@ -3,7 +3,7 @@ import type { PulsarAdmin } from "@pulsewire/admin";
 import { mapLimited, policyClientOf, policyInEffect, type Setting, unlessMissing } from "@pulsewire/admin/internal";
 import type { CallOptions } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
-import { DEAD_LETTER_SUFFIX, parentTopicOf, RETRY_SUFFIX, withDomain } from "@pulsewire/protocol/internal";
+import { DEAD_LETTER_SUFFIX, isScalable, parentTopicOf, RETRY_SUFFIX, withDomain } from "@pulsewire/protocol/internal";
 import { codeOf, EXIT, exitCodeOf, messageOf } from "../errors.ts";
 import { type BrokerConfiguration, DELETING_POLICIES, type DeletingPolicy, deletesWork } from "./deleting-policies.ts";
 import { parseTarget, type Target } from "./target.ts";
@@ -24,7 +24,9 @@ type TargetSetting = Setting & { readonly target: Target };
 /** Checks a classic topic, its retry and dead letter topics, and its namespace. The topic need not exist. Never rejects. */
 export function checkDeletion(admin: PulsarAdmin, topic: string, newCall: NewCall): Promise<Finding[]> {
   const { namespace } = parseTarget(topic);
-  return check(admin, namespace, newCall, (existing) => [...relatedTopics(existing, topic), namespace]);
+  return check(admin, namespace, newCall, async () =>
+    relatedTopics(await admin.topics.getList(namespace, newCall()), topic),
+  );
 }
 
 /** Checks some topics of a namespace, which need not exist. Never rejects. */
@@ -34,29 +36,23 @@ export function checkTopics(
   topics: readonly string[],
   newCall: NewCall,
 ): Promise<Finding[]> {
-  const wanted = [...new Set(topics.map(parentTopicOf))];
-  const select = (existing: readonly string[]): string[] => [
-    ...wanted.filter((topic) => existing.some((name) => parentTopicOf(name) === topic)),
-    namespace,
-  ];
-  return check(admin, namespace, newCall, select, wanted.length);
+  // Pulsar can fail to list a namespace that it has just created, so the topics are read by name.
+  const wanted = [...new Set(topics.filter((topic) => !isScalable(topic)).map(parentTopicOf))];
+  return check(admin, namespace, newCall, async () => wanted, topics.some(isScalable) ? undefined : wanted.length);
 }
 
-/**
- * @param select returns the topics to read, followed by the namespace
- * @param topicCount if that many topics have their own policy, the namespace's does not matter
- */
+/** @param topicCount if that many topics have their own policy, the namespace's does not matter */
 async function check(
   admin: PulsarAdmin,
   namespace: string,
   newCall: NewCall,
-  select: (existing: readonly string[]) => string[],
+  listTopics: () => Promise<readonly string[]>,
   topicCount?: number,
 ): Promise<Finding[]> {
   const findings: Finding[] = [];
   const unknown: string[] = [];
   try {
-    const targets = select(await admin.topics.getList(namespace, newCall())).map(parseTarget);
+    const targets = [...(await listTopics()), namespace].map(parseTarget);
     // Only a superuser may read this, and a hosted cluster may block the route.
     const broker = await admin
       .request<BrokerConfiguration>("GET", "/admin/v2/brokers/configuration/runtime", newCall())

@@ -11,6 +11,7 @@ const ALLOWABLE: readonly string[] = [
   "retention",
   "replies",
   "access",
+  "changes",
 ];
 
 const FILE = `
@@ -36,11 +37,12 @@ export function addPlanCommands(program: Command): void {
   const load = () => import("../commands/plan.ts");
   const plan = define(program, "plan <file>", "show what a cluster lacks for your services, and change nothing", {
     run: async () => (await load()).plan,
-    examples: ["plan cluster.ts", "plan dist/cluster.js --json", "plan cluster.ts --commands"],
+    examples: ["plan cluster.ts", "plan dist/cluster.js --allow changes", "plan cluster.ts --commands"],
     notes: `${FILE}
 
 It exits with 0 if the cluster is prepared, with 6 if "apply" has changes to
-make, and with 7 if there is a problem that "apply" does not fix.
+make, and with 7 if there is a problem that "apply" does not fix. With
+--allow changes, only a problem fails it.
 ${ALLOW}`,
   })
     .option("--commands", "print the changes as pulsar-admin commands")

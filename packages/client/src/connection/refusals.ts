@@ -30,7 +30,7 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
     ],
     [
       /auto updating is disabled/,
-      "register the schema with admin.schemas.registerDefinition() or admin.schemas.createSchema(), or allow schema auto-update",
+      'register the schema with "pulsewire apply", admin.schemas.registerDefinition() or admin.schemas.createSchema(), or allow schema auto-update',
     ],
     [
       /without a schema|requires a schema/,

@@ -157,6 +157,16 @@ function grant(topic: string, action: GrantAction): Missing {
   return { topic, code: "AUTHORIZATION", text: `the grant "${action}" on ${parentTopicOf(topic)}` };
 }
 
+/** Shortens a list of missing items: two grants on one topic become one item. */
+export function withBothGrants(texts: readonly string[]): string[] {
+  const [produce, consume] = ['the grant "produce"', 'the grant "consume"'];
+  return texts.flatMap((text) => {
+    if (text.startsWith(consume) && texts.includes(text.replace(consume, produce))) return [];
+    const hasBoth = text.startsWith(produce) && texts.includes(text.replace(produce, consume));
+    return hasBoth ? text.replace(produce, 'the grants "produce" and "consume"') : text;
+  });
+}
+
 function subscription(topic: string, name: string): Missing {
   return { topic, code: "SUBSCRIPTION_NOT_FOUND", text: `the subscription ${JSON.stringify(name)} on ${topic}` };
 }

@@ -8,7 +8,7 @@ import { retry } from "../session/retry.ts";
 import { Limiter } from "../util/limiter.ts";
 import { inRootContext } from "../util/root-context.ts";
 import { nextTurn } from "../util/sleep.ts";
-import { Inspection, type Missing } from "./inspection.ts";
+import { Inspection, type Missing, withBothGrants } from "./inspection.ts";
 import { isTopicNeed, type Need } from "./needs.ts";
 
 /** A registered symbol, because the client may come from another copy of this package. */
@@ -157,7 +157,7 @@ export class StartCheck {
     const texts = [...new Set([...this.#unmet].flatMap(({ missing = [] }) => missing.map(({ text }) => text)))];
     if (texts.every((text) => this.#reported.has(text))) return;
     for (const text of texts) this.#reported.add(text);
-    const message = `the cluster lacks what this service needs: ${texts.join("; ")}. ${REMEDY}`;
+    const message = `the cluster lacks what this service needs: ${withBothGrants(texts).join("; ")}. ${REMEDY}`;
     reportEach(this.#sources.context.logger, "warn", "PULSEWIRE_CLUSTER_NOT_PREPARED", message);
   }
 }
@@ -165,6 +165,9 @@ export class StartCheck {
 function problemsOf({ need, missing, error }: Entry): StartProblem[] {
   if (missing !== undefined) return missing.map((each) => ({ ...each, text: `the cluster lacks ${each.text}` }));
   const topic = isTopicNeed(need) ? need.topic : need.namespace;
+  // The same text for all needs, so that it is listed once.
+  if (refusesCredentials(error))
+    return [{ topic, code: "UNCHECKED", text: `nothing is checked yet: ${failureReasonOf(error)}` }];
   const reason = PulsarError.isPulsarError(error) ? `: ${failureReasonOf(error)}` : "";
   return [{ topic, code: "UNCHECKED", text: `${topic} is not checked yet${reason}` }];
 }

@@ -191,4 +191,32 @@ export const TEST_FAULTS: readonly Fault[] = [
     replace: "partitionOf(target.topic) >= 0",
     caughtBy: "client/test/schema/schema-forms.test.ts",
   },
+  {
+    name: "a worker's list lacks its crash topic",
+    file: "client/src/handling/plan/handling-needs.ts",
+    find: "options.maxCrashes !== undefined",
+    replace: "options.maxCrashes === 0",
+    caughtBy: "conformance/test/locked-down/each-grant.test.ts",
+  },
+  {
+    name: "a caller gets no grant on the control topic",
+    file: "admin/src/roles/cluster-declaration.ts",
+    find: "add(role, service.controlTopic);",
+    replace: "",
+    caughtBy: "conformance/test/locked-down/each-grant.test.ts",
+  },
+  {
+    name: "an instance is ready although the cluster lacks a grant",
+    file: "client/src/needs/start-check.ts",
+    find: "entry.missing?.length === 0",
+    replace: "entry.missing !== undefined",
+    caughtBy: "conformance/test/locked-down/start-check.test.ts",
+  },
+  {
+    name: "plan lets a file start a worker",
+    file: "cli/src/cluster-file.ts",
+    find: "    subscribe(channel, stop);\n",
+    replace: "",
+    caughtBy: "cli/test/plan.test.ts",
+  },
 ];

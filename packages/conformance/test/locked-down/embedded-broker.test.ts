@@ -2,7 +2,7 @@ import { PulsarAdmin, producerTopics } from "@pulsewire/admin";
 import { EmbeddedBroker, EmbeddedCluster } from "@pulsewire/broker";
 import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
 import { silentLogger } from "@pulsewire/protocol/internal";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 
 const topic = "shop/eu/orders";
 const lockedDown = {
@@ -74,6 +74,16 @@ it.for([
     code: "INVALID_OPTIONS",
     message: expect.stringMatching(message),
   });
+});
+
+it("warns when declareTopics() adds partitions, but not when it creates them", async () => {
+  await using broker = await EmbeddedBroker.start();
+  const warn = vi.fn();
+  await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl, logger: { ...silentLogger, warn } });
+  for (const partitions of [2, 2, 3]) await admin.declareTopics([{ topic: "orders", partitions }]);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringMatching(/from 2 to 3 .*out of order/u), { code: "PULSEWIRE_PARTITIONS_ADDED" }],
+  ]);
 });
 
 it("has no tokens without the option", async () => {

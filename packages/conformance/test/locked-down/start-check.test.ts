@@ -139,11 +139,7 @@ it("checks a NestJS server's dead letter topic and its proxy's topics", async ()
   await expect
     .poll(() => named().map((items) => items.toSorted()), WAIT)
     .toEqual([
-      [
-        `the grant "consume" on ${NS}/orders-billing-DLQ`,
-        `the grant "produce" on ${NS}/invoices`,
-        `the grant "produce" on ${NS}/orders-billing-DLQ`,
-      ],
+      [`the grant "produce" on ${NS}/invoices`, `the grants "produce" and "consume" on ${NS}/orders-billing-DLQ`],
     ]);
   expect((await app.get(PulsarHealthIndicator).isReady())["pulsar"]?.problems?.join()).toContain("orders-billing-DLQ");
 });

@@ -176,8 +176,25 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
   behaviour("compares two new definitions of one topic with each other", async (context) => {
     const { run } = setUp(context);
     const writer = (fields: string) => `admin.producerTopics({ topic: orders({ ${fields} }) })`;
-    const { code, lines } = await run("plan", `{ a: ${writer("id: text")}, b: ${writer("id: text, total: text")} }`);
+    const { code, lines } = await run(
+      "plan",
+      `{ a: ${writer("id: text")}, b: ${writer("id: text, total: text")} }`,
+      "--allow",
+      "retention",
+    );
     expect([code, lines.at(-1)]).toEqual([7, expect.stringMatching(/^problem schema .*b writes .*"total"/u)]);
+  });
+
+  behaviour("reports dead letters that nothing would keep", async (context) => {
+    const { run } = setUp(context);
+    const roles = (more: string) =>
+      `{ a: admin.consumerTopics({ topic: ns + "/orders", subscription: "s", deadLetterPolicy: { maxRedeliverCount: 1, ${more} } }) }`;
+    const { code, lines } = await run("plan", roles(""), "--allow", "changes");
+    expect([code, lines.at(-1)]).toEqual([
+      7,
+      expect.stringMatching(/^problem retention orders-s-DLQ has no subscription/u),
+    ]);
+    expect((await run("plan", roles('initialSubscriptionName: "s"'), "--allow", "changes")).code).toBe(0);
   });
 
   behaviour("reports policies that delete work or leave pages without retention", async (context) => {
