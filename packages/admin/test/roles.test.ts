@@ -19,7 +19,7 @@ describe("the lists of the parts", () => {
       {
         topic: `${NS}/notes`,
         actions: ["produce", "consume"],
-        schema: Schema.string,
+        schema: { info: Schema.string.info },
         subscriptions: [{ name: "s", initialPosition: "Earliest" }],
       },
     ]);

@@ -1,5 +1,5 @@
 // Loads the file of `plan` and `apply`, which is a user's program.
-import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { subscribe } from "node:diagnostics_channel";
 import { writeSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -23,6 +23,7 @@ const STARTS: Readonly<Record<string, string>> = {
 const COMPILE =
   "Node cannot run decorators, and some other TypeScript. Compile the project, and pass the compiled file";
 
+/** The command must not use the binary protocol afterwards. */
 export async function loadClusterFile(file: string, signal: AbortSignal): Promise<ClusterNeeds> {
   const invalid = (problem: string): CommandError => new CommandError(`cannot load ${file}: ${problem}`, EXIT.usage);
   const bytes = await readFile(file, { signal }).catch((error: unknown) => {
@@ -30,7 +31,8 @@ export async function loadClusterFile(file: string, signal: AbortSignal): Promis
     throw invalid(codeOf(error) === "ENOENT" ? "it does not exist" : messageOf(error));
   });
   if (encodingOf(bytes) !== "utf-8") throw invalid("it is saved as UTF-16; save it as UTF-8");
-  const restore = isolate(file);
+  forbidStarts(file);
+  const restore = divertOutput();
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`it is still loading after ${TIMEOUT_MS} ms`)), TIMEOUT_MS);
@@ -54,25 +56,26 @@ async function importCluster(file: string): Promise<ClusterDeclaration> {
   return cluster as ClusterDeclaration;
 }
 
-/** Ends the process if the file starts a service, and keeps what it prints out of the results. Returns the undo. */
-function isolate(file: string): () => void {
-  const listeners = Object.entries(STARTS).map(([channel, action]) => {
-    const stop = (): void => {
+/** Ends the process if the file starts a service. That can happen after it has loaded, so the guard stays. */
+function forbidStarts(file: string): void {
+  for (const [channel, action] of Object.entries(STARTS)) {
+    subscribe(channel, () => {
       const remedy = "import the options from a module that does not start the application";
-      writeSync(2, `pulsewire: ${escapeControls(`cannot load ${file}: it ${action}; ${remedy}`)}\n`);
+      writeSync(2, `pulsewire: ${escapeControls(`cannot use ${file}: it ${action}; ${remedy}`)}\n`);
       // A worker would take messages as soon as this function returns.
       process.exit(EXIT.usage);
-    };
-    subscribe(channel, stop);
-    return [channel, stop] as const;
-  });
+    });
+  }
+}
+
+/** Keeps what the file prints out of the results. Returns the undo. */
+function divertOutput(): () => void {
   const { stdout, stderr } = process;
   const write = Object.getOwnPropertyDescriptor(stdout, "write");
   stdout.write = stderr.write.bind(stderr);
   return () => {
     if (write === undefined) Reflect.deleteProperty(stdout, "write");
     else Object.defineProperty(stdout, "write", write);
-    for (const [channel, stop] of listeners) unsubscribe(channel, stop);
   };
 }
 

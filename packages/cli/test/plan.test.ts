@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { createServer } from "node:http";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -61,11 +61,12 @@ it.for([
   expect(await run(name, source)).toMatchObject({ code: 2, stdout: "", stderr: expect.stringMatching(message) });
 });
 
-it("stops a file that starts a worker, before it subscribes", async () => {
+it.for(["await", "void"])("stops a file that starts a worker with %s, before it subscribes", async (keyword) => {
   const topic = pulsar.topic();
   const source = `
     import { PulsarClient } from "${import.meta.resolve("@pulsewire/client")}";
-    await new PulsarClient({ serviceUrl: "${pulsar.serviceUrl}" }).createWorker({ topic: "${topic}", subscription: "s", handler() {} });
+    const start = () => new PulsarClient({ serviceUrl: "${pulsar.serviceUrl}" }).createWorker({ topic: "${topic}", subscription: "s", handler() {} });
+    ${keyword} new Promise((resolve) => setImmediate(resolve)).then(start);
     export default ${ROLES};`;
   expect(await run("c.mjs", source)).toMatchObject({
     code: 2,
@@ -93,13 +94,14 @@ it("prints all commands without a connection", async () => {
 });
 
 it("says what it has done if it fails halfway, and completes the rest in the next run", async () => {
-  const proxy = createServer(async (request, response) => {
+  const forward = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     if (request.url?.endsWith("/permissions/second")) return void response.writeHead(500).end("the store is down");
     const body = request.method === "GET" ? null : Buffer.concat(await request.toArray());
     const init = { method: request.method ?? "GET", headers: { "content-type": "application/json" }, body };
     const answer = await fetch(pulsar.webServiceUrl + request.url, init);
     response.writeHead(answer.status).end(await answer.text());
-  }).listen(0, "127.0.0.1");
+  };
+  const proxy = createServer((request, response) => void forward(request, response)).listen(0, "127.0.0.1");
   onTestFinished(() => void proxy.close());
   await once(proxy, "listening");
   const entry = `{ topic: "${pulsar.topic()}", actions: ["produce"], subscriptions: ["s"] }`;
@@ -113,7 +115,7 @@ it("says what it has done if it fails halfway, and completes the rest in the nex
   const failed = await run("c.mjs", source, "apply", "--no-json", ...urls);
   expect(failed).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/Stopped after 3 of 4 changes.*the store is down/su),
+    stderr: expect.stringMatching(/Stopped after 3 of 4 changes, before: grant second: .*the store is down/su),
   });
   expect(failed.stdout).toMatch(/^\+ topic .*\n\+ subscription .*\n\+ grant +first: .*\n$/u);
   expect(await run("c.mjs", source, "apply", "--no-json")).toMatchObject({

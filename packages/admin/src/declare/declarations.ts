@@ -37,7 +37,16 @@ export interface DeclaredSubscription {
 
 export const SUBJECT = "topic declarations";
 /** Only `pulsewire apply` acts on these. */
-const ROLE_FIELDS = ["actions", "schema", "retentionMs", "needsRetention", "replyTopic", "controlTopic", "namespaces"];
+const ROLE_FIELDS = [
+  "actions",
+  "schema",
+  "isExclusive",
+  "retentionMs",
+  "needsRetention",
+  "replyTopic",
+  "controlTopic",
+  "namespaces",
+];
 const MAX_COUNT = 2 ** 31 - 1;
 
 /**

@@ -6,6 +6,7 @@ import { retryTransient } from "../requests.ts";
 import type { ClusterChange } from "./cluster-change.ts";
 import type { ClusterNeeds } from "./cluster-declaration.ts";
 import { planGrant } from "./plan-grants.ts";
+import { retentionChange } from "./plan-policies.ts";
 import { fromTopicChange } from "./plan-topics.ts";
 import { isNamespace, namespaceOf } from "./wanted.ts";
 
@@ -46,7 +47,11 @@ async function applyToTopic(admin: PulsarAdmin, change: ClusterChange, call: Cal
   if (change.kind === "grant") return await grant(admin, change, call);
   if (change.kind === "schema") await admin.schemas.createSchema(target, change.schema, call);
   else if (change.kind === "retention") {
-    const retention = { retentionTimeInMinutes: change.minutes, retentionSizeInMB: change.megabytes };
+    // A new topic may have got more from the broker's default, which only a superuser's plan can see.
+    const applied = await admin.topicPolicies.getRetention(target, { ...call, applied: true });
+    const raise = retentionChange(target, change.minutes, applied);
+    if (raise === undefined) return false;
+    const retention = { retentionTimeInMinutes: raise.minutes, retentionSizeInMB: raise.megabytes };
     await admin.topicPolicies.setRetention(target, retention, call);
   } else if (change.kind === "keep-idle") {
     const idle = { deleteWhileInactive: false, inactiveTopicDeleteMode: "delete_when_no_subscriptions" } as const;

@@ -131,7 +131,8 @@ function readEntry(path: string, given: unknown, problems: OptionProblem[]): Nee
   }
   const isTopic = (value: unknown): value is string | AnyDefinition => isText(value) || isDefinition(value);
   const named = topicNeed(read.required("topic", "", isTopic, "a name or a definition"), actions);
-  const schema = read.object<Schema<unknown>>("schema", ["encode"]) ?? named.schema;
+  const schema = read.value("schema", named.schema, isSchema, "a schema");
+  const isExclusive = read.boolean("isExclusive", false);
   const retentionMs = read.has("retentionMs")
     ? read.integer("retentionMs", { default: 1, min: 1, max: 2 ** 46 })
     : undefined;
@@ -148,9 +149,14 @@ function readEntry(path: string, given: unknown, problems: OptionProblem[]): Nee
   const namespaces = entriesOf(`${path}.namespaces`, read.value("namespaces", [], Array.isArray, "an array"));
   const { subscriptions } = entry as Partial<TopicDeclaration>;
   return [
-    { ...named, schema, subscriptions, retentionMs, needsRetention, replyTopic, controlTopic },
+    { ...named, schema, isExclusive, subscriptions, retentionMs, needsRetention, replyTopic, controlTopic },
     ...namespaces.flatMap(([inner, each]) => readEntry(inner, each, problems)),
   ];
+}
+
+function isSchema(value: unknown): value is Pick<Schema<unknown>, "info"> {
+  const info: unknown = isRecord(value) ? value["info"] : null;
+  return isRecord(info) ? info["schemaData"] instanceof Uint8Array : info === undefined && "encode" in Object(value);
 }
 
 function areActions(value: unknown): value is readonly GrantAction[] {

@@ -53,8 +53,10 @@ export function workerTopics<T, Name extends string = AnyName>(
  * @throws InvalidConfigurationError
  */
 export function producerTopics<T>(options: ProducerOptions<T, Topic>): TopicDeclaration[] {
-  const { initialSubscriptionName } = options ?? {};
-  return topicsOf("producer options", options).map((each) => producerNeed({ ...each, initialSubscriptionName }));
+  const { initialSubscriptionName, accessMode } = options ?? {};
+  return topicsOf("producer options", options).map((each) =>
+    producerNeed({ ...each, initialSubscriptionName, accessMode }),
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 // Compares a cluster with what its roles need. Only reads.
 import type { CallOptions, SchemaInfo } from "@pulsewire/client";
+import { DEAD_LETTER_SUFFIX, RETRY_SUFFIX } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
 import type { Policies } from "../policies.ts";
 import { isDenied, mapLimited, unlessMissing } from "../requests.ts";
@@ -9,7 +10,7 @@ import { planGrant } from "./plan-grants.ts";
 import { planPolicies } from "./plan-policies.ts";
 import { planSchemas } from "./plan-schemas.ts";
 import { planTopic } from "./plan-topics.ts";
-import { isSystemNamespace, namespaceOf, wantedGrants, wantedNamespaces, wantedSchemas } from "./wanted.ts";
+import { isSystemNamespace, namespaceOf, ownerOf, wantedGrants, wantedNamespaces, wantedSchemas } from "./wanted.ts";
 
 export interface PlanOptions extends CallOptions {
   /** Whether an existing topic may get more partitions. */
@@ -23,32 +24,57 @@ export async function planCluster(admin: PulsarAdmin, needs: ClusterNeeds, optio
   const namespaces = await mapLimited(wantedNamespaces(needs), (name) => planNamespace(admin, name, call));
   const usable = new Map(namespaces.filter(({ problems }) => problems.length === 0).map((each) => [each.name, each]));
   const policiesOf = (target: string): Policies | undefined => usable.get(namespaceOf(target))?.policies;
+  const defaults = await brokerDefaults(admin, call);
+  const inheritedBy = (topic: string): Policies => {
+    const own = Object.entries(policiesOf(topic) ?? {}).filter(([, value]) => Boolean(value));
+    return { ...defaults, ...Object.fromEntries(own) };
+  };
   const isUsable = (target: string): boolean => usable.has(namespaceOf(target));
   const topics = needs.topics.filter(({ topic }) => isUsable(topic));
-  const ofTopics = await mapLimited(topics, (declared) => planTopic(admin, declared, options.addsPartitions, call));
+  const ofTopics = await mapLimited(topics, (declared) =>
+    planTopic(admin, declared, needs.topics, options.addsPartitions, call),
+  );
   const created = ofTopics.flatMap(({ changes }) => changes.filter(({ kind }) => kind === "topic"));
   const isNew = (topic: string): boolean => created.some(({ target }) => target === topic);
   const schemas = [...wantedSchemas(needs)].filter(([topic]) => isUsable(topic));
-  const grants = wantedGrants(needs).filter(({ target }) => isUsable(target));
+  // A topic that does not fit its entry may not exist at all.
+  const absent = ofTopics.flatMap(({ problems }) => problems).filter(({ kind }) => kind === "topic");
+  const isAbsent = (topic: string): boolean => absent.some(({ target }) => ownerOf(target) === topic);
+  const grants = wantedGrants(needs).filter(({ target }) => isUsable(target) && !isAbsent(target));
   const plans: Partial<ClusterPlan>[] = [
     ...namespaces,
     ...ofTopics,
-    ...(await mapLimited(schemas, ([topic, uses]) => planSchemas(admin, topic, uses, options))),
+    ...(await mapLimited(schemas, async ([topic, uses]) => {
+      const untyped = inheritedBy(topic)["schema_validation_enforced"] ? untypedWriters(needs, topic) : [];
+      const { changes, problems } = await planSchemas(admin, topic, uses, options);
+      const all = [...problems, ...untyped];
+      // A new version could lock out a service that works today.
+      return { changes: all.length > 0 ? [] : changes, problems: all };
+    })),
     ...(await mapLimited(grants, (grant) => planGrant(admin, grant, policiesOf(grant.target), call))),
     ...(await mapLimited(topics, (declared) =>
-      planPolicies(
-        admin,
-        needs,
-        declared,
-        isNew(declared.topic) ? (policiesOf(declared.topic) ?? {}) : undefined,
-        call,
-      ),
+      planPolicies(admin, needs, declared, isNew(declared.topic) ? inheritedBy(declared.topic) : undefined, call),
     )),
     { problems: [...prefixProblems(needs, policiesOf), ...replyProblems(needs)] },
   ];
   return {
     changes: plans.flatMap(({ changes = [] }) => changes),
     problems: [...new Map(plans.flatMap(({ problems = [] }) => problems).map((each) => [each.text, each])).values()],
+  };
+}
+
+/** Returns some of the broker's defaults as a namespace's policies. Only a superuser may read them. */
+async function brokerDefaults(admin: PulsarAdmin, call: CallOptions): Promise<Policies> {
+  const settings = await admin
+    .request<Record<string, string | undefined>>("GET", "/admin/v2/brokers/configuration/runtime", call)
+    .catch(() => call.signal?.throwIfAborted());
+  const numberOf = (name: string): number => Number(settings?.[name] ?? 0);
+  return {
+    schema_validation_enforced: settings?.["isSchemaValidationEnforced"] === "true",
+    retention_policies: {
+      retentionTimeInMinutes: numberOf("defaultRetentionTimeInMinutes"),
+      retentionSizeInMB: numberOf("defaultRetentionSizeInMB"),
+    },
   };
 }
 
@@ -87,6 +113,21 @@ function prefixProblems(needs: ClusterNeeds, policiesOf: (topic: string) => Poli
         text: `${target} requires subscription names that start with the role; rename "${name}" to "${role}-${name}"`,
       }));
   });
+}
+
+/** Finds the roles that publish without a schema. Retries and dead letters take their topic's. */
+function untypedWriters(needs: ClusterNeeds, target: string): ClusterProblem[] {
+  if ([DEAD_LETTER_SUFFIX, RETRY_SUFFIX].some((suffix) => target.endsWith(`-${suffix}`))) return [];
+  const writers = topicNeedsOf(needs).filter(
+    (need) => ownerOf(need.topic) === target && need.actions?.includes("produce"),
+  );
+  return writers
+    .filter(({ role }) => !writers.some((other) => other.role === role && other.schema?.info))
+    .map(({ role }) => ({
+      kind: "schema",
+      target,
+      text: `${role} publishes to ${target} without a schema, which its namespace forbids once it has one; use the definition there too`,
+    }));
 }
 
 /** Finds the requests whose replies could never arrive. */

@@ -4,7 +4,7 @@ import type { DeclaredTopic } from "../declare/declarations.ts";
 import { partitionsOf } from "../paths.ts";
 import type { InactiveTopicPolicies, Policies, RetentionPolicies } from "../policies.ts";
 import { unlessMissing } from "../requests.ts";
-import type { ClusterPlan } from "./cluster-change.ts";
+import type { ClusterChange, ClusterPlan } from "./cluster-change.ts";
 import { type ClusterNeeds, topicNeedsOf } from "./cluster-declaration.ts";
 import { ownerOf, wantedRetention } from "./wanted.ts";
 
@@ -13,7 +13,7 @@ const UNLIMITED = -1;
 /**
  * Plans a persistent topic's retention, and keeps the broker from deleting it as idle.
  *
- * @param inherited the namespace's policies if the topic does not exist yet. Pulsar's defaults apply to the others.
+ * @param inherited the policies that the topic will have, if it does not exist yet
  */
 export async function planPolicies(
   admin: PulsarAdmin,
@@ -33,12 +33,10 @@ export async function planPolicies(
   const isUnread = !isSubscribed && isUsedTo("produce") && !isUsedTo("consume");
   if (minutes > 0 || hasPages || isUnread) {
     const found = inherited ? inherited["retention_policies"] : await admin.topicPolicies.getRetention(target, applied);
-    const { retentionTimeInMinutes: time = 0, retentionSizeInMB: size = 0 } = (found ??
-      {}) as Partial<RetentionPolicies>;
-    const kept = Number(size) === 0 ? 0 : time;
-    if (kept !== UNLIMITED && kept < minutes) {
-      plan.changes.push({ kind: "retention", target, minutes, megabytes: Number(size) === 0 ? UNLIMITED : size });
-    } else if (kept === 0) {
+    const retention = found as RetentionPolicies | undefined;
+    const change = retentionChange(target, minutes, retention);
+    if (change !== undefined) plan.changes.push(change);
+    else if (keptMinutes(retention) === 0) {
       const text = hasPages
         ? `${target} has no retention, so a page that reconnects misses messages; add an entry with retentionMs for it, or set retention on its namespace`
         : `${target} has no subscription or retention, so the broker deletes what is published; add an entry with subscriptions or retentionMs for it`;
@@ -51,6 +49,21 @@ export async function planPolicies(
     : await admin.topicPolicies.getInactiveTopicPolicies(target, applied);
   if (idle?.deleteWhileInactive !== false) plan.changes.push({ kind: "keep-idle", target });
   return plan;
+}
+
+/** Returns undefined if the topic already keeps messages for that long. A size limit stays as it is. */
+export function retentionChange(
+  target: string,
+  minutes: number,
+  retention: RetentionPolicies | undefined,
+): (ClusterChange & { kind: "retention" }) | undefined {
+  const kept = keptMinutes(retention);
+  if (kept === UNLIMITED || kept >= minutes) return undefined;
+  return { kind: "retention", target, minutes, megabytes: retention?.retentionSizeInMB || UNLIMITED };
+}
+
+function keptMinutes(retention: RetentionPolicies | undefined): number {
+  return retention?.retentionSizeInMB ? retention.retentionTimeInMinutes : 0;
 }
 
 async function hasDurableSubscription(admin: PulsarAdmin, topic: string, call: CallOptions): Promise<boolean> {

@@ -7,7 +7,7 @@ import {
   parseWriterDefinition,
   registerSchema,
 } from "@pulsewire/client/internal";
-import { ServerError, schemaVersionFromBytes, schemaVersionToBytes } from "@pulsewire/protocol";
+import { ServerError, schemaVersionFromBytes, schemaVersionToBytes, unpackKeyValueSchema } from "@pulsewire/protocol";
 import { findIncompatibility, reasonOf } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
 import { PulsarAdminError } from "../errors.ts";
@@ -100,11 +100,13 @@ class PlannedVersions {
     if (!strategy.startsWith("BACKWARD")) this.#requireReadable(form, planned, strategy);
   }
 
-  /** The broker's route would also check the other direction, which a consumer does not need. */
+  /** Under most strategies, a consumer only has to read the latest version. The broker's route would check more. */
   async checkReader(form: SchemaInfo): Promise<void> {
     const latest = this.#all.at(-1);
     if (latest === undefined || isSameSchema(latest, form)) return;
-    this.#requireReadable(latest, form, (await this.#strategy()) === "ALWAYS_COMPATIBLE" ? undefined : "BACKWARD");
+    const strategy = await this.#strategy();
+    if (["BACKWARD_TRANSITIVE", "FULL_TRANSITIVE"].includes(strategy)) await this.checkWriter(form);
+    else if (strategy !== "ALWAYS_COMPATIBLE") this.#requireReadable(latest, form, "BACKWARD");
   }
 
   /** A namespace that does not exist yet will have Pulsar's default. */
@@ -128,9 +130,13 @@ class PlannedVersions {
   }
 
   /** Uses the broker's words, from which the client learns which other forms to try. */
-  #requireReadable(writer: SchemaInfo, reader: SchemaInfo, strategy: string | undefined): void {
-    if (strategy === undefined || strategy === "ALWAYS_COMPATIBLE") return;
+  #requireReadable(writer: SchemaInfo, reader: SchemaInfo, strategy: string): void {
+    if (strategy === "ALWAYS_COMPATIBLE") return;
     if (writer.type !== reader.type) throw this.#refusal(`the schema type is ${reader.type}, not ${writer.type}`);
+    if (writer.type === "KEY_VALUE") {
+      const [written, read] = [unpackKeyValueSchema(writer), unpackKeyValueSchema(reader)];
+      for (const half of ["key", "value"] as const) this.#requireReadable(written[half], read[half], strategy);
+    }
     if (!["AVRO", "JSON", "PROTOBUF"].includes(writer.type) || isReadable(writer, reader)) return;
     const [written, read] = [writer, reader].map(({ schemaData }) => Buffer.from(schemaData).toString());
     throw this.#refusal(

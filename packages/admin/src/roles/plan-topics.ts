@@ -1,4 +1,5 @@
 import { type CallOptions, PulsarError } from "@pulsewire/client";
+import { parentTopicOf, partitionOf } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
 import { KEY_ORDER_RISK, type TopicChange } from "../declare/changes.ts";
 import { ClassicInspector } from "../declare/classic-inspector.ts";
@@ -11,12 +12,16 @@ import { type ClusterChange, type ClusterPlan, creationOf, subscriptionOf } from
 export async function planTopic(
   admin: PulsarAdmin,
   declared: DeclaredTopic,
+  all: readonly DeclaredTopic[],
   addsPartitions: boolean | undefined,
   call: CallOptions,
 ): Promise<ClusterPlan> {
   const { topic: target, kind } = declared;
   if (kind === "partition" && !(await unlessMissing(admin.topics.getPartitionedTopicMetadata(target, call)))) {
-    return { changes: creationOf(declared), problems: [] };
+    const parent = all.find(({ topic }) => topic === parentTopicOf(target));
+    if ((parent?.partitions ?? 0) > partitionOf(target)) return { changes: creationOf(declared), problems: [] };
+    const text = `${target} does not exist; list its partitioned topic with enough partitions`;
+    return { changes: [], problems: [{ kind: "topic", target, text }] };
   }
   const inspector =
     kind === "scalable" ? scalableInspector(admin, declared, call, true) : new ClassicInspector(admin, declared, call);
@@ -33,7 +38,7 @@ export async function planTopic(
   const [first] = changes;
   if (first?.kind === "topic") return { changes: creationOf(declared), problems: [] };
   if (first?.kind !== "partitions") return { changes, problems: [] };
-  const rest = await planTopic(admin, { ...declared, partitions: undefined }, false, call);
+  const rest = await planTopic(admin, { ...declared, partitions: undefined }, all, false, call);
   if (addsPartitions) return { ...rest, changes: [first, ...rest.changes] };
   const text = `${target} has ${first.from} of ${first.to} partitions; ${KEY_ORDER_RISK}, then pass --add-partitions`;
   return { ...rest, problems: [{ kind: "partitions", target, text }] };

@@ -64,6 +64,8 @@ export function matcherOf<T extends CommandType>(
   const topic = options.topic === undefined ? undefined : parseTopic(options.topic);
   const filtersBySubject = [topic, producerName, subscription, consumerName].some((wanted) => wanted !== undefined);
   return (connection, body) => {
+    // A client's start check looks up such a name in the background, and must not use up a test's fault.
+    if ((body as { readonly topic?: string }).topic?.includes("/pulsewire-check-")) return false;
     if (only !== undefined && only.id !== connection.id) return false;
     if (filtersBySubject) {
       const subject = subjectOf(core, connection, body);

@@ -41,6 +41,9 @@ export async function onProducer(session: Session, body: CommandProducer): Promi
     return;
   }
   checkOwned(session, topicName);
+  if (topicName.localName.endsWith("__transaction_pending_ack")) {
+    throw new ServerFailure(ServerError.NotAllowedError, `Can not create transaction system topic ${body.topic}`);
+  }
   checkConnectionLimit(session, "producers");
   const slot = producers.reserve(body.producerId);
   let producer: AttachedProducer;

@@ -26,14 +26,14 @@ interface Flags {
   readonly offline?: boolean;
 }
 
-/** A broker learns of a change through another one a moment later. */
+/** The pauses before each check. A broker learns of another's change late, and a second run can overwrite a grant. */
 const SETTLE_MS = [0, 250, 500, 1000, 2000];
 
 export async function plan(context: Context, file: string, flags: Flags): Promise<void> {
   const { terminal } = context;
+  if (!flags.offline) await context.confirmUrl("adminUrl");
   const needs = await loadClusterFile(file, context.signal);
   if (flags.offline) return await terminal.lines(allCommandsOf(needs));
-  await context.confirmUrl("adminUrl");
   const found = await compare(context, needs, flags);
   const problems = await allProblemsOf(context, needs, found, flags);
   if (flags.commands) {
@@ -52,27 +52,30 @@ export async function apply(context: Context, file: string, flags: Flags): Promi
   const { terminal, admin, signal } = context;
   const needs = await loadClusterFile(file, signal);
   let found = await compare(context, needs, flags);
-  const planned = found.changes.length;
+  const planned = found.changes;
+  const made = new Set<string>();
   const printed: Promise<void>[] = [];
   const onChange = (change: ClusterChange): void => {
     // A closed output must not leave the cluster half prepared.
     printed.push(printChange(context, change, "applied").catch(() => {}));
+    made.add(lineOf(change));
   };
   try {
-    await applyChanges(admin, needs, found.changes, { signal }, onChange);
+    for (const delayMs of SETTLE_MS) {
+      if (found.changes.length === 0) break;
+      await applyChanges(admin, needs, found.changes, { signal }, onChange);
+      await sleep(delayMs);
+      found = await compare(context, needs, flags);
+    }
   } catch (error) {
     await Promise.all(printed);
-    terminal.note(
-      `Stopped after ${printed.length} of ${counted(planned, "change")}. They remain; run it again for the rest.`,
-    );
+    const [next] = planned.map(lineOf).filter((line) => !made.has(line));
+    const place = next === undefined ? "" : `, before: ${next.replace(/ +/, " ")}`;
+    terminal.note(`Stopped after ${printed.length} of ${counted(planned.length, "change")}${place}`);
+    terminal.note("The changes so far remain. Fix the cause, and run it again.");
     throw error;
   }
   await Promise.all(printed);
-  for (const delayMs of planned === 0 ? [] : SETTLE_MS) {
-    await sleep(delayMs);
-    found = await compare(context, needs, flags);
-    if (found.changes.length === 0) break;
-  }
   const problems = await allProblemsOf(context, needs, found, flags);
   for (const change of found.changes) await printChange(context, change, "missing");
   for (const problem of problems) await printProblem(context, problem);
@@ -117,7 +120,11 @@ function printChange({ terminal }: Context, change: ClusterChange, status: "miss
   // A definition can be long, and `--commands` prints it.
   const details = change.kind === "schema" ? { ...change, schema: change.schema.type } : change;
   const { kind, target } = change;
-  return terminal.result(Object.assign({ status, kind, target }, details, { text }), `+ ${kind.padEnd(12)} ${text}`);
+  return terminal.result(Object.assign({ status, kind, target }, details, { text }), `+ ${lineOf(change)}`);
+}
+
+function lineOf(change: ClusterChange): string {
+  return `${change.kind.padEnd(12)} ${describeChange(change)}`;
 }
 
 function printProblem({ terminal }: Context, problem: ClusterProblem): Promise<void> {

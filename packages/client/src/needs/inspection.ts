@@ -9,7 +9,7 @@ import { findVersion, type SchemaTarget } from "../schema/topic-versions.ts";
 import { fetchLayout } from "../topics/layout-watch.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
 import { isTopicNeed, type Need, TRANSACTION_NEED } from "./needs.ts";
-import { answerOf, Probes } from "./probes.ts";
+import { type Answer, answerOf, Probes } from "./probes.ts";
 import type { GrantAction, NamespaceDeclaration, TopicDeclaration } from "./topic-declaration.ts";
 
 /** Something that a role needs and the cluster lacks. */
@@ -22,25 +22,26 @@ export interface Missing {
   readonly text: string;
 }
 
-/** Whether the client has a working consumer on a subscription. */
-export type IsSubscribed = (partition: string, subscription: string) => boolean;
+/** What the client already knows. */
+export interface Known {
+  /** Whether it has a working consumer on a subscription. */
+  isSubscribed(partition: string, subscription: string): boolean;
+  /** Returns a topic in the namespace that one of its parts consumes. */
+  consumedIn(namespace: string): string | undefined;
+}
 
-/** One comparison of needs with a cluster, as far as the client's own role can see it. */
+/** Compares needs with a cluster, as far as the client's own role can see it. */
 export class Inspection {
   readonly #context: ClientContext;
   readonly #signal: AbortSignal;
   readonly #probes: Probes;
-  readonly #isSubscribed: IsSubscribed;
-  /** The namespaces that have refused a producer, and so do not grant "produce" on all their topics. */
-  readonly #refusing: Set<string> = new Set();
-  /** The missing topics that depend on their namespace's grant. Trying a producer would create them. */
-  readonly #untried: Set<Need> = new Set();
+  readonly #known: Known;
 
-  constructor(context: ClientContext, signal: AbortSignal, isSubscribed: IsSubscribed) {
+  constructor(context: ClientContext, signal: AbortSignal, known: Known) {
     this.#context = context;
     this.#signal = signal;
     this.#probes = new Probes(context, signal);
-    this.#isSubscribed = isSubscribed;
+    this.#known = known;
   }
 
   /** Whether the broker creates the need's topic by itself. */
@@ -54,19 +55,19 @@ export class Inspection {
     return isScalable(need.topic) ? this.#onScalable(need) : this.#onClassic(need);
   }
 
-  /** Returns what follows from the other needs. Call it once they are all inspected. */
-  impliedFor(need: Need): Missing[] {
-    const isRefused = isTopicNeed(need) && this.#untried.has(need) && this.#refusing.has(namespaceOf(need.topic));
-    return isRefused ? [grant(need.topic, "produce")] : [];
-  }
-
   async #inNamespace({ namespace, actions }: NamespaceDeclaration): Promise<Missing[]> {
+    const missing = (action: GrantAction): Missing => ({
+      ...grant(`the namespace ${namespace}`, action),
+      topic: namespace,
+    });
     const topic = this.#probes.missingTopicIn(namespace);
-    const target = `the namespace ${namespace}`;
-    const missing = (action: GrantAction): Missing => ({ ...grant(target, action), topic: namespace });
     if ((await this.#probes.lookup(topic))?.code === "AUTHORIZATION") return actions.map(missing);
-    if (namespace === TRANSACTION_NEED.namespace || !actions.includes("consume")) return [];
-    return (await this.#probes.subscribe(topic, undefined))?.code === "AUTHORIZATION" ? [missing("consume")] : [];
+    // A transaction only needs the lookup.
+    if (namespace === TRANSACTION_NEED.namespace) return [];
+    const ask = (action: GrantAction): Promise<Answer> =>
+      action === "produce" ? this.#probes.produceIn(namespace) : this.#probes.subscribe(topic, undefined);
+    const answers = await Promise.all(actions.map(ask));
+    return actions.filter((_, index) => answers[index]?.code === "AUTHORIZATION").map(missing);
   }
 
   /** Only shows whether the topic exists, and whether the role has any grant on it. */
@@ -81,35 +82,53 @@ export class Inspection {
   }
 
   async #onClassic(need: TopicDeclaration): Promise<Missing[]> {
-    const { topic, actions = [] } = need;
-    const found = await this.#probes.find(topic);
+    const found = await this.#probes.find(need.topic);
     if (typeof found === "string") return await this.#onExisting(need, found);
-    if (found.code === "AUTHORIZATION") {
-      this.#refusing.add(namespaceOf(topic));
-      return allGrants(need);
+    if (found.code === "AUTHORIZATION") return allGrants(need);
+    return found.code === "TOPIC_NOT_FOUND" ? await this.#onMissing(need) : [];
+  }
+
+  /** A request for the topic itself could create it, so its namespace is asked instead. */
+  async #onMissing(need: TopicDeclaration): Promise<Missing[]> {
+    const { topic, actions = [] } = need;
+    const namespace = namespaceOf(topic);
+    const missing = (await this.isCreatedOnUse(need)) ? await this.#subscriptionsOfNew(need) : wholeTopic(need);
+    const inherits = (await this.#probes.lookup(this.#probes.missingTopicIn(namespace)))?.code !== "AUTHORIZATION";
+    if (
+      actions.includes("produce") &&
+      inherits &&
+      (await this.#probes.produceIn(namespace))?.code === "AUTHORIZATION"
+    ) {
+      missing.push(grant(topic, "produce"));
     }
-    if (found.code !== "TOPIC_NOT_FOUND") return [];
-    const missing = (await this.isCreatedOnUse(need)) ? [] : wholeTopic(need);
-    const inherited = await this.#probes.lookup(this.#probes.missingTopicIn(namespaceOf(topic)));
-    if (actions.includes("produce") && inherited?.code !== "AUTHORIZATION") this.#untried.add(need);
     return actions.includes("consume") ? [...missing, ...(await this.#asConsumer(need, topic))] : missing;
   }
 
+  /** Only an existing topic shows whether its namespace creates subscriptions. */
+  async #subscriptionsOfNew(need: TopicDeclaration): Promise<Missing[]> {
+    const names = subscriptionsOf(need);
+    const other = names.length === 0 ? undefined : this.#known.consumedIn(namespaceOf(need.topic));
+    const partition = other && (await this.#probes.find(other));
+    if (typeof partition !== "string") return [];
+    // A namespace may require the prefix that the subscription has.
+    const refusal = await this.#probes.subscribe(partition, `${names[0]}-pulsewire-check`);
+    return refusal?.code === "SUBSCRIPTION_NOT_FOUND" ? wholeTopic(need) : [];
+  }
+
   async #onExisting(need: TopicDeclaration, partition: string): Promise<Missing[]> {
-    const { topic, actions = [], schema } = need;
+    const { topic, actions = [], schema, isExclusive = false } = need;
     const missing = actions.includes("consume") ? await this.#asConsumer(need, partition) : [];
-    const info = schema?.info;
+    const isWriter = actions.includes("produce");
+    // A validator's consumer also works on a topic that is in use without a schema.
+    const isAccepted = !isWriter && subscriptionsOf(need).some((name) => this.#known.isSubscribed(partition, name));
+    const info = isAccepted ? undefined : schema?.info;
     const target = { topic, lookup: this.#context.lookup, signal: this.#signal, logger: this.#context.logger };
     const lacksFirstSchema = info !== undefined && (await findVersion(target)) === undefined;
-    const isWriter = actions.includes("produce");
-    if (isWriter) {
-      const code = (await this.#probes.produce(partition, lacksFirstSchema))?.code;
-      if (code === "AUTHORIZATION") {
-        this.#refusing.add(namespaceOf(topic));
-        missing.push(grant(topic, "produce"));
-      } else if (code === "TOPIC_NOT_FOUND" && !(await this.isCreatedOnUse(need))) {
-        missing.push({ topic, code, text: `the partition ${partition}` });
-      }
+    // An attached producer would keep out an exclusive one, or a consumer that registers the first schema.
+    const code = isWriter ? (await this.#probes.produce(partition, isExclusive || lacksFirstSchema))?.code : undefined;
+    if (code === "AUTHORIZATION") missing.push(grant(topic, "produce"));
+    else if (code === "TOPIC_NOT_FOUND" && !(await this.isCreatedOnUse(need))) {
+      missing.push({ topic, code, text: `the partition ${partition}` });
     }
     const needsVersion = lacksFirstSchema || (isWriter && info !== undefined && !(await hasVersion(info, target)));
     if (needsVersion && (await this.#probes.refusesNewSchemas(partition))) {
@@ -124,7 +143,7 @@ export class Inspection {
     const missing: Missing[] = [];
     for (const name of names.length === 0 || isNonPersistent(topic) ? [undefined] : names) {
       // The broker logs each refusal, so a probe is not sent if the answer is known.
-      if (name !== undefined && this.#isSubscribed(partition, name)) continue;
+      if (name !== undefined && this.#known.isSubscribed(partition, name)) continue;
       const refusal = await this.#probes.subscribe(partition, name);
       const role = requiredPrefixOf(refusal);
       if (role !== undefined) {

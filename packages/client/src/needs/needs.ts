@@ -29,7 +29,8 @@ export function topicNeed(
 ): TopicDeclaration {
   const schema = isDefinition(topic) ? schemaOfDefinition(partsOf(topic)) : given;
   const name = fullName(isDefinition(topic) ? topic.name : topic);
-  return { topic: name, actions, ...(schema?.info !== undefined && { schema }) };
+  // Without the schema's methods, a list can still be cloned.
+  return { topic: name, actions, ...(schema?.info !== undefined && { schema: { info: schema.info } }) };
 }
 
 /** Lists a producer's topic. The broker checks the grant for an initial subscription even if it exists. */
@@ -37,9 +38,11 @@ export function producerNeed(options: {
   readonly topic: string | AnyDefinition;
   readonly schema?: Schema<unknown> | undefined;
   readonly initialSubscriptionName?: string | undefined;
+  readonly accessMode?: string | undefined;
 }): TopicDeclaration {
-  const { topic, schema, initialSubscriptionName: name } = options;
-  return withSubscription(topicNeed(topic, name === undefined ? ["produce"] : BOTH, schema), name);
+  const { topic, schema, initialSubscriptionName: name, accessMode = "Shared" } = options;
+  const need = withSubscription(topicNeed(topic, name === undefined ? ["produce"] : BOTH, schema), name);
+  return accessMode === "Shared" ? need : { ...need, isExclusive: true };
 }
 
 /** Lists a topic that pages read, and resume after a lost connection. */

@@ -1,6 +1,6 @@
 // The binary protocol cannot list grants or subscriptions. These requests reveal them, and create nothing.
 import { type SchemaInfo, SubType, schemaInfoToWire } from "@pulsewire/protocol";
-import { parentTopicOf, partitionNameOf } from "@pulsewire/protocol/internal";
+import { parentTopicOf, partitionNameOf, pendingAckLogsOf } from "@pulsewire/protocol/internal";
 import type { Connection, RequestOptions } from "../connection/connection.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { PulsarError } from "../errors.ts";
@@ -78,15 +78,27 @@ export class Probes {
     return role === undefined ? answer : await attempt(`${role}-`);
   }
 
-  /**
-   * Attaches a producer and closes it. The broker checks the grant first, so any other refusal proves it.
-   *
-   * @param mustNotAttach while a producer without a schema is attached, a consumer cannot register the topic's first one
-   */
+  /** Tries a producer on a topic that exists. The broker checks the grant first, so any other refusal proves it. */
   async produce(topic: string, mustNotAttach: boolean): Promise<Answer> {
     // A producer would create a missing partition.
     const found = await this.#useSchema(topic, NO_SCHEMA);
     if (found?.code === "TOPIC_NOT_FOUND" && parseTopic(topic).isPersistent) return found;
+    return await this.#produce(topic, mustNotAttach);
+  }
+
+  /** Tries a producer under the namespace's grant, with a name that the broker reserves and never creates for a client. */
+  produceIn(namespace: string): Promise<Answer> {
+    const [reserved] = pendingAckLogsOf(`persistent://${namespace}/pulsewire-check`, crypto().randomUUID());
+    return this.#produce(reserved, true);
+  }
+
+  /** Whether only administrators may register the topic's schemas. */
+  async refusesNewSchemas(topic: string): Promise<boolean> {
+    return (await this.#useSchema(topic, INVALID_SCHEMA))?.message.includes("auto updating is disabled") === true;
+  }
+
+  /** @param mustNotAttach declares an invalid schema. Pulsar logs that as an error, so the others attach and close. */
+  async #produce(topic: string, mustNotAttach: boolean): Promise<Answer> {
     const producerId = this.#context.nextProducerId();
     const schema = mustNotAttach ? schemaInfoToWire(INVALID_SCHEMA) : undefined;
     const answer = this.#ask(topic, async (connection, call) => {
@@ -101,11 +113,6 @@ export class Probes {
       if (PulsarError.isPulsarError(error) && error.serverError?.startsWith("Producer")) return error;
       throw error;
     });
-  }
-
-  /** Whether only administrators may register the topic's schemas. */
-  async refusesNewSchemas(topic: string): Promise<boolean> {
-    return (await this.#useSchema(topic, INVALID_SCHEMA))?.message.includes("auto updating is disabled") === true;
   }
 
   #useSchema(topic: string, info: SchemaInfo): Promise<Answer> {

@@ -1,4 +1,4 @@
-import { reportEach, type Timer, waitFor } from "@pulsewire/protocol/internal";
+import { domainOf, reportEach, type Timer, waitFor, withoutDomain } from "@pulsewire/protocol/internal";
 import { RECHECK_WAIT_MS } from "../core/callers.ts";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import { PulsarError } from "../errors.ts";
@@ -53,6 +53,8 @@ export class StartCheck {
   readonly #sources: StartCheckSources;
   readonly #unmet: Set<Entry> = new Set();
   readonly #reported: Set<string> = new Set();
+  /** The latest part's own topic in each namespace. */
+  readonly #consumed: Map<string, string> = new Map();
   #running: Promise<void> = Promise.resolve();
   #queued: Promise<void> | undefined;
   #timer: Timer | undefined;
@@ -70,6 +72,10 @@ export class StartCheck {
   add(needs: readonly Need[], isThorough = false): () => void {
     const entries = needs.map((need): Entry => ({ need, isThorough, missing: undefined, error: undefined }));
     for (const entry of entries) this.#unmet.add(entry);
+    for (const { topic, actions } of needs.filter(isTopicNeed)) {
+      const isRead = actions?.join() === "consume" && domainOf(topic) === "persistent";
+      if (isRead) this.#consumed.set(withoutDomain(topic).split("/", 2).join("/"), topic);
+    }
     if (entries.length > 0) this.#runAfter(QUIET_MS);
     return () => {
       for (const entry of entries) this.#unmet.delete(entry);
@@ -112,7 +118,10 @@ export class StartCheck {
     const { context, closing } = this.#sources;
     context.clock.clearTimeout(this.#timer);
     const entries = [...this.#unmet];
-    const inspection = new Inspection(context, closing, (partition, name) => this.#isSubscribed(partition, name));
+    const inspection = new Inspection(context, closing, {
+      isSubscribed: (partition, name) => this.#isSubscribed(partition, name),
+      consumedIn: (namespace) => this.#consumed.get(namespace),
+    });
     const limiter = new Limiter(CONCURRENCY);
     const inspect = async (entry: Entry): Promise<readonly Missing[] | undefined> => {
       await limiter.acquire(1);
@@ -128,8 +137,7 @@ export class StartCheck {
     };
     const results = await Promise.all(entries.map(inspect));
     for (const [index, entry] of entries.entries()) {
-      const found = results[index];
-      if (found !== undefined) entry.missing = [...found, ...inspection.impliedFor(entry.need)];
+      entry.missing = results[index] ?? entry.missing;
       if (entry.missing?.length === 0) this.#unmet.delete(entry);
     }
     if (closing.aborted) return;

@@ -27,7 +27,9 @@ export interface TopicDeclaration<Topic = string> {
    * The schema that the role writes with if it produces, and otherwise reads with. Default: that of the definition in
    * `topic`.
    */
-  readonly schema?: Schema<unknown> | undefined;
+  readonly schema?: Pick<Schema<unknown>, "info"> | undefined;
+  /** Whether the role's producer has exclusive access, so that the start check must not attach one of its own. */
+  readonly isExclusive?: boolean | undefined;
   /** The minimum time for which the topic keeps acknowledged messages. It is rounded up to whole minutes. */
   readonly retentionMs?: number | undefined;
   /** Whether pages resume from a position, which only works while retention keeps the messages. */

@@ -80,9 +80,12 @@ export async function runPages(context: Context, seed: number): Promise<void> {
     void visit(page, { url: balancer.url, topic, dice: dice.fork(), signal });
   };
   const catchUp = async (): Promise<void> => {
-    const deadline = performance.now() + CATCH_UP_MS;
+    let [awaited, deadline] = ["", 0];
     for (;;) {
       const late = pages.find(({ model }) => model.lacks() !== undefined);
+      // On a busy machine a page is slow, but only one that has lost a message stops.
+      const next = `${late?.name} ${late?.model.lacks()}`;
+      if (next !== awaited) [awaited, deadline] = [next, performance.now() + CATCH_UP_MS];
       if (performance.now() > deadline) late?.model.fail(`still lacks ${late.model.lacks()}`);
       const failed = pages.find(({ model }) => model.faults.length > 0);
       if (failed !== undefined) throw new Error(explain(failed, settings, log, printed));

@@ -215,7 +215,7 @@ export const TEST_FAULTS: readonly Fault[] = [
   {
     name: "plan lets a file start a worker",
     file: "cli/src/cluster-file.ts",
-    find: "    subscribe(channel, stop);\n",
+    find: "  forbidStarts(file);\n",
     replace: "",
     caughtBy: "cli/test/plan.test.ts",
   },

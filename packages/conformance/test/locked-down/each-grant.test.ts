@@ -109,7 +109,7 @@ it("runs every feature with exactly these grants", async (context) => {
       actions.map((action: string) => `${role} ${action} ${name}`),
     );
   const { auth_policies: grants } = (await admin.namespaces.getPolicies(namespace)) as {
-    auth_policies: { namespace_auth: object; destination_auth: object };
+    auth_policies: { namespace_auth: object; destination_auth: Record<string, object> };
   };
   const found = [
     ...Object.entries<object>(grants.destination_auth).flatMap(([topic, each]) =>

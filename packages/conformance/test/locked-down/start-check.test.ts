@@ -8,7 +8,7 @@ import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar } from "@pulsewire/express";
 import { PulsarEvent, PulsarHealthIndicator, PulsarModule } from "@pulsewire/nestjs";
 import { silentLogger } from "@pulsewire/protocol/internal";
-import { defineRequest } from "@pulsewire/protocol/topics";
+import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
 import express from "express";
 import { expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
@@ -162,7 +162,7 @@ it("counts in Express's readiness only with checkRoutes", async () => {
   app.post("/:kind", pulsar.publish({ topic: ({ params }) => String(params["kind"]), allowTopics: ["returns"] }));
   app.get("/released", pulsar.readiness()).get("/strict", pulsar.readiness({ checkRoutes: true }));
   const server = app.listen(0, "127.0.0.1");
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   await new Promise((resolve) => server.once("listening", resolve));
   const get = async (path: string) =>
     (await fetch(`http://127.0.0.1:${(server.address() as { port: number }).port}${path}`)).json();
@@ -173,6 +173,36 @@ it("counts in Express's readiness only with checkRoutes", async () => {
     });
   expect(await get("/released")).toMatchObject({ status: "ready" });
   expect(named()).toHaveLength(1);
+});
+
+it("names a version that is not registered, and leaves no producer behind", async () => {
+  const listOf = (fields: object) =>
+    producerTopics({ topic: defineTopic({ name: "orders", validator: z.object({ id: z.string(), ...fields }) }) });
+  const { broker, client } = await start({ billing: listOf({}) });
+  expect(await checkRole(client, { billing: listOf({}) }, "billing")).toEqual([]);
+  expect(broker.topics.get("orders").producers).toEqual([]);
+  expect(await checkRole(client, { billing: listOf({ note: z.string().optional() }) }, "billing")).toEqual([
+    `the cluster lacks the schema of ${NS}/orders`,
+  ]);
+});
+
+it.for([{ accessMode: "Exclusive" }, { schema: Schema.string }] as const)(
+  "never attaches a producer for %o",
+  async (options) => {
+    const { broker, client } = await start({ billing: producerTopics({ topic: "orders" }) });
+    const attached = broker.faults.outgoing("PRODUCER_SUCCESS").delay(1);
+    await checkRole(client, { billing: producerTopics<never>({ topic: "orders", ...(options as object) }) }, "billing");
+    expect(attached.hits).toBe(0);
+  },
+);
+
+it("leaves a test's fault for the test", async () => {
+  await using broker = await EmbeddedBroker.start();
+  const { client } = connect(broker);
+  await client.createWorker({ ...billing, handler });
+  const fault = broker.faults.incoming("PARTITIONED_METADATA").refuse("AuthorizationError");
+  expect([(await client.checkReadiness()).problems, fault.hits]).toEqual([[], 0]);
+  await client.close();
 });
 
 it("rejects an unknown role and a closed client", async () => {

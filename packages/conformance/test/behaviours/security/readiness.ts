@@ -28,7 +28,14 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
     const { logger, lines } = collectLog();
     const settings = { authentication: new TokenAuthentication(broker.token("billing")), backoff: QUICK_BACKOFF };
     const [working, consuming, reading] = [connect(settings), connect({ ...settings, logger }), connect(settings)];
-    await working.createWorker({ topic, subscription: "worker", ordering: "key", handler: () => {} });
+    await working.createWorker({
+      topic,
+      subscription: "worker",
+      ordering: "key",
+      deadLetter: false,
+      handler: () => {},
+    });
+    await expect.poll(() => problemsOf(working), WAIT).toEqual([]);
     await consuming.subscribe({ topic, subscription: "consumer" });
     const reader = await reading.createReader({ topic, startMessageId: "latest" });
 
@@ -69,7 +76,12 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
     await expect
       .poll(() => lines.filter((line) => line.includes("could not dead-letter")).length, WAIT)
       .toBeGreaterThan(2);
-    expect(await client.checkReadiness()).toEqual({ isReady: false, problems: [problem], clusterError: undefined });
+    const lacking = ["produce", "consume"].map(
+      (action) => `the cluster lacks the grant "${action}" on ${deadLetterTopic}`,
+    );
+    await expect
+      .poll(() => client.checkReadiness(), WAIT)
+      .toEqual({ isReady: false, problems: [problem, ...lacking], clusterError: undefined });
     expect(await client.checkHealth()).toMatchObject({
       isHealthy: false,
       attachments: [{ isHealthy: true }, { isHealthy: false, state: "ready", problem }],
@@ -79,6 +91,7 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
 
     await admin.topics.grantPermission(deadLetterTopic, "billing", ["produce", "consume"]);
     await expect.poll(values, WAIT).toEqual(["bad", "next"]);
-    expect([await problemsOf(client), (await client.checkHealth()).isHealthy]).toEqual([[], true]);
+    await expect.poll(() => problemsOf(client), WAIT).toEqual([]);
+    expect((await client.checkHealth()).isHealthy).toBe(true);
   });
 }

@@ -45,7 +45,7 @@ function setUp(context: Context) {
       code,
       stderr,
       stdout: short(stdout),
-      lines: rows.map(({ status, kind, text }) => `${status} ${kind} ${short(text)}`),
+      lines: rows.map(({ status, kind, text }) => [status, kind, text].map(short).join(" ")),
     };
   };
   const check = async (role: string, list: Parameters<typeof checkRole>[1][string]): Promise<string[]> => {
@@ -106,7 +106,7 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
     ).send({ value: Buffer.from("tea") });
     await eventually(() => admin.topics.grantPermission(orders, "own", ["consume", "sinks"]));
     await eventually(() => admin.namespaces.grantPermissionOnNamespace(namespace, "inheriting", ["consume"]));
-    await admin.topicPolicies.setRetention(orders, { retentionTimeInMinutes: 600, retentionSizeInMB: 5 });
+    await admin.topicPolicies.setRetention(orders, { retentionTimeInMinutes: -1, retentionSizeInMB: 5 });
     const entry = (actions: string) =>
       `{ topic: ns + "/orders", actions: ${actions}, retentionMs: 60_000, subscriptions: [{ name: "s", initialPosition: "Latest" }] }`;
     const roles = `{ own: ${entry('["produce"]')}, inheriting: ${entry('["produce", "consume"]')} }`;
@@ -183,6 +183,55 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
       "retention",
     );
     expect([code, lines.at(-1)]).toEqual([7, expect.stringMatching(/^problem schema .*b writes .*"total"/u)]);
+  });
+
+  behaviour("holds back a version that would lock out a service", async (context) => {
+    const { admin } = context;
+    const { namespace, orders, run } = setUp(context);
+    const reader = (fields: string) => `admin.consumerTopics({ topic: orders({ ${fields} }), subscription: "s" })`;
+    const roles = (written: string, read: string) =>
+      `{ api: admin.producerTopics({ topic: ${written} }), billing: ${reader(read)} }`;
+    const both = "id: text, cents: text";
+    const problemsOf = async (file: string) =>
+      (await run("apply", file)).lines.filter((line) => line.includes(" schema "));
+    await admin.namespaces.createNamespace(namespace);
+    await admin.namespaces.setSchemaValidationEnforced(namespace, true);
+    expect(await problemsOf(roles('ns + "/orders"', both))).toEqual([
+      expect.stringMatching(/^problem schema api publishes .* without a schema/u),
+    ]);
+    expect(await problemsOf(roles(`orders({ ${both} })`, both))).toEqual(["applied schema JSON on orders"]);
+    await eventually(() => admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD"));
+    expect(await problemsOf(roles("orders({ id: text })", both))).toEqual([
+      expect.stringMatching(/^problem schema .*billing reads .*"cents"/u),
+    ]);
+    await eventually(() => admin.namespaces.setSchemaCompatibilityStrategy(namespace, "FULL_TRANSITIVE"));
+    expect(await problemsOf(`{ billing: ${reader("id: text")} }`)).toEqual([
+      expect.stringMatching(/^problem schema .*billing reads/u),
+    ]);
+    expect(await admin.schemas.getAllSchemas(orders)).toHaveLength(1);
+  });
+
+  behaviour("finds what a dead letter topic would lack where the broker creates it", async (context) => {
+    const { admin } = context;
+    const { namespace, orders, check } = setUp(context);
+    await admin.namespaces.createNamespace(namespace);
+    await admin.namespaces.setAutoTopicCreation(namespace, {
+      allowAutoTopicCreation: true,
+      topicType: "non-partitioned",
+    });
+    await admin.declareTopics([{ topic: orders, subscriptions: ["s"] }]);
+    await eventually(() => admin.namespaces.grantPermissionOnNamespace(namespace, "own", ["consume"]));
+    const list = workerTopics({ topic: orders, subscription: "s", ordering: "key" });
+    const lacking = ["the topic orders-s-DLQ", 'the subscription "s" on orders-s-DLQ'];
+    await eventually(async () =>
+      expect(await check("own", list)).toEqual([...lacking, 'the grant "produce" on orders-s-DLQ']),
+    );
+    await eventually(() => admin.namespaces.grantPermissionOnNamespace(namespace, "own", ["produce", "consume"]));
+    await eventually(async () => expect(await check("own", list)).toEqual(lacking));
+    const all = await admin.request<string[]>("GET", `/admin/v2/persistent/${namespace}`, {
+      query: { includeSystemTopic: true },
+    });
+    expect(all.filter((name) => !name.includes("/__"))).toEqual([`persistent://${orders}`]);
   });
 
   behaviour("reports dead letters that nothing would keep", async (context) => {
