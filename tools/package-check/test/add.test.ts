@@ -96,7 +96,7 @@ describe.each([
     await shell(`${addNewer} @pulsewire/admin`, join(project, "apps", "job", "src"), settings);
     expect(await shell(`${node} edition.cjs`, api, settings)).toBe("second\n");
     expect(namesIn(manifestIn(api).dependencies)).toBe("client protocol websocket");
-    expect(namesIn(manifestIn(api).devDependencies)).toBe("broker gateway");
+    expect(namesIn(manifestIn(api).devDependencies)).toBe("admin broker gateway");
     expect(
       readdirSync(join(project, "vendor", "pulsewire")).filter((file) => file.startsWith("protocol")),
     ).toHaveLength(1);
@@ -122,7 +122,7 @@ it("starts a project in an empty directory, and moves a dev dependency that is a
   expect(manifestIn(project).dependencies).toBeUndefined();
   await shell(`${add} client`, project, { ...settingsFor(), NODE_ENV: "production" });
   expect(namesIn(manifestIn(project).dependencies)).toBe("client protocol");
-  expect(namesIn(manifestIn(project).devDependencies)).toBe("broker gateway");
+  expect(namesIn(manifestIn(project).devDependencies)).toBe("admin broker gateway");
   expect(existsSync(join(project, "package-lock.json"))).toBe(false);
   expect(await shell("node_modules/.bin/pulsewire-broker --version", project)).toMatch(/^\d+\.\d+/u);
 });

@@ -76,6 +76,10 @@ async function lockDown(guide: Guide, startApi: string): Promise<void> {
   await guide.follow(inCi);
   const topics = join(cwd, "topics.ts");
   writeFileSync(topics, readFileSync(topics, "utf8").replace("currency: z.string()", '$&.default("EUR")'));
-  await shell(/npx pulsewire plan .*? = 6/u.exec(inCi)?.[0] ?? expect.unreachable("no step for CI"), cwd, settings);
+  await shell(
+    /npx pulsewire plan .*? --allow changes/u.exec(inCi)?.[0] ?? expect.unreachable("no step for CI"),
+    cwd,
+    settings,
+  );
   expect(await pulsewire("apply cluster.ts")).toContain("+ schema");
 }
