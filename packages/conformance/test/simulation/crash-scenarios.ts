@@ -33,7 +33,7 @@ for (const { intervalMs, jobMs, partitions, crashMs = 150, ...options } of [
     const handler = { maxCrashes: 3, ...options, work: crashing(crashMs, jobMs) };
     const fleet = await service.superviseFleet(7, handler);
     // On Failover, an instance that joins can take the message during its call, which is a documented exception.
-    if (options.ordering === "topic") fleet.restartMs = 30_000;
+    if ("ordering" in options && options.ordering === "topic") fleet.restartMs = 30_000;
     await trickle(service, range(300).toSpliced(250, 0, "bad"), intervalMs);
     await sleep(90_000);
     service.expectSaved(range(300), { deadLetters: ["bad"], mayRepeat: true });
