@@ -99,10 +99,10 @@ async function allProblemsOf(
   { allow = [] }: Flags,
 ): Promise<ClusterProblem[]> {
   const all = [...problems];
-  const absent = [...changes.filter(({ kind }) => kind === "namespace"), ...problems].map(({ target }) => target);
+  const unreadable = [...changes, ...problems].filter(({ kind }) => ["namespace", "tenant", "access"].includes(kind));
   const holdingWork = topics.filter(({ subscriptions }) => subscriptions.size > 0).map(({ topic }) => topic);
   for (const target of new Set(holdingWork.map(namespaceOf))) {
-    if (absent.includes(target)) continue;
+    if (unreadable.some((each) => each.target === target)) continue;
     const names = holdingWork.filter((topic) => namespaceOf(topic) === target);
     for (const { status, policy, detail, advice } of await checkTopics(admin, target, names, () => ({ signal }))) {
       signal.throwIfAborted();

@@ -272,6 +272,7 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
       const { namespace, run } = setUp(context);
       await admin.namespaces.createNamespace(namespace);
       await admin.request("POST", `${namespacePath(namespace)}/subscriptionAuthMode`, { body: "Prefix" });
+      await eventually(() => admin.namespaces.setNamespaceMessageTTL(namespace, 3600));
       const request = (name: string, more: string) => `{ topic: ns + "/${name}", ${more} }`;
       const { code, lines } = await run(
         "plan",
@@ -286,6 +287,7 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
         expect.stringMatching(/rename "s" to "b-s"/u),
         expect.stringMatching(/a sends requests to price.*set replyTopic/u),
         expect.stringMatching(/no role may publish to replies/u),
+        expect.stringMatching(/^problem message-ttl/u),
       ]);
     },
   );
