@@ -13,7 +13,7 @@ import { encodingOf } from "./text-file.ts";
 
 const TIMEOUT_MS = 60_000;
 
-/** What only a running application does, by its diagnostics channel. */
+/** The diagnostics channels that show that an application has started, each with its text for the error. */
 const STARTS: Readonly<Record<string, string>> = {
   "pulsewire:lookup:start": "connects to a broker",
   "pulsewire:connection:opened": "connects to a broker",

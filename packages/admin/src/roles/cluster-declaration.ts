@@ -20,7 +20,7 @@ import {
 import { type Declaration, type DeclaredTopic, readDeclarations } from "../declare/declarations.ts";
 import { namespacePath, segment } from "../paths.ts";
 
-/** What one role needs: entries, the lists that functions such as `workerTopics()` return, and promises of them. */
+/** Lists a role's needs. Accepts entries, the results of functions such as `workerTopics()`, and promises of both. */
 export type RoleDeclaration =
   | TopicDeclaration<string | AnyDefinition>
   | AnyDefinition
@@ -28,7 +28,7 @@ export type RoleDeclaration =
   | readonly RoleDeclaration[]
   | PromiseLike<RoleDeclaration>;
 
-/** What each role needs from a cluster. The file of `pulsewire plan` and `pulsewire apply` exports one by default. */
+/** Maps each role to its needs. It is the default export of the file for `pulsewire plan` and `pulsewire apply`. */
 export type ClusterDeclaration = Readonly<Record<string, RoleDeclaration>>;
 
 export interface ClusterNeeds {

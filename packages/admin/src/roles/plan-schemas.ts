@@ -3,6 +3,7 @@ import { type CallOptions, PulsarError, type SchemaInfo } from "@pulsewire/clien
 import {
   adapterOf,
   fromServerError,
+  hasAvroDefinition,
   isSameSchema,
   parseWriterDefinition,
   registerSchema,
@@ -137,7 +138,7 @@ class PlannedVersions {
       const [written, read] = [unpackKeyValueSchema(writer), unpackKeyValueSchema(reader)];
       for (const half of ["key", "value"] as const) this.#requireReadable(written[half], read[half], strategy);
     }
-    if (!["AVRO", "JSON", "PROTOBUF"].includes(writer.type) || isReadable(writer, reader)) return;
+    if (!hasAvroDefinition(writer) || isReadable(writer, reader)) return;
     const [written, read] = [writer, reader].map(({ schemaData }) => Buffer.from(schemaData).toString());
     throw this.#refusal(
       `Failed with strategy ${strategy}: Unable to read schema: \n${written}\nusing schema:\n${read}`,

@@ -90,7 +90,7 @@ it.each([
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("AVRO", first), strategy, true);
   expect(schemas.conflictOf(TOPIC, info("AVRO", good), strategy)).toBeUndefined();
-  expect(schemas.conflictOf(TOPIC, info("AVRO", bad), strategy)).toBeDefined();
+  expect(schemas.conflictOf(TOPIC, info("AVRO", bad), strategy)).toMatch(/Unable to read schema/);
   expect(() => schemas.getOrAdd(TOPIC, info("AVRO", bad), strategy, true)).toThrow(refusal());
   expect(schemas.getOrAdd(TOPIC, info("AVRO", good), strategy, true)).toBe(1);
 });
@@ -101,7 +101,7 @@ it("checks transitive strategies against every version since the last deletion",
   schemas.getOrAdd(TOPIC, info("AVRO", record(A, B_WITH_DEFAULT)), "BACKWARD", true);
   const third = info("AVRO", record(A, B));
   expect(schemas.conflictOf(TOPIC, third, "BACKWARD")).toBeUndefined();
-  expect(schemas.conflictOf(TOPIC, third, "BACKWARD_TRANSITIVE")).toBeDefined();
+  expect(schemas.conflictOf(TOPIC, third, "BACKWARD_TRANSITIVE")).toMatch(/Unable to read schema/);
   expect(() => schemas.getOrAdd(TOPIC, third, "BACKWARD_TRANSITIVE", true)).toThrow(
     /^Error during schema compatibility check with strategy BACKWARD_TRANSITIVE: org\.apache\.avro\.SchemaValidationException/,
   );
@@ -201,7 +201,9 @@ it("checks both parts of a key/value schema", () => {
   expect(
     schemas.conflictOf(TOPIC, pair(info("STRING"), info("AVRO", record(A, B_WITH_DEFAULT))), "FULL"),
   ).toBeUndefined();
-  expect(schemas.conflictOf(TOPIC, pair(info("STRING"), info("AVRO", record(A, B))), "FULL")).toBeDefined();
+  expect(schemas.conflictOf(TOPIC, pair(info("STRING"), info("AVRO", record(A, B))), "FULL")).toMatch(
+    /Unable to read schema/,
+  );
   expect(() => schemas.getOrAdd(TOPIC, pair(info("INT32"), info("AVRO", record(B))), "FULL", true)).toThrow(
     refusal(
       "Key schemas or Value schemas are different schema type, from key schema type is STRING and to key schema is INT32, from value schema is AVRO and to value schema is AVRO",
@@ -253,7 +255,7 @@ it("rejects deeply nested definitions without a stack overflow", { timeout: 30_0
       { name: "last", type: ["null", "C2499"] },
     );
   schemas.getOrAdd("deep", info("AVRO", chain("int")), "FULL", true);
-  expect(schemas.conflictOf("deep", info("AVRO", chain("string")), "FULL")).toBeDefined();
+  expect(schemas.conflictOf("deep", info("AVRO", chain("string")), "FULL")).toMatch(/Unable to read schema/);
 });
 
 it("validates nested record defaults without exponential work", () => {

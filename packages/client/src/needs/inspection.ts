@@ -22,7 +22,7 @@ export interface Missing {
   readonly text: string;
 }
 
-/** What the client already knows. */
+/** Facts from the client's own parts, which need no request. */
 export interface Known {
   /** Whether it has a working consumer on a subscription. */
   isSubscribed(partition: string, subscription: string): boolean;

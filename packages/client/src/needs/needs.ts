@@ -1,4 +1,4 @@
-// What the parts of a service need from a cluster. The commands and the start check read the same lists.
+// Builds the entries of a part's list. The commands and the start check read the same lists.
 import { type AnyDefinition, isDefinition, isNonPersistent, isScalable, partsOf } from "@pulsewire/protocol/internal";
 import { schemaOfDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";

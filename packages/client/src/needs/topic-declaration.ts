@@ -2,7 +2,7 @@
 
 import type { Schema } from "../schema/schema.ts";
 
-/** What a role may be granted on a topic or namespace. */
+/** An action that a role can be granted on a topic or namespace. */
 export type GrantAction = "produce" | "consume";
 
 /**

@@ -12,10 +12,14 @@ export async function isRegistered(info: SchemaInfo, target: SchemaTarget): Prom
   return false;
 }
 
+export function hasAvroDefinition({ type }: SchemaInfo): boolean {
+  return type === "AVRO" || type === "JSON" || type === "PROTOBUF";
+}
+
 /** Brokers compare Avro definitions by their meaning, and others byte for byte. */
 export function isSameSchema(one: SchemaInfo, other: SchemaInfo): boolean {
   if (isSameDefinition(one, other)) return true;
-  if (one.type !== other.type || !["AVRO", "JSON", "PROTOBUF"].includes(one.type)) return false;
+  if (one.type !== other.type || !hasAvroDefinition(one)) return false;
   try {
     return avroIdentity(parseWriterDefinition(one)) === avroIdentity(parseWriterDefinition(other));
   } catch {

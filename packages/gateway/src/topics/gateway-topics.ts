@@ -4,7 +4,7 @@ import { isDefinition, isText } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { AllowedTopics } from "./allowed-topics.ts";
 
-/** What a gateway's sessions do. Its options cannot show that, because each caller chooses. */
+/** Describes how sessions use a gateway's topics. Each caller chooses that, so the gateway's options cannot show it. */
 export interface GatewaySessions {
   /** `produce` for producers, and `consume` for consumers and readers. Default both. */
   readonly actions?: readonly GrantAction[] | undefined;

@@ -17,6 +17,8 @@ import { type PulsarServerOptions, resolveServerOptions } from "../server/server
 import { clientTopicsOf } from "../topics/client-topics.ts";
 import { serverNeeds, warnOfPatterns } from "../topics/server-topics.ts";
 
+type NestModule = NonNullable<ReturnType<ModulesContainer["get"]>>;
+
 /** A client only connects when it is used, which never happens here. */
 const client = { serviceUrl: "pulsar://localhost" };
 
@@ -44,10 +46,11 @@ export async function moduleTopics(
   read.skip(...MODULE_OPTIONS);
   read.finish();
   const { server, proxy } = partOptionsOf(options);
-  const features = (await previewOf(module))
+  const modules = await previewOf(module);
+  const features = modules
     .flatMap(({ providers }) => [...providers.values()].flatMap(({ metatype }) => featureNeedsOf(metatype) ?? []))
     .filter(({ connection }) => (connection ?? DEFAULT_CONNECTION) === (options.connection ?? DEFAULT_CONNECTION));
-  const handlers = server === undefined ? [] : await serverTopics(module, server);
+  const handlers = server === undefined ? [] : await handlerTopicsIn(() => modules, server);
   return [...handlers, ...clientTopics(proxy), ...features.flatMap((feature) => feature.list())];
 }
 
@@ -63,11 +66,19 @@ export async function serverTopics(
   module: Type | DynamicModule,
   options: Omit<PulsarServerOptions<string | AnyDefinition>, "client">,
 ): Promise<TopicDeclaration[]> {
+  return await handlerTopicsIn(() => previewOf(module), options);
+}
+
+/** @param preview called once the options have proved valid */
+async function handlerTopicsIn(
+  preview: () => readonly NestModule[] | Promise<readonly NestModule[]>,
+  options: Omit<PulsarServerOptions<string | AnyDefinition>, "client">,
+): Promise<TopicDeclaration[]> {
   const complete = { ...options, client };
   const server = new PulsarServer(complete);
   try {
     const explorer = new ListenerMetadataExplorer(new MetadataScanner());
-    const controllers = (await previewOf(module)).flatMap((each) => [...each.controllers.values()]);
+    const controllers = (await preview()).flatMap((each) => [...each.controllers.values()]);
     for (const { prototype } of controllers.flatMap(({ metatype }) => metatype ?? [])) {
       for (const { patterns, transport, isEventHandler, extras } of explorer.explore(Object.create(prototype))) {
         if (transport !== undefined && transport !== server.transportId) continue;
@@ -99,7 +110,7 @@ export function clientTopics(
 let previewing: Promise<unknown> = Promise.resolve();
 
 /** Returns an application's modules, without instances. */
-function previewOf(module: Type | DynamicModule): Promise<NonNullable<ReturnType<ModulesContainer["get"]>>[]> {
+function previewOf(module: Type | DynamicModule): Promise<NestModule[]> {
   const preview = previewing.then(async () => {
     // Nest logs to the standard output, where the list is usually printed.
     const logger = GlobalLogger.current();

@@ -3,7 +3,7 @@ import type { TopicDeclaration } from "@pulsewire/client";
 /** A global symbol, because the module may come from another copy of the package. */
 const FEATURE: unique symbol = Symbol.for("pulsewire.nestjs.feature");
 
-/** What one provider of `forFeature()` needs. */
+/** Lists the topic of one `forFeature()` provider. */
 export interface FeatureNeeds {
   readonly connection: string | undefined;
   list(): TopicDeclaration[];
