@@ -475,6 +475,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   async #attach(connection: Connection, { timeoutMs, signal, link }: AttachAttempt): Promise<void> {
     const partition = this.#partition;
     const { session, consumerId } = partition;
+    const { pendingResponse } = this.#seeker;
+    if (pendingResponse !== undefined) await untilAborted(signal, () => pendingResponse);
     // Checked before SUBSCRIBE, because the broker can report the end of the topic before it responds.
     const clusterEpoch = partition.context.clusterEpoch?.() ?? 0;
     if (clusterEpoch !== partition.clusterEpoch) this.#deliveries.invalidate("clusterSwitch");

@@ -42,7 +42,7 @@ describe("seek", () => {
     expect((await consumer.receive()).value).toBe("first");
   });
 
-  it("keeps new messages when the response arrives after resubscribing", async () => {
+  it("resubscribes only after the response, when the broker has moved the cursor", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
@@ -51,10 +51,10 @@ describe("seek", () => {
     await reactions();
     connection.closeConsumer();
     await reactions();
-    expect(consumer.state).toBe("ready");
-    broker.connection.deliver(single(0, "new", { metadata: { publishTime: 7 } }));
+    expect(broker.connections.flatMap(({ log }) => log)).toEqual(["SUBSCRIBE", "FLOW", "SEEK"]);
     answers[0]?.resolve({});
     await seeking;
+    broker.connection.deliver(single(0, "new", { metadata: { publishTime: 7 } }));
     expect(values(await takeAll(consumer))).toEqual(["new"]);
   });
 

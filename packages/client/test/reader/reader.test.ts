@@ -292,15 +292,17 @@ describe("a reader that seeks", () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     const { connection } = broker;
-    connection.answers.set("SEEK", () => new Promise(() => {}));
+    const response = new Deferred<object>();
+    connection.answers.set("SEEK", () => response.promise);
     const read = reader.readNext();
-    void reader.seek(MessageId.earliest);
+    const seeking = reader.seek(MessageId.earliest);
     await reactions();
     // Delivered synchronously, so no reader code runs in between.
     connection.deliver(single(9, "old"));
     connection.closeConsumer();
     expect((await read).value).toBe("old");
-    await reactions();
+    response.resolve({});
+    await seeking;
     broker.connection.deliver(single(0, "first"));
     expect((await reader.readNext()).value).toBe("first");
     await broker.clock.advance(100);

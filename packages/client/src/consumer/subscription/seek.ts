@@ -1,5 +1,6 @@
 import { isDate } from "node:util/types";
 import { AckSet, type CommandSeek, MessageId, type MessageIdData } from "@pulsewire/protocol";
+import { Deferred } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { InvalidConfigurationError, PulsarError, TimeoutError } from "../../errors.ts";
 import { INT64_MAX } from "../../producer/sequence-ids.ts";
@@ -20,11 +21,13 @@ interface Attempt {
   readonly connection: Connection;
   readonly position: StartPosition;
   hasMoved: boolean;
+  /** Resolves once the request has ended, with any result. */
+  readonly ended: Deferred<void>;
 }
 
 /**
  * Runs seeks one at a time. The broker disconnects consumers before it responds to SEEK, so CLOSE_CONSUMER is treated
- * as the moment the cursor moves. A seek completes once the response arrives and the consumer has resubscribed.
+ * as the moment the cursor moves. The consumer resubscribes after the response, and that completes the seek.
  */
 export class Seeker<T> {
   readonly #partition: PartitionContext<T>;
@@ -50,6 +53,14 @@ export class Seeker<T> {
   /** Whether the broker has closed the consumer for a seek in progress. */
   get isSeeking(): boolean {
     return this.#attempt?.hasMoved === true;
+  }
+
+  /**
+   * Set while a resubscribe must wait. Apache Pulsar accepts a reader before it has moved the cursor. The reader's first
+   * read would then wait at the old position, until the next publish.
+   */
+  get pendingResponse(): Promise<void> | undefined {
+    return this.#attempt?.hasMoved === true ? this.#attempt.ended.promise : undefined;
   }
 
   /** @param signal cancels the seek unless it has been sent */
@@ -89,7 +100,7 @@ export class Seeker<T> {
       const { disconnects } = session;
       const connection = await session.whenReady({ timeoutMs: remaining(), signal: unsent });
       unsent?.throwIfAborted();
-      const attempt: Attempt = { connection, position, hasMoved: false };
+      const attempt: Attempt = { connection, position, hasMoved: false, ended: new Deferred() };
       this.#attempt = attempt;
       let isClosed = false;
       try {
@@ -101,7 +112,7 @@ export class Seeker<T> {
         });
       } catch (error) {
         hasMoved ||= attempt.hasMoved;
-        this.#attempt = undefined;
+        this.#end(attempt);
         // A reader resubscribes at the target id, so a cancelled seek needs no retry.
         if (hasMoved && position.kind === "id" && !this.#partition.isDurable) cancel?.throwIfAborted();
         // The outcome is unknown, but seeking is idempotent.
@@ -115,7 +126,7 @@ export class Seeker<T> {
         if (hasMoved && this.#partition.isDurable) this.#receiverQueue.filterFrom(EARLIEST);
         throw error;
       }
-      this.#attempt = undefined;
+      this.#end(attempt);
       // Without the broker's CLOSE_CONSUMER, "latest" would only be pinned at the next reconnect, which skips messages.
       if (session.connection === connection && !isClosed && position.kind === "latest" && !this.#partition.isDurable) {
         this.#partition.resubscribe("resubscribing after a seek");
@@ -132,6 +143,11 @@ export class Seeker<T> {
     const { ledgerId, entryId, batchIndex, firstChunkMessageId } = position.id;
     if (batchIndex >= 0 || firstChunkMessageId !== undefined || entryId < 0n || entryId === INT64_MAX) return undefined;
     return MessageId.of({ ledgerId, entryId: entryId + 1n });
+  }
+
+  #end(attempt: Attempt): void {
+    this.#attempt = undefined;
+    attempt.ended.resolve();
   }
 
   #move(attempt: Attempt): void {
