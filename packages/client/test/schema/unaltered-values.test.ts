@@ -3,6 +3,7 @@ import { compileFunction } from "node:vm";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
 import type { AvroDefinition } from "../../src/schema/avro/avro-definition.ts";
+import { plainMessageTest } from "../../src/schema/protobuf/plain-message.ts";
 import { Schema } from "../../src/schema/schema.ts";
 
 const source = `
@@ -115,6 +116,14 @@ describe.each([
     expect(() => schema.encode(Object.create({ count: 1 }))).toThrow("count");
     expect(() => schema.encode(Promise.resolve({}))).toThrow("the value must be an object");
   });
+});
+
+it("checks a reflected type whose field names are not identifiers", () => {
+  const fields = { 'a"]);throw 1;//': { type: "int32", id: 1 } };
+  const type = protobuf.Root.fromJSON({ nested: { Odd: { fields } } }).lookupType("Odd");
+  const isPlain = plainMessageTest(type);
+  const [name = ""] = Object.keys(fields);
+  expect([{}, { [name]: 1 }, { [name]: 1.5 }].map(isPlain)).toEqual([true, true, false]);
 });
 
 describe("a changed static class", () => {
