@@ -31,7 +31,7 @@ export interface Message<T> {
   readonly key: string | undefined;
   /** The key as bytes, if any. String keys are UTF-8-encoded. */
   readonly keyBytes: Buffer | undefined;
-  /** Overrides the key for ordering on Key_Shared subscriptions, if the producer set it. */
+  /** Overrides the key for ordering on Key_Shared subscriptions, if the producer set it. With `keyGroups`, it names the group. */
   readonly orderingKey: Buffer | undefined;
   /** Application properties set by the producer. */
   readonly properties: Readonly<Record<string, string>>;

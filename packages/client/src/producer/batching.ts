@@ -1,6 +1,7 @@
 import { BatchWriter, type Int64 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/protocol/internal";
 import { largePayloads } from "../compression/off-thread.ts";
+import { keyGroupsOn } from "../key-groups.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
 import { keySharedKeyOf } from "./message-batcher.ts";
 import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
@@ -19,6 +20,7 @@ export interface Batch {
   startedAtMs: number;
   readonly publishTimeMs: number;
   memoryBytes: number;
+  payloadBytes: number;
   readonly resolves: SendResolve[];
   readonly rejects: SendReject[];
 }
@@ -34,7 +36,8 @@ const MESSAGES_PER_AGE_CHECK = 32;
  * returns. The pipeline decides when to flush.
  *
  * Key-based batching builds one batch per key, e.g. so that a Key_Shared subscription can route each to the right
- * consumer. Those batches share the limits and are flushed together.
+ * consumer. Those batches share the limits and are flushed together. The batches of key groups are flushed together too,
+ * but each has the limits to itself. Otherwise they would shrink with the number of groups.
  */
 export class Batcher {
   readonly #clock: Clock;
@@ -42,6 +45,10 @@ export class Batcher {
   readonly #maxMessages: number;
   /** Payload bytes before compression. */
   readonly #maxBytes: number;
+  /** The same two limits for all open batches together. */
+  readonly #maxTotalMessages: number;
+  readonly #maxTotalBytes: number;
+  readonly #hasKeyGroups: boolean;
   /** A payload of this size or more is sent as a plain message. */
   readonly #plainFromBytes: number;
   /** Set for key-based batching, which uses `#openByKey` instead of `#open`. */
@@ -51,6 +58,7 @@ export class Batcher {
   #transaction: TransactionWork | undefined;
   #count = 0;
   #payloadBytes = 0;
+  #hasFullBatch = false;
   #capacityBytes = SMALLEST_CAPACITY_BYTES;
   /** Maximum container size, including metadata, that fits the broker's limit. */
   maxContainerBytes: number = Number.POSITIVE_INFINITY;
@@ -60,6 +68,12 @@ export class Batcher {
     this.#isEnabled = options.batchingEnabled;
     this.#maxMessages = options.batchingMaxMessages;
     this.#maxBytes = options.batchingMaxBytes;
+    const groups = keyGroupsOn(options.topic, options.definition);
+    this.#hasKeyGroups = groups > 0;
+    // Half of the pending messages stay with the broker, so that it need not wait for the producer.
+    const window = Math.min(this.#maxMessages * groups, options.maxPendingMessages / 2 || Number.POSITIVE_INFINITY);
+    this.#maxTotalMessages = Math.max(this.#maxMessages, window);
+    this.#maxTotalBytes = this.#maxBytes * Math.max(1, groups);
     // The C++ client gives a larger message its own batch. But a batch is neither chunked nor compressed off-thread.
     const batchesLarger = options.usesCppBatching && !options.chunkingEnabled;
     this.#plainFromBytes = Math.max(this.#maxBytes, batchesLarger ? largePayloads.minBytes : 0);
@@ -68,7 +82,7 @@ export class Batcher {
   }
 
   get isFull(): boolean {
-    return this.#count >= this.#maxMessages || this.#payloadBytes >= this.#maxBytes;
+    return this.#hasFullBatch || this.#count >= this.#maxTotalMessages || this.#payloadBytes >= this.#maxTotalBytes;
   }
 
   /** Whether the batch is older than the delay. No timer fires during a long turn, and the broker would be left idle. */
@@ -98,11 +112,12 @@ export class Batcher {
     if (this.#count === 0) return true;
     // An entry belongs to at most one transaction.
     if (message.transaction !== this.#transaction) return false;
-    if (this.#payloadBytes + message.payload.length > this.#maxBytes) return false;
+    if (this.#payloadBytes + message.payload.length > this.#maxTotalBytes) return false;
     const batch = this.#openBatch(this.#keyOf?.(message));
     if (batch === undefined) return true;
     const { first, firstPayloadBytes, writer } = batch;
     return (
+      batch.payloadBytes + message.payload.length <= this.#maxBytes &&
       // The broker deduplicates by the first and last id, and would drop new messages along with duplicates.
       sequenceId > batch.lastSequenceId &&
       // An entry has a single schema version.
@@ -125,6 +140,8 @@ export class Batcher {
     batch.rejects.push(message.reject);
     this.#count += 1;
     this.#payloadBytes += message.payload.length;
+    batch.payloadBytes += message.payload.length;
+    if (batch.resolves.length >= this.#maxMessages) this.#hasFullBatch = true;
     return batch;
   }
 
@@ -133,6 +150,7 @@ export class Batcher {
     if (this.#count === 0) return [];
     this.#count = 0;
     this.#payloadBytes = 0;
+    this.#hasFullBatch = false;
     const open = this.#open;
     if (open !== undefined) {
       this.#open = undefined;
@@ -142,6 +160,10 @@ export class Batcher {
     }
 
     const batches = [...this.#openByKey.values()];
+    if (this.#hasKeyGroups) {
+      const meanBytes = batches.reduce((sum, { writer }) => sum + writer.sizeBytes, 0) / batches.length;
+      this.#capacityBytes = Math.max(SMALLEST_CAPACITY_BYTES, Math.ceil(1.5 * meanBytes));
+    }
     // A cleared Map would keep the batches alive until a full garbage collection: see `BusyMap`.
     this.#openByKey = new Map();
     // Sequence ids interleave across keys but must increase at the broker, so each batch has one id and sorts by it.
@@ -167,6 +189,7 @@ export class Batcher {
       startedAtMs: message.startedAtMs ?? this.#clock.monotonicNow(),
       publishTimeMs: this.#clock.now(),
       memoryBytes: 0,
+      payloadBytes: 0,
       resolves: [],
       rejects: [],
     };

@@ -8,7 +8,7 @@ import { DEFINITION, type ProducerOptions } from "./producer-options.ts";
 const SUBJECT = "producer options";
 
 /**
- * Replaces a definition in `topic` with its name, its schema, its key, and batching that never mixes keys.
+ * Replaces a definition in `topic` with its name, its schema, its key, and batching that keeps keys in order.
  *
  * @param isAlone keeps a message out of batches
  * @throws InvalidConfigurationError if the options contradict the definition
@@ -25,6 +25,6 @@ export function applyProducerDefinition<T>(
     const expected = "omitted, because the topic definition has a key and a batch must not mix keys";
     throw new InvalidConfigurationError(SUBJECT, [invalidOption(mixesKeys, options[mixesKeys], expected)]);
   }
-  const defined = { ...options, ...keyOrderOptions(options, isAlone), [DEFINITION]: parts };
-  return defined;
+  const defined = { ...options, [DEFINITION]: parts };
+  return { ...defined, ...keyOrderOptions(defined, isAlone) };
 }

@@ -28,12 +28,29 @@ export type SendReject = (error: unknown, wasSent?: boolean) => void;
 /** The part of a schema that a producer needs. */
 export type ValueEncoder<T> = Pick<Schema<T>, "encode" | "split">;
 
-/** Holds the payload of a value that was encoded before routing. */
-export const ENCODED: unique symbol = Symbol("encoded");
+/** Holds the result for a value that was already encoded with the producer's topic definition. */
+export const ENCODED: unique symbol = Symbol.for("pulsewire.encoded");
 
-export type EncodedMessage<T> = ProducerMessage<T> & {
-  readonly [ENCODED]?: { readonly value: T; readonly payload: Uint8Array };
-};
+export interface EncodedValue<T> {
+  readonly schema: object;
+  readonly value: T;
+  readonly payload: Uint8Array;
+  readonly key: string | undefined;
+}
+
+export type EncodedMessage<T> = ProducerMessage<T> & { readonly [ENCODED]?: EncodedValue<T> | undefined };
+
+/** Returns the message's encoded value, if it still applies. A diagnostics subscriber may have replaced the value. */
+export function encodedWith<T>(schema: object, message: EncodedMessage<T>): EncodedValue<T> | undefined {
+  const encoded = message[ENCODED];
+  return encoded?.schema === schema && encoded.value === message.value ? encoded : undefined;
+}
+
+export function withoutEncoded<T>(message: EncodedMessage<T>): ProducerMessage<T> {
+  if (message?.[ENCODED] === undefined) return message;
+  const { [ENCODED]: _, ...rest } = message;
+  return rest;
+}
 
 /** An encoder that derives the key from the value. */
 type SplittingEncoder<T> = ValueEncoder<T> & { split(value: T): KeyValueBytes };
@@ -178,12 +195,11 @@ function toSequenceId(field: string, value: bigint | number): Int64 {
   return toInt64(value);
 }
 
-function encodeValue<T>(value: T, schema: ValueEncoder<T>, { [ENCODED]: encoded }: EncodedMessage<T>): Uint8Array {
+function encodeValue<T>(value: T, schema: ValueEncoder<T>, message: EncodedMessage<T>): Uint8Array {
   if (value === undefined) throw invalid("value", value, "defined (use null for a message without a value)");
   let payload: Uint8Array;
   try {
-    // A diagnostics subscriber may have replaced the value.
-    payload = encoded?.value === value ? encoded.payload : schema.encode(value);
+    payload = encodedWith(schema, message)?.payload ?? schema.encode(value);
   } catch (error) {
     throw toSchemaError(error);
   }

@@ -30,6 +30,10 @@ export const OPENS_PARTLY: unique symbol = Symbol.for("pulsewire.opensPartly");
 /** An internal option: the parts of the topic definition that the other options came from. */
 export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinition");
 
+export function definitionOf(options: object): DefinitionParts | undefined {
+  return (options as { readonly [DEFINITION]?: DefinitionParts })[DEFINITION];
+}
+
 /** How a producer shares its topic with others. */
 export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 
@@ -256,7 +260,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     usesCppBatching: CPP_BATCHING in options,
     routesByOrderingKey: ROUTES_BY_ORDERING_KEY in options || undefined,
     opensPartly: OPENS_PARTLY in options || undefined,
-    definition: (options as { readonly [DEFINITION]?: DefinitionParts })[DEFINITION],
+    definition: definitionOf(options),
     memoryAccount: memoryAccountOf(options),
     maxPendingMessages,
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),

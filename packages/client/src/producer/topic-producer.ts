@@ -24,7 +24,7 @@ import { rejectOperation } from "../transaction/transaction-work.ts";
 import { guarded } from "../util/guarded.ts";
 import { withDefinedKey } from "./defined-message.ts";
 import { type Failure, MessageLists } from "./message-lists.ts";
-import type { SendReject, SendResolve } from "./outgoing-message.ts";
+import { type SendReject, type SendResolve, withoutEncoded } from "./outgoing-message.ts";
 import { isSendObserved, observeSend } from "./prepare-send.ts";
 import type { BulkProducer, CloseProducerOptions, ProducerEvents, ProducerState } from "./producer.ts";
 import type { ProducerSettings, ResolvedProducerOptions } from "./producer-options.ts";
@@ -226,7 +226,8 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
   #intercept(message: ProducerMessage<T>, result: SendResult): ProducerMessage<T> {
     const { interceptors } = this.#options;
     if (interceptors.length === 0) return message;
-    let outgoing = message;
+    // An interceptor may change the value in place.
+    let outgoing = withoutEncoded(message);
     for (const interceptor of interceptors) {
       outgoing = this.#guard(() => interceptor.beforeSend?.(this, outgoing)) ?? outgoing;
     }

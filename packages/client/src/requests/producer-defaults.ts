@@ -41,7 +41,11 @@ function withDefinition(definition: AnyDefinition, settings: ProducerSettings): 
   if (parts.reply !== undefined && !withoutReply.has(parts)) withoutReply.set(parts, { ...parts, reply: undefined });
   const topic = { ...definition, [DEFINITION_PARTS]: withoutReply.get(parts) ?? parts };
   // The default batching also separates keys, and would take the client's batcher for the application's.
-  return { ...applyProducerDefinition({ ...settings, topic }), batcher: settings.batcher };
+  return {
+    ...applyProducerDefinition({ ...settings, topic }),
+    batcher: settings.batcher,
+    batchingType: settings.batchingType,
+  };
 }
 
 function hasBatchOption(settings: ProducerSettings): boolean {

@@ -3,6 +3,7 @@ import {
   isRecord,
   isScalable,
   namespaceTopicsOf,
+  partsOf,
   sharedDeadLetterTopicOf,
   withDomain,
 } from "@pulsewire/protocol/internal";
@@ -25,7 +26,7 @@ import {
   readRateLimit,
   safestRetryMode,
 } from "../handling/plan/handling-options.ts";
-import { BROKER_TICK_MS, type HandlingPlan } from "../handling/plan/handling-plan.ts";
+import { BROKER_TICK_MS, type HandlingPlan, plannedKeyGroups } from "../handling/plan/handling-plan.ts";
 import type { ProtectionOptions } from "../handling/plan/protection-options.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { applyDefinition } from "../schema/definition-schema.ts";
@@ -182,6 +183,7 @@ export function planWorker<T>(settings: WorkerSettings<T>): WorkerPlan {
     consumer: { ...consumer, ...selected, schema, negativeAckRedeliveryDelayMs: CHUNK_REDELIVERY_DELAY_MS },
     deadLetterTopic: deadLetterTopic ?? defaultDeadLetterTopic(selection, subscription),
     readsNonPersistent,
+    keyGroups: plannedKeyGroups(names[0] ?? "", partsOf(settings.topic ?? settings.topics?.[0])),
     maxMessagesPerSecond,
     maxLocalDelayMs: BROKER_TICK_MS,
     skipsFailureTopics: true,

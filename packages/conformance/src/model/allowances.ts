@@ -96,6 +96,7 @@ export const ALLOWANCES = {
   inlineRetryKeepsSlot: allowance("wait", "reference/workers.md#failures-that-hold-up-other-messages"),
   keySharedRunsKeyAlone: allowance("wait", "reference/workers.md#limits"),
   keyMovedBetweenChunks: allowance("wait", CHUNKS),
+  keyGroupMoves: allowance("wait", "reference/topics.md#slow-and-failing-keys"),
   lastAttemptWaitsForCalls: allowance("wait", BREAKER),
   suspectRunsAlone: allowance("wait", "reference/crashes.md#the-search"),
   probeHasNoAckTimeout: allowance("wait", BREAKER),

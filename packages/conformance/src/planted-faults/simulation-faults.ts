@@ -61,6 +61,18 @@ const IN_THE_CLIENT: readonly Change[] = [
 
 const IN_THE_WORKER: readonly Change[] = [
   {
+    name: "an open circuit breaker holds up a moving key group forever",
+    file: "client/src/handling/rules/circuit-breaker.ts",
+    find: "entry.keyGroup !== undefined",
+    replace: "entry.keyGroup === null",
+  },
+  {
+    name: "a failing key holds up its key group",
+    file: "client/src/consumer/receiving/listener-loop.ts",
+    find: "(key !== undefined && isKeyGroup(orderingKey))",
+    replace: "(key === undefined && isKeyGroup(orderingKey))",
+  },
+  {
     name: "a key's next message overtakes one that waits for its retry",
     file: "client/src/handling/job-flow.ts",
     find: 'if (this.#plan.options.retry.mode !== "inline") this.#onTurn(',

@@ -219,4 +219,18 @@ export const TEST_FAULTS: readonly Fault[] = [
     replace: "",
     caughtBy: "cli/test/plan.test.ts",
   },
+  {
+    name: "a page publishes to a grouped topic through a service that sets no group",
+    file: "websocket/src/producer/websocket-producer.ts",
+    find: "if (options.hasKeyGroups) {",
+    replace: "if (options.hasKeyGroups === undefined) {",
+    caughtBy: "conformance/test/behaviours/key-groups.test.ts",
+  },
+  {
+    name: "compaction drops the other keys of an encrypted group's batch",
+    file: "client/src/producer/key-order.ts",
+    find: "if (options.encryptionKeys?.length) return 0;",
+    replace: "",
+    caughtBy: "conformance/test/behaviours/key-groups.test.ts",
+  },
 ];

@@ -9,7 +9,7 @@ import type { Deployment } from "../model/deployment/program.ts";
 import { EXAMPLES } from "../model/deployment/examples.ts";
 import { programsOf } from "./kinds.ts";
 
-const FIXED_SEEDS = 480;
+const FIXED_SEEDS = 540;
 /** One program in this many runs twice, to check that its seed replays it exactly. */
 const REPLAY_INTERVAL = 25;
 

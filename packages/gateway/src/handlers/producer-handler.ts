@@ -1,7 +1,14 @@
 import type { Logger, Producer, ProducerMessage, ValueEncryption } from "@pulsewire/client";
-import type { MemoryAccount } from "@pulsewire/client/internal";
+import { groupOrderingKey, keyGroupsOn, type MemoryAccount } from "@pulsewire/client/internal";
 import type { DefinitionParts } from "@pulsewire/protocol/internal";
-import { formatReceipt, formatSendError, type Publish, parsePublish } from "@pulsewire/protocol/websocket";
+import {
+  formatReceipt,
+  formatSendError,
+  KEY_GROUPS_CONTEXT,
+  KEY_GROUPS_REPLY,
+  type Publish,
+  parsePublish,
+} from "@pulsewire/protocol/websocket";
 import type { ClientFaults } from "../faults/client-faults.ts";
 import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
@@ -42,6 +49,7 @@ export class ProducerHandler implements SessionHandler {
   readonly #account: MemoryAccount;
   readonly #wrappedKeys: WrappedKeys | undefined;
   readonly #definition: DefinitionParts | undefined;
+  readonly #keyGroups: number;
   readonly #forceClose: AbortSignal;
   readonly #faults: ClientFaults;
   readonly #onIgnoredField: ReturnType<typeof ignoredFieldWarner>;
@@ -61,6 +69,7 @@ export class ProducerHandler implements SessionHandler {
     this.#account = account;
     this.#wrappedKeys = wrappedKeys;
     this.#definition = definition;
+    this.#keyGroups = keyGroupsOn(producer.topic, definition);
     this.#lastSequenceId = initialSequenceId;
     this.#forceClose = forceClose;
     this.#faults = faults;
@@ -89,7 +98,9 @@ export class ProducerHandler implements SessionHandler {
         else this.#publishDefined(peer, publish, text, this.#definition);
         return;
       case "refused":
-        peer.send(formatSendError(publish.code, publish.reason, publish.context));
+        if (publish.context === KEY_GROUPS_CONTEXT && this.#definition?.keyGroups !== undefined)
+          peer.send(KEY_GROUPS_REPLY);
+        else peer.send(formatSendError(publish.code, publish.reason, publish.context));
         return;
       case "fatal":
         peer.end(1011, publish.reason);
@@ -145,7 +156,7 @@ export class ProducerHandler implements SessionHandler {
       this.#isPaused = true;
       peer.pause();
     }
-    this.#producer.send(toMessage(publish, encryption, sequenceId)).then(
+    this.#producer.send(toMessage(publish, encryption, sequenceId, this.#keyGroups)).then(
       (messageId) => {
         this.#published += 1;
         this.#reply(peer, formatReceipt(messageId.toBase64(), context), size);
@@ -180,11 +191,13 @@ function toMessage(
   publish: Publish,
   encryptionContext: ValueEncryption | undefined,
   sequenceId: bigint | undefined,
+  keyGroups: number,
 ): ProducerMessage<Uint8Array> {
   const { payload, key, properties, eventTimeMs, deliverAfterMs = 0, deliverAt = 0, replicationClusters } = publish;
   return {
     value: payload,
     key,
+    orderingKey: groupOrderingKey(key, keyGroups),
     properties,
     eventTime: eventTimeMs,
     deliverAfterMs: deliverAfterMs > 0 ? deliverAfterMs : undefined,

@@ -1,5 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { BROKER_TICK_MS, type HandlingPlan, PROPERTIES, temporarySubscription } from "@pulsewire/client/internal";
+import {
+  BROKER_TICK_MS,
+  type HandlingPlan,
+  PROPERTIES,
+  plannedKeyGroups,
+  temporarySubscription,
+} from "@pulsewire/client/internal";
 import { isNonPersistent, sharedDeadLetterTopicOf } from "@pulsewire/protocol/internal";
 import { sourceOf } from "../wire/topics-pattern.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
@@ -22,6 +28,7 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     deadLetterTopic:
       (deadLetter || undefined)?.topic ?? (isPattern ? undefined : sharedDeadLetterTopicOf(topic, subscription)),
     readsNonPersistent: readsNonPersistent(plan),
+    keyGroups: plannedKeyGroups(String(topic), plan.definition),
     requests: plan.request && {
       isRequest: ({ properties }) => properties[PROPERTIES.kind] === "req",
       isWanted: plan.isWanted,

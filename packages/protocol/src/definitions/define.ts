@@ -19,7 +19,7 @@ import { unregisteredSchema } from "./unregistered-schema.ts";
 type KeyOf = NonNullable<DefinitionOptions<unknown>["key"]>;
 
 interface GivenOptions
-  extends Partial<Pick<DefinitionParts, "schema" | "validator" | "avroDefinition" | "whenMissing">> {
+  extends Partial<Pick<DefinitionParts, "schema" | "validator" | "avroDefinition" | "whenMissing" | "keyGroups">> {
   readonly name: string;
   readonly key?: KeyOf;
   readonly reply?: StandardValidator;
@@ -59,13 +59,26 @@ export function defineRequest(options: object): AnyDefinition {
 }
 
 function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefinition {
-  const { schema, validator, avroDefinition, whenMissing, key, reply } = options;
+  const { schema, validator, avroDefinition, whenMissing, key, keyGroups, reply } = options;
   const isRequest = kind === "request";
-  const known = ["name", "key", "validator", "avroDefinition", "whenMissing", isRequest ? "reply" : "schema"];
+  const known = [
+    "name",
+    "key",
+    "keyGroups",
+    "validator",
+    "avroDefinition",
+    "whenMissing",
+    isRequest ? "reply" : "schema",
+  ];
   for (const name in options) {
     if (!known.includes(name)) throw new TypeError(formatProblem(unknownOption("", name, known)));
   }
   if (key !== undefined) check("key", key, typeof key === "function" && !schema?.split, "a function of the payload");
+  if (keyGroups !== undefined) {
+    const isValid = Number.isInteger(keyGroups) && keyGroups >= 1 && keyGroups <= 1024;
+    check("keyGroups", keyGroups, isValid, "an integer from 1 to 1024");
+    check("keyGroups", keyGroups, key !== undefined, "omitted unless key is set");
+  }
   if (schema !== undefined) {
     check("schema", schema, "info" in Object(schema), 'a Schema (pass a validator as "validator")');
     check("schema", schema, (validator ?? avroDefinition) === undefined, "omitted with validator or avroDefinition");
@@ -78,6 +91,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
     avroDefinition: avroDefinition ?? (isRequest && takesNoInput(validator) ? false : undefined),
     whenMissing,
     encodeWithKey: key && keyedEncode(key),
+    keyGroups,
     reply: isRequest ? jsonSchema("reply", reply) : undefined,
   };
   const parse = (json: string): unknown => parts.schema.decode(encoder.encode(json));

@@ -32,6 +32,7 @@ export interface DefinitionParts {
   readonly whenMissing: WhenMissing | undefined;
   /** Set if the definition has a key. */
   readonly encodeWithKey: KeyedEncode | undefined;
+  readonly keyGroups?: number | undefined;
   /** Set for a request. It registers nothing, because one reply topic carries the replies to all requests. */
   readonly reply: Schema<unknown> | undefined;
 }

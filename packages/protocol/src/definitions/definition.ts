@@ -70,6 +70,14 @@ export interface DefinitionOptions<Value> {
    * A number becomes a string. A send that sets another key rejects.
    */
   readonly key?: ((value: Value) => string | number | bigint | null | undefined) | undefined;
+  /**
+   * Hashes the keys into this many groups, from 1 to 1024, so that different keys can share a batch. That makes a busy
+   * topic several times faster. Each key stays in order, but messages with different keys can overtake each other.
+   * Needs `key`. Scalable and non-persistent topics ignore it. Default none.
+   *
+   * All publishers must use the same number. Stop them and let the backlog empty before you set or change it.
+   */
+  readonly keyGroups?: number | undefined;
 }
 
 /** Options for a topic of JSON values. */

@@ -70,6 +70,7 @@ export interface ResolvedProducerOptions<T>
   extends Resolved<Omit<ProducerOptions<T>, "topic" | "initialSequenceId">, "name" | "encryptionKeys" | "encryption"> {
   readonly topic: Topic;
   readonly encodeWithKey?: KeyedEncode | undefined;
+  readonly hasKeyGroups?: boolean | undefined;
   readonly initialSequenceId: bigint | undefined;
 }
 
@@ -79,6 +80,7 @@ export function resolveProducerOptions<T>(given: ProducerOptions<T>): ResolvedPr
   const resolved: ResolvedProducerOptions<T> = {
     topic: readTopic(options),
     encodeWithKey: partsOf(given?.topic)?.encodeWithKey,
+    hasKeyGroups: partsOf(given?.topic)?.keyGroups !== undefined,
     name: options.text("name"),
     schema: readSchema<T>(options),
     sendTimeoutMs: options.range("sendTimeoutMs", 30_000, 0),

@@ -6,11 +6,19 @@ import {
   TypedEmitter,
   warnOnce,
 } from "@pulsewire/protocol/internal";
-import { formatPublish, parseReceipt, type Receipt, toBase64 } from "@pulsewire/protocol/websocket";
+import {
+  formatPublish,
+  KEY_GROUPS_PROBE,
+  KEY_GROUPS_REPLY,
+  parseReceipt,
+  type Receipt,
+  toBase64,
+} from "@pulsewire/protocol/websocket";
 import {
   AlreadyClosedError,
   MessageTooBigError,
   NotConnectedError,
+  NotSupportedError,
   type PulsarError,
   type PulsarErrorContext,
   TimeoutError,
@@ -18,7 +26,7 @@ import {
 } from "../errors.ts";
 import { isInPartition } from "../message-id/message-id-text.ts";
 import { DRAIN, SIGNAL } from "../options/call-options.ts";
-import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
+import { type Probe, Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { errorClassOf, exceptionIn } from "../session/session-errors.ts";
 import { onAbortOrTimeout } from "../util/wait-for.ts";
@@ -39,6 +47,7 @@ import { textSizeBytes } from "./text-size.ts";
 /** A heartbeat is a publish without a payload, which the service harmlessly rejects with code 7. */
 const HEARTBEAT = "heartbeat";
 const MAX_SEEN_FIELDS = 30;
+const NO_KEY_GROUPS = "keyGroups needs the Pulsewire gateway, with a definition in allowTopics that has keyGroups too";
 
 /** Rejects with the last attempt's error or the abort reason. */
 export async function openProducer<T>(
@@ -59,6 +68,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   readonly name: string | undefined;
   readonly errorContext: PulsarErrorContext;
   readonly session: Session;
+  readonly probe: Probe | undefined;
   readonly #options: ResolvedProducerOptions<T>;
   readonly #environment: SessionEnvironment;
   readonly #emitter: TypedEmitter<ProducerEvents>;
@@ -101,6 +111,10 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
       },
       environment.clock,
     );
+    if (options.hasKeyGroups) {
+      const error = (): PulsarError => new NotSupportedError(NO_KEY_GROUPS, this.errorContext);
+      this.probe = { request: KEY_GROUPS_PROBE, reply: KEY_GROUPS_REPLY, error };
+    }
     this.session = new Session(this, environment);
   }
 

@@ -4,8 +4,8 @@ import type { Socket, SocketEvents, SocketPlatform, SocketRequest } from "../soc
 /**
  * Opens a socket that passes on whole messages.
  *
- * @param probe a heartbeat, for a request with `rejectWithCloseCode`. The gateway then opens a rejected socket only to
- *   close it, so `onOpen` waits until a frame shows that the session is real.
+ * @param probe a request to send first. `onOpen` then waits for a frame. That shows that the session is real, because
+ *   with `rejectWithCloseCode`, the gateway opens a rejected socket only to close it.
  */
 export function openSocket(
   platform: SocketPlatform,

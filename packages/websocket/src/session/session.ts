@@ -40,6 +40,8 @@ export interface SessionLink {
   path(): string | Promise<string>;
   /** Returns a request with no side effects, for runtimes that cannot ping. */
   heartbeat(): string;
+  /** A request that each connection sends first. An unexpected reply fails the session. */
+  readonly probe?: Probe | undefined;
   onReady(): void;
   /** @throws on a protocol violation, which triggers a reconnect */
   onText(text: string): void;
@@ -47,6 +49,12 @@ export interface SessionLink {
   onDisconnected(error: PulsarError): void;
   /** Called synchronously after each state change. */
   onStateChange(change: StateChange): void;
+}
+
+export interface Probe {
+  readonly request: string;
+  readonly reply: string;
+  error(): PulsarError;
 }
 
 /** One connection attempt and its socket. */
@@ -241,13 +249,20 @@ export class Session {
         this.#environment,
       );
       if (!this.#isCurrent(attempt)) return;
+      let { probe } = this.#link;
       const events: SocketEvents = {
-        onOpen: () => this.#onOpen(attempt),
-        onText: (text) => this.#onText(attempt, text),
+        onOpen: () => (probe === undefined ? this.#onOpen(attempt) : undefined),
+        onText: (text) => {
+          if (probe === undefined) this.#onText(attempt, text);
+          else if (text === probe.reply) this.#onOpen(attempt);
+          else if (this.#isCurrent(attempt)) this.fail(probe.error());
+          probe = undefined;
+        },
         onPong: () => this.#onActivity(attempt),
         onEnd: (end) => this.#onEnd(attempt, end),
       };
-      attempt.socket = openSocket(platform, request, events, needsCloseCode ? this.#link.heartbeat() : undefined);
+      const first = probe?.request ?? (needsCloseCode ? this.#link.heartbeat() : undefined);
+      attempt.socket = openSocket(platform, request, events, first);
     };
     open().catch((error: unknown) => {
       const isTyped = PulsarError.isPulsarError(error);

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage, type AsyncResource } from "node:async_hooks";
 import { Deferred, type Logger, silentLogger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
 import { failureReasonOf, listenerFailures } from "../../faults/failure-reason.ts";
+import { isKeyGroup } from "../../key-groups.ts";
 import type { Message } from "../../message.ts";
 import { BusyMap } from "../../util/busy-map.ts";
 import { newScope } from "../../util/root-context.ts";
@@ -202,7 +203,8 @@ export class ListenerLoop<T> {
   }
 }
 
-/** Returns the key that determines the message's order, if any. */
+/** Returns the key that determines the message's order, if any. The keys of a key group do not wait for each other. */
 export function keyOf({ orderingKey, key }: Pick<Message<unknown>, "orderingKey" | "key">): string | undefined {
-  return orderingKey === undefined ? key : `o${orderingKey.toString("latin1")}`;
+  if (orderingKey === undefined || (key !== undefined && isKeyGroup(orderingKey))) return key;
+  return `o${orderingKey.toString("latin1")}`;
 }

@@ -3,6 +3,7 @@ import type { Consumer } from "../../consumer/consumer.ts";
 import { compareEntries } from "../../consumer/entry-map.ts";
 import type { IncomingPartition } from "../../consumer/receiving/incoming.ts";
 import type { ReceivedEntry } from "../../consumer/receiving/received-message.ts";
+import { type KeyGroup, parseKeyGroup } from "../../key-groups.ts";
 import type { BusyMap } from "../../util/busy-map.ts";
 import type { Job } from "./job.ts";
 
@@ -41,6 +42,8 @@ export class HeldEntry {
   readonly entry: Int64;
   readonly batchSize: number;
   readonly bytes: number;
+  /** The key group that the broker has routed the entry by. */
+  readonly keyGroup: KeyGroup | undefined;
   /** How often the partition's deliveries have gone back to an earlier position. Within one pass, no entry repeats. */
   readonly pass: number;
   /**
@@ -81,6 +84,7 @@ export class HeldEntry {
     this.entry = entry;
     this.batchSize = batchSize;
     this.bytes = payload.length;
+    this.keyGroup = parseKeyGroup(metadata.orderingKey);
     this.pass = latest === undefined ? 0 : latest.pass + Number(compareEntries(received, latest) <= 0);
     this.isCountedByBroker = batchSize <= 1 && chunks === undefined && !metadata.encryptionKeys?.length;
     this.#epoch = partition.epoch;

@@ -1,6 +1,7 @@
-import { withoutDomain } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, withoutDomain } from "@pulsewire/protocol/internal";
 import type { ConsumerSettings } from "../../consumer/options/consumer-options.ts";
 import { readTopicSelection } from "../../consumer/options/topic-selection.ts";
+import { keyGroupsOn } from "../../key-groups.ts";
 import type { Message } from "../../message.ts";
 import { OptionReader } from "../../options/option-reader.ts";
 import { CRASH_TOPIC_PREFIX } from "../../topics/crash-topic-name.ts";
@@ -20,6 +21,8 @@ export interface HandlingPlan {
   /** Undefined if each consumed topic has its own dead letter topic. */
   readonly deadLetterTopic: string | undefined;
   readonly readsNonPersistent: boolean;
+  /** The number of key groups that publishers should use, or 0 for none. Set for a topic definition with a key. */
+  readonly keyGroups?: number | undefined;
   /** Set if each call takes several messages. */
   readonly batch?: BatchOptions | undefined;
   /** Set if handlers settle their messages. They may do so through the consumer, so only the broker can count attempts. */
@@ -37,6 +40,11 @@ export interface RequestPlan {
   readonly isRequest: (message: Message<unknown>) => boolean;
   /** If set, all other messages are left to other instances, provided that the subscription can return them. */
   readonly isWanted?: ((message: Message<unknown>) => boolean) | undefined;
+}
+
+/** Returns a plan's `keyGroups`. */
+export function plannedKeyGroups(topic: string, definition: DefinitionParts | undefined): number | undefined {
+  return definition?.encodeWithKey === undefined ? undefined : keyGroupsOn(topic, definition);
 }
 
 /** Returns how many messages keep the handlers busy. One more batch fills while the others run. */

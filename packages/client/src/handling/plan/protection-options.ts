@@ -12,8 +12,8 @@ export interface CircuitBreakerOptions {
   /** Maximum milliseconds between probes. Default 10 000. */
   readonly maxDelayMs?: number | undefined;
   /**
-   * How long failed messages may hold up untried ones, because of `ordering`, or the limit on waiting messages in the
-   * `nack` and `inline` modes. They may be bad messages, so after this time their probes use up attempts.
+   * How long failed messages may hold up untried ones, because of `ordering`, `keyGroups`, or the limit on waiting
+   * messages in the `nack` and `inline` modes. They may be bad messages, so after this time their probes use up attempts.
    * Default 1 800 000 (30 minutes).
    */
   readonly maxBlockedMs?: number | undefined;

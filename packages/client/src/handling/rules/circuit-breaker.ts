@@ -112,11 +112,15 @@ export class CircuitBreaker implements Rule {
   /** Whether untried messages wait behind failed ones, and none can run. */
   get #isBlocked(): boolean {
     const { limits, ready, lanes } = this.#context.workload;
-    const { ordering, retry } = this.#context.plan.options;
+    const { ordering, retry, subscriptionType } = this.#context.plan.options;
     const isFull = ordering === "topic" || limits.areReached();
     // In the other modes, a failed probe goes to the end of its lane.
     const blocksLanes = retry.mode === "inline" && lanes.queued > 0;
-    return ready.length === 0 && (blocksLanes || (isFull && this.#context.workload.queued > 0));
+    // While a key group moves to another instance, the broker holds back its untried messages. No client can see that.
+    const mayBlockGroup =
+      subscriptionType === "Key_Shared" &&
+      this.#outage?.kept.some(({ entry }) => entry.keyGroup !== undefined) === true;
+    return ready.length === 0 && (blocksLanes || mayBlockGroup || (isFull && this.#context.workload.queued > 0));
   }
 
   /** Whether a failure now uses up no attempt. */

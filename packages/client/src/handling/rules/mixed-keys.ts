@@ -17,7 +17,8 @@ export class MixedKeys implements Rule {
   }
 
   onTaken({ entry, lane }: Job): void {
-    if (this.#hasWarned || entry.batchSize <= 1 || this.#lanes.get(entry) === (lane ?? null)) return;
+    if (this.#hasWarned || entry.batchSize <= 1 || entry.keyGroup !== undefined) return;
+    if (this.#lanes.get(entry) === (lane ?? null)) return;
     if (!this.#lanes.has(entry)) return void this.#lanes.set(entry, lane ?? null);
     this.#hasWarned = true;
     this.#context.services.reports.onWarning(this.#context.plan.label, "PULSEWIRE_MIXED_KEYS", WARNING);

@@ -3,6 +3,7 @@ import type { Rule, RuleContext } from "../rule.ts";
 import { AckTimeouts } from "./ack-timeouts.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 import { CrashGuard } from "./crashes/crash-guard.ts";
+import { MixedKeyGroups } from "./mixed-key-groups.ts";
 import { MixedKeys } from "./mixed-keys.ts";
 import { PrefetchReturn } from "./prefetch-return.ts";
 import { RequestReturn } from "./request-return.ts";
@@ -24,7 +25,7 @@ export function rulesOf(context: RuleContext): Rule[] {
   // The crash guard stores marks when it is asked about a call, so it follows the rules that can hold up or share one.
   if (maxCrashes !== undefined) rules.push(new CrashGuard(context, maxCrashes, soloRuns));
   if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
-  if (plan.options.ordering === "key") rules.push(new MixedKeys(context));
+  if (plan.options.ordering === "key") rules.push(new MixedKeys(context), new MixedKeyGroups(context));
   if (plan.requests !== undefined && canReturnMessages(plan)) rules.push(new RequestReturn(context, plan.requests));
   return rules;
 }

@@ -3,6 +3,8 @@ import type { Deployment, InstanceSpec, Step, UpdateSpec } from "./program.ts";
 
 export const instance: InstanceSpec = { name: "m", fields: "same", isSlow: false, cleanupMs: 0 };
 export const join = { op: "join", instance } satisfies Step;
+/** The broker gives the only key group to the instance with this name. */
+export const takeKeyGroup = { op: "join", instance: { ...instance, name: "z" } } satisfies Step;
 export const wait: Step = { op: "sleep", ms: 1200 };
 export const longWait: Step = { op: "sleep", ms: 6000 };
 export const cut = { op: "cut", at: "now", index: 0 } satisfies Step;

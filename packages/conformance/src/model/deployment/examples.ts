@@ -1,6 +1,18 @@
 import { drain, program, send, stall } from "../examples/builders.ts";
 import type { Program } from "../program.ts";
-import { crash, cut, deployment, instance, join, longWait, publish, slowUpdate, unload, wait } from "./builders.ts";
+import {
+  crash,
+  cut,
+  deployment,
+  instance,
+  join,
+  longWait,
+  publish,
+  slowUpdate,
+  takeKeyGroup,
+  unload,
+  wait,
+} from "./builders.ts";
 import { type Deployment, LARGE_BYTES, type Step } from "./program.ts";
 
 /** A deployment or program that is written by hand, so that it reaches its rare situation whatever the generators do. */
@@ -24,6 +36,34 @@ function restartBehind(earlier: Step[], retryDelayMs: 100 | 70_000 = 100): Deplo
 }
 
 export const EXAMPLES: Readonly<Record<string, Example>> = {
+  "a failing key does not hold up its key group": {
+    program: {
+      ...deployment(
+        { ordering: "key", type: "Key_Shared", retryMode: "inline", retryDelayMs: 70_000 },
+        [
+          publish(3, (n) => (n === 1 ? { failures: 1 } : { key: "b" })),
+          wait,
+          publish(2, () => ({ key: "b" })),
+          longWait,
+          unload,
+        ],
+        { batching: "KeyBased" },
+      ),
+      keyGroups: 1,
+    },
+    reaches: /sent #1 \(a, 1:0:-1:1\).*failed #1.*applied #4.*step unload/s,
+  },
+  "a bad message that has opened the breaker lets its key group move in the end": {
+    program: {
+      ...deployment(
+        { ordering: "key", type: "Key_Shared", retryMode: "inline", failureThreshold: 1 },
+        [publish(1, () => ({ failures: "all" })), wait, takeKeyGroup, publish(1, () => ({ key: "b" }))],
+        { batching: "KeyBased" },
+      ),
+      keyGroups: 1,
+    },
+    reaches: /z1 starts.*dead letter #0.*z1 applied #1/s,
+  },
   "a send timeout fails the rest of a list": {
     program: program({ producers: [{ maxPending: 2 }], client: { sendTimeoutMs: 1000 } }, [
       send({}),

@@ -19,6 +19,8 @@ export type Deployment = Omit<Generated<typeof anyDeployment>, "steps"> & {
   readonly worker: Partial<Generated<typeof protections>>;
   /** Set for a scalable topic: its initial segments. */
   readonly segments?: number;
+  /** Set if the publisher uses a topic definition with this option. */
+  readonly keyGroups?: number;
 };
 export type Step =
   | Generated<typeof step>
@@ -146,6 +148,22 @@ const simulated = fc
   .map(([program, options]): Deployment => ({ ...program, worker: { ...program.worker, ...options } }));
 
 export function deployments(): fc.Arbitrary<Deployment> {
+  return simulatedDeployments().map(withValidOptions);
+}
+
+/** The five keys share a few groups, so batches mix keys however many instances there are. */
+export function groupedDeployments(): fc.Arbitrary<Deployment> {
+  return fc.tuple(simulatedDeployments(), pick(2, 1, 3), seldom).map(([program, keyGroups, keepsWorker]) =>
+    withValidOptions({
+      ...program,
+      keyGroups,
+      producer: { ...program.producer, batching: "KeyBased" },
+      worker: { ...program.worker, ...(!keepsWorker && { ordering: "key" }) },
+    }),
+  );
+}
+
+function simulatedDeployments(): fc.Arbitrary<Deployment> {
   const flooded = fc
     .tuple(simulated, flood, stepsOf(pause, 1))
     .map(([program, first, rest]) => ({ ...program, steps: [first, ...rest] }));
@@ -244,19 +262,17 @@ export function deployments(): fc.Arbitrary<Deployment> {
       ],
     }),
   );
-  return fc
-    .oneof(
-      weighted(18, simulated),
-      weighted(3, refused),
-      weighted(4, storeDown),
-      weighted(4, crashLoop),
-      weighted(2, slowBatch),
-      weighted(3, slowdown),
-      weighted(5, interrupted),
-      weighted(3, flooded),
-      weighted(1, hotKey),
-    )
-    .map(withValidOptions);
+  return fc.oneof(
+    weighted(18, simulated),
+    weighted(3, refused),
+    weighted(4, storeDown),
+    weighted(4, crashLoop),
+    weighted(2, slowBatch),
+    weighted(3, slowdown),
+    weighted(5, interrupted),
+    weighted(3, flooded),
+    weighted(1, hotKey),
+  );
 }
 
 /** These run on real time and on a shared broker, so waits are short and nothing is unloaded or restarted. */

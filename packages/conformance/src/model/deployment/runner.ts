@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Producer, PulsarClient } from "@pulsewire/client";
+import type { Producer, ProducerOptions, PulsarClient } from "@pulsewire/client";
+import { defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
 import { namespaceOf } from "../admin.ts";
 import { SUBSCRIPTION } from "../client-options.ts";
 import type { Environment } from "../environment.ts";
@@ -65,6 +66,8 @@ class Runner implements Shared {
   readonly #background: Promise<unknown>[] = [];
   readonly #events: string[] = [];
   #fail: (error: unknown) => void = () => {};
+  /** The key of each published value, for a topic definition. */
+  readonly #keys: WeakMap<object, string> = new WeakMap();
   #activeAtMs = 0;
   #quietTimer: NodeJS.Timeout | undefined;
 
@@ -140,10 +143,9 @@ class Runner implements Shared {
     this.#topics.push(this.#deadLetterTopic);
     for (const name of program.topics === "one" ? [topic] : [topic, `${topic}2`]) {
       const producer = await this.#client.createProducer({
-        topic: name,
-        schema: schemaOf(program, "same"),
+        ...this.#publishedAs(name),
         batchingEnabled: batching !== "off",
-        ...(batching !== "off" && { batchingType: batching, batchingMaxBytes: 2.5 * LARGE_BYTES }),
+        ...(batching !== "off" && { batchingMaxBytes: 2.5 * LARGE_BYTES }),
         ...(chunks && { chunkingEnabled: true, chunkMaxMessageSizeBytes: CHUNK_BYTES }),
       });
       this.#producers.set(name, producer);
@@ -162,6 +164,14 @@ class Runner implements Shared {
         seen.add(position);
       },
     });
+  }
+
+  #publishedAs(name: string): ProducerOptions<unknown, string | TopicDefinition> {
+    const { keyGroups, producer } = this.program;
+    const schema = schemaOf(this.program, "same");
+    if (keyGroups === undefined)
+      return { topic: name, schema, batchingType: producer.batching === "off" ? undefined : producer.batching };
+    return { topic: defineTopic({ name, schema, key: (value) => this.#keys.get(value as object), keyGroups }) };
   }
 
   async #perform(step: Step): Promise<unknown> {
@@ -238,12 +248,9 @@ class Runner implements Shared {
       // The same keys are used on both topics, and must still give different ids.
       const count = store.updates.filter(({ topic }) => topic === update.topic).length;
       const idempotencyKey = program.producer.suppliesIds ? `update-${count}` : undefined;
-      const id = await producer.send({
-        idempotencyKey,
-        key: spec.key,
-        value: toValue(program, update.text),
-        properties,
-      });
+      const value = toValue(program, update.text);
+      this.#keys.set(value as object, spec.key);
+      const id = await producer.send({ idempotencyKey, key: spec.key, value, properties });
       this.log(`sent #${update.n} (${spec.key}, ${id.toString()})`);
       this.onActivity();
       if (id.entryId >= 0) update.position ??= id;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Message, MessageId } from "@pulsewire/client";
-import type { CommandAck } from "@pulsewire/protocol";
+import { type CommandAck, murmur3Hash32 } from "@pulsewire/protocol";
 import type { Environment } from "../environment.ts";
 import { type Delivered, Grants, type Ledger, type Reasons } from "../ledger.ts";
 import { CURSOR_WRITE_MS } from "../redeliveries.ts";
@@ -129,7 +129,7 @@ export class Store {
   /** When an instance last subscribed, which moves keys. */
   joinedAtMs = 0;
   /** The latest delivery of each entry. */
-  readonly deliveries: Map<string, { readonly instance: object; readonly atMs: number }> = new Map();
+  readonly deliveries: Map<string, { readonly instance: Call["instance"]; readonly atMs: number }> = new Map();
   /** The entries that return to the broker because it has refused a retry's copy, each with the instance that sent it. */
   readonly refusedEntries: Map<string, object> = new Map();
   readonly ledger: Ledger;
@@ -398,12 +398,24 @@ export class Store {
         lastAttemptWaitsForCalls: lane.some(isUnconfirmed),
         keySharedRunsKeyAlone: sameKey.some((other) => !lane.includes(other) && isBusy(other)),
         keyMovedBetweenChunks: sameKey.some((other) => this.#hasMovedBetweenChunks(other)),
+        keyGroupMoves: this.updates.some((other) => isBusy(other) && this.#delaysMoveOf(update, other)),
       });
       const { n, calls } = update;
       if (calls.some(isFinal)) this.check("storage", mayWait, `the dead letter of #${n} is not stored`);
       else
         this.check("isolation", mayWait, `#${n} waits although nothing of its key or partition is running or failing`);
     }
+  }
+
+  /** Whether the broker may keep `update` back, because an instance has joined while `other` holds their key group. */
+  #delaysMoveOf(update: Update, other: Update): boolean {
+    const { keyGroups, worker } = this.#program;
+    if (keyGroups === undefined || worker.type !== "Key_Shared") return false;
+    if (murmur3Hash32(update.spec.key) % keyGroups !== murmur3Hash32(other.spec.key) % keyGroups) return false;
+    const [waiting, holding] = [update, other].map((each) => this.deliveries.get(entriesOf(each).at(-1) ?? ""));
+    if (holding === undefined || holding.atMs - this.#toleranceMs > this.joinedAtMs) return false;
+    if (waiting === undefined) return true;
+    return waiting.instance.lostAtMs.some((ms) => ms >= waiting.atMs) || waiting.instance !== holding.instance;
   }
 
   /** Call when everything is finished and the backlog is zero. */

@@ -1,5 +1,16 @@
 import type { Allowance } from "../allowances.ts";
-import { crash, cut, deployment, join, longWait, publish, slowUpdate, unload, wait } from "../deployment/builders.ts";
+import {
+  crash,
+  cut,
+  deployment,
+  join,
+  longWait,
+  publish,
+  slowUpdate,
+  takeKeyGroup,
+  unload,
+  wait,
+} from "../deployment/builders.ts";
 import { EXAMPLES } from "../deployment/examples.ts";
 import type { Deployment, Step } from "../deployment/program.ts";
 
@@ -90,6 +101,14 @@ export const DEPLOYMENTS_THAT_NEED: { readonly [Name in Allowance]?: Deployment 
   ]),
   keySharedRunsKeyAlone: deployment({ type: "Key_Shared" }, [publish(2, (n) => ({ workMs: n === 0 ? 7000 : 0 }))]),
   keyMovedBetweenChunks: example("a key waits for a minute after it has moved between two chunks"),
+  keyGroupMoves: {
+    ...deployment(
+      { ordering: "key", type: "Key_Shared", retryMode: "inline", retryDelayMs: 70_000 },
+      [failsOnce, wait, takeKeyGroup, publish(1, () => ({ key: "b" })), longWait],
+      { batching: "KeyBased" },
+    ),
+    keyGroups: 1,
+  },
   lastAttemptWaitsForCalls: deployment({ failureThreshold: 5, maxAttempts: 1 }, [
     publish(2, (n) => (n === 0 ? { failures: "all" } : { workMs: 40_000 })),
     wait,
