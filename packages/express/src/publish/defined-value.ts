@@ -1,5 +1,5 @@
 import { isDate } from "node:util/types";
-import type { Schema } from "@pulsewire/client";
+import { type EncodedValue, schemaOfDefinition } from "@pulsewire/client/internal";
 import {
   type DefinitionParts,
   fillMissing,
@@ -7,8 +7,9 @@ import {
   isOwnException,
   parseJson,
   partsOf,
+  payloadOfOutput,
   planOf,
-  unregisteredSchema,
+  type ValidatingEncode,
   validatingParser,
   type WhenMissing,
 } from "@pulsewire/protocol/internal";
@@ -30,6 +31,8 @@ export interface DefinedValue {
   readonly payload: Uint8Array;
   /** Identifies a retry. The payload cannot, because a default such as the current time changes it. */
   readonly source: Uint8Array;
+  /** Saves the producer from validating the value again. */
+  readonly encoded?: EncodedValue<unknown> | undefined;
 }
 
 /**
@@ -38,17 +41,16 @@ export interface DefinedValue {
  * @throws HttpProblem 422 for an invalid value, or 400 for bytes that should be JSON.
  */
 export function definedValue(topic: TopicDefinition, given: unknown): DefinedValue {
-  const { validator, whenMissing, encodeWithKey, schema: ownSchema } = partsOf(topic);
-  const schema = validator === undefined ? ownSchema : unregisteredSchema(validator, planOf, whenMissing);
-  if (!isJsonSchema(schema)) {
-    const payload = encodeValue(given, schema);
+  const parts = partsOf(topic);
+  const { validator } = parts;
+  if (!isJsonSchema(parts.schema)) {
+    const payload = encodeValue(given, parts.schema);
     return { value: given, payload, source: payload };
   }
   try {
     const source = given instanceof Uint8Array ? given : Buffer.from(toJsonText(given) ?? "");
-    const body = given === source ? source : (encodeUnlessJson(given, schema, whenMissing) ?? source);
-    const value = decodeBody(body, schema, partsOf(topic));
-    return { value, source, payload: encodeWithKey?.(schema, value).payload ?? schema.encode(value) };
+    const encoded = given === source ? encodeBody(source, parts) : encodeGiven(given, source, parts);
+    return { value: encoded.value, source, payload: encoded.payload, encoded };
   } catch (cause) {
     const isOwn = isOwnException(cause);
     if (!isOwn && cause instanceof SyntaxError && given instanceof Uint8Array) throw invalidJson(cause);
@@ -60,39 +62,54 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
   }
 }
 
-/** Unlike a consumer, this does not take a rejected null for a missing field. In a body, it may have been NaN. */
-function decodeBody(body: Uint8Array, schema: Schema<unknown>, { validator, whenMissing }: DefinitionParts): unknown {
-  if (validator === undefined) return schema.decode(body);
-  const json = decoder.decode(body);
-  const value = validatingParser(validator, "unsafe", { refusesNullsIn: () => () => true }, planOf)(json, whenMissing);
-  if (planOf(validator).isPure) return value;
-  // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
-  const dated = withDroppedDates(parseJson(json, "unsafe"), value);
-  if (dated !== value) encodeIfValid(dated, schema);
-  return value;
-}
-
 /** Lets the validator see a value that JSON would change, such as NaN, a Map or a Date. */
-function encodeUnlessJson(value: unknown, schema: Schema<unknown>, whenMissing?: WhenMissing): Uint8Array | undefined {
-  if (value === undefined || findLeaf(value, lacksJsonForm) !== undefined) return schema.encode(value);
+function encodeGiven(value: unknown, json: Uint8Array, parts: DefinitionParts): EncodedValue<unknown> {
+  const { whenMissing } = parts;
+  const needsValue = value === undefined || findLeaf(value, lacksJsonForm) !== undefined;
   // The application may have added a Date to a body whose own dates are still strings.
-  const encoded = findLeaf(value, isDate) && encodeIfValid(value, schema);
+  const encoded = needsValue ? encode(value, parts) : findLeaf(value, isDate) && encodeIfValid(value, parts);
+  if (encoded === undefined) return encodeBody(json, parts);
+  if (whenMissing === undefined || !lacksFields(formatJson(value), whenMissing)) return encoded;
   // Encoding has stripped the old fields that whenMissing reads.
-  return encoded && whenMissing && lacksFields(formatJson(value), whenMissing) ? undefined : encoded;
+  return encodeBody(needsValue ? encoded.payload : json, parts);
 }
 
-function lacksFields(json: string, whenMissing: WhenMissing): boolean {
-  return formatJson(fillMissing(parseJson(json), whenMissing)) !== json;
+function encodeBody(body: Uint8Array, parts: DefinitionParts): EncodedValue<unknown> {
+  const { validator, whenMissing, schema } = parts;
+  if (validator === undefined) return encode(schema.decode(body), parts);
+  const json = decoder.decode(body);
+  // Unlike a consumer, this does not take a rejected null for a missing field. In a body, it may have been NaN.
+  const value = validatingParser(validator, "unsafe", { refusesNullsIn: () => () => true }, planOf)(json, whenMissing);
+  const plan = planOf(validator);
+  if (!plan.isPure) {
+    // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
+    const dated = withDroppedDates(parseJson(json, "unsafe"), value);
+    if (dated !== value) encodeIfValid(dated, parts);
+  }
+  return encode(value, parts, payloadOfOutput(value, json, plan, schemaOfDefinition(parts)));
+}
+
+/** @param known the payload, if the value is already the validator's output */
+function encode(given: unknown, parts: DefinitionParts, known?: Uint8Array): EncodedValue<unknown> {
+  const schema = schemaOfDefinition(parts);
+  const validated = known === undefined ? (schema.encode as ValidatingEncode).withOutput?.(given) : undefined;
+  const payload = known ?? validated?.payload ?? schema.encode(given);
+  const value = validated === undefined ? given : validated.output;
+  return { schema, value, payload, key: parts.encodeWithKey?.({ encode: () => payload }, value).key };
 }
 
 /** @throws TypeError for a valid value that consumers would read differently */
-function encodeIfValid(value: unknown, schema: Schema<unknown>): Uint8Array | undefined {
+function encodeIfValid(value: unknown, parts: DefinitionParts): EncodedValue<unknown> | undefined {
   try {
-    return schema.encode(value);
+    return encode(value, parts);
   } catch (error) {
     if (errorsOf(error) !== undefined) return undefined;
     throw error;
   }
+}
+
+function lacksFields(json: string, whenMissing: WhenMissing): boolean {
+  return formatJson(fillMissing(parseJson(json), whenMissing)) !== json;
 }
 
 function lacksJsonForm(leaf: unknown): boolean {

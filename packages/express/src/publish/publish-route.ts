@@ -1,4 +1,5 @@
 import { InvalidConfigurationError, type Logger } from "@pulsewire/client";
+import { ENCODED } from "@pulsewire/client/internal";
 import { invalidOption, partsOf, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import { fixedTopicsOf, knownTopics, originOf, topicChooser } from "../broker/chosen-topic.ts";
@@ -113,8 +114,8 @@ class PublishRoute {
     const topic = topicNameOf(target);
     if (this.#verification !== undefined) await this.#verification.requireValid(request);
     const requestHash = this.#mayBuildOtherPayload ? this.#idempotency?.hashOf(request) : undefined;
-    const { value, source, contentType } = await this.#contentOf(request, target);
-    const message = await this.#buildMessage(request, contentType);
+    const { value, source, encoded, contentType } = await this.#contentOf(request, target);
+    const message = { ...(await this.#buildMessage(request, contentType)), ...(encoded && { [ENCODED]: encoded }) };
     const publish = (messageIdentity?: string): Promise<PublishResult> =>
       this.#publisher.publish(target, value, { ...message, messageIdentity }, { timeoutMs });
     if (wait === "none") {

@@ -10,6 +10,7 @@ export { isContainer } from "../validation/fields.ts";
 export * from "../validation/invalid-value.ts";
 export * from "../validation/json-codec.ts";
 export { isOwnException } from "../validation/own-exceptions.ts";
+export { payloadOfOutput } from "../validation/payload-of-output.ts";
 export { toDate } from "../validation/revive-values.ts";
 export * from "../validation/standard-schema.ts";
 export { validatingParser } from "../validation/validating-parser.ts";

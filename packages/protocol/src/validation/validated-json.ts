@@ -7,7 +7,7 @@ import { isOwnException } from "./own-exceptions.ts";
 import { type StandardValidator, validate } from "./standard-schema.ts";
 
 /** A consumer may refuse longer JSON for its size, which only reading it back shows. */
-const MAX_UNPROVEN_LENGTH = 1_000_000;
+export const MAX_UNPROVEN_LENGTH = 1_000_000;
 
 interface ValidatedJson {
   readonly json: string;
