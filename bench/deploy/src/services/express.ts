@@ -1,4 +1,4 @@
-// Follows docs/express.md. Set no option here that the guides don't show.
+// Follows the Express guides. Set no option here that the guides don't show.
 import "./exit-with-parent.ts";
 import { createPulsar } from "@pulsewire/express";
 import express from "express";
