@@ -25,6 +25,10 @@ export interface Job {
    * they mix keys like those of the other clients, which ignore this field.
    */
   readonly definition?: "keyed" | "mixed" | undefined;
+  /** The option of a `keyed` definition. */
+  readonly keyGroups?: number | undefined;
+  /** Makes the Java client batch by key. */
+  readonly keyBasedBatching?: boolean | undefined;
   readonly compression: "NONE" | "LZ4" | "SNAPPY" | "ZSTD";
   readonly batched: boolean;
   /** Maximum number of pending sends, which for `await` is the number of callers. */

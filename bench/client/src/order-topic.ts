@@ -13,7 +13,7 @@ const ORDER_VALIDATOR: z.ZodType<{ customerId: string }> = z.object({
   total: z.number(),
 });
 
-export function defineOrders(name: string, hasKey: boolean): TopicDefinition<unknown> {
+export function defineOrders(name: string, hasKey: boolean, keyGroups?: number): TopicDefinition<unknown> {
   const options = { name, validator: ORDER_VALIDATOR };
-  return hasKey ? defineTopic({ ...options, key: (order) => order.customerId }) : defineTopic(options);
+  return hasKey ? defineTopic({ ...options, key: (order) => order.customerId, keyGroups }) : defineTopic(options);
 }

@@ -98,7 +98,11 @@ async function warmUp(run: (count: number) => Promise<Outcome>): Promise<void> {
   console.error(`not steady after ${MAX_WARM_UP_RUNS} runs`);
 }
 
-async function deleteTopic(admin: PulsarAdmin, topic: string, { partitions }: Case): Promise<void> {
+export async function deleteTopic(
+  admin: PulsarAdmin,
+  topic: string,
+  { partitions }: Pick<Case, "partitions">,
+): Promise<void> {
   await admin.topics[partitions > 0 ? "deletePartitionedTopic" : "delete"](topic, { force: true });
   // Lets the bookie flush and collect the ledgers before the next run.
   await sleep(700);

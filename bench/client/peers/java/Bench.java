@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.avro.reflect.AvroSchema;
 import org.apache.avro.reflect.Nullable;
+import org.apache.pulsar.client.api.BatcherBuilder;
 import org.apache.pulsar.client.api.CompressionType;
 import org.apache.pulsar.client.api.MessageId;
 import org.apache.pulsar.client.api.Producer;
@@ -40,6 +41,7 @@ public final class Bench<T> {
         String format;
         String compression;
         boolean batched;
+        boolean keyBasedBatching;
         String ordering;
         long brokerPid;
         int perSecond;
@@ -171,6 +173,7 @@ public final class Bench<T> {
         Producer<T> producer = client.newProducer(schema)
                 .topic(job.topic)
                 .enableBatching(job.batched)
+                .batcherBuilder(job.keyBasedBatching ? BatcherBuilder.KEY_BASED : BatcherBuilder.DEFAULT)
                 .maxPendingMessages(Math.max(job.openSends, 1000))
                 .blockIfQueueFull(true)
                 .compressionType(CompressionType.valueOf(job.compression))

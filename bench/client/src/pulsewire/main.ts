@@ -11,7 +11,7 @@ await serveJobs(async (job) => {
   const { subscription, ordering } = job;
   // Loaded on demand, so that Zod adds nothing to the memory of the other cases.
   const target = job.definition
-    ? { topic: (await import("../order-topic.ts")).defineOrders(job.topic, job.definition === "keyed") }
+    ? { topic: (await import("../order-topic.ts")).defineOrders(job.topic, job.definition === "keyed", job.keyGroups) }
     : { topic: job.topic, schema: schemaOf(job.format, Schema) };
   await using client = new PulsarClient({ serviceUrl: job.serviceUrl });
   const open = async () => {

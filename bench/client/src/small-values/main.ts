@@ -35,8 +35,8 @@ async function fill(serviceUrl: string): Promise<void> {
   }
 }
 
-async function measure(step: Step): Promise<Cost> {
-  const args = ["--input-type=module", "--eval", program, JSON.stringify(step)];
+async function measure(step: Step, nodeFlags: readonly string[]): Promise<Cost> {
+  const args = [...nodeFlags, "--input-type=module", "--eval", program, JSON.stringify(step)];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname, timeout: 120_000 });
   return JSON.parse(stdout) as Cost;
 }
@@ -44,23 +44,33 @@ async function measure(step: Step): Promise<Cost> {
 await using broker = await EmbeddedBroker.start();
 const { serviceUrl } = broker;
 await fill(serviceUrl);
-const costs: Record<Step["kind"], Cost[]> = { listener: [], worker: [] };
+/** The later ones each remove one cause of the difference. */
+const settings = [
+  { name: "defaults", nodeFlags: [] },
+  { name: "a queue of 1000", nodeFlags: [], receiverQueueSize: 1000 },
+  { name: "the same young generation", nodeFlags: ["--min-semi-space-size=16", "--max-semi-space-size=16"] },
+].map((setting) => ({ ...setting, listener: [] as Cost[], worker: [] as Cost[] }));
 for (let round = 0; round < Number(flags.rounds); round++) {
-  for (const kind of ["listener", "worker"] as const)
-    costs[kind].push(await measure({ kind, serviceUrl, topic, messages }));
-}
-
-function row(name: string, figure: keyof Cost, digits: number): string {
-  const [listener = [], worker = []] = [costs.listener, costs.worker].map((side) => side.map((cost) => cost[figure]));
-  const ratios = worker.map((value, round) => value / (listener[round] ?? Number.NaN));
-  return `| ${name} | ${median(listener).toFixed(digits)} | ${median(worker).toFixed(digits)} | ${withSpread(ratios, 2)} |`;
+  for (const setting of settings) {
+    const { nodeFlags, receiverQueueSize } = setting;
+    for (const kind of ["listener", "worker"] as const)
+      setting[kind].push(await measure({ kind, serviceUrl, topic, messages, receiverQueueSize }, nodeFlags));
+  }
 }
 
 const rows = [
-  "| Small values | Listener | Worker | Ratio |",
-  "| --- | ---: | ---: | ---: |",
-  row("CPU µs / message", "cpuUs", 2),
-  row("RSS MB", "rssMb", 0),
-  row("V8's young generation, MB", "youngMb", 0),
+  "| Listener/worker, with | CPU µs / message | Ratio | RSS MB | Ratio | Young generation, MB |",
+  "| --- | ---: | ---: | ---: | ---: | ---: |",
 ];
+for (const { name, listener, worker } of settings) {
+  const pair = (figure: keyof Cost, digits: number): string =>
+    [listener, worker].map((side) => median(side.map((cost) => cost[figure])).toFixed(digits)).join("/");
+  const ratio = (figure: keyof Cost): string =>
+    withSpread(
+      worker.map((cost, round) => cost[figure] / (listener[round]?.[figure] ?? Number.NaN)),
+      2,
+    );
+  const cells = [name, pair("cpuUs", 2), ratio("cpuUs"), pair("rssMb", 0), ratio("rssMb"), pair("youngMb", 0)];
+  rows.push(`| ${cells.join(" | ")} |`);
+}
 await publishResults(new URL("../../README.md", import.meta.url), "small-values", rows.join("\n"), flags.write);

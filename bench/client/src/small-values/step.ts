@@ -7,6 +7,8 @@ export interface Step {
   readonly serviceUrl: string;
   readonly topic: string;
   readonly messages: number;
+  /** Keeps a worker's receiver queue from growing. */
+  readonly receiverQueueSize?: number | undefined;
 }
 
 export interface Cost {
@@ -17,7 +19,7 @@ export interface Cost {
 
 const WARM_UP_MESSAGES = 100_000;
 const MB = 1024 * 1024;
-const { kind, serviceUrl, topic, messages } = JSON.parse(process.argv[1] ?? "") as Step;
+const { kind, serviceUrl, topic, messages, receiverQueueSize } = JSON.parse(process.argv[1] ?? "") as Step;
 let handled = 0;
 let warm: NodeJS.CpuUsage | undefined;
 
@@ -45,7 +47,8 @@ const options = {
   subscriptionType: "Shared",
   subscriptionInitialPosition: "Earliest",
 } as const;
-if (kind === "worker") await client.createWorker({ ...options, concurrency: 8, handler });
+if (kind === "worker")
+  await client.createWorker({ ...options, concurrency: 8, consumer: { receiverQueueSize }, handler });
 else {
   await client.subscribe({
     ...options,
