@@ -82,7 +82,7 @@ export const TEST_FAULTS: readonly Fault[] = [
   {
     name: "a message's key differs from the value that a default has generated",
     file: "client/src/producer/defined-message.ts",
-    find: ", [ENCODED]: { value, payload }",
+    find: ", [ENCODED]: encoded",
     replace: "",
     caughtBy: "client/test/producer/defined-message.test.ts",
   },
