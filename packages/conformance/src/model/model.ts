@@ -61,6 +61,8 @@ export interface Tracked {
   processedAtMs?: number;
   isAcknowledgedOnWire?: boolean;
   hasFailed?: boolean;
+  /** A copy has arrived from the retry topic. */
+  wasRetried?: boolean;
   /** Why the broker may store it twice. */
   readonly resends: Grants;
   /** Why it may be redelivered. */
@@ -285,7 +287,10 @@ export class Model {
       ok(this.#mayHaveFailed(m), `#${m.n} is in the retry topic although it did not fail`);
       m.hasRepeated ||= m.state !== "received";
       const others = { ...m.resends.reasons, copiedBeforeSeek: this.#hasRewound };
-      ok(m.repeats.passes(m.state === "received", others), `#${m.n} was retried twice`);
+      // A redelivery of the original, which was checked on its own, may have succeeded before the first copy arrives.
+      const isAwaited = m.state === "received" || (!m.wasRetried && m.receivedAtMs.length > 1);
+      ok(m.repeats.passes(isAwaited, others), `#${m.n} was retried twice`);
+      m.wasRetried = true;
       if (m.state === "due" && this.#lackedSchema) m.state = "received";
       return m;
     }

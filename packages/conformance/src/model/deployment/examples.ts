@@ -64,6 +64,33 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     },
     reaches: /z1 starts.*dead letter #0.*z1 applied #1/s,
   },
+  "a close gives up a batch that waits for the same key on another topic": {
+    program: {
+      ...deployment(
+        { ordering: "key", type: "Key_Shared", retryMode: "inline" },
+        [
+          publish(1, () => ({ failures: "all" })),
+          publish(2, (n) => ({ key: n === 0 ? "a" : "b", usesSecondTopic: true })),
+          { op: "sleep", ms: 20 },
+          { ...crash, how: "worker" },
+        ],
+        { batching: "KeyBased" },
+      ),
+      topics: "pattern",
+      keyGroups: 1,
+    },
+    reaches: /applied #2.*m0 stops.*applied #2/s,
+  },
+  "a redelivery succeeds before the retry of the first delivery arrives": {
+    program: program(
+      {
+        producers: [{ batching: "Default" }],
+        consumer: { type: "Shared", count: 2, queueSize: 1, workMs: 40, ack: "list", onFailure: "retry" },
+      },
+      [send({ fails: true }, { fails: true }, {}), { op: "sleep", ms: 20 }, { op: "cut", at: "now", index: 0 }],
+    ),
+    reaches: /received #1 as 1:.*step cut.*received #1 as 1:.*received #1 as 2:/s,
+  },
   "a send timeout fails the rest of a list": {
     program: program({ producers: [{ maxPending: 2 }], client: { sendTimeoutMs: 1000 } }, [
       send({}),

@@ -365,10 +365,10 @@ export class Store {
   /** Returns the updates whose calls or acknowledgements may wait for this one. */
   waitingFor(update: Update): Update[] {
     const { ordering, type } = this.#program.worker;
-    // Key_Shared runs one message of a key at a time, in the order of their arrival.
-    if (ordering === "none" && type === "Key_Shared")
-      return this.updates.filter(({ spec }) => spec.key === update.spec.key);
-    return this.#laneOf(update).filter((other) => this.#precedes(update, other));
+    // Key_Shared runs one message of a key at a time, in the order of their arrival and across topics.
+    const sameKey = type === "Key_Shared" ? this.updates.filter(({ spec }) => spec.key === update.spec.key) : [];
+    const unordered = sameKey.filter(({ topic }) => ordering === "none" || topic !== update.topic);
+    return [...unordered, ...this.#laneOf(update).filter((other) => this.#precedes(update, other))];
   }
 
   /** Whether the broker has refused a copy of another message of the call's entry, since the call began. */
