@@ -35,6 +35,8 @@ export interface DefinedValue {
   readonly encoded?: EncodedValue<unknown> | undefined;
 }
 
+type Encoded = Pick<DefinedValue, "value" | "payload">;
+
 /**
  * Validates a value without a broker, and restores the dates and bigints that came as JSON. The schema must be loaded.
  *
@@ -49,8 +51,9 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
   }
   try {
     const source = given instanceof Uint8Array ? given : Buffer.from(toJsonText(given) ?? "");
-    const encoded = given === source ? encodeBody(source, parts) : encodeGiven(given, source, parts);
-    return { value: encoded.value, source, payload: encoded.payload, encoded };
+    const { value, payload } = given === source ? encodeBody(source, parts) : encodeGiven(given, source, parts);
+    const key = parts.encodeWithKey?.({ encode: () => payload }, value).key;
+    return { value, source, payload, encoded: { schema: schemaOfDefinition(parts), value, payload, key } };
   } catch (cause) {
     const isOwn = isOwnException(cause);
     if (!isOwn && cause instanceof SyntaxError && given instanceof Uint8Array) throw invalidJson(cause);
@@ -63,18 +66,20 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
 }
 
 /** Lets the validator see a value that JSON would change, such as NaN, a Map or a Date. */
-function encodeGiven(value: unknown, json: Uint8Array, parts: DefinitionParts): EncodedValue<unknown> {
-  const { whenMissing } = parts;
+function encodeGiven(value: unknown, json: Uint8Array, parts: DefinitionParts): Encoded {
+  const { validator, whenMissing } = parts;
   const needsValue = value === undefined || findLeaf(value, lacksJsonForm) !== undefined;
   // The application may have added a Date to a body whose own dates are still strings.
   const encoded = needsValue ? encode(value, parts) : findLeaf(value, isDate) && encodeIfValid(value, parts);
   if (encoded === undefined) return encodeBody(json, parts);
-  if (whenMissing === undefined || !lacksFields(formatJson(value), whenMissing)) return encoded;
   // Encoding has stripped the old fields that whenMissing reads.
-  return encodeBody(needsValue ? encoded.payload : json, parts);
+  if (whenMissing !== undefined && lacksFields(formatJson(value), whenMissing))
+    return encodeBody(needsValue ? encoded.payload : json, parts);
+  // The key comes from the value as consumers read it. Unless the plan knows a Date, they may read a string.
+  return validator !== undefined && planOf(validator).isPure ? encoded : encodeBody(encoded.payload, parts);
 }
 
-function encodeBody(body: Uint8Array, parts: DefinitionParts): EncodedValue<unknown> {
+function encodeBody(body: Uint8Array, parts: DefinitionParts): Encoded {
   const { validator, whenMissing, schema } = parts;
   if (validator === undefined) return encode(schema.decode(body), parts);
   const json = decoder.decode(body);
@@ -90,16 +95,15 @@ function encodeBody(body: Uint8Array, parts: DefinitionParts): EncodedValue<unkn
 }
 
 /** @param known the payload, if the value is already the validator's output */
-function encode(given: unknown, parts: DefinitionParts, known?: Uint8Array): EncodedValue<unknown> {
+function encode(given: unknown, parts: DefinitionParts, known?: Uint8Array): Encoded {
   const schema = schemaOfDefinition(parts);
   const validated = known === undefined ? (schema.encode as ValidatingEncode).withOutput?.(given) : undefined;
-  const payload = known ?? validated?.payload ?? schema.encode(given);
-  const value = validated === undefined ? given : validated.output;
-  return { schema, value, payload, key: parts.encodeWithKey?.({ encode: () => payload }, value).key };
+  if (validated !== undefined) return { value: validated.output, payload: validated.payload };
+  return { value: given, payload: known ?? schema.encode(given) };
 }
 
 /** @throws TypeError for a valid value that consumers would read differently */
-function encodeIfValid(value: unknown, parts: DefinitionParts): EncodedValue<unknown> | undefined {
+function encodeIfValid(value: unknown, parts: DefinitionParts): Encoded | undefined {
   try {
     return encode(value, parts);
   } catch (error) {

@@ -51,6 +51,23 @@ it("refuses a value that a consumer's validator would change again", async () =>
   expect((await post(url, { customer: "a", cents: 1 })).status).toBe(422);
 });
 
+it.each([
+  ["a string", { note: z.string().min(1).default("") }],
+  ["a number in a list", { items: z.array(z.object({ count: z.int().positive().default(0) })) }],
+])("refuses a default that a consumer would reject: %s", async (_, fields) => {
+  const { url } = await setUp(base.extend(fields));
+  expect((await post(url, { customer: "a", items: [{}] })).status).toBe(422);
+});
+
+it.each([
+  ["unknown", z.unknown()],
+  ["a string or a date", z.union([z.string(), z.date()])],
+])("derives the key from a Date as consumers read it, in a field that is %s", async (_, customer) => {
+  const { url, next } = await setUp(z.object({ customer }) as never, {}, { body: () => ({ customer: at }) });
+  expect((await post(url, {})).status).toBe(202);
+  expect((await next())[0]).toBe(at.toISOString());
+});
+
 it("stores and validates what an interceptor has changed in place", async () => {
   const beforeSend = (_: unknown, message: { value: { customer: unknown } }) => {
     message.value.customer = message.value.customer === "a" ? "b" : 5;

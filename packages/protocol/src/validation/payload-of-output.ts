@@ -22,7 +22,9 @@ export function payloadOfOutput(
     if (json.length > MAX_UNPROVEN_LENGTH) return undefined;
     const payload = encoder.encode(json);
     // A consumer would parse what was just validated.
-    if (json === source || (plan.isPure && survives(plan, output, output))) return payload;
+    if (json === source) return payload;
+    // Without an input, the plan checks every field that has a default. Zod does not validate defaults.
+    if (plan.isPure && survives(plan, output, undefined)) return payload;
     return formatJson(schema.decode(payload)) === json ? payload : undefined;
   } catch {
     return undefined;
