@@ -48,7 +48,7 @@ export class Batcher {
   /** The same two limits for all open batches together. */
   readonly #maxTotalMessages: number;
   readonly #maxTotalBytes: number;
-  readonly #hasKeyGroups: boolean;
+  readonly #keyGroups: number;
   /** A payload of this size or more is sent as a plain message. */
   readonly #plainFromBytes: number;
   /** Set for key-based batching, which uses `#openByKey` instead of `#open`. */
@@ -69,7 +69,7 @@ export class Batcher {
     this.#maxMessages = options.batchingMaxMessages;
     this.#maxBytes = options.batchingMaxBytes;
     const groups = keyGroupsOn(options.topic, options.definition);
-    this.#hasKeyGroups = groups > 0;
+    this.#keyGroups = groups;
     // Half of the pending messages stay with the broker, so that it need not wait for the producer.
     const window = Math.min(this.#maxMessages * groups, options.maxPendingMessages / 2 || Number.POSITIVE_INFINITY);
     this.#maxTotalMessages = Math.max(this.#maxMessages, window);
@@ -83,6 +83,11 @@ export class Batcher {
 
   get isFull(): boolean {
     return this.#hasFullBatch || this.#count >= this.#maxTotalMessages || this.#payloadBytes >= this.#maxTotalBytes;
+  }
+
+  /** Whether the open batches together would fill one batch. Only those of key groups do so before they are full. */
+  get fillsOneBatch(): boolean {
+    return this.#count >= this.#maxMessages || this.#payloadBytes >= this.#maxBytes;
   }
 
   /** Whether the batch is older than the delay. No timer fires during a long turn, and the broker would be left idle. */
@@ -160,8 +165,9 @@ export class Batcher {
     }
 
     const batches = [...this.#openByKey.values()];
-    if (this.#hasKeyGroups) {
-      const meanBytes = batches.reduce((sum, { writer }) => sum + writer.sizeBytes, 0) / batches.length;
+    if (this.#keyGroups > 0) {
+      // Empty groups count too, or one large message would set the size of every group's next buffer.
+      const meanBytes = batches.reduce((sum, { writer }) => sum + writer.sizeBytes, 0) / this.#keyGroups;
       this.#capacityBytes = Math.max(SMALLEST_CAPACITY_BYTES, Math.ceil(1.5 * meanBytes));
     }
     // A cleared Map would keep the batches alive until a full garbage collection: see `BusyMap`.

@@ -10,6 +10,8 @@ import { oldestOf } from "./send-timer.ts";
 /** A blocked message, or a flush marker that must follow the messages before it. */
 type Waiting = OutgoingMessage | (() => void);
 
+const isHalfOf = (limit: number, used: number): boolean => limit > 0 && 2 * used >= limit;
+
 /**
  * Limits a producer's pending messages and bytes, and queues blocked sends.
  *
@@ -71,6 +73,11 @@ export class FlowControl {
   /** Messages blocked waiting for capacity. */
   get waitingMessages(): number {
     return this.#blocked.size;
+  }
+
+  /** Whether half of the pending messages or of the client's memory is in use. */
+  get isHalfFull(): boolean {
+    return isHalfOf(this.#maxPendingMessages, this.#pendingMessages) || isHalfOf(this.#memory.limit, this.#memory.used);
   }
 
   /** Reserves capacity for a message. Returns false if there is none, or if other messages are waiting. */

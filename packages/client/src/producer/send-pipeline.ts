@@ -159,7 +159,9 @@ export class SendPipeline {
     if (!this.#batcher.accepts(message, sequenceId)) this.#flushBatch();
     this.#sendTimer.watch(this.#batcher.add(message, sequenceId).startedAtMs);
     const { batchingMaxPublishDelayMs: delayMs, hasDefaultDelay } = this.#options;
-    if (this.#batcher.isFull || (hasDefaultDelay && this.#batcher.isOverdue(delayMs))) this.#flushBatch();
+    // The batches of many key groups could take all capacity, and no receipt would come to free it.
+    const mayStall = this.#batcher.fillsOneBatch && this.#pending.isIdle && this.flowControl.isHalfFull;
+    if (this.#batcher.isFull || mayStall || (hasDefaultDelay && this.#batcher.isOverdue(delayMs))) this.#flushBatch();
     else this.#scheduleFlush();
   }
 

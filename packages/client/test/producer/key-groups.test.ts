@@ -66,6 +66,15 @@ it.each([{ batchingMaxMessages: 3 }, { batchingMaxBytes: 13 }])("gives each grou
   expect(await entriesOf(optionsOf(limit), values)).toEqual(["c1 d1", "a1 g1 a2", "a3"]);
 });
 
+it("does not wait for the publish delay while its open batches use up the memory limit", async () => {
+  const broker = new FakeBroker(20_000);
+  const limits = { batchingMaxBytes: 3000, batchingMaxPublishDelayMs: 1000, blockIfQueueFull: true };
+  const producer = await broker.create(applyProducerDefinition({ topic: define(64), ...limits }) as never);
+  for (const key of "abcdefghijklmnopqrstuvwxyz") producer.send({ value: key.repeat(1000) }).catch(() => {});
+  await broker.clock.advance(10);
+  expect(broker.connection.sends()).not.toHaveLength(0);
+});
+
 it("gives a tombstone the group of its key", () => {
   expect(orderingKeyOf(define(16), { key: "a", value: null })).toBe(orderingKeyOf(define(16), { value: "a1" }));
   expect(orderingKeyOf(define(16), { key: "a", value: null })).toMatch(/^pw-group-/);
