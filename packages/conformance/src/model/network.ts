@@ -9,6 +9,7 @@ import { SUBSCRIPTION } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { FrameChecks } from "./frame-checks.ts";
 import type { StepOf } from "./program.ts";
+import { SplitBatches } from "./split-batches.ts";
 import { entryOf, metadataOf } from "./wire.ts";
 
 const LOGS_FRAMES = process.env["PULSEWIRE_MODEL_FRAMES"] === "1";
@@ -25,6 +26,7 @@ type Loss = StepOf<"loseCommand"> & {
 
 /** Injects a program's network faults, and reports to the model what the frames show. */
 export class Network {
+  readonly splitBatches: SplitBatches = new SplitBatches();
   readonly #context: Context;
   readonly #proxy: FaultProxy;
   /** Connections that pass nothing more. */
@@ -159,10 +161,16 @@ export class Network {
       this.#topics.set(consumer, command.body.topic);
     const topic = this.#topics.get(consumer);
     if (topic === undefined) return;
-    if (command.type === "MESSAGE") redeliveries.entrySent(entryOf(command.body.messageId));
+    if (command.type === "MESSAGE") {
+      redeliveries.entrySent(entryOf(command.body.messageId));
+      this.splitBatches.delivered(command.body.consumerId, command.body.messageId, command.body.ackSet);
+    }
     // A stalled connection may end before it delivers the frame.
-    else if (command.type === "ACK" && this.#outages.stall === 0) redeliveries.acknowledgementPassed(command.body);
-    else if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES")
+    if (command.type === "ACK" && this.#outages.stall === 0) {
+      redeliveries.acknowledgementPassed(command.body);
+      for (const id of command.body.messageId ?? []) this.splitBatches.acknowledged(command.body.consumerId, id);
+    }
+    if (command.type === "REDELIVER_UNACKNOWLEDGED_MESSAGES")
       redeliveries.requestSent(topic, (command.body.messageIds ?? []).map(entryOf));
   }
 

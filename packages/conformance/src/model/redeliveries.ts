@@ -36,6 +36,7 @@ export class Redeliveries {
   readonly #sentAtMs = new Map<string, number[]>();
   /** When each message's acknowledgement was passed on to the broker. */
   readonly #acknowledgedAtMs = new Map<Tracked, number>();
+  #drainedAtMs = 0;
 
   constructor(program: Program, model: Model) {
     this.#program = program;
@@ -124,6 +125,7 @@ export class Redeliveries {
 
   /** The backlog is zero, so only a delivery that is still in a receiver queue can repeat a message. */
   drained(): void {
+    this.#drainedAtMs = performance.now();
     this.#requests = [...this.#lateRequests];
     for (const m of this.#model.messages) {
       const sent = (m.id && this.#sentAtMs.get(entryOf(m.id))?.length) ?? 0;
@@ -189,7 +191,9 @@ export class Redeliveries {
     const { broker, consumer } = this.#program;
     const { failures, hasRewound, messages } = this.#model;
     const { id } = m;
-    if (m.state === "settled" || this.#isAcknowledged(m)) return false;
+    // A restart can lose a settled acknowledgement, and the next delivery then needs another.
+    const wasSentAgain = id !== undefined && (this.#sentAtMs.get(entryOf(id))?.at(-1) ?? 0) > this.#drainedAtMs;
+    if ((m.state === "settled" && !wasSentAgain) || this.#isAcknowledged(m)) return false;
     if (broker !== "simulated" || failures.isDisrupted || hasRewound || id === undefined) return true;
     // Without a disruption, the client must have sent the acknowledgements that are due.
     const sentByMs =

@@ -170,11 +170,25 @@ class Runner implements Context {
       });
       clearTimeout(timer);
       if (isDone || this.ended.aborted || progress !== this.#progress) continue;
-      if (healsAtMs !== this.#network.healsAtMs || (await this.#unloadStalledTopic())) progress = -1;
+      const mayContinue =
+        healsAtMs !== this.#network.healsAtMs ||
+        (await this.#unloadStalledTopic()) ||
+        (await this.#unloadSplitBatches());
+      if (mayContinue) progress = -1;
     }
     this.ended.removeEventListener("abort", onEnded);
     this.ended.throwIfAborted();
     ok(isDone, `${name} made no progress for ${stuckAfterMs} ms`);
+  }
+
+  /** Returns false unless the broker keeps a batch that only an unload redelivers. */
+  async #unloadSplitBatches(): Promise<boolean> {
+    const { batchIndexAckEnabled = true, transactionCoordinatorEnabled } = this.program.brokerSettings ?? {};
+    if (batchIndexAckEnabled || !transactionCoordinatorEnabled || this.model.outstanding.length > 0) return false;
+    if (!this.model.ledger.passes({}, false, { splitBatchStays: this.#network.splitBatches.take().length > 0 }))
+      return false;
+    for (const index of this.#topics.keys()) await this.#perform({ op: "unload", index });
+    return true;
   }
 
   /** Recovers, once per program, from a stall inside Apache Pulsar 4.0.7. See docs/reference/pulsar-known-issues.md. */

@@ -6,6 +6,7 @@ import { SUBSCRIPTION } from "../client-options.ts";
 import type { Environment } from "../environment.ts";
 import { at } from "../instance.ts";
 import { CHUNK_BYTES } from "../program.ts";
+import { SplitBatches } from "../split-batches.ts";
 import { entryOf } from "../wire.ts";
 import {
   type Deployment,
@@ -17,7 +18,6 @@ import {
   type Step,
   type UpdateSpec,
 } from "./program.ts";
-import { SplitBatches } from "./split-batches.ts";
 import { QUIET_MS, Store } from "./store.ts";
 import { schemaOf, toValue } from "./values.ts";
 import { connect, type Shared, WorkerInstance } from "./worker-instance.ts";

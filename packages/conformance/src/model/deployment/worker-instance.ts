@@ -20,6 +20,7 @@ import type { Environment } from "../environment.ts";
 import { codeOf } from "../failures.ts";
 import type { Reasons } from "../ledger.ts";
 import { logFrame } from "../network.ts";
+import type { SplitBatches } from "../split-batches.ts";
 import { entryOf, propertiesOf } from "../wire.ts";
 import { Breaker } from "./breaker.ts";
 import { entriesLeftByClose } from "./close.ts";
@@ -33,7 +34,6 @@ import {
   QUEUE_BYTES,
   retryDelayMs,
 } from "./program.ts";
-import type { SplitBatches } from "./split-batches.ts";
 import { type Call, type Crash, failuresOf, type Store } from "./store.ts";
 import { schemaOf, takeText } from "./values.ts";
 

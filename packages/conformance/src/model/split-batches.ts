@@ -1,5 +1,5 @@
 import type { Int64, MessageIdData } from "@pulsewire/protocol";
-import { entryOf } from "../wire.ts";
+import { entryOf } from "./wire.ts";
 
 /** One instance's part of a batch, with a bit for each message. */
 interface Part {
@@ -12,16 +12,16 @@ interface Part {
  * transactions but no batch index acknowledgement, the broker keeps those until an unload (docs/reference/delivery.md).
  */
 export class SplitBatches {
-  readonly #parts = new Map<string, Map<object, Part>>();
+  readonly #parts = new Map<string, Map<object | Int64, Part>>();
 
-  delivered(instance: object, id: MessageIdData, ackSet: readonly Int64[] = []): void {
-    const parts = this.#parts.get(entryOf(id)) ?? new Map<object, Part>();
+  delivered(instance: object | Int64, id: MessageIdData, ackSet: readonly Int64[] = []): void {
+    const parts = this.#parts.get(entryOf(id)) ?? new Map<object | Int64, Part>();
     const received = ackSet.length === 0 ? -1n : toBits(ackSet);
     parts.set(instance, { received, unacknowledged: parts.get(instance)?.unacknowledged ?? -1n });
     this.#parts.set(entryOf(id), parts);
   }
 
-  acknowledged(instance: object, id: MessageIdData): void {
+  acknowledged(instance: object | Int64, id: MessageIdData): void {
     const part = this.#parts.get(entryOf(id))?.get(instance);
     if (part !== undefined) part.unacknowledged &= toBits(id.ackSet ?? []);
   }
