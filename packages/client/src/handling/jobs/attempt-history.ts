@@ -105,7 +105,7 @@ export class AttemptHistory {
     const isRefunded = known?.isRefunded || job.isOverdue || this.storedAttemptOf(job) > attempt;
     job.attempt = attempt;
     if (known?.finishedIn === job.entry.partition.epoch) return;
-    if (isRefunded || known !== undefined) this.#set(keyOf(job), { attempt, isRefunded });
+    if (isRefunded || known !== undefined) this.#set(keyOf(job), { attempt, dueAtMs: job.retry?.dueAtMs, isRefunded });
   }
 
   /** Keeps the attempt number and delay of a message that the broker will redeliver. */

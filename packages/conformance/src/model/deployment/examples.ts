@@ -91,6 +91,20 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     ),
     reaches: /received #1 as 1:.*step cut.*received #1 as 1:.*received #1 as 2:/s,
   },
+  "a chosen delay outlasts a refunded attempt and a disconnect": {
+    program: {
+      ...deployment({ concurrency: 1, retryMode: "nack", failureThreshold: 2, chosenDelayMs: 5000 }, [
+        publish(1),
+        { op: "sleep", ms: 100 },
+        { op: "storeOutage", ms: 3000 },
+        publish(1),
+        { ...cut, at: "ACK" },
+        cut,
+      ]),
+      instances: [{ ...instance, isSlow: true }],
+    },
+    reaches: /is disconnected.*failed #0.*opened its circuit breaker.*is disconnected in ACK.*applied #0/s,
+  },
   "a send timeout fails the rest of a list": {
     program: program({ producers: [{ maxPending: 2 }], client: { sendTimeoutMs: 1000 } }, [
       send({}),

@@ -137,6 +137,7 @@ export class Store {
   readonly #toleranceMs: number;
   readonly #log: (event: string) => void;
   #endedCalls = 0;
+  #restartedAtMs = 0;
 
   constructor(program: Deployment, { toleranceMs, ledger }: Environment, log: (event: string) => void) {
     this.ledger = ledger;
@@ -235,6 +236,8 @@ export class Store {
         this.check("order", mayOverlap, `#${update.n} starts while #${other.n} is running`);
       }
     }
+    // An instance can start a delivery from before a restart, and even close, before its connection ends.
+    update.repeats.add({ brokerRestart: (this.deliveries.get(call.entry)?.atMs ?? Infinity) < this.#restartedAtMs });
     update.calls.push(call);
     return call;
   }
@@ -347,6 +350,7 @@ export class Store {
 
   /** A broker that restarts may lose recent cursor updates. */
   brokerRestarted(): void {
+    this.#restartedAtMs = performance.now();
     const started = this.updates.filter(({ calls }) => calls.length > 0);
     for (const update of started.filter((each) => !this.#isSafe(each, CURSOR_WRITE_MS))) {
       update.repeats.add({ brokerRestart: true });
