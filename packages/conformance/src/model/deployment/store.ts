@@ -94,6 +94,13 @@ export interface Call {
   endIndex: number;
 }
 
+interface Delivery {
+  readonly instance: Call["instance"];
+  readonly atMs: number;
+  /** The instance has asked the broker to redeliver the entry. */
+  isReturned?: boolean;
+}
+
 /** The entries that a process held when it ended. One that counts only under allowances lists them. */
 export type Crash = ReadonlyMap<string, Reasons | undefined>;
 
@@ -129,7 +136,7 @@ export class Store {
   /** When an instance last subscribed, which moves keys. */
   joinedAtMs = 0;
   /** The latest delivery of each entry. */
-  readonly deliveries: Map<string, { readonly instance: Call["instance"]; readonly atMs: number }> = new Map();
+  readonly deliveries: Map<string, Delivery> = new Map();
   /** The entries that return to the broker because it has refused a retry's copy, each with the instance that sent it. */
   readonly refusedEntries: Map<string, object> = new Map();
   readonly ledger: Ledger;
@@ -334,6 +341,11 @@ export class Store {
     }
   }
 
+  entryReturned(entry: string, instance: Call["instance"]): void {
+    const delivery = this.deliveries.get(entry);
+    if (delivery?.instance === instance) delivery.isReturned = true;
+  }
+
   /** An instance has lost the entries that were delivered to it. Only started updates that are not yet safe may repeat. */
   lost(entries: Pick<ReadonlySet<string>, "has">, reasons: Reasons): void {
     const affected = this.updates.filter((update) => {
@@ -418,7 +430,7 @@ export class Store {
     if (murmur3Hash32(update.spec.key) % keyGroups !== murmur3Hash32(other.spec.key) % keyGroups) return false;
     const [waiting, holding] = [update, other].map((each) => this.deliveries.get(entriesOf(each).at(-1) ?? ""));
     if (holding === undefined || holding.atMs - this.#toleranceMs > this.joinedAtMs) return false;
-    if (waiting === undefined) return true;
+    if (waiting === undefined || waiting.isReturned) return true;
     return waiting.instance.lostAtMs.some((ms) => ms >= waiting.atMs) || waiting.instance !== holding.instance;
   }
 

@@ -524,6 +524,7 @@ export class WorkerInstance {
       for (const entry of messageIds.length > 0 ? messageIds.map(entryOf) : entries.keys()) {
         entries.set(entry, 0);
         this.#returnedAtMs.set(entry, performance.now());
+        store.entryReturned(entry, this);
         if (this.#overdue.delete(entry)) store.mayRedeliver(entry, { ackTimeoutExpired: true });
       }
     } else if (command.type === "CLOSE_CONSUMER" && direction === "toClient") this.#lose(consumer);
