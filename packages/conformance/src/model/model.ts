@@ -285,10 +285,10 @@ export class Model {
     m.reorders.add(nearSeek);
     if (isRetry(message)) {
       ok(this.#mayHaveFailed(m), `#${m.n} is in the retry topic although it did not fail`);
-      m.hasRepeated ||= m.state !== "received";
       const others = { ...m.resends.reasons, copiedBeforeSeek: this.#hasRewound };
       // A redelivery of the original, which was checked on its own, may have succeeded before the first copy arrives.
-      const isAwaited = m.state === "received" || (!m.wasRetried && m.receivedAtMs.length > 1);
+      const isAwaited = m.state === "received" || (m.hasRepeated === true && !m.wasRetried);
+      m.hasRepeated ||= m.state !== "received";
       ok(m.repeats.passes(isAwaited, others), `#${m.n} was retried twice`);
       m.wasRetried = true;
       if (m.state === "due" && this.#lackedSchema) m.state = "received";

@@ -78,7 +78,8 @@ export class Redeliveries {
       if (m.id === undefined || !this.isRequested(m.id)) continue;
       const isProcessedInBatch = m.state === "processed" && m.producer.batching !== "off";
       this.#onRequested(m, {
-        redeliveryRequested: m.state === "received",
+        // A repeat of a processed message can fail too.
+        redeliveryRequested: m.state === "received" || (m.hasRepeated && isBeingHandled(m)),
         heldAtSeek: m.state === "processed" && m.wasHeldAtSeek,
         batchReturnsWhole: isProcessedInBatch && returnsWhole,
         // It omits the acknowledged indexes if the batch is completed while it is being read.
