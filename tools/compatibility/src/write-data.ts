@@ -68,6 +68,7 @@ async function writeCatalog({ broker, admin }: OpenBroker): Promise<string[]> {
     subscriptionExpirationTimeMinutes: 19,
     publishMaxMessageRate: { publishThrottlingRateInMsg: 20, publishThrottlingRateInByte: 21 },
     authPolicies: { bob: ["produce", "consume"] },
+    subscriptionAuthRoles: { billing: ["bob"] },
   });
   broker.createNamespace("acme/deleted");
   await admin("DELETE", "v2/namespaces/acme/deleted");
