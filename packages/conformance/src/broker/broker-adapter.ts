@@ -28,6 +28,7 @@ export type Restartable = Pick<Standalone, "start" | "stop" | "kill" | "restart"
 
 /** A broker with custom settings, TLS or tokens. It keeps its data when it is stopped, restarted or killed. */
 export type OwnBroker = Restartable &
+  Partial<Pick<Standalone, "dir">> &
   Pick<
     Standalone,
     | "serviceUrl"

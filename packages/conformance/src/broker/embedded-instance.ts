@@ -34,7 +34,7 @@ type State =
 /** An embedded broker that runs in a child process and stores its data on disk, so tests can SIGKILL it. */
 export class EmbeddedInstance implements OwnBroker {
   readonly tls: TlsFiles | undefined;
-  readonly #folder: string;
+  readonly dir: string;
   readonly #secret: Buffer;
   readonly #hasTokens: boolean;
   readonly #options: BrokerOptions;
@@ -48,7 +48,7 @@ export class EmbeddedInstance implements OwnBroker {
     hasTokens: boolean,
     options: BrokerOptions,
   ) {
-    this.#folder = folder;
+    this.dir = folder;
     this.#secret = secret;
     this.tls = tls;
     this.#hasTokens = hasTokens;
@@ -146,7 +146,7 @@ export class EmbeddedInstance implements OwnBroker {
 
   async close(): Promise<void> {
     await this.stop();
-    await rm(this.#folder, { recursive: true, force: true });
+    await rm(this.dir, { recursive: true, force: true });
   }
 
   async #end(how: (child: ChildProcess) => void): Promise<void> {

@@ -7,6 +7,8 @@ export interface FaultProxyOptions {
   readonly target: string;
   /** Set to false for TLS, where frames cannot be parsed. Default: true. */
   readonly readsFrames?: boolean | undefined;
+  /** The port to listen on. Default: a free one. */
+  readonly port?: number | undefined;
 }
 
 /**
@@ -35,10 +37,10 @@ export interface FaultProxy extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-/** Starts a proxy on a free port of 127.0.0.1. */
+/** Starts a proxy on 127.0.0.1. */
 export async function startFaultProxy(options: FaultProxyOptions): Promise<FaultProxy> {
   const proxy = new TcpFaultProxy(options);
-  await proxy.listen();
+  await proxy.listen(options.port ?? 0);
   return proxy;
 }
 
@@ -60,10 +62,10 @@ class TcpFaultProxy implements FaultProxy, ConnectionOwner {
     this.#server = createServer((socket) => this.#onSocket(socket));
   }
 
-  async listen(): Promise<void> {
+  async listen(port: number): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#server.once("error", reject);
-      this.#server.listen(0, "127.0.0.1", resolve);
+      this.#server.listen(port, "127.0.0.1", resolve);
     });
   }
 

@@ -1,12 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 
 /** Retries an assertion until it passes. Throws its last error on timeout. */
-export async function eventually(assertion: () => Promise<void>, timeoutMs = 20_000): Promise<void> {
+export async function eventually<T>(assertion: () => Promise<T>, timeoutMs = 20_000): Promise<T> {
   const end = performance.now() + timeoutMs;
   for (;;) {
     try {
-      await assertion();
-      return;
+      return await assertion();
     } catch (error) {
       if (performance.now() > end) throw error;
     }

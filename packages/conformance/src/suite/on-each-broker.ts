@@ -88,6 +88,13 @@ export function onOwnBroker(
   });
 }
 
+/** Declares tests that start or borrow their brokers themselves. */
+export function onEachAdapter(title: string, declare: (adapter: BrokerAdapter) => void): void {
+  forEachAdapter(title, undefined, (adapter) =>
+    group(title, adapter, whyNotStarted(adapter, "own-instance"), [], () => declare(adapter)),
+  );
+}
+
 function brokerGroup(
   title: string,
   adapter: BrokerAdapter,
