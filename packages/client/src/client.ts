@@ -17,13 +17,14 @@ import { type ClientOptions, type ResolvedClientOptions, resolveClientOptions } 
 import type { Connection } from "./connection/connection.ts";
 import type { Dialer } from "./connection/dialer.ts";
 import { type ServiceInfo, toServiceTarget } from "./connection/service-target.ts";
-import type { Consumer, Seekable } from "./consumer/consumer.ts";
+import type { Consumer, HistoryChange, Seekable } from "./consumer/consumer.ts";
 import type { ConsumerContext } from "./consumer/consumer-context.ts";
 import type { MultiTopicsConsumer } from "./consumer/multi-topics/multi-topics-consumer.ts";
 import type { ConsumerOptions, MultiTopicsConsumerOptions } from "./consumer/options/consumer-options.ts";
 import { warnOfIgnoredOptions } from "./consumer/options/ignored-options.ts";
 import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-options.ts";
 import { isServingHandlers } from "./consumer/receiving/message-listener.ts";
+import { ClosedTopicCheck } from "./consumer/subscription/closed-topic-check.ts";
 import { withCallerStack } from "./core/caller-stack.ts";
 import { CALLERS, Callers } from "./core/callers.ts";
 import type { Closable } from "./core/client-context.ts";
@@ -113,6 +114,8 @@ export interface ClientEvents {
   readonly statistics: StatisticsEvent;
   /** Emitted with the final totals when a producer, consumer, reader or table view closes or fails. */
   readonly finalStatistics: StatisticsEvent;
+  /** Repeats the event of every non-durable subscription, including those of callers, broadcast handlers and pages. */
+  readonly historyChange: HistoryChange;
 }
 
 /** System dependencies that tests can override. */
@@ -251,6 +254,8 @@ export class PulsarClient {
       clusterEpoch: () => clusters.epoch,
       serviceUrl: () => clusters.serviceUrl,
       createProducer,
+      closedTopics: new ClosedTopicCheck(clock),
+      onHistoryChange: (change) => this.#emitter.emit("historyChange", change),
       rolePrefix: { role: undefined },
       nextProducerId: () => producerId++,
       nextConsumerId: () => consumerId++,

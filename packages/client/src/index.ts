@@ -18,6 +18,7 @@ export type {
   ConsumerEvents,
   ConsumerState,
   ConsumerStateChange,
+  HistoryChange,
   NegativeAcknowledgeOptions,
   ReceiveOptions,
   ReconsumeLaterOptions,

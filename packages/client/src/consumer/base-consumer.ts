@@ -1,5 +1,4 @@
 import { Deferred, type Listener, rejected, type TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
-import type { ClientContext } from "../core/client-context.ts";
 import {
   AlreadyClosedError,
   InvalidConfigurationError,
@@ -14,7 +13,9 @@ import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { ConsumerStatisticsRecorder } from "../statistics/consumer-statistics.ts";
 import { waitBeforeClose } from "./close-wait.ts";
 import type { Consumer, ConsumerEvents, ConsumerState, ReceiveOptions } from "./consumer.ts";
+import type { ConsumerContext } from "./consumer-context.ts";
 import { describeFailure } from "./consumer-problems.ts";
+import { ConsumerWarnings } from "./consumer-warnings.ts";
 import { type DiagnosedConsumer, isReceiveObserved, receiveWithDiagnostics } from "./diagnostics.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
 import { ignoreRejection } from "./promises.ts";
@@ -36,12 +37,13 @@ export abstract class BaseConsumer<T> {
   readonly name: string;
   // Subclasses read these through getters, so that logging or serialising a consumer does not expose them.
   readonly #options: ResolvedConsumerOptions<T>;
-  readonly #context: ClientContext;
+  readonly #context: ConsumerContext;
   readonly #emitter: TypedEmitter<ConsumerEvents>;
   readonly #recorder: ConsumerStatisticsRecorder;
   readonly #ended: Deferred<void> = new Deferred();
   /** With multiple partitions, the parent consumer closes the interceptors. */
   readonly #hasParent: boolean;
+  readonly #warnings: ConsumerWarnings | undefined;
   #companion: { close(): Promise<void> } | undefined;
   #closing: Promise<void> | undefined;
   /** Replaces the subclass's state, which can still change while a close waits for the listener. */
@@ -56,7 +58,7 @@ export abstract class BaseConsumer<T> {
     return new TimeoutError(`timed out after ${timeoutMs} ms waiting for a message`, this.errorContext);
   };
 
-  constructor(options: ResolvedConsumerOptions<T>, context: ClientContext, hasParent = false) {
+  constructor(options: ResolvedConsumerOptions<T>, context: ConsumerContext, hasParent = false) {
     this.topic = options.topic;
     this.subscription = options.subscription;
     this.name = options.consumerName;
@@ -65,7 +67,13 @@ export abstract class BaseConsumer<T> {
     this.#hasParent = hasParent;
     this.#emitter = createEmitter(context.logger);
     this.#recorder = new ConsumerStatisticsRecorder(context.clock);
+    if (hasParent) return;
+    const warnings = new ConsumerWarnings(this, context, takerOf(options.messageListener) !== undefined);
+    this.#warnings = warnings;
+    this.#emitter.on("historyChange", (change) => warnings.onHistoryChange(change));
   }
+
+  abstract get topics(): ReadonlyMap<string, ConsumerState>;
 
   protected abstract get incoming(): Incoming<T>;
 
@@ -174,6 +182,7 @@ export abstract class BaseConsumer<T> {
     const error = new AlreadyClosedError("the consumer is closed", this.errorContext);
     if (this.state === "failed") return this.shutDown(error).then(() => this.#closeInterceptors());
     this.#closeState = "closing";
+    this.#warnings?.onStateChange({ state: "closing" });
     if (listenerStopped !== undefined) await listenerStopped;
     this.incoming.queue.close(error);
     this.#emitter.emit("stateChange", { state: "closing" });
@@ -229,6 +238,7 @@ export abstract class BaseConsumer<T> {
   /** Reports a change of {@link openState}, unless the consumer is closing. */
   protected reportState(change: ConsumerEvents["stateChange"]): void {
     if (this.#closeState !== undefined) return;
+    this.#warnings?.onStateChange(change);
     if (change.state === "failed") {
       this.#failure = change.error;
       this.#ended.resolve();

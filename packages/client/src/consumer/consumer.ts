@@ -35,6 +35,15 @@ export interface ChunksDiscarded {
   readonly isAcknowledged: boolean;
 }
 
+/** A non-durable subscription reconnected to a topic in which its position has no meaning. */
+export interface HistoryChange {
+  /** Full name of the topic or partition. */
+  readonly topic: string;
+  readonly subscription: string;
+  /** The position in the new history, or `MessageId.earliest`. It replaces any id that you have saved for `topic`. */
+  readonly resumesAfter: MessageId;
+}
+
 /** Events emitted by a consumer. */
 export interface ConsumerEvents {
   readonly stateChange: ConsumerStateChange;
@@ -46,6 +55,11 @@ export interface ConsumerEvents {
   /** The `messageListener` threw or rejected. */
   readonly listenerError: { readonly messageId: MessageId; readonly topic: string; readonly error: unknown };
   readonly chunksDiscarded: ChunksDiscarded;
+  /**
+   * A non-durable subscription found another history, as after a cluster failover or a restored backup. It continues by
+   * publish time, so some messages may repeat. Emitted for each partition, before its next message.
+   */
+  readonly historyChange: HistoryChange;
   /** A topic was added or matched the pattern, or a failed topic of a pattern consumer recovered. */
   readonly topicAdded: { readonly topic: string };
   /** A topic was removed, or pattern discovery found that it was deleted. */

@@ -1,4 +1,4 @@
-import type { MessageId, MessageIdData } from "@pulsewire/protocol";
+import { MessageId, type MessageIdData } from "@pulsewire/protocol";
 import { printAs, type Timer, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
@@ -43,10 +43,12 @@ import type { Incoming } from "./receiving/incoming.ts";
 import { permitsOfRawEntry } from "./receiving/permits.ts";
 import { ReceivedMessage } from "./receiving/received-message.ts";
 import { ReceiverQueue } from "./receiving/receiver-queue.ts";
+import { ClosedTopicRecovery } from "./subscription/closed-topic-recovery.ts";
 import { FailoverRole } from "./subscription/failover-role.ts";
 import { FirstChunkSearch } from "./subscription/first-chunk-search.ts";
 import { type PartitionCursor, ReadPosition } from "./subscription/read-position.ts";
 import { Seeker } from "./subscription/seek.ts";
+import { retryAtTopicLimit } from "./subscription/side-subscription.ts";
 import { EARLIEST, type StartPosition } from "./subscription/start-position.ts";
 import { declaredSchema, toSubscribe } from "./subscription/subscribe-command.ts";
 import { Unsubscriber } from "./subscription/unsubscriber.ts";
@@ -78,6 +80,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   readonly #seeker: Seeker<T>;
   readonly #firstChunk: FirstChunkSearch<T>;
   readonly #unsubscriber: Unsubscriber;
+  readonly #closedTopic: ClosedTopicRecovery;
   readonly #untypedTopic: UntypedTopicFallback = new UntypedTopicFallback();
   #isActive = true;
   /** Cleared by a disconnect, after which the topic may have been recreated. If not, the broker reports the end again. */
@@ -95,7 +98,10 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     super(options, context, owner !== undefined);
     const partition = new PartitionContext(settings, this.emitter, this.recorder.totals, {
       attach: (connection, attempt) => this.#attach(connection, attempt),
-      release: (connection) => connection.detachConsumer(this.#partition.consumerId),
+      release: (connection) => {
+        this.#closedTopic.stop();
+        connection.detachConsumer(this.#partition.consumerId);
+      },
       detach: (connection) => this.#detach(connection),
       onClosedByBroker: (connection, redirect) => this.#onClosedByBroker(connection, redirect),
       onReady: (connection) => this.#onReady(connection),
@@ -125,6 +131,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#seeker = new Seeker(partition, acks, this.#receiverQueue, (position) => this.#moveTo(position));
     this.#firstChunk = new FirstChunkSearch(partition, this.#seeker, discard);
     this.#firstChunk.moveTo(settings.start ?? EARLIEST);
+    this.#closedTopic = new ClosedTopicRecovery(partition);
     this.#unsubscriber = new Unsubscriber(partition, () => {
       this.#isRemoved = true;
       return this.close();
@@ -478,15 +485,18 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     const { pendingResponse } = this.#seeker;
     if (pendingResponse !== undefined) await untilAborted(signal, () => pendingResponse);
     // Checked before SUBSCRIBE, because the broker can report the end of the topic before it responds.
-    const clusterEpoch = partition.context.clusterEpoch?.() ?? 0;
-    if (clusterEpoch !== partition.clusterEpoch) this.#deliveries.invalidate("clusterSwitch");
-    partition.clusterEpoch = clusterEpoch;
+    if (partition.enterCluster(connection)) this.#deliveries.invalidate("clusterSwitch");
+    const request = { ...partition.errorContext, timeoutMs, signal };
+    const moved = await partition.history?.run(connection, request);
+    if (moved !== undefined) this.#onHistoryChange(moved);
+    await this.#closedTopic.restoreSubscription(connection, request);
     this.#role.reset();
     connection.attachConsumer(consumerId, {
       ...link,
       onMessage: (message, buffer, start, end) => {
         if (partition.connection !== connection) return;
         session.resetBackoff();
+        this.#closedTopic.stop();
         if (this.#firstChunk.drops(message, buffer, start, end)) {
           this.#receiverQueue.onDecoded([], permitsOfRawEntry(message, buffer, start, end));
         } else this.#role.onMessage(message, buffer, start, end);
@@ -498,14 +508,15 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       },
       onReachedEndOfTopic: () => this.onReachedEndOfTopic(),
     });
-    const request = { ...partition.errorContext, timeoutMs, signal };
     const { subscribeState } = this.#position;
     const { lookup, logger } = partition.context;
     const target = { topic: partition.options.topic, lookup, logger, signal };
     const declare = this.#untypedTopic.wrap(partition.options.schema, (info) => {
       const subscribe = toSubscribe(partition, subscribeState, connection.protocolVersion, info);
       return partition.subscriptionName.subscribe((subscription) =>
-        connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),
+        retryAtTopicLimit(partition, signal, () =>
+          connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),
+        ),
       );
     });
     await registerConsumerSchema(declaredSchema(partition), target, declare);
@@ -519,6 +530,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   #onReady(connection: Connection): void {
     this.#refusal = undefined;
     this.#partition.connection = connection;
+    this.#closedTopic.watch(connection);
     this.#receiverQueue.attach(connection.maxMessageSizeBytes);
     if (this.#resubscribeTimer === undefined) this.reportState({ state: "ready" });
     this.#partition.clock.clearTimeout(this.#resubscribeTimer);
@@ -558,7 +570,18 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     } else session.closedByBroker(connection, redirect);
   }
 
+  #onHistoryChange(position: StartPosition): void {
+    const { topic, subscription } = this;
+    this.#position.moveTo(position);
+    this.#firstChunk.moveTo(position);
+    this.#deliveries.invalidate("clusterSwitch");
+    this.#receiverQueue.moveTo(position);
+    const resumesAfter = position.kind === "id" ? position.id : MessageId.earliest;
+    this.emitter.emit("historyChange", { topic, subscription, resumesAfter });
+  }
+
   #moveTo(position: StartPosition): void {
+    this.#partition.history?.forget();
     this.#position.moveTo(position);
     this.#firstChunk.moveTo(position);
     this.#deliveries.invalidate("seek");

@@ -18,6 +18,7 @@ import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options
 import { EpochMark } from "./receiving/epoch-mark.ts";
 import { type MessageTaker, takerOf } from "./receiving/message-taker.ts";
 import { type EntrySource, ReceivedMessage } from "./receiving/received-message.ts";
+import { HistoryCheck } from "./subscription/history-check.ts";
 import { SubscriptionName } from "./subscription/role-prefix.ts";
 import type { StartPosition } from "./subscription/start-position.ts";
 
@@ -66,7 +67,9 @@ export class PartitionContext<T> {
   /** Set if there is a dead letter policy. */
   deadLetters: Pick<DeadLetters<T>, "onUndecodable"> | undefined;
   /** Identifies the cluster that the consumer last subscribed on. */
-  clusterEpoch = 0;
+  cluster = "0";
+  /** Set if the consumer resumes from a position of its own. */
+  readonly history: HistoryCheck | undefined;
   hasReachedEndOfTopic = false;
   readonly #pastEpochs: WeakSet<object> = new WeakSet();
   readonly #ended: AbortController = new AbortController();
@@ -106,6 +109,7 @@ export class PartitionContext<T> {
     this.isDurable = options.subscriptionMode === "Durable";
     this.acknowledgesSkipped = this.isDurable || settings.acknowledgesSkipped === true;
     this.autoAcknowledge = settings.autoAcknowledge === true;
+    if (this.isPersistent && !this.isDurable) this.history = new HistoryCheck(this);
     // Each pending request adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.signal);
   }
@@ -113,6 +117,14 @@ export class PartitionContext<T> {
   /** Cancels pending requests. */
   abort(error: PulsarError): void {
     this.#ended.abort(error);
+  }
+
+  /** Records the cluster of a new connection, and returns whether it is known to be another one. */
+  enterCluster({ serverVersion = "" }: Connection): boolean {
+    const previous = this.cluster;
+    // The development broker names its data, because it often restarts without it.
+    this.cluster = `${this.context.clusterEpoch?.() ?? 0}${/ \(data \d+\)$/.exec(serverVersion)?.[0] ?? ""}`;
+    return this.cluster !== previous;
   }
 
   /** Makes every message received so far stale. Call after a seek or a cluster switch. */

@@ -59,6 +59,11 @@ export class OperatorLog {
     reportEach(this.#logger, entry.level ?? "error", code, `${what}: ${reason}`, { ...thrown, ...entry.fields });
   }
 
+  /** Prints a warning. Beyond the limit for its kind, a summary counts the warnings by topic. */
+  topicWarning(kind: string, code: `PULSEWIRE_${string}`, text: string, fields: LogFields & { topic: string }): void {
+    if (this.#failures.record(kind, fields.topic)) reportEach(this.#logger, "warn", code, text, fields);
+  }
+
   /** Prints the pending summaries. */
   close(): void {
     this.#failures.close();

@@ -65,6 +65,11 @@ export class GapWatch {
   constructor(reader: CursorReader<unknown>, probe: PartitionProbe) {
     this.#reader = reader;
     this.#probe = probe;
+    // The ids mean nothing from then on. The caller reports that, and replaces the reader.
+    reader.on("historyChange", () => {
+      this.onLost = undefined;
+      this.close();
+    });
     reader.on("stateChange", ({ state }) => {
       if (state === "reconnecting") this.#onDisconnected();
       else if (state === "ready") this.#checkInBackground();

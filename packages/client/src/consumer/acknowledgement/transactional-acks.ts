@@ -90,7 +90,7 @@ export class TransactionalAcks<T> {
       return error === undefined ? this.#acks.request({ ackType, messageId, ...work.bits }) : Promise.reject(error);
     };
     const { positionEpoch } = this.#partition.source;
-    const { clusterEpoch } = this.#partition;
+    const { cluster } = this.#partition;
     if (!isCumulative && locations.some(({ entry }) => entry.batchSize > 1)) {
       const onCommitted = (): void => {
         if (positionEpoch === this.#partition.source.positionEpoch) this.#acks.onCommitted(locations);
@@ -106,7 +106,7 @@ export class TransactionalAcks<T> {
         if (isOrdered(subscriptionType)) this.#deliveries.redeliverOnAbort(work, entries);
       } catch (error) {
         // The ids name other messages on the new cluster.
-        if (clusterEpoch !== this.#partition.clusterEpoch) throw error;
+        if (cluster !== this.#partition.cluster) throw error;
         // A conflicting message belongs to the other transaction. For a list, the broker does not say which one it is.
         const isConflict = PulsarError.isPulsarError(error) && error.code === "TRANSACTION_CONFLICT";
         if (!isConflict || locations.length > 1) this.#deliveries.redeliverOnAbort(work, entries);

@@ -47,7 +47,13 @@ interface TopicAttachmentsOptions<T> {
 }
 
 /** Partition events that are re-emitted unchanged. */
-const FORWARDED = ["activeConsumerChange", "endOfTopic", "unreadableMessage", "chunksDiscarded"] as const;
+const FORWARDED = [
+  "activeConsumerChange",
+  "endOfTopic",
+  "unreadableMessage",
+  "chunksDiscarded",
+  "historyChange",
+] as const;
 
 /**
  * Adds and removes a consumer's topics, watches them for new partitions, and fails a topic when one of its partitions

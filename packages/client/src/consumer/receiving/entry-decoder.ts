@@ -109,6 +109,7 @@ export class EntryDecoder<T> {
     let whole = frame.large?.whole;
     try {
       entry = decodeEntry(buffer, start, end);
+      this.#partition.history?.seen.onEntry(message.messageId, entry.metadata);
       if (loadFailure !== undefined) throw loadFailure;
       const permits = permitsOf(entry.metadata, message.ackSet);
       if (this.#shouldSkip(message, entry.metadata, permits)) return undefined;

@@ -1,10 +1,8 @@
-import { encodeCommand } from "@pulsewire/protocol";
-import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { PulsarError } from "../../errors.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { PartitionContext } from "../partition-context.ts";
-import { withSideSubscription } from "../subscription/side-subscription.ts";
+import { readFirstEntry, withSideSubscription } from "../subscription/side-subscription.ts";
 import type { MessageFrame } from "./entry-decoder.ts";
 import { MIN_EVICTED_BYTES, permitsOfRawEntry } from "./permits.ts";
 
@@ -71,27 +69,16 @@ export class ParkedFrames extends RingQueue<ParkedFrame> {
     Object.assign(frame, read, { evictedPermits: undefined });
   }
 
-  #read(connection: Connection, { message }: ParkedFrame): Promise<MessageFrame | undefined> {
-    const { clock, context, signal } = this.#partition;
-    return withSideSubscription(this.#partition, connection, message.messageId, (consumerId) => {
-      const result = new Deferred<MessageFrame | undefined>();
-      const giveUp = (): void => result.resolve(undefined);
-      const timer = clock.setTimeout(giveUp, context.operationTimeoutMs);
-      connection.attachConsumer(consumerId, {
-        onMessage: ({ messageId: { ledgerId, entryId } }, buffer, start, end) => {
-          const isSame = ledgerId === message.messageId.ledgerId && entryId === message.messageId.entryId;
-          result.resolve(isSame ? { message, buffer, start, end } : undefined);
-        },
-        // The consumer is then disconnected too, which drops the frame.
-        onClosedByBroker: () => {},
-        onTopicMigrated: () => {},
-        onConnectionClosed: giveUp,
-        onActiveConsumerChange: () => {},
-        onReachedEndOfTopic: giveUp,
-      });
-      connection.write(encodeCommand("FLOW", { consumerId, messagePermits: 1 }));
-      return untilAborted(signal, () => result.promise).finally(() => clock.clearTimeout(timer));
-    });
+  async #read(connection: Connection, { message }: ParkedFrame): Promise<MessageFrame | undefined> {
+    const partition = this.#partition;
+    const limits = { signal: partition.signal, timeoutMs: partition.context.operationTimeoutMs };
+    const read = await withSideSubscription(partition, connection, message.messageId, (consumerId) =>
+      // If the broker closes it, the consumer is disconnected too, which drops the frame.
+      readFirstEntry(partition, connection, consumerId, { ...limits, onClosedByBroker: () => {} }),
+    );
+    const { ledgerId, entryId } = read?.message.messageId ?? {};
+    const isSame = ledgerId === message.messageId.ledgerId && entryId === message.messageId.entryId;
+    return read !== undefined && isSame ? { ...read, message } : undefined;
   }
 }
 

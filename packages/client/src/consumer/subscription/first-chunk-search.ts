@@ -1,4 +1,4 @@
-import { type CommandMessage, decodeEntry, MessageId, type MessageMetadata } from "@pulsewire/protocol";
+import { type CommandMessage, MessageId } from "@pulsewire/protocol";
 import { reasonOf } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../../errors.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
@@ -7,6 +7,7 @@ import type { PartitionContext } from "../partition-context.ts";
 import type { Seeker } from "./seek.ts";
 import type { StartPosition } from "./start-position.ts";
 import { isOrdered } from "./subscribe-command.ts";
+import { metadataOf } from "./topic-view.ts";
 
 /** Each attempt goes back this many times as far as the one before. */
 const GROWTH = 4n;
@@ -118,13 +119,4 @@ function* guessFirstChunk({ ledgerId, entryId }: MessageId, chunkId: bigint): Ge
   // Topics share one sequence of ledger ids. The broker moves on to the next ledger that belongs to this topic.
   for (let back = 1n; back < ledgerId; back *= GROWTH) yield MessageId.of({ ledgerId: ledgerId - back, entryId: 0 });
   yield MessageId.earliest;
-}
-
-function metadataOf(buffer: Uint8Array, from: number, to: number): MessageMetadata | undefined {
-  try {
-    return decodeEntry(buffer, from, to).metadata;
-  } catch {
-    // The entry decoder reports it, unless it precedes the start.
-    return undefined;
-  }
 }

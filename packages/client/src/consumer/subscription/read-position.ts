@@ -3,8 +3,10 @@ import type { Connection, RequestOptions } from "../../connection/connection.ts"
 import { NotSupportedError, PulsarError } from "../../errors.ts";
 import type { PartitionConsumerOptions, PartitionContext } from "../partition-context.ts";
 import type { ReceiverQueue } from "../receiving/receiver-queue.ts";
+import type { SeenHistory } from "./seen-history.ts";
 import { EARLIEST, isPast, type StartPosition, toStartPosition } from "./start-position.ts";
 import type { SubscribeState } from "./subscribe-command.ts";
+import { toCursor } from "./topic-view.ts";
 
 const FIRST_ENTRY_CHECK_MS = 2;
 const LAST_ENTRY_CHECK_MS = 512;
@@ -137,14 +139,25 @@ export class ReadPosition<T> {
 
   /** Pins "latest" or a time to a position, so that a non-durable subscription resumes there after a reconnect. */
   async onSubscribed(connection: Connection, request: RequestOptions): Promise<void> {
-    const { consumerId, isDurable, isPersistent } = this.#partition;
+    const { consumerId, history } = this.#partition;
+    if (history === undefined) return;
+    history.onSubscribed();
+    const { seen } = history;
     const start = this.#subscribeFrom;
     const isRelative = start === undefined || start.kind === "latest" || (start.kind === "time" && !start.end);
-    if (isDurable || !isPersistent || !isRelative) return;
+    if (!isRelative) {
+      // If the entry at the start has been deleted, nothing may arrive to recognise the history by.
+      if (start.kind === "id" && seen.landmark === undefined) {
+        const record = (response: CommandGetLastMessageIdResponse): void => this.#recordStart(seen, response);
+        connection.request("GET_LAST_MESSAGE_ID", { consumerId }, request).then(record, () => {});
+      }
+      return;
+    }
     const response = await fetchCursor(connection, consumerId, request);
     const before = response?.consumerMarkDeletePosition;
     // A seek may have completed in the meantime.
     if (response === undefined || before === undefined || start !== this.#subscribeFrom) return;
+    this.#recordStart(seen, response);
     const end = toLastMessageId(response, -1, "");
     // A broker that has lost the cursor since the seek starts again at the earliest message, which begins a ledger.
     if (start?.kind === "time" && before.entryId < 0 && end.entry >= 0 && isAfterMarkDelete(end, before)) {
@@ -156,6 +169,17 @@ export class ReadPosition<T> {
     }
   }
 
+  #recordStart(seen: SeenHistory, response: CommandGetLastMessageIdResponse): void {
+    const { clock, options } = this.#partition;
+    const cursor = toCursor(response);
+    const start = this.#subscribeFrom;
+    const isLatest = start === undefined ? options.subscriptionInitialPosition === "Latest" : start.kind === "latest";
+    const hasUnread = cursor.last.entry >= 0 && isAfterMarkDelete(cursor.last, response.consumerMarkDeletePosition);
+    if (start?.kind === "time") seen.onStart(cursor, start.publishTime);
+    else if (isLatest || !hasUnread) seen.onStart(cursor, clock.now() - 1000 * (this.#rollbackSec ?? 0));
+    else if (start === undefined) seen.onStart(cursor, 0);
+  }
+
   /** Call before dropping prefetched messages. @param isSeeking whether a seek caused the disconnect */
   onDisconnected(isSeeking: boolean): void {
     this.#topicEnd = undefined;
@@ -164,7 +188,7 @@ export class ReadPosition<T> {
     else if (this.#receiverQueue.isStartReached) this.#receiverQueue.filterFrom(EARLIEST);
   }
 
-  /** Called after a seek. */
+  /** Called after a seek, or a change of history. */
   moveTo(position: StartPosition): void {
     this.#setStart(position);
     this.#topicEnd = undefined;
@@ -172,6 +196,10 @@ export class ReadPosition<T> {
 
   /** The broker drops a non-durable subscription on disconnect, so record where to resume. */
   #remember(isSeeking: boolean): void {
+    const { history, clock } = this.#partition;
+    history?.seen.onUnread(
+      Math.min(clock.now(), this.#receiverQueue.queue.peek()?.publishTime ?? Number.POSITIVE_INFINITY),
+    );
     const position = this.#receiverQueue.resumePosition;
     if (position === undefined) {
       // A timestamp position resubscribes from the earliest message and needs the filter. A seek keeps the cursor.

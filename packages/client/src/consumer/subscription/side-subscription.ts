@@ -1,7 +1,15 @@
-import { type MessageIdData, SubType } from "@pulsewire/protocol";
-import type { Connection } from "../../connection/connection.ts";
+import { type CommandSubscribe, encodeCommand, type MessageIdData, SubType } from "@pulsewire/protocol";
+import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
+import type { Connection, RequestOptions } from "../../connection/connection.ts";
+import { PulsarError } from "../../errors.ts";
 import { crypto } from "../../util/on-demand.cjs";
+import { sleep } from "../../util/sleep.ts";
 import type { PartitionContext } from "../partition-context.ts";
+import type { MessageFrame } from "../receiving/entry-decoder.ts";
+
+/** Much longer than a side subscription normally lasts. */
+const SLOT_WAIT_MS = 250;
+const TOPIC_LIMIT = /Topic reached max|maximum number of subscriptions/;
 
 /** Runs `use` with a temporary subscription that starts at an entry. The consumer's own subscription is not affected. */
 export async function withSideSubscription<R>(
@@ -9,22 +17,66 @@ export async function withSideSubscription<R>(
   connection: Connection,
   { ledgerId, entryId }: MessageIdData,
   use: (consumerId: number) => Promise<R>,
+  fields: Partial<CommandSubscribe> = {},
+  request: RequestOptions = { ...errorContext, signal },
 ): Promise<R> {
   const consumerId = context.nextConsumerId();
   const subscribe = {
     topic: options.topic,
-    consumerId,
     // A namespace may require the prefix that the subscription has.
     subscription: `${subscriptionName.current}-temporary-${crypto().randomUUID()}`,
     subType: SubType.Exclusive,
     durable: false,
     startMessageId: { ledgerId, entryId, batchIndex: 0 },
+    ...fields,
+    consumerId,
   };
   try {
-    await connection.request("SUBSCRIBE", subscribe, { ...errorContext, signal });
+    await connection.request("SUBSCRIBE", subscribe, request);
     return await use(consumerId);
   } finally {
     connection.detachConsumer(consumerId);
     connection.request("CLOSE_CONSUMER", { consumerId }, errorContext).catch(() => {});
+  }
+}
+
+/** Returns the first entry of a side subscription, or undefined if none arrives. */
+export function readFirstEntry(
+  { clock }: PartitionContext<unknown>,
+  connection: Connection,
+  consumerId: number,
+  {
+    signal,
+    timeoutMs,
+    onClosedByBroker,
+  }: { readonly signal: AbortSignal; readonly timeoutMs: number; readonly onClosedByBroker?: () => void },
+): Promise<MessageFrame | undefined> {
+  const result = new Deferred<MessageFrame | undefined>();
+  const giveUp = (): void => result.resolve(undefined);
+  const timer = clock.setTimeout(giveUp, timeoutMs);
+  connection.attachConsumer(consumerId, {
+    onMessage: (message, buffer, start, end) => result.resolve({ message, buffer, start, end }),
+    onClosedByBroker: onClosedByBroker ?? giveUp,
+    onTopicMigrated: () => {},
+    onConnectionClosed: giveUp,
+    onActiveConsumerChange: () => {},
+    onReachedEndOfTopic: giveUp,
+  });
+  connection.write(encodeCommand("FLOW", { consumerId, messagePermits: 1 }));
+  return untilAborted(signal, () => result.promise).finally(() => clock.clearTimeout(timer));
+}
+
+/** Subscribes once more if the topic is at a limit, because any client's side subscription may have held the last slot. */
+export async function retryAtTopicLimit<R>(
+  { clock }: PartitionContext<unknown>,
+  signal: AbortSignal,
+  subscribe: () => Promise<R>,
+): Promise<R> {
+  try {
+    return await subscribe();
+  } catch (error) {
+    if (!PulsarError.isPulsarError(error) || !TOPIC_LIMIT.test(error.message)) throw error;
+    await sleep(SLOT_WAIT_MS, clock, signal);
+    return subscribe();
   }
 }

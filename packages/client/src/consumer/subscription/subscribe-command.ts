@@ -19,9 +19,9 @@ import { type StartPosition, toStartMessageId } from "./start-position.ts";
 /** The SUBSCRIBE fields that change between connections. */
 export interface SubscribeState {
   /** Where a non-durable subscription starts. If undefined, the broker decides. */
-  readonly start: StartPosition | undefined;
+  readonly start?: StartPosition | undefined;
   /** Starts a reader this many seconds in the past, instead of at `start`. */
-  readonly startMessageRollbackDurationSec: number | undefined;
+  readonly startMessageRollbackDurationSec?: number | undefined;
   /** Incremented by each full redelivery. */
   readonly consumerEpoch: number;
 }

@@ -1,13 +1,11 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerState } from "../../consumer/consumer.ts";
 import { describeFailure } from "../../consumer/consumer-problems.ts";
+import { OutageWatch } from "../../consumer/outage-watch.ts";
 import type { Closable } from "../../core/client-context.ts";
 import { retriedRefusalOf } from "../../core/retried-refusals.ts";
 import { type PulsarError, TopicTerminatedError } from "../../errors.ts";
 import type { HandlingReports } from "./handling-reports.ts";
-
-/** A disconnect of this length gets a warning. A topic that moves to another broker is normally back sooner. */
-const WARN_AFTER_MS = 5000;
 
 type WatchedConsumer = Consumer<unknown> &
   Pick<Closable, "problem"> & { readonly endOfInput?: "terminated" | "lost" | undefined };
@@ -23,14 +21,19 @@ export class HandlingState {
   readonly #client: object | undefined;
   #reported: ConsumerState = "ready";
   #lastError: PulsarError | undefined;
-  #timer: Timer | undefined;
-  #hasWarned = false;
+  readonly #timer: Timer | undefined;
+  readonly #outages: OutageWatch;
 
   constructor(consumer: WatchedConsumer, clock: Clock, reports: HandlingReports, client: object | undefined) {
     this.#client = client;
     this.#consumer = consumer;
     this.#clock = clock;
     this.#reports = reports;
+    this.#outages = new OutageWatch(
+      clock,
+      () => this.#causeOfOutage(),
+      (code, text) => reports.onWarning(consumer.topic, code, text),
+    );
     consumer.on("stateChange", ({ error }) => this.#update(error));
     consumer.on("endOfTopic", () => this.#update());
     consumer.on("topicFailed", ({ topic, error }) => {
@@ -57,15 +60,11 @@ export class HandlingState {
 
   #update(cause?: PulsarError): void {
     const state = this.current;
-    const { topic } = this.#consumer;
     this.#lastError = cause ?? this.#lastError;
     if (state === this.#reported) return;
     this.#reported = state;
     this.#clock.clearTimeout(this.#timer);
-    if (state === "reconnecting") this.#timer = this.#clock.setTimeout(() => this.#warn(), WARN_AFTER_MS);
-    if (state === "ready" && this.#hasWarned)
-      this.#reports.onWarning(topic, "PULSEWIRE_RECONNECTED", "has reconnected");
-    this.#hasWarned = false;
+    this.#outages.onStateChange(state);
     const error = state === "failed" ? this.#failure() : cause;
     this.#reports.onStateChange(this.#consumer, error === undefined ? { state } : { state, error });
   }
@@ -77,13 +76,9 @@ export class HandlingState {
     });
   }
 
-  #warn(): void {
-    this.#hasWarned = true;
-    // What refuses the reconnect, such as a new schema, matters more than what ended the connection.
+  /** What refuses the reconnect, such as a new schema, matters more than what ended the connection. */
+  #causeOfOutage(): PulsarError | undefined {
     const refusalOf = (topic = ""): PulsarError | undefined => this.#client && retriedRefusalOf(this.#client, topic);
-    const cause = refusalOf(this.#lastError?.topic) ?? refusalOf(this.#consumer.topic) ?? this.#lastError;
-    const reason = cause === undefined ? "" : `: ${cause.message}`;
-    const text = `has been disconnected for ${WARN_AFTER_MS / 1000} s and keeps trying to reconnect${reason}`;
-    this.#reports.onWarning(this.#consumer.topic, "PULSEWIRE_DISCONNECTED", text);
+    return refusalOf(this.#lastError?.topic) ?? refusalOf(this.#consumer.topic) ?? this.#lastError;
   }
 }

@@ -15,6 +15,8 @@ export class ReadProgress {
   readonly #last: Map<string, MessageId> = new Map();
   #next: Deferred<boolean> | undefined;
   readonly #ended: AbortController = new AbortController();
+  /** Aborted when reading stops. */
+  readonly signal: AbortSignal = this.#ended.signal;
   #end: { readonly error: unknown } | undefined;
 
   constructor(reader: Reader<unknown>, clock: Clock, timeoutMs: number) {
@@ -26,6 +28,12 @@ export class ReadProgress {
   /** Call after a message has been applied. */
   onRead({ topic, messageId }: Pick<Message<unknown>, "topic" | "messageId">): void {
     this.#last.set(topic, messageId);
+    this.onProgress();
+  }
+
+  /** Call after a seek. */
+  reset(): void {
+    this.#last.clear();
     this.onProgress();
   }
 
@@ -50,10 +58,12 @@ export class ReadProgress {
   /**
    * Waits until all existing messages are read. The last message ids are fetched up front, so an active producer cannot
    * extend the wait. If a last message is compacted away or unreadable, the wait ends when the broker has no more.
+   *
+   * @param isObsolete ends the wait early, because the ids belong to an earlier history
    */
-  async untilCaughtUp(signal: AbortSignal | undefined): Promise<void> {
+  async untilCaughtUp(signal: AbortSignal | undefined, isObsolete: () => boolean): Promise<void> {
     const ends = (await this.#wait(this.#reader.getLastMessageIds(), signal)).filter(({ entryId }) => entryId >= 0n);
-    while (!ends.every((end) => this.#hasPassed(end))) {
+    while (!isObsolete() && !ends.every((end) => this.#hasPassed(end))) {
       const hasMore = await this.#wait(this.#untilNext(), signal, this.#timeoutMs);
       // Yield so that delivered messages are applied and a burst needs only one check.
       await sleep(0, this.#clock, this.#ended.signal);

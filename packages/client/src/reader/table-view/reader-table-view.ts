@@ -1,13 +1,15 @@
 import { isPromise, type Listener, onAbort, printAs, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, SchemaSerializationError } from "../../errors.ts";
-import { createEmitter, reportCallbackFailure } from "../../faults/background-faults.ts";
+import { createEmitter, operatorLogOf, reportCallbackFailure } from "../../faults/background-faults.ts";
 import type { Message } from "../../message.ts";
 import { callOptions } from "../../options/call-options.ts";
 import type { ConsumerStatistics } from "../../statistics/consumer-statistics.ts";
+import { util } from "../../util/on-demand.cjs";
 import type { Reader, ReaderState } from "../reader.ts";
 import { ChangeStream } from "./change-stream.ts";
 import { ReadProgress } from "./read-progress.ts";
+import { TableReload } from "./table-reload.ts";
 import type { TableChange, TableView, TableViewEvents, UnreadableTableMessage } from "./table-view.ts";
 
 type TableReader<T> = Reader<T> & Pick<Closable, "ended" | "restartStatistics">;
@@ -27,6 +29,7 @@ export class ReaderTableView<T> implements TableView<T> {
   readonly #listeners: Set<Listener<TableChange<T>>> = new Set();
   readonly #streams: Set<ChangeStream<T>> = new Set();
   readonly #progress: ReadProgress;
+  readonly #reload: TableReload<T>;
 
   /** @param reader starts at the earliest message. The view owns and closes it. */
   constructor(
@@ -41,6 +44,18 @@ export class ReaderTableView<T> implements TableView<T> {
     this.#context = context;
     this.#emitter = createEmitter(logger);
     this.#progress = new ReadProgress(reader, clock, timeoutMs);
+    const what = `the table view of ${this.topic} is out of date, and keeps trying to reload`;
+    this.#reload = new TableReload({
+      reader,
+      clock,
+      progress: this.#progress,
+      onLoaded: (entries) => this.#replace(entries),
+      onFailed: (error) => operatorLogOf(logger).failure("failed reload", "PULSEWIRE_CONSUMER_FAILED", what, error),
+    });
+    reader.on("historyChange", (change) => {
+      this.#reload.start();
+      this.#emitter.emit("historyChange", change);
+    });
     if (unreadableMessageListener !== undefined) this.#emitter.on("unreadableMessage", unreadableMessageListener);
     reader.on("stateChange", (event) => this.#emitter.emit("stateChange", event));
     reader.on("unreadableMessage", ({ messageId, error }) =>
@@ -127,7 +142,7 @@ export class ReaderTableView<T> implements TableView<T> {
   async refresh(given?: { readonly signal?: AbortSignal | undefined }): Promise<void> {
     const { signal } = callOptions("refresh()", given, this.#context.logger);
     signal?.throwIfAborted();
-    await this.#progress.untilCaughtUp(signal);
+    await this.#reload.untilCaughtUp(signal);
   }
 
   statistics(): ConsumerStatistics {
@@ -167,7 +182,6 @@ export class ReaderTableView<T> implements TableView<T> {
   }
 
   #apply(key: string, message: Message<T>): void {
-    const existed = this.#entries.has(key);
     let value: T | null;
     try {
       value = message.data.length === 0 ? null : owned(message.value);
@@ -175,6 +189,21 @@ export class ReaderTableView<T> implements TableView<T> {
       this.#onUnreadable(key, message, error);
       return;
     }
+    const { entries } = this.#reload;
+    if (entries === undefined) this.#change(key, value);
+    else if (value === null) entries.delete(key);
+    else entries.set(key, value);
+  }
+
+  #replace(entries: ReadonlyMap<string, T>): void {
+    for (const key of this.#entries.keys()) if (!entries.has(key)) this.#change(key, null);
+    for (const [key, value] of entries) {
+      if (!util().isDeepStrictEqual(this.#entries.get(key), value)) this.#change(key, value);
+    }
+  }
+
+  #change(key: string, value: T | null): void {
+    const existed = this.#entries.has(key);
     if (value === null) this.#entries.delete(key);
     else this.#entries.set(key, value);
     for (const stream of this.#streams) stream.onChange(key, existed, value !== null);

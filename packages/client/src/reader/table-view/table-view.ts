@@ -21,7 +21,7 @@ export interface UnreadableTableMessage {
 }
 
 /** Events emitted by a table view. */
-export interface TableViewEvents extends Pick<ReaderEvents, "stateChange"> {
+export interface TableViewEvents extends Pick<ReaderEvents, "stateChange" | "historyChange"> {
   /**
    * An unreadable message was logged and skipped. During the initial read, only `unreadableMessageListener` sees it.
    */
@@ -34,7 +34,8 @@ export interface TableViewEvents extends Pick<ReaderEvents, "stateChange"> {
  * Binary keys are base64-encoded. As in compaction, a null value or empty payload removes the key. Messages without a
  * key are ignored. Each value is decoded once and shared, so do not mutate it.
  *
- * The view resumes after a reconnect. It keeps its contents after `close()` or a permanent reader failure.
+ * The view resumes after a reconnect. If the topic then has another history, the view reads all of it and applies the
+ * differences at once. It keeps its contents after `close()` or a permanent reader failure.
  */
 export interface TableView<T> extends ReadonlyMap<string, T>, AsyncDisposable {
   /** Full name of the topic. */

@@ -1,0 +1,112 @@
+// A position counts only in the history that it came from. Another cluster, a restored backup and a broker without its
+// data number their entries differently, and the protocol does not say which of them has answered.
+
+import { MessageId } from "@pulsewire/protocol";
+import type { Connection } from "../../connection/connection.ts";
+import { NotConnectedError, PulsarError } from "../../errors.ts";
+import { isOperatorFault } from "../../faults/operator-faults.ts";
+import type { AttachAttempt } from "../../session/session-types.ts";
+import { compareEntries } from "../entry-map.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import { SeenHistory } from "./seen-history.ts";
+import { EARLIEST, type StartPosition, toStartPosition } from "./start-position.ts";
+import { TopicView } from "./topic-view.ts";
+
+/** A broker rolls back by its own clock. Each attempt allows for that clock to be further ahead. */
+const CLOCK_LEADS_MS = [0, 60_000, 3_600_000];
+/** A topic that keeps failing the check may still deliver messages. */
+const MAX_FAILURES = 3;
+
+/** Decides, before a non-durable subscription resumes, whether its topic still has the same history. */
+export class HistoryCheck {
+  seen: SeenHistory = new SeenHistory();
+  readonly #partition: PartitionContext<unknown>;
+  /** The cluster that {@link seen} describes. */
+  #cluster: string | undefined;
+  #failures = 0;
+
+  constructor(partition: PartitionContext<unknown>) {
+    this.#partition = partition;
+  }
+
+  /** Call after a seek. The application's position counts in whichever history the broker has. */
+  forget(): void {
+    this.seen = new SeenHistory();
+  }
+
+  /** Call once the broker has accepted the subscription. */
+  onSubscribed(): void {
+    this.#cluster = this.#partition.cluster;
+    this.#failures = 0;
+  }
+
+  /** Returns where to continue, or undefined if the position still counts. Rejects if the attempt should be retried. */
+  async run(
+    connection: Connection,
+    { signal, timeoutMs }: Pick<AttachAttempt, "signal" | "timeoutMs">,
+  ): Promise<StartPosition | undefined> {
+    const { seen } = this;
+    const { landmark, resumeTime } = seen;
+    if (landmark === undefined) return undefined;
+    const { cluster, context, options, errorContext } = this.#partition;
+    const view = new TopicView(this.#partition, connection, { signal, timeoutMs });
+    const next = new SeenHistory();
+    let isOther = false;
+    let start: StartPosition = { kind: "time", publishTime: resumeTime };
+    try {
+      isOther = await this.#isOther(view, landmark);
+      if (isOther) start = await this.#findStart(view, next);
+    } catch (error) {
+      signal.throwIfAborted();
+      if (!connection.isOpen || this.#shouldRetry(error, view)) {
+        throw PulsarError.isPulsarError(error) && (error.retryable || isOperatorFault(error))
+          ? error
+          : new NotConnectedError("failed to check the topic's history", { ...errorContext, cause: error });
+      }
+      context.logger.warn("failed to check the topic's history", { topic: options.topic, error });
+      isOther ||= cluster !== this.#cluster;
+    }
+    signal.throwIfAborted();
+    if (!isOther || seen !== this.seen) return undefined;
+    this.seen = next;
+    this.#cluster = cluster;
+    return start;
+  }
+
+  /** A refused side subscription means that the consumer's own would be refused too, unless it is for its name or slot. */
+  #shouldRetry(error: unknown, view: TopicView): boolean {
+    if (view.hasSubscribed) return ++this.#failures < MAX_FAILURES;
+    return PulsarError.isPulsarError(error) && error.retryable;
+  }
+
+  async #isOther(view: TopicView, landmark: MessageId): Promise<boolean> {
+    const { first, markDelete } = await view.readAt(landmark);
+    const isStored = first !== undefined && compareEntries(first.id, landmark) === 0;
+    const isSame = isStored ? this.seen.isLandmark(first.metadata) : undefined;
+    if (isSame !== undefined) return !isSame;
+    if (this.#partition.cluster !== this.#cluster) return true;
+    if (isStored || markDelete === undefined) return false;
+    if (first !== undefined && this.seen.hasPassed(first.metadata)) return true;
+    if (compareEntries(markDelete, landmark) >= 0) return false;
+    // Brokers delete from the start of a topic. So a cursor after the landmark falls short of it only if it never existed.
+    const after = await view.cursorAt(MessageId.of({ ledgerId: landmark.ledgerId, entryId: landmark.entryId + 1n }));
+    return compareEntries(after.markDelete ?? landmark, landmark) < 0;
+  }
+
+  /** Finds the entry before the resume time, and records it in `next`. */
+  async #findStart(view: TopicView, next: SeenHistory): Promise<StartPosition> {
+    const { resumeTime, unreadTime } = this.seen;
+    for (const leadMs of resumeTime > 0 ? CLOCK_LEADS_MS : []) {
+      const seconds = Math.max(1, Math.ceil((this.#partition.clock.now() - resumeTime + leadMs) / 1000));
+      const cursor = await view.cursorAt(MessageId.earliest, { startMessageRollbackDurationSec: seconds });
+      const before = cursor.markDelete;
+      if (before === undefined || before.entry < 0 || cursor.last.entry < 0) break;
+      const { first } = await view.readAt(before);
+      const isRead = first !== undefined && compareEntries(first.id, before) === 0;
+      if (isRead && first.metadata.publishTime >= resumeTime) continue;
+      next.onStart(cursor, unreadTime);
+      return toStartPosition(new MessageId(before.ledger, before.entry, this.#partition.source.partitionIndex), false);
+    }
+    return EARLIEST;
+  }
+}

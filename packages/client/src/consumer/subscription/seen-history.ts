@@ -1,0 +1,106 @@
+import { compareInt64, type Int64, MessageId, type MessageIdData, type MessageMetadata } from "@pulsewire/protocol";
+import { compareEntries } from "../entry-map.ts";
+import type { Cursor } from "./topic-view.ts";
+
+/** Allows for the producers' clocks, and for clusters that store the same messages in different orders. */
+const MARGIN_MS = 10_000;
+/** Compares a producer's clock with ours, which may differ by more. */
+const START_MARGIN_MS = 60_000;
+const MAX_PRODUCERS = 100;
+
+/** Records what a non-durable subscription has seen of its topic, so that it can recognise that history later. */
+export class SeenHistory {
+  /** The latest entry that is known to exist. Separate fields avoid an allocation for each entry. */
+  #ledger: Int64 = -1;
+  #entry: Int64 = -1;
+  /** Undefined if only the entry's id is known. */
+  #producerName: string | undefined;
+  #sequenceId: Int64 = 0;
+  #publishTime = 0;
+  /** The last publish time of each other producer. */
+  #producers: Map<string, number> | undefined;
+  #newestTime = 0;
+  /** The most that an entry was older than one before it. */
+  #disorderMs = 0;
+  /** The publish time at which the unread messages begin. */
+  #unreadTime = 0;
+  /** The subscription began after this entry. */
+  #start: MessageId | undefined;
+  /** Set if it began by time, or at "latest", and skipped stored messages. */
+  #startTime = 0;
+
+  /** The latest entry that is known to exist, or the start of an empty ledger. */
+  get landmark(): MessageId | undefined {
+    return this.#ledger < 0 ? undefined : new MessageId(this.#ledger, this.#entry);
+  }
+
+  get unreadTime(): number {
+    return this.#unreadTime;
+  }
+
+  /** The publish time from which to read another history. */
+  get resumeTime(): number {
+    return this.#unreadTime - MARGIN_MS - this.#disorderMs;
+  }
+
+  /** Records a new subscription's cursor. @param time the publish time that it stands for, or 0 if that is unknown */
+  onStart({ last, markDelete }: Cursor, time: number): void {
+    if (markDelete === undefined || this.landmark !== undefined) return;
+    // A cursor can be in an empty ledger after the last entry, and brokers delete empty ledgers.
+    const landmark = last.entry >= 0 && compareEntries(last, markDelete) < 0 ? last : markDelete;
+    this.#ledger = landmark.ledger;
+    this.#entry = landmark.entry;
+    this.#start = markDelete;
+    this.#unreadTime = time;
+    if (landmark.entry >= 0 && last.entry >= 0) this.#startTime = time;
+  }
+
+  /** Call for each entry that arrives. */
+  onEntry({ ledgerId, entryId }: MessageIdData, metadata: MessageMetadata): void {
+    const time = Number(metadata.publishTime);
+    const start = this.#start;
+    // A broker resends the entry before the start, which may be much older.
+    if (start === undefined || (compareInt64(ledgerId, start.ledger) || compareInt64(entryId, start.entry)) > 0)
+      this.#unreadTime = time;
+    if ((compareInt64(ledgerId, this.#ledger) || compareInt64(entryId, this.#entry)) < 0) return;
+    if (metadata.producerName !== this.#producerName) this.#rememberProducer();
+    this.#ledger = ledgerId;
+    this.#entry = entryId;
+    this.#producerName = metadata.producerName;
+    this.#sequenceId = metadata.sequenceId;
+    this.#publishTime = time;
+    this.#newestTime = Math.max(this.#newestTime, time);
+    this.#disorderMs = Math.max(this.#disorderMs, this.#newestTime - time);
+  }
+
+  /** Records that a message with this publish time may be unread. */
+  onUnread(time: number): void {
+    this.#unreadTime = Math.min(this.#unreadTime, time);
+  }
+
+  /** Whether an entry has the landmark's content. Undefined if that entry has never arrived. */
+  isLandmark({ producerName, sequenceId, publishTime }: MessageMetadata): boolean | undefined {
+    if (this.#producerName === undefined) return undefined;
+    return (
+      producerName === this.#producerName &&
+      sequenceId === this.#sequenceId &&
+      Number(publishTime) === this.#publishTime
+    );
+  }
+
+  /**
+   * Whether the subscription is long past an entry. Its age alone proves nothing, because its producer's clock may be slow.
+   * A recent repeat proves nothing either, because producers resend.
+   */
+  hasPassed({ producerName, publishTime }: MessageMetadata): boolean {
+    const lastTime = producerName === this.#producerName ? this.#publishTime : this.#producers?.get(producerName);
+    return publishTime < this.resumeTime && publishTime <= (lastTime ?? this.#startTime - START_MARGIN_MS);
+  }
+
+  #rememberProducer(): void {
+    if (this.#producerName === undefined) return;
+    this.#producers ??= new Map();
+    this.#producers.set(this.#producerName, this.#publishTime);
+    if (this.#producers.size > MAX_PRODUCERS) this.#producers.delete(this.#producers.keys().next().value as string);
+  }
+}
