@@ -32,7 +32,8 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   const stop = waitForSignal();
   // Load lazily to keep --help and usage errors fast.
   const { EmbeddedBroker } = await import("../embedded-broker.ts");
-  const broker = await EmbeddedBroker.start(options);
+  const { HAS_DATA_ID } = await import("../storage/data-id.ts");
+  const broker = await EmbeddedBroker.start(Object.assign(options, { [HAS_DATA_ID]: true }));
   const startedInMs = performance.now() - startedAt;
   process.stdout.write(banner(broker, { version, dataDir, startedInMs }));
   await stop;

@@ -4,6 +4,7 @@ import { BrokerError } from "../errors.ts";
 import { FaultInjector } from "../faults/fault-injector.ts";
 import type { ResolvedBrokerOptions } from "../options/resolve-options.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
+import { assignDataId } from "../storage/data-id.ts";
 import { MemoryStorage } from "../storage/memory-storage.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { BrokerCore } from "./broker-core.ts";
@@ -59,6 +60,7 @@ export class BrokerRuntime {
   static async start(options: ResolvedBrokerOptions, ports: readonly EndpointPorts[]): Promise<BrokerRuntime> {
     const runtime = new BrokerRuntime(options, await openStorage(options), ports);
     try {
+      if (options.hasDataId) assignDataId(runtime.#storage, Date.now());
       await runtime.#start();
     } catch (error) {
       await runtime.close();

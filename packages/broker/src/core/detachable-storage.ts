@@ -14,7 +14,7 @@ export class DetachableStorage implements Storage, MetadataStore {
     this.#storage = storage;
     const { ledgers } = storage;
     this.ledgers = {
-      newLedgerId: () => ledgers.newLedgerId(),
+      newLedgerId: (atLeast) => ledgers.newLedgerId(atLeast),
       append: (ledgerId: number, entryId: number, entry: NewEntry, onStored: OnStored): void => {
         if (this.#isDetached) onStored(new BrokerError("ALREADY_CLOSED", "the broker was killed"));
         else ledgers.append(ledgerId, entryId, entry, onStored);

@@ -1,6 +1,7 @@
 import { isIP } from "node:net";
 import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import { readPolicies } from "../catalog/policies-documents.ts";
+import { HAS_DATA_ID } from "../storage/data-id.ts";
 import { type Clock, systemClock } from "../util/clock.ts";
 import { warnIgnored } from "../util/warn-ignored.ts";
 import type { BrokerConfig } from "./broker-config.ts";
@@ -19,6 +20,7 @@ export interface ResolvedBrokerOptions
   > {
   readonly tls: ResolvedTlsOptions | undefined;
   readonly config: BrokerConfig;
+  readonly hasDataId?: true;
 }
 
 const DEFAULT_MEMORY_BYTES = 512 * 1024 * 1024;
@@ -44,6 +46,7 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
     authorization: readAuthorization(options.section("authorization")),
     webSocket: readWebSocket(options.section("webSocket")),
     dataDir,
+    ...(HAS_DATA_ID in Object(given) && { hasDataId: true }),
     fsync: options.boolean("fsync", true),
     maxMemoryBytes: options.integer("maxMemoryBytes", { default: defaultBytes, min: MIN_MEMORY_BYTES }),
     clock: options.object<Clock>("clock", ["now", "setTimeout", "clearTimeout"]) ?? systemClock,

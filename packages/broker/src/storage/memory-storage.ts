@@ -29,8 +29,8 @@ export class MemoryStorage implements Storage, LedgerStore {
     return this.#usedBytes;
   }
 
-  newLedgerId(): number {
-    this.#lastLedgerId++;
+  newLedgerId(atLeast = 0): number {
+    this.#lastLedgerId = Math.max(this.#lastLedgerId + 1, atLeast);
     this.#ledgers.set(this.#lastLedgerId, new MemoryLedger());
     return this.#lastLedgerId;
   }

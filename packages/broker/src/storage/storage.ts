@@ -28,7 +28,7 @@ export type OnStored = (error?: Error) => void;
 /** Append-only ledgers. Entry ids are contiguous and start at 0. */
 export interface LedgerStore {
   /** Allocates a unique, increasing id. */
-  newLedgerId(): number;
+  newLedgerId(atLeast?: number): number;
   /**
    * Stores a ledger's next entry, copying it if it is a small view into a large buffer. Calls back synchronously
    * (memory) or once the entry is durable (file with fsync).

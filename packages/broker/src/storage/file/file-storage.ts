@@ -121,8 +121,8 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     return this.#reserve.isDiskFull;
   }
 
-  newLedgerId(): number {
-    const ledgerId = this.#index.lastLedgerId + 1;
+  newLedgerId(atLeast = 0): number {
+    const ledgerId = Math.max(this.#index.lastLedgerId + 1, atLeast);
     this.#index.addLedger(ledgerId);
     if (!this.#isClosing) this.#writer.addLedger("ledger", ledgerId);
     return ledgerId;

@@ -1,0 +1,25 @@
+// Applications keep running while a developer restarts the broker without its data. So the command gives new data an id
+// from the clock. Ledger ids start there, which keeps any client's old position from hiding new messages. The handshake
+// names it, so that Pulsewire's clients can tell new data from trimmed topics. A test's broker keeps its small ledger ids.
+
+import { metadataPaths } from "../catalog/metadata-paths.ts";
+import type { MetadataStore, Storage } from "./storage.ts";
+
+const PATH = "/data-id";
+
+/** A broker option that only the command sets. */
+export const HAS_DATA_ID: unique symbol = Symbol("pulsewire.hasDataId");
+
+/** Does nothing to a storage that has been used. */
+export function assignDataId({ metadata, ledgers }: Storage, nowMs: number): void {
+  if (metadata.list(metadataPaths.tenants).length > 0) return;
+  const id = ledgers.newLedgerId(nowMs);
+  ledgers.deleteLedger(id);
+  metadata.put(PATH, id);
+}
+
+/** Returns the end of the server version in the handshake. */
+export function dataIdSuffix(metadata: MetadataStore): string {
+  const id = metadata.get(PATH);
+  return typeof id === "number" ? ` (data ${id})` : "";
+}
