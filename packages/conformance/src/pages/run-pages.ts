@@ -101,11 +101,7 @@ export async function runPages(context: Context, seed: number): Promise<void> {
     sending.push(sent);
   };
   const pauseFor = (action: (partition: string) => Promise<void>): Promise<void> =>
-    outbox.paused(async () => {
-      await action(dice.pick(partitions));
-      // On Apache Pulsar, a reader that subscribes during an unload can stay connected without a subscription.
-      if (context.broker.name !== "embedded") toBroker.cutAll();
-    });
+    outbox.paused(() => action(dice.pick(partitions)));
   const steps: Readonly<Record<string, readonly [weight: number, run: () => unknown]>> = {
     change: [40, () => send(outbox.change(1 + dice.below(6)))],
     burst: [4, () => send(outbox.change(60))],

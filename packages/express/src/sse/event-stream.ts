@@ -9,7 +9,7 @@ import { type MessageEventParts, MessageEvents } from "./message-events.ts";
 import type { StreamStart } from "./open-reader.ts";
 import { PartitionKeys } from "./partition-keys.ts";
 import { Snapshot, SnapshotFeed } from "./snapshot-feed.ts";
-import type { StreamFeed } from "./stream-feed.ts";
+import { HISTORY_CHANGED, type StreamFeed } from "./stream-feed.ts";
 
 /** Abort reason for a normal end: a disconnect, the maximum age or a shutdown. */
 export const ENDING: unique symbol = Symbol("ending");
@@ -18,6 +18,9 @@ export const ENDING: unique symbol = Symbol("ending");
 const STEPS_PER_TURN = 128;
 /** A shorter slice is no step of its own. */
 const MIN_STEP_LENGTH = 1024;
+
+/** Names no topic, so a client that resumes with it gets a gap or a snapshot from any server. */
+const UNKNOWN_ID = "0000000000~0.e";
 
 export interface EventStreamParts extends MessageEventParts {
   readonly response: Response;
@@ -68,6 +71,7 @@ export class EventStream {
     const { options, ending, callbacks } = this.#parts;
     ending.signal.addEventListener("abort", () => this.#events.prepareEnd());
     let isRenewal = false;
+    let isPositionLost = false;
     const renew = (): void => {
       isRenewal = true;
       ending.abort(ENDING);
@@ -82,7 +86,8 @@ export class EventStream {
       return true;
     } catch (error) {
       // On reconnect, the client either gets an error status or catches up.
-      if (error === ENDING) return false;
+      isPositionLost = error === HISTORY_CHANGED;
+      if (error === ENDING || isPositionLost) return false;
       callbacks.log.report({ name: this.#name }, error);
       if (this.#feed.id === "") this.#reportNoSnapshot();
       return false;
@@ -90,7 +95,8 @@ export class EventStream {
       clearTimeout(timer);
       // The final id also covers messages filtered out since the last event.
       const id = this.#position;
-      if (isRenewal) this.#events.renew(id, id === this.#lastEventId);
+      if (isPositionLost) this.#events.renew(UNKNOWN_ID, false);
+      else if (isRenewal) this.#events.renew(id, id === this.#lastEventId);
       else this.#events.end(id);
     }
   }

@@ -25,6 +25,9 @@ export interface StreamFeed<Item = FeedItem> {
   close(): Promise<void>;
 }
 
+/** Thrown when the reader finds another history, in which the stream's positions mean nothing. */
+export const HISTORY_CHANGED: unique symbol = Symbol("history changed");
+
 const INTERRUPTED = Symbol("interrupted");
 /** A stream lets the others take a turn after this much. */
 const TURN_BYTES = 64 * 1024;
@@ -51,9 +54,10 @@ export class ReaderFeed implements StreamFeed {
     this.#isShared = isShared;
     this.#opened = opened;
     this.positions = opened.positions;
-    const refused = new AbortController();
-    watchRefusals(opened.reader, (error) => refused.abort(error));
-    this.#signal = anySignal(signal, refused.signal);
+    const broken = new AbortController();
+    watchRefusals(opened.reader, (error) => broken.abort(error));
+    opened.reader.on("historyChange", () => broken.abort(HISTORY_CHANGED));
+    this.#signal = anySignal(signal, broken.signal);
     if (opened.isUnknownPosition) this.#pending.push(new Gap("UNKNOWN_POSITION"));
     this.#lost = [...opened.lost];
     const interrupt = (): void => this.#reading.abort(INTERRUPTED);

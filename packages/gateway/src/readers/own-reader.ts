@@ -4,6 +4,7 @@ import { isNonPersistent, partitionOf } from "@pulsewire/protocol/internal";
 import type { SessionMemory } from "../peer/session-memory.ts";
 import { withoutFloor } from "./floor-id.ts";
 import { GapReporter, type ReportSink } from "./gap-reporter.ts";
+import { HistoryMoves } from "./history-moves.ts";
 import type { ReadPositions } from "./read-positions.ts";
 import type { RequestedStart } from "./reader-positions.ts";
 import { createReader, type ReaderSource } from "./reader-source.ts";
@@ -29,6 +30,7 @@ export class OwnReader {
   readonly gaps: GapReporter | undefined;
   /** The ids of unreadable entries, until the next message reports them. */
   readonly skippedIds: string[];
+  readonly moves: HistoryMoves;
   readonly #forceClose: AbortSignal;
 
   private constructor(parts: Pick<OwnReader, "reader" | "subscription" | "gaps" | "skippedIds">, force: AbortSignal) {
@@ -37,6 +39,8 @@ export class OwnReader {
     this.gaps = parts.gaps;
     this.skippedIds = parts.skippedIds;
     this.#forceClose = force;
+    this.moves = new HistoryMoves(parts.reader);
+    parts.reader.on("historyChange", () => parts.gaps?.close());
   }
 
   /** @param isKnown whether the session has already got past an unreadable entry */
@@ -80,6 +84,8 @@ export class OwnReader {
   /** Whether the reader holds nothing that the session would lose by changing to a feed. */
   get isReplaceable(): boolean {
     const { reader } = this;
+    // The session's positions are only known to count once its reader has reconnected.
+    if (reader.state !== "ready" || this.moves.hasChanged) return false;
     if (this.skippedIds.length > 0 || reader.hasReachedEndOfTopic) return false;
     return hasCursors(reader) && reader.hasReadChunks === false;
   }

@@ -17,6 +17,7 @@ import { encodeDelivery } from "../delivery/encode-delivery.ts";
 import { openSessionMemory, type SessionMemory } from "../peer/session-memory.ts";
 import { SharedFrame } from "../peer/shared-frame.ts";
 import { isFloor, toFloor } from "./floor-id.ts";
+import { HistoryMoves } from "./history-moves.ts";
 import { continuesAt, hasPassed, type ReadPositions } from "./read-positions.ts";
 import { createReader, type ReaderSource } from "./reader-source.ts";
 
@@ -52,6 +53,7 @@ export class ReaderFeed {
   readonly subscription: string;
   /** The start of the ledger whose large or chunked message ended the feed. Nothing is missing between the history and that. */
   nextLedger: MessageId | undefined;
+  readonly moves: HistoryMoves;
   readonly #reader: CursorReader<Uint8Array>;
   readonly #watch: GapWatch;
   readonly #probe: PartitionProbe;
@@ -70,6 +72,7 @@ export class ReaderFeed {
 
   private constructor(parts: FeedParts, { budget, forceClose }: FeedLimits) {
     this.subscription = parts.subscription;
+    this.moves = parts.moves;
     this.#reader = parts.reader;
     this.#watch = parts.watch;
     this.#probe = parts.probe;
@@ -116,12 +119,14 @@ export class ReaderFeed {
       const watch = new GapWatch(reader, probe);
       watch.onLost = end;
       watchRefusals(reader, end);
+      const moves = new HistoryMoves(reader);
+      void moves.complete.then(end);
       const { ids, lost } = await watch.start(({ last }) => lastIds.get(last.partitionIndex), true, signal);
       const starts: ReadPositions = new Map(lastIds);
       for (const id of ids.values()) if (!starts.has(id.partitionIndex)) starts.set(id.partitionIndex, toFloor(id));
       memory.account.markOpen?.();
       const { reportsNull } = source;
-      const feed = new ReaderFeed({ ...created, reader, watch, probe, memory, reportsNull, starts }, limits);
+      const feed = new ReaderFeed({ ...created, reader, watch, moves, probe, memory, reportsNull, starts }, limits);
       if (lost.length > 0 || broken.signal.aborted) void feed.#stop();
       else broken.signal.addEventListener("abort", () => void feed.#stop());
       return feed;
@@ -133,7 +138,7 @@ export class ReaderFeed {
   }
 
   get acceptsClients(): boolean {
-    if (this.#stopping !== undefined) return false;
+    if (this.#stopping !== undefined || this.moves.hasChanged) return false;
     const sinceMs = this.hasQueued ? this.#backlogSinceMs : undefined;
     return sinceMs === undefined || performance.now() - sinceMs < MAX_BACKLOG_MS;
   }
@@ -196,6 +201,7 @@ export class ReaderFeed {
       if (reader.queuedMessages === 0) this.#backlogSinceMs = undefined;
       this.#watch.beforeRead();
       message = await reader.readNext();
+      if (this.moves.hasChanged) return this.moves.complete.then(() => undefined);
       this.#backlogSinceMs ??= performance.now();
     } while (hasPassed(this.#starts.get(message.messageId.partitionIndex), message.messageId));
     // Permits return half a queue at a time.
@@ -248,6 +254,7 @@ interface FeedParts {
   readonly reader: CursorReader<Uint8Array>;
   readonly subscription: string;
   readonly watch: GapWatch;
+  readonly moves: HistoryMoves;
   readonly probe: PartitionProbe;
   readonly memory: SessionMemory;
   readonly reportsNull: boolean;

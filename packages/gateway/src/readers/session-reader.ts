@@ -5,6 +5,7 @@ import type { ReaderReport } from "@pulsewire/protocol/internal";
 import { FeedCursor } from "./feed-cursor.ts";
 import { withoutFloor } from "./floor-id.ts";
 import type { ReportSink } from "./gap-reporter.ts";
+import type { HistoryMoves } from "./history-moves.ts";
 import { OwnReader, type ReaderSettings } from "./own-reader.ts";
 import type { ReadPositions } from "./read-positions.ts";
 import type { ReaderFeed, SharedMessage } from "./reader-feed.ts";
@@ -146,6 +147,21 @@ export class SessionReader implements ReportSink, Sharer {
     this.#own = own;
     this.#subscription = own.subscription;
     watchRefusals(own.reader, (error) => this.#listener.onReadFailed(error));
+    void own.moves.complete.then(() => {
+      if (own !== this.#own) return;
+      this.#closeOwn();
+      this.#move(own.moves);
+      this.#listener.onAvailable();
+    });
+  }
+
+  /** Takes the positions of another history, from which the next reader starts. */
+  #move(moves: HistoryMoves | undefined): void {
+    if (moves?.hasChanged !== true || this.#isClosed) return;
+    const { fallback } = this.#settings;
+    moves.applyTo(this.#positions, fallback === "earliest");
+    const start = Array.from(this.#positions.values(), (id) => id.toBase64());
+    if (fallback !== undefined) this.#listener.onReport({ gap: "UNKNOWN_POSITION", start });
   }
 
   #closeOwn(): void {
@@ -178,6 +194,7 @@ export class SessionReader implements ReportSink, Sharer {
 
   #leaveFeed(): void {
     this.#cursor?.skipReadLedgers(this.#positions);
+    if (this.#cursor !== undefined) this.#move(this.#lease?.feed.moves);
     this.#cursor?.close();
     this.#cursor = undefined;
     this.#lease?.release();
@@ -197,8 +214,8 @@ export class SessionReader implements ReportSink, Sharer {
     if (this.#isReading || this.#isClosed) return;
     this.#isReading = true;
     const own = this.#own;
-    // The result of a replaced reader is dropped, since the feed also has that message.
-    const isReplaced = (): boolean => own !== undefined && own !== this.#own;
+    // The result of a replaced reader is dropped, since its successor also has that message.
+    const isReplaced = (): boolean => own !== undefined && (own !== this.#own || own.moves.hasChanged);
     (own?.next() ?? this.#reopen())
       .then((message) => {
         if (isReplaced()) return;
