@@ -40,6 +40,8 @@ export class GapReporter {
       });
       return;
     }
+    // The session reports this gap, and replaces the reader.
+    reader.on("historyChange", () => this.close());
     const positions = new ReaderPositions(options, (report) => this.#send(report));
     positions.watch.onLost = (lost) => {
       const { signal } = this.#closed;

@@ -9,9 +9,10 @@ export class HistoryMoves {
   /** Resolves after a change, once every partition has reconnected or the reader has ended. */
   readonly complete: Promise<void> = this.#complete.promise;
 
-  constructor(reader: Reader<unknown>) {
-    reader.on("historyChange", ({ topic, resumesAfter }) => this.#moves.set(partitionOf(topic), resumesAfter));
-    reader.on("stateChange", ({ state }) => {
+  /** A test double may have no events. */
+  constructor(reader: Partial<Pick<Reader<unknown>, "on">>) {
+    reader.on?.("historyChange", ({ topic, resumesAfter }) => this.#moves.set(partitionOf(topic), resumesAfter));
+    reader.on?.("stateChange", ({ state }) => {
       if (this.hasChanged && state !== "reconnecting") this.#complete.resolve();
     });
   }

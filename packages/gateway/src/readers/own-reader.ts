@@ -40,7 +40,6 @@ export class OwnReader {
     this.skippedIds = parts.skippedIds;
     this.#forceClose = force;
     this.moves = new HistoryMoves(parts.reader);
-    parts.reader.on("historyChange", () => parts.gaps?.close());
   }
 
   /** @param isKnown whether the session has already got past an unreadable entry */
@@ -85,7 +84,7 @@ export class OwnReader {
   get isReplaceable(): boolean {
     const { reader } = this;
     // The session's positions are only known to count once its reader has reconnected.
-    if (reader.state !== "ready" || this.moves.hasChanged) return false;
+    if (reader.state === "reconnecting" || this.moves.hasChanged) return false;
     if (this.skippedIds.length > 0 || reader.hasReachedEndOfTopic) return false;
     return hasCursors(reader) && reader.hasReadChunks === false;
   }

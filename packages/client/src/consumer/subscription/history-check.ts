@@ -4,7 +4,6 @@
 import { MessageId } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
 import { NotConnectedError, PulsarError } from "../../errors.ts";
-import { isOperatorFault } from "../../faults/operator-faults.ts";
 import type { AttachAttempt } from "../../session/session-types.ts";
 import { compareEntries } from "../entry-map.ts";
 import type { PartitionContext } from "../partition-context.ts";
@@ -15,7 +14,7 @@ import { TopicView } from "./topic-view.ts";
 /** A broker rolls back by its own clock. Each attempt allows for that clock to be further ahead. */
 const CLOCK_LEADS_MS = [0, 60_000, 3_600_000];
 /** A topic that keeps failing the check may still deliver messages. */
-const MAX_FAILURES = 3;
+const MAX_RETRIES = 2;
 
 /** Decides, before a non-durable subscription resumes, whether its topic still has the same history. */
 export class HistoryCheck {
@@ -24,6 +23,8 @@ export class HistoryCheck {
   /** The cluster that {@link seen} describes. */
   #cluster: string | undefined;
   #failures = 0;
+  /** Whether the broker refused this attempt's side subscription. */
+  #isRefused = false;
 
   constructor(partition: PartitionContext<unknown>) {
     this.#partition = partition;
@@ -34,8 +35,9 @@ export class HistoryCheck {
     this.seen = new SeenHistory();
   }
 
-  /** Call once the broker has accepted the subscription. */
+  /** Call once the broker has accepted the subscription. @throws NotConnectedError if the check must run again */
   onSubscribed(): void {
+    if (this.#isRefused) this.#retry();
     this.#cluster = this.#partition.cluster;
     this.#failures = 0;
   }
@@ -45,10 +47,11 @@ export class HistoryCheck {
     connection: Connection,
     { signal, timeoutMs }: Pick<AttachAttempt, "signal" | "timeoutMs">,
   ): Promise<StartPosition | undefined> {
+    this.#isRefused = false;
     const { seen } = this;
     const { landmark, resumeTime } = seen;
     if (landmark === undefined) return undefined;
-    const { cluster, context, options, errorContext } = this.#partition;
+    const { cluster, context, options } = this.#partition;
     const view = new TopicView(this.#partition, connection, { signal, timeoutMs });
     const next = new SeenHistory();
     let isOther = false;
@@ -58,11 +61,11 @@ export class HistoryCheck {
       if (isOther) start = await this.#findStart(view, next);
     } catch (error) {
       signal.throwIfAborted();
-      if (!connection.isOpen || this.#shouldRetry(error, view)) {
-        throw PulsarError.isPulsarError(error) && (error.retryable || isOperatorFault(error))
-          ? error
-          : new NotConnectedError("failed to check the topic's history", { ...errorContext, cause: error });
-      }
+      if (!view.hasSubscribed && PulsarError.isPulsarError(error) && error.retryable) throw error;
+      // The consumer's own SUBSCRIBE is probably refused too, and that error is the one to report.
+      this.#isRefused = !view.hasSubscribed && this.#failures === 0;
+      if (this.#isRefused) return undefined;
+      if (!connection.isOpen || (view.hasSubscribed && this.#failures < MAX_RETRIES)) this.#retry(error);
       context.logger.warn("failed to check the topic's history", { topic: options.topic, error });
       isOther ||= cluster !== this.#cluster;
     }
@@ -73,10 +76,9 @@ export class HistoryCheck {
     return start;
   }
 
-  /** A refused side subscription means that the consumer's own would be refused too, unless it is for its name or slot. */
-  #shouldRetry(error: unknown, view: TopicView): boolean {
-    if (view.hasSubscribed) return ++this.#failures < MAX_FAILURES;
-    return PulsarError.isPulsarError(error) && error.retryable;
+  #retry(cause?: unknown): never {
+    this.#failures += 1;
+    throw new NotConnectedError("failed to check the topic's history", { ...this.#partition.errorContext, cause });
   }
 
   async #isOther(view: TopicView, landmark: MessageId): Promise<boolean> {
