@@ -22,14 +22,15 @@ export class FakeConsumerConnection extends TestConnection {
   readonly redeliveries: CommandRedeliverUnacknowledgedMessages[] = [];
   /** Permits as the broker counts them. */
   permits = 0;
-  /** The consumer ids of history checks, which learn nothing here. The behaviour suite tests them. */
-  readonly #historyChecks = new Set<unknown>();
+  /** A history check learns nothing here, and is left out of the log. The behaviour suite tests it. */
+  #isCheckingHistory = false;
 
   override respond(type: RequestType, body: unknown, options: RequestOptions): unknown {
-    const { consumerId, subscription = "" } = body as Partial<CommandSubscribe>;
-    if (subscription.includes("-temporary-") && "forceTopicCreation" in Object(body))
-      this.#historyChecks.add(consumerId);
-    if (this.#historyChecks.has(consumerId)) return { lastMessageId: { ledgerId: -1, entryId: -1 } };
+    const { subscription = "" } = body as Partial<CommandSubscribe>;
+    if (this.#isCheckingHistory || (subscription.includes("-temporary-") && "forceTopicCreation" in Object(body))) {
+      this.#isCheckingHistory = type !== "CLOSE_CONSUMER";
+      return { lastMessageId: { ledgerId: -1, entryId: -1 } };
+    }
     this.log.push(type);
     if (type === "SUBSCRIBE") this.subscribes.push(body as CommandSubscribe);
     if (type === "ACK") this.acks.push(body as CommandAck);

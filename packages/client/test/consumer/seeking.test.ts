@@ -247,6 +247,7 @@ describe("seek", () => {
     await reactions();
     answers[0]?.reject(new TimeoutError("no"));
     await expect(seeking).rejects.toMatchObject({ code: "TIMEOUT" });
+    await reactions();
     broker.connection.deliver(single(4, "a"), single(5, "b"));
     expect(values(await takeAll(consumer))).toEqual(["a", "b"]);
     await broker.clock.advance(100);

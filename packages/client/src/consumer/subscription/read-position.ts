@@ -149,7 +149,10 @@ export class ReadPosition<T> {
       // If the entry at the start has been deleted, nothing may arrive to recognise the history by.
       if (start.kind === "id" && seen.landmark === undefined) {
         const record = (response: CommandGetLastMessageIdResponse): void => this.#recordStart(seen, response);
-        connection.request("GET_LAST_MESSAGE_ID", { consumerId }, request).then(record, () => {});
+        connection
+          .request("GET_LAST_MESSAGE_ID", { consumerId }, request)
+          .then(record)
+          .catch(() => {});
       }
       return;
     }

@@ -1,0 +1,71 @@
+// @module-tag slow
+import { type PulsarClient, Schema } from "@pulsewire/client";
+import { encodeCommand, ServerError } from "@pulsewire/protocol";
+import { expect } from "vitest";
+import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import { pass } from "../../src/fault-proxy/frame-hook.ts";
+import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { keepMessages } from "../../src/suite/keep-messages.ts";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+
+const WAIT = { timeoutMs: 45_000 };
+
+/** Sends a client's first SUBSCRIBE to an older, empty topic, which answers like the closed copy of an unloaded one. */
+async function stage(context: BehaviourContext<BrokerUnderTest>) {
+  const { topic } = context;
+  const closed = context.newTopic();
+  const direct = context.connect();
+  await direct.createProducer({ topic: closed, schema: Schema.string });
+  const producer = await direct.createProducer({ topic, schema: Schema.string });
+  await keepMessages(direct, topic);
+  const proxy = await context.startProxy();
+  const stop = proxy.onFrame(({ command }) => {
+    if (command.type !== "SUBSCRIBE" || command.body.topic !== topic) return pass;
+    stop();
+    return { kind: "replace", bytes: [encodeCommand("SUBSCRIBE", { ...command.body, topic: closed })] };
+  });
+  const codes: unknown[] = [];
+  const record = (_: string, fields?: { code?: unknown }) => void codes.push(fields?.code);
+  const logger = { debug() {}, info() {}, warn: record, error: record };
+  return { producer, proxy, codes, client: context.connect({ serviceUrl: proxy.serviceUrl, logger }) };
+}
+
+const schema = Schema.string;
+const subscribe = (options: object) => async (client: PulsarClient, topic: string) => {
+  const consumer = await client.subscribe({ topic, schema, subscription: "s", ...options });
+  return () => consumer.receive(WAIT);
+};
+const PARTS = {
+  "a reader": async (client: PulsarClient, topic: string) => {
+    const reader = await client.createReader({ topic, schema, startMessageId: "latest" });
+    return () => reader.readNext(WAIT);
+  },
+  "a new Exclusive subscription": subscribe({}),
+  "a new Key_Shared subscription": subscribe({ subscriptionType: "Key_Shared" }),
+};
+
+onEachBroker("the closed copy of a topic", (behaviour) => {
+  for (const [name, open] of Object.entries(PARTS)) {
+    behaviour(`does not keep a message from ${name} at the latest position`, async (context) => {
+      const { client, producer, codes } = await stage(context);
+      const next = await open(client, context.topic);
+      await producer.send({ value: "missed" });
+      expect((await next()).value).toBe("missed");
+      expect(codes).toContain("PULSEWIRE_TOPIC_CLOSED");
+      expect(codes).not.toContain("PULSEWIRE_HISTORY_CHANGED");
+    });
+  }
+
+  behaviour("is checked without failing a consumer that needs the topic's last slot", async (context) => {
+    const proxy = await context.startProxy();
+    const stop = proxy.onFrame(({ command, connection }) => {
+      if (command.type !== "SUBSCRIBE") return pass;
+      stop();
+      const refusal = { error: ServerError.ConsumerBusy, message: "Topic reached max consumers limit" };
+      connection.inject("toClient", encodeCommand("ERROR", { requestId: command.body.requestId, ...refusal }));
+      return { kind: "drop" };
+    });
+    const client = context.connect({ serviceUrl: proxy.serviceUrl });
+    expect((await client.subscribe({ topic: context.topic, subscription: "s" })).state).toBe("ready");
+  });
+});

@@ -1,0 +1,127 @@
+// @module-tag slow
+// @module-tag each-pulsar
+import { MessageId, type ReaderStartId } from "@pulsewire/client";
+import { expect } from "vitest";
+import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import { createProducer } from "../../src/raw/raw-producer.ts";
+import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { compact } from "../../src/suite/compact.ts";
+import { eventually } from "../../src/suite/eventually.ts";
+import { keepMessages } from "../../src/suite/keep-messages.ts";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { read, texts } from "../../src/suite/receiving.ts";
+import { nextState } from "../../src/suite/state-changes.ts";
+
+const HOUR_MS = 3_600_000;
+
+async function stage(context: BehaviourContext<BrokerUnderTest>) {
+  const { topic, admin, broker } = context;
+  const proxy = await context.startProxy();
+  const client = context.connect({ serviceUrl: proxy.serviceUrl, backoff: { initialMs: 10, maxMs: 100 } });
+  const changes: unknown[] = [];
+  client.on("historyChange", (change) => changes.push(change));
+  const startMs = Date.now();
+  await keepMessages(client, topic);
+  return {
+    client,
+    changes,
+    open: (startMessageId: ReaderStartId) => client.createReader({ topic, startMessageId }),
+    /** The same arguments store the same entry, as a resend or a replicator does. */
+    send: async (text: string, ageMs = 0, producerName = "first") => {
+      const producer = await eventually(async () => createProducer(await context.connectRaw(), topic));
+      return producer.sendForId(text, { metadata: { producerName, publishTime: startMs - ageMs } });
+    },
+    whileAway: async (part: Parameters<typeof nextState>[0], action?: () => Promise<unknown>) => {
+      const back = nextState(part, "reconnecting").then(() => nextState(part, "ready"));
+      proxy.refuse(true);
+      proxy.cutAll();
+      await action?.();
+      proxy.refuse(false);
+      await back;
+    },
+    /** Deletes every stored entry. */
+    trim: async () => {
+      await admin.topics.unload(topic);
+      await eventually(async () => {
+        await fetch(`${broker.adminUrl}/admin/v2/${topic.replace("://", "/")}/truncate`, { method: "DELETE" });
+        expect((await admin.topics.getInternalStats(topic)).numberOfEntries).toBe(0);
+      });
+    },
+  };
+}
+
+onEachBroker("the history of a reader's topic", (behaviour) => {
+  for (const [name, ageMs, producerName] of [
+    ["a resend", 0, "first"],
+    ["a message from a slow clock", HOUR_MS, "slow"],
+  ] as const) {
+    behaviour(`is the same if a trimmed topic starts with ${name}`, async (context) => {
+      const { open, send, whileAway, trim, changes } = await stage(context);
+      await send("a");
+      const reader = await open("earliest");
+      await read(reader, 1);
+      await whileAway(reader, () => trim().then(() => send("b", ageMs, producerName)));
+      expect(changes).toEqual([]);
+      expect(texts(await read(reader, 1))).toEqual(["b"]);
+    });
+  }
+
+  behaviour("is the same while the topic is empty, before and after its messages", async (context) => {
+    const { open, send, whileAway, trim, changes } = await stage(context);
+    const reader = await open("latest");
+    await whileAway(reader, () => context.admin.topics.unload(context.topic));
+    await send("a");
+    await read(reader, 1);
+    await whileAway(reader, trim);
+    await whileAway(reader, () => context.admin.topics.unload(context.topic));
+    expect(changes).toEqual([]);
+  });
+
+  behaviour("is the same if compaction has removed the last message read", async (context) => {
+    const { topic, admin } = context;
+    const { client, whileAway, changes } = await stage(context);
+    const view = await client.createTableView({ topic });
+    const producer = await context.connect().createProducer({ topic });
+    await producer.send({ key: "kept", value: Buffer.from("a") });
+    await producer.send({ key: "removed", value: null });
+    await view.refresh();
+    await whileAway(view, () => compact(admin, topic));
+    await whileAway(view, () => producer.send({ key: "added", value: Buffer.from("b") }));
+    await view.refresh();
+    expect([changes, [...view.keys()]]).toEqual([[], ["kept", "added"]]);
+  });
+
+  behaviour("is the same behind a new URL of the same cluster", async (context) => {
+    const { client, open, send, whileAway, changes } = await stage(context);
+    await send("a");
+    const reader = await open("earliest");
+    await read(reader, 1);
+    await whileAway(reader, async () => client.updateServiceUrl(context.broker.serviceUrl));
+    expect(changes).toEqual([]);
+  });
+
+  behaviour("is the same for a start that the application put beyond the end", async (context) => {
+    const { open, send, whileAway, changes } = await stage(context);
+    const { ledgerId } = await send("a");
+    const reader = await open(MessageId.of({ ledgerId, entryId: 2 }));
+    await reader.getLastMessageId();
+    await whileAway(reader);
+    for (const text of ["b", "c", "d"]) await send(text);
+    expect([changes, texts(await read(reader, 1))]).toEqual([[], ["d"]]);
+  });
+
+  behaviour("continues at the first unread message if its copies have later ids", async (context) => {
+    const { open, send, whileAway, trim, changes } = await stage(context);
+    const fill = async () => {
+      for (const [index, text] of ["a", "b", "c"].entries()) await send(text, (3 - index) * HOUR_MS);
+    };
+    await fill();
+    const reader = await open("earliest");
+    await read(reader, 1);
+    await expect.poll(() => reader.queuedMessages, { timeout: 20_000 }).toBe(2);
+    await whileAway(reader, () => trim().then(fill));
+    expect(texts(await read(reader, 2))).toEqual(["b", "c"]);
+    await whileAway(reader);
+    expect(changes).toMatchObject([{ topic: context.topic, resumesAfter: { entry: 0 } }]);
+  });
+});
