@@ -1,6 +1,7 @@
 import { AlreadyClosedError, type CallOptions, ConnectError, TimeoutError, TlsError } from "@pulsewire/client";
 import {
   followRedirects,
+  guardHttpRequest,
   HttpRequester,
   type HttpResponse,
   reasonIn,
@@ -116,7 +117,7 @@ export class WebService {
   async #tryHosts(method: HttpMethod, path: string, content: Content, signal: AbortSignal): Promise<HttpResponse> {
     const { scheme, portAdvice } = this.#options.target;
     const json = content.body === undefined ? undefined : formatJson(content.body);
-    const send = this.#senderOf(method, path, json, signal);
+    const send = this.#senderOf(`${method} ${path}`, method === "GET" ? Infinity : MAX_CHANGE_RETRIES, signal);
     for (let untried = this.#hosts.count - 1; ; untried--) {
       const host = this.#hosts.current;
       const url = new URL(`${scheme}://${formatServiceHost(host)}${path}`);
@@ -124,7 +125,12 @@ export class WebService {
         if (value !== undefined) url.searchParams.set(name, String(value));
       }
       try {
-        const response = await followRedirects(url, MAX_REDIRECTS, send);
+        const response = await guardHttpRequest(
+          method,
+          url,
+          (to) => send("GET", to),
+          () => followRedirects(url, MAX_REDIRECTS, (to) => send(method, to, json)),
+        );
         if (response.status < 502) return response;
         this.#hosts.onFailed(host);
         if (untried === 0 || method !== "GET") return response;
@@ -139,17 +145,15 @@ export class WebService {
     }
   }
 
-  /** Returns a function that sends the request to a URL. Its calls share one timeout, which pauses in a queue. */
+  /** Returns a function that sends a request. Its calls share one timeout, which pauses in a queue. */
   #senderOf(
-    method: HttpMethod,
-    path: string,
-    json: string | undefined,
+    request: string,
+    maxRetries: number,
     signal: AbortSignal,
-  ): (url: URL) => Promise<HttpResponse> {
+  ): (method: HttpMethod, url: URL, json?: string) => Promise<HttpResponse> {
     const { operationTimeoutMs, maxConnectionsPerHost } = this.#options;
-    const maxRetries = method === "GET" ? Infinity : MAX_CHANGE_RETRIES;
     let remainingMs = operationTimeoutMs;
-    const sendNow = async (url: URL, name: string): Promise<HttpResponse> => {
+    const sendNow = async (name: string, method: HttpMethod, url: URL, json?: string): Promise<HttpResponse> => {
       const timeout = new AbortController();
       const expire = (): void =>
         timeout.abort(new TimeoutError(`timed out after ${operationTimeoutMs} ms waiting for ${name}`));
@@ -165,12 +169,12 @@ export class WebService {
         if (response?.status !== TOO_MANY_REQUESTS) remainingMs -= performance.now() - sentMs;
       }
     };
-    return async (url) => {
-      const name = `${method} ${path} at ${url.host}`;
+    return async (method, url, json) => {
+      const name = `${request} at ${url.host}`;
       const queue = this.#queues.get(url.origin) ?? new HostQueue(url.host, maxConnectionsPerHost, operationTimeoutMs);
       this.#queues.set(url.origin, queue);
       try {
-        return await queue.run({ name, maxRetries, signal, send: () => sendNow(url, name) });
+        return await queue.run({ name, maxRetries, signal, send: () => sendNow(name, method, url, json) });
       } finally {
         if (this.#queues.get(url.origin)?.isIdle) this.#queues.delete(url.origin);
       }

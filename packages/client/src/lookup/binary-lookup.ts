@@ -15,6 +15,7 @@ import type { CallOptions } from "../options/call-options.ts";
 import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { LookupService, PartitionsOptions, TopicSchema, TopicsOfNamespaceOptions } from "./lookup-service.ts";
+import { guardPartitionsRequest } from "./missing-namespace.ts";
 
 /**
  * Looks up topics over the binary protocol, starting at a service URL host and following redirects.
@@ -72,6 +73,7 @@ export class BinaryLookup extends BaseLookup implements LookupService {
   async #requestPartitions(call: LookupCall, autoCreate: boolean): Promise<number> {
     const { topic, signal } = call;
     const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
+    await guardPartitionsRequest(connection, topic, { topic, signal, timeoutMs: this.remainingMs(call) });
     // An older broker ignores the field and auto-creates the topic anyway.
     const canForbid = connection.features.supportsGetPartitionedMetadataWithoutAutoCreation === true;
     const body = { topic, metadataAutoCreationEnabled: canForbid ? autoCreate : undefined };

@@ -18,6 +18,7 @@ import { selectBrokerUrl } from "./broker-url.ts";
 import type { HttpRequester } from "./http-requester.ts";
 import { followRedirects, isPermissionDenied, reasonIn } from "./http-responses.ts";
 import type { LookupService, PartitionsOptions, TopicSchema, TopicsOfNamespaceOptions } from "./lookup-service.ts";
+import { guardHttpRequest } from "./missing-namespace.ts";
 import { topicSchemaOfJson } from "./schema-json.ts";
 
 /** Looks up topics through `lookup/v2/topic` and `admin/v2` for HTTP service URLs. Retries like the binary lookup. */
@@ -89,7 +90,9 @@ export class HttpLookup extends BaseLookup implements LookupService {
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     try {
       const send = (to: URL): Promise<HttpResponse> => this.#requester.get(to, signal);
-      const response = await followRedirects(url, maxLookupRedirects, send, call.topic);
+      const response = await guardHttpRequest("GET", url, send, () =>
+        followRedirects(url, maxLookupRedirects, send, call.topic),
+      );
       if (response.status === 200 || response.body.startsWith('{"reason"')) this.#portAdvice = undefined;
       if (response.status === 200) return response.body;
       throw errorOf(response, call.topic);

@@ -296,3 +296,30 @@ describe("topicsOfNamespace", () => {
     expect(await fixture.lookup.topicsOfNamespace("a/b", { mode: "PERSISTENT" })).toEqual([]);
   });
 });
+
+describe("the partition count of a non-persistent topic", () => {
+  const topic = "non-persistent://a/b/t";
+
+  it("is not requested if the namespace does not exist", async () => {
+    const fixture = new LookupFixture();
+    fixture.onLookup = () => ({ response: Failed, error: ServerError.TopicNotFound, message: "Namespace not found" });
+    await expect(fixture.lookup.partitions(topic)).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
+  });
+
+  it.each([
+    ["is on another broker", { response: Redirect, brokerServiceUrl: "pulsar://b1:6650" }],
+    [
+      "is moving",
+      {
+        response: Failed,
+        error: ServerError.MetadataError,
+        message: "Namespace bundle a/b/0x00000000_0x40000000 is being unloaded",
+      },
+    ],
+  ])("is returned if the topic %s", async (_what, answer) => {
+    const fixture = new LookupFixture();
+    fixture.onLookup = () => answer;
+    expect(await fixture.lookup.partitions(topic)).toBe(0);
+    expect(fixture.broker.dialled).toEqual(["entry:6650"]);
+  });
+});
