@@ -1,4 +1,4 @@
-import { MessageId, type MessageIdData } from "@pulsewire/protocol";
+import type { MessageId, MessageIdData } from "@pulsewire/protocol";
 import { printAs, type Timer, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
@@ -46,6 +46,7 @@ import { ReceiverQueue } from "./receiving/receiver-queue.ts";
 import { ClosedTopicRecovery } from "./subscription/closed-topic-recovery.ts";
 import { FailoverRole } from "./subscription/failover-role.ts";
 import { FirstChunkSearch } from "./subscription/first-chunk-search.ts";
+import type { Resumption } from "./subscription/history-check.ts";
 import { type PartitionCursor, ReadPosition } from "./subscription/read-position.ts";
 import { Seeker } from "./subscription/seek.ts";
 import { retryAtTopicLimit } from "./subscription/side-subscription.ts";
@@ -570,13 +571,12 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     } else session.closedByBroker(connection, redirect);
   }
 
-  #onHistoryChange(position: StartPosition): void {
+  #onHistoryChange({ start: position, after: resumesAfter }: Resumption): void {
     const { topic, subscription } = this;
     this.#position.moveTo(position);
     this.#firstChunk.moveTo(position);
     this.#deliveries.invalidate("clusterSwitch");
     this.#receiverQueue.moveTo(position);
-    const resumesAfter = position.kind === "id" ? position.id : MessageId.earliest;
     this.emitter.emit("historyChange", { topic, subscription, resumesAfter });
   }
 

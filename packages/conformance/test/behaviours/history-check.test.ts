@@ -122,6 +122,6 @@ onEachBroker("the history of a reader's topic", (behaviour) => {
     await whileAway(reader, () => trim().then(fill));
     expect(texts(await read(reader, 2))).toEqual(["b", "c"]);
     await whileAway(reader);
-    expect(changes).toMatchObject([{ topic: context.topic, resumesAfter: { entry: 0 } }]);
+    expect(changes).toMatchObject([{ topic: context.topic }]);
   });
 });

@@ -9,12 +9,20 @@ import { compareEntries } from "../entry-map.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { SeenHistory } from "./seen-history.ts";
 import { EARLIEST, type StartPosition, toStartPosition } from "./start-position.ts";
+import { isOrdered } from "./subscribe-command.ts";
 import { TopicView } from "./topic-view.ts";
 
 /** A broker rolls back by its own clock. Each attempt allows for that clock to be further ahead. */
 const CLOCK_LEADS_MS = [0, 60_000, 3_600_000];
 /** A topic that keeps failing the check may still deliver messages. */
 const MAX_RETRIES = 2;
+
+/** Where a subscription continues in another history. */
+export interface Resumption {
+  readonly start: StartPosition;
+  /** Precedes every message that it will get. */
+  readonly after: MessageId;
+}
 
 /** Decides, before a non-durable subscription resumes, whether its topic still has the same history. */
 export class HistoryCheck {
@@ -46,7 +54,7 @@ export class HistoryCheck {
   async run(
     connection: Connection,
     { signal, timeoutMs }: Pick<AttachAttempt, "signal" | "timeoutMs">,
-  ): Promise<StartPosition | undefined> {
+  ): Promise<Resumption | undefined> {
     this.#isRefused = false;
     const { seen } = this;
     const { landmark, resumeTime } = seen;
@@ -55,10 +63,10 @@ export class HistoryCheck {
     const view = new TopicView(this.#partition, connection, { signal, timeoutMs });
     const next = new SeenHistory();
     let isOther = false;
-    let start: StartPosition = { kind: "time", publishTime: resumeTime };
+    let resumption: Resumption = { after: MessageId.earliest, start: { kind: "time", publishTime: resumeTime } };
     try {
       isOther = await this.#isOther(view, landmark);
-      if (isOther) start = await this.#findStart(view, next);
+      if (isOther) resumption = await this.#findStart(view, next);
     } catch (error) {
       signal.throwIfAborted();
       if (!view.hasSubscribed && PulsarError.isPulsarError(error) && error.retryable) throw error;
@@ -73,7 +81,7 @@ export class HistoryCheck {
     if (!isOther || seen !== this.seen) return undefined;
     this.seen = next;
     this.#cluster = cluster;
-    return start;
+    return resumption;
   }
 
   #retry(cause?: unknown): never {
@@ -95,20 +103,28 @@ export class HistoryCheck {
     return compareEntries(after.markDelete ?? landmark, landmark) < 0;
   }
 
-  /** Finds the entry before the resume time, and records it in `next`. */
-  async #findStart(view: TopicView, next: SeenHistory): Promise<StartPosition> {
+  /** Finds an entry before the resume time, and records it in `next`. */
+  async #findStart(view: TopicView, next: SeenHistory): Promise<Resumption> {
     const { resumeTime, unreadTime } = this.seen;
+    const { clock, source, options } = this.#partition;
     for (const leadMs of resumeTime > 0 ? CLOCK_LEADS_MS : []) {
-      const seconds = Math.max(1, Math.ceil((this.#partition.clock.now() - resumeTime + leadMs) / 1000));
+      const seconds = Math.max(1, Math.ceil((clock.now() - resumeTime + leadMs) / 1000));
       const cursor = await view.cursorAt(MessageId.earliest, { startMessageRollbackDurationSec: seconds });
-      const before = cursor.markDelete;
-      if (before === undefined || before.entry < 0 || cursor.last.entry < 0) break;
-      const { first } = await view.readAt(before);
-      const isRead = first !== undefined && compareEntries(first.id, before) === 0;
-      if (isRead && first.metadata.publishTime >= resumeTime) continue;
+      const { markDelete = MessageId.earliest, last: end } = cursor;
+      if (end.entry < 0) break;
+      // Compacted entries may precede the first ledger.
+      let after = MessageId.earliest;
+      if (markDelete.entry >= 0) {
+        after = new MessageId(markDelete.ledger, markDelete.entry, source.partitionIndex);
+        const { first } = await view.readAt(after);
+        if (first && compareEntries(first.id, after) === 0 && first.metadata.publishTime >= resumeTime) continue;
+      }
       next.onStart(cursor, unreadTime);
-      return toStartPosition(new MessageId(before.ledger, before.entry, this.#partition.source.partitionIndex), false);
+      // On a shared subscription, skipped entries would count as unacknowledged.
+      if (!isOrdered(options.subscriptionType)) return { after, start: toStartPosition(after, false) };
+      // A broker may go by the time at which it stored a copy, so the consumer also compares publish times.
+      return { after, start: { kind: "time", publishTime: resumeTime, after, end } };
     }
-    return EARLIEST;
+    return { after: MessageId.earliest, start: EARLIEST };
   }
 }

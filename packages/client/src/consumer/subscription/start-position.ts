@@ -11,6 +11,8 @@ export type StartPosition =
       readonly publishTime: number;
       /** The topic's last message at the time of the seek. Later ones count whatever their publish time. */
       readonly end?: MessageId | undefined;
+      /** An entry that is known to be earlier, so that the broker need not send the whole topic. */
+      readonly after?: MessageId | undefined;
     };
 
 export const EARLIEST: StartPosition = { kind: "earliest" };
@@ -26,8 +28,9 @@ export function toStartPosition(id: MessageId, isInclusive: boolean): StartPosit
 export function toStartMessageId(position: StartPosition): MessageIdData {
   switch (position.kind) {
     case "earliest":
-    case "time":
       return toPlainId(MessageId.earliest);
+    case "time":
+      return toPlainId(position.after ?? MessageId.earliest);
     case "latest":
       return toPlainId(MessageId.latest);
     case "id": {
