@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { PulsarClient, TokenAuthentication } from "@pulsewire/client";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { RawClient } from "../raw/raw-client.ts";
-import { createProducer } from "../raw/raw-producer.ts";
+import { createProducer, type RawProducer } from "../raw/raw-producer.ts";
 import { eventually } from "../suite/eventually.ts";
 import type { Cell, Round, TestMessage } from "./cell.ts";
-import type { Server } from "./servers.ts";
+import { ENTRIES_PER_LEDGER, type Server } from "./servers.ts";
 
 /** Manages the cells' topics on one broker, over connections that no disruption affects. */
 export class Cluster {
@@ -35,14 +35,19 @@ export class Cluster {
   async createNamespace(): Promise<void> {
     const { namespaces } = this.server.admin;
     await namespaces.createNamespace(this.#namespace);
-    await namespaces.setRetention(this.#namespace, { retentionTimeInMinutes: -1, retentionSizeInMB: -1 });
+    const retention = { retentionTimeInMinutes: -1, retentionSizeInMB: -1 };
+    await namespaces.setRetention(this.#namespace, retention);
+    // For temporary reply topics. Only a broker that no other test uses has a `dir`.
+    if (this.server.dir !== undefined) await namespaces.setRetention("public/default", retention);
   }
 
   /** The first message creates a plain topic. */
+  async createTopic({ topic, row: { partitionCount } }: Cell): Promise<void> {
+    if (partitionCount > 0) await this.server.admin.topics.createPartitionedTopic(topic, partitionCount);
+  }
+
   async createTopics(): Promise<void> {
-    await this.#forEachCell(async ({ topic, row: { partitionCount } }) => {
-      if (partitionCount > 0) await this.server.admin.topics.createPartitionedTopic(topic, partitionCount);
-    });
+    await this.#forEachCell((cell) => this.createTopic(cell));
   }
 
   async deleteTopics(): Promise<void> {
@@ -59,26 +64,29 @@ export class Cluster {
   /** Stores the rounds for every cell. A round that another cluster has is copied with its publish times. */
   async store(...rounds: Round[]): Promise<void> {
     await this.#forEachCell(async (cell) => {
-      for (const round of rounds) await this.send(await cell.messagesOf(round));
+      const messages: TestMessage[] = [];
+      for (const round of rounds) messages.push(...(await cell.messagesOf(round)));
+      await this.send(messages);
     });
   }
 
   async send(messages: readonly TestMessage[]): Promise<void> {
-    await Promise.all(messages.map((message) => this.#sendOne(message)));
+    const sendTo = async (partition: string): Promise<void> => {
+      const producer = await this.#createProducer(partition);
+      for (const message of messages) if (message.partition === partition) await this.#sendOne(producer, message);
+      await producer.close();
+    };
+    await Promise.all(Array.from(new Set(messages.map(({ partition }) => partition)), sendTo));
   }
 
   /** Uses up a ledger number, and returns it. */
   nextLedger(): Promise<number> {
-    const partition = `persistent://${this.#namespace}/filler-${this.#fillers++}`;
-    return this.#sendOne({ partition, label: "filler", key: "filler", properties: {} });
+    return this.#fillLedgers(0);
   }
 
   /** Makes every new ledger's number higher than `ledger`. */
   async passLedger(ledger: number): Promise<void> {
-    const useUp = async (): Promise<void> => {
-      for (let last = -1; last < ledger; ) last = await this.nextLedger();
-    };
-    await Promise.all(Array.from({ length: 8 }, useUp));
+    await Promise.all(Array.from({ length: 8 }, () => this.#fillLedgers(ledger)));
   }
 
   async restart(whileStopped?: () => Promise<void>): Promise<void> {
@@ -109,22 +117,33 @@ export class Cluster {
     return join(this.server.dir, name);
   }
 
-  async #sendOne(message: TestMessage): Promise<number> {
+  async #createProducer(topic: string): Promise<RawProducer> {
     const { serviceUrl, tokenOf } = this.server;
-    const { partition, label, key: partitionKey } = message;
-    this.#raw ??= RawClient.connect(
-      serviceUrl,
-      tokenOf && { authMethodName: "token", authData: Buffer.from(tokenOf("admin")) },
-    );
+    const credentials = tokenOf && { authMethodName: "token", authData: Buffer.from(tokenOf("admin")) };
+    this.#raw ??= RawClient.connect(serviceUrl, credentials);
     const raw = await this.#raw;
     // A raw client does not retry while a topic is loading or closing.
-    const producer = await eventually(() => createProducer(raw, partition));
+    return await eventually(() => createProducer(raw, topic));
+  }
+
+  async #sendOne(producer: RawProducer, message: TestMessage): Promise<void> {
+    const { partition, label, key: partitionKey } = message;
     message.publishTime ??= Date.now();
     const properties = Object.entries(message.properties).map(([key, value]) => ({ key, value }));
     const metadata = { publishTime: message.publishTime, partitionKey, properties };
-    const ledger = Number((await producer.sendForId(JSON.stringify({ label }), { metadata })).ledgerId);
+    const { ledgerId } = await producer.sendForId(JSON.stringify({ label }), { metadata });
+    this.ledgers.set(`${partition} ${label}`, Number(ledgerId));
+  }
+
+  /** Writes to a new topic until it has reached that ledger, and returns its last one. */
+  async #fillLedgers(until: number): Promise<number> {
+    const producer = await this.#createProducer(`persistent://${this.#namespace}/filler-${this.#fillers++}`);
+    let ledger = -1;
+    while (ledger < until) {
+      const ids = await Promise.all(Array.from({ length: ENTRIES_PER_LEDGER }, () => producer.sendForId("filler")));
+      ledger = Number(ids.at(-1)?.ledgerId);
+    }
     await producer.close();
-    this.ledgers.set(`${partition} ${label}`, ledger);
     return ledger;
   }
 

@@ -22,18 +22,21 @@ export interface Disruption {
 }
 
 /** More ledgers than a broker needs for all cells. */
-const ledgersFor = ({ cells }: Stage): number => 3 * cells.length;
+const ledgersFor = ({ cells }: Stage): number => 6 * cells.length;
+
+const MATCHERS = { lower: "toBeLessThan", equal: "toBe", higher: "toBeGreaterThan" } as const;
 
 /** Checks the staging itself: each partition's `round` must be on that side of its part's position. */
-function expectLedgers(stage: Stage, first: Cluster, round: "during" | "late", side: "lower" | "higher"): void {
-  for (const { partitions } of stage.cells) {
+function expectLedgers(stage: Stage, first: Cluster, round: "during" | "late", side: keyof typeof MATCHERS): void {
+  for (const { partitions, row } of stage.cells) {
+    if (side === "equal" && row.part.hasOwnTopic) continue;
     for (const [index, partition] of partitions.entries()) {
       const ledgerOf = ({ ledgers }: Cluster, name: string): number | undefined =>
         ledgers.get(`${partition} ${name}/${index}`);
-      const position = ledgerOf(first, "before");
+      const position = ledgerOf(first, "unreplicated");
       if (position === undefined) continue;
       const ledger = expect(ledgerOf(stage.cluster, round), `the ledger of "${round}" in ${partition}`);
-      ledger[side === "lower" ? "toBeLessThan" : "toBeGreaterThan"](position);
+      ledger[MATCHERS[side]](position);
     }
   }
 }
@@ -187,6 +190,33 @@ export const DISRUPTIONS: readonly Disruption[] = [
       await stage.startParts();
       await restart(stage, "kept", () => cluster.copyData("backup", "data"));
       expectLedgers(stage, cluster, "during", "lower");
+    },
+  },
+  {
+    name: "a cluster with equal message ids at the same URL",
+    server: "own",
+    history: "another",
+    // Apache Pulsar's system topics take ledger numbers at unpredictable times.
+    only: "embedded",
+    run: async (stage) => {
+      const { cluster, address, cells } = stage;
+      const rebuild = async (): Promise<void> => {
+        await cluster.restart(() => cluster.deleteData());
+        await cluster.createNamespace();
+        for (const cell of cells) {
+          await cluster.createTopic(cell);
+          for (const message of await cell.messagesOf("old")) await cluster.send([message]);
+        }
+      };
+      await rebuild();
+      await stage.startParts();
+      await address.close();
+      await rebuild();
+      await cluster.store("before");
+      // These get the ids of the unreplicated messages.
+      await stage.publish();
+      expectLedgers(stage, cluster, "during", "equal");
+      await stage.reopen();
     },
   },
   {

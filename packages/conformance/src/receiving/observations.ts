@@ -31,10 +31,10 @@ export class Observations {
 
   readonly logger: Logger = { ...silentLogger, warn: this.#log, error: this.#log };
 
-  watchHistory(source: object): void {
+  watchHistory(source: HistorySource): void {
     const topics: string[] = [];
     this.historyChanges = topics;
-    (source as HistorySource).on("historyChange", ({ topic }) => this.#add(topics, topic));
+    source.on("historyChange", ({ topic }) => this.#add(topics, topic));
   }
 
   /** Resolves with true once the condition holds, or with false after the timeout. */

@@ -9,6 +9,17 @@ export type Server = Pick<OwnBroker, "serviceUrl" | "adminUrl" | "admin" | "dir"
 
 export type ServerName = "shared" | "secured" | "own" | "second" | "command in memory" | "command on disk";
 
+/** More than a cell needs, but few enough to use up ledger numbers quickly. */
+export const ENTRIES_PER_LEDGER = 16;
+
+const OWN_SETTINGS = {
+  // These have no broker entry metadata, with which a search by time would ignore the backdated publish times.
+  ...defaultSettings,
+  brokerDeleteInactiveTopicsEnabled: false,
+  managedLedgerMaxEntriesPerLedger: ENTRIES_PER_LEDGER,
+  managedLedgerMinLedgerRolloverTimeMinutes: 0,
+};
+
 /** Starts each broker on first use, and keeps it for the later disruptions. */
 export class Servers {
   readonly adapter: BrokerAdapter;
@@ -40,10 +51,7 @@ export class Servers {
       }
       case "own":
       case "second":
-        // With broker entry metadata, a search by time would ignore the backdated publish times.
-        return await this.adapter.startOwn({
-          config: { ...defaultSettings, brokerDeleteInactiveTopicsEnabled: false },
-        });
+        return await this.adapter.startOwn({ config: OWN_SETTINGS });
       case "command in memory":
         return await startBrokerCommand("memory");
       case "command on disk":

@@ -9,7 +9,7 @@ import { DURABLE, receiveAll } from "./receive-all.ts";
 async function connect({ context, client, seen }: PartSetup): Promise<PulsarWebSocketClient> {
   const { url, close } = await serveGateway({ client, logger: seen.logger });
   context.onEnd(close);
-  return connectWebSocket(context, { serviceUrl: url, backoff: { initialMs: 100, maxMs: 500 } });
+  return connectWebSocket(context, { serviceUrl: url, logger: seen.logger, backoff: { initialMs: 100, maxMs: 500 } });
 }
 
 async function read(setup: PartSetup, page: PulsarWebSocketClient): Promise<void> {
