@@ -20,7 +20,8 @@ export interface TestMessage {
   readonly label: string;
   readonly key: string;
   readonly properties: Properties;
-  /** Set when it is first published. A copy keeps it. */
+  /** These two are set when it is first published. A copy keeps them and the producer's name, as in replication. */
+  sequenceId?: number;
   publishTime?: number | undefined;
 }
 

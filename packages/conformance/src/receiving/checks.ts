@@ -21,9 +21,9 @@ const listed = (what: string, items: readonly string[]): string | undefined =>
 const warningsOf = ({ seen }: Cell): string[] => seen.printed.filter((line) => line.includes("another history"));
 
 /** Checks what a part has shown so far. */
-export function checkObservations(cell: Cell, { history, mayEndParts }: Disruption): Problems {
+export function checkObservations(cell: Cell, { history, keepsOldIds, mayEndParts }: Disruption): Problems {
   const { labels, gaps, failures, historyChanges = [] } = cell.seen;
-  const { kind } = cell.row.part;
+  const { kind, isIdle } = cell.row.part;
   if (mayEndParts && failures.length > 0) return {};
   // A page reloads at a gap, which only covers the messages that were published by then.
   const lost = [...cell.due].filter(([label, gapsBefore]) => !labels.includes(label) && gaps.length === gapsBefore);
@@ -36,6 +36,7 @@ export function checkObservations(cell: Cell, { history, mayEndParts }: Disrupti
     ),
     "does not replay": kind === "reader" ? listed("replayed", replayed) : undefined,
   };
+  if (isIdle && keepsOldIds) return always;
   if (history === "another") return { ...always, "announces the change": checkAnnouncement(cell) };
   const repeats = labels.filter((label, index) => labels.indexOf(label) < index);
   return {

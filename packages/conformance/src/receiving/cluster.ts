@@ -8,6 +8,9 @@ import { eventually } from "../suite/eventually.ts";
 import type { Cell, Round, TestMessage } from "./cell.ts";
 import { ENTRIES_PER_LEDGER, type Server } from "./servers.ts";
 
+const producerName = "publisher";
+let lastSequenceId = 0;
+
 /** Manages the cells' topics on one broker, over connections that no disruption affects. */
 export class Cluster {
   readonly server: Server;
@@ -123,15 +126,17 @@ export class Cluster {
     this.#raw ??= RawClient.connect(serviceUrl, credentials);
     const raw = await this.#raw;
     // A raw client does not retry while a topic is loading or closing.
-    return await eventually(() => createProducer(raw, topic));
+    return await eventually(() => createProducer(raw, topic, { producerName }));
   }
 
   async #sendOne(producer: RawProducer, message: TestMessage): Promise<void> {
     const { partition, label, key: partitionKey } = message;
+    message.sequenceId ??= ++lastSequenceId;
     message.publishTime ??= Date.now();
     const properties = Object.entries(message.properties).map(([key, value]) => ({ key, value }));
     const metadata = { publishTime: message.publishTime, partitionKey, properties };
-    const { ledgerId } = await producer.sendForId(JSON.stringify({ label }), { metadata });
+    const send = { sequenceId: message.sequenceId };
+    const { ledgerId } = await producer.sendForId(JSON.stringify({ label }), { metadata, send });
     this.ledgers.set(`${partition} ${label}`, Number(ledgerId));
   }
 

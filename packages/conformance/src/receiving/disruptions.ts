@@ -15,6 +15,8 @@ export interface Disruption {
   readonly gate?: readonly BrokerName[];
   readonly only?: BrokerName;
   readonly hasNewUrl?: boolean;
+  /** The old messages keep their ids, so nothing changes for a part that has read no later one. */
+  readonly keepsOldIds?: boolean;
   /** A part may end with an error instead of continuing. */
   readonly mayEndParts?: boolean;
   /** Starts the parts, disrupts them, publishes while they are away, and lets them return. */
@@ -22,7 +24,7 @@ export interface Disruption {
 }
 
 /** More ledgers than a broker needs for all cells. */
-const ledgersFor = ({ cells }: Stage): number => 6 * cells.length;
+const ledgersFor = ({ cells }: Stage): number => 3 * cells.length;
 
 const MATCHERS = { lower: "toBeLessThan", equal: "toBe", higher: "toBeGreaterThan" } as const;
 
@@ -181,12 +183,15 @@ export const DISRUPTIONS: readonly Disruption[] = [
     name: "a restored backup",
     server: "own",
     history: "another",
+    keepsOldIds: true,
     run: async (stage) => {
       const { cluster } = stage;
       await cluster.createTopics();
       await cluster.store("old");
       await cluster.restart(() => cluster.copyData("data", "backup"));
       await cluster.passLedger((await cluster.nextLedger()) + ledgersFor(stage));
+      // Apache Pulsar loads all topics of a bundle at once, so they have already opened their next ledgers.
+      await cluster.unloadTopics();
       await stage.startParts();
       await restart(stage, "kept", () => cluster.copyData("backup", "data"));
       expectLedgers(stage, cluster, "during", "lower");
@@ -196,6 +201,7 @@ export const DISRUPTIONS: readonly Disruption[] = [
     name: "a cluster with equal message ids at the same URL",
     server: "own",
     history: "another",
+    keepsOldIds: true,
     // Apache Pulsar's system topics take ledger numbers at unpredictable times.
     only: "embedded",
     run: async (stage) => {

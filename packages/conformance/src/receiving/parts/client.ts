@@ -18,6 +18,20 @@ function consuming(subscribe: (setup: PartSetup) => Promise<Consumer<Uint8Array>
   };
 }
 
+/** The other parts have an acknowledgement pending at the disruption only by chance. */
+async function openSlowConsumer(setup: PartSetup): Promise<void> {
+  const consumer = await setup.client.subscribe({ topic: setup.topic, ...DURABLE });
+  const held: Message<Uint8Array>[] = [];
+  consumer.on("stateChange", ({ state }) => {
+    if (state === "reconnecting") consumer.acknowledge(held.splice(0)).catch(() => {});
+  });
+  receiveAll(setup, async () => {
+    const message = await consumer.receive();
+    held.push(message);
+    setup.seen.onValue(textOf(message.data));
+  });
+}
+
 function reading(startMessageId: "earliest" | "latest"): Part["open"] {
   return async (setup) => {
     const { client, topic, seen } = setup;
@@ -58,6 +72,7 @@ export const clientParts: readonly Part[] = [
     kind: "durable",
     open: consuming(({ client, topic }) => client.subscribe({ topic, subscription: "service" })),
   },
+  { name: "durable consumer that acknowledges while it is away", kind: "durable", open: openSlowConsumer },
   {
     name: "non-durable consumer",
     kind: "reader",
