@@ -106,7 +106,7 @@ export const DISRUPTIONS: readonly Disruption[] = [
     name: "an unload",
     server: "shared",
     history: "same",
-    gate: ["embedded", "apache-pulsar"],
+    gate: ["apache-pulsar"],
     run: async (stage) => {
       await stage.start();
       const release = stage.address.delayCommands();
