@@ -1,4 +1,4 @@
-import type { MessageId, SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
+import type { MessageId, PulsarError, SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { WRITER_CODECS } from "../messages/codec.ts";
@@ -39,7 +39,11 @@ export async function consume(context: Context, topic: string, flags: Flags): Pr
     while (printer.count < count) {
       const messages = await receiveGroup(consumer, () => consumer.receive({ signal }), count - printer.count);
       await printer.print(messages);
-      await consumer.acknowledge(messages);
+      await consumer.acknowledge(messages).catch((error: unknown) => {
+        // A consumer that reconnects to a broker with other data drops its unsent acknowledgements.
+        const isDropped = (error as PulsarError).code === "ALREADY_CLOSED" && consumer.state === "reconnecting";
+        if (!isDropped) throw error;
+      });
       for (const message of messages) lastPrinted.set(message.topic, message.messageId);
     }
   });

@@ -47,6 +47,7 @@ import { ClosedTopicRecovery } from "./subscription/closed-topic-recovery.ts";
 import { FailoverRole } from "./subscription/failover-role.ts";
 import { FirstChunkSearch } from "./subscription/first-chunk-search.ts";
 import type { Resumption } from "./subscription/history-check.ts";
+import { LostSubscription } from "./subscription/lost-subscription.ts";
 import { type PartitionCursor, ReadPosition } from "./subscription/read-position.ts";
 import { Seeker } from "./subscription/seek.ts";
 import { retryAtTopicLimit } from "./subscription/side-subscription.ts";
@@ -81,6 +82,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   readonly #seeker: Seeker<T>;
   readonly #firstChunk: FirstChunkSearch<T>;
   readonly #unsubscriber: Unsubscriber;
+  readonly #lostSubscription: LostSubscription;
   readonly #closedTopic: ClosedTopicRecovery;
   readonly #untypedTopic: UntypedTopicFallback = new UntypedTopicFallback();
   #isActive = true;
@@ -132,6 +134,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#seeker = new Seeker(partition, acks, this.#receiverQueue, (position) => this.#moveTo(position));
     this.#firstChunk = new FirstChunkSearch(partition, this.#seeker, discard);
     this.#firstChunk.moveTo(settings.start ?? EARLIEST);
+    this.#lostSubscription = new LostSubscription(partition);
     this.#closedTopic = new ClosedTopicRecovery(partition);
     this.#unsubscriber = new Unsubscriber(partition, () => {
       this.#isRemoved = true;
@@ -509,7 +512,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       },
       onReachedEndOfTopic: () => this.onReachedEndOfTopic(),
     });
-    const { subscribeState } = this.#position;
+    const startsAtEarliest = this.#lostSubscription.startsAtEarliest(connection);
+    const subscribeState = { ...this.#position.subscribeState, startsAtEarliest };
     const { lookup, logger } = partition.context;
     const target = { topic: partition.options.topic, lookup, logger, signal };
     const declare = this.#untypedTopic.wrap(partition.options.schema, (info) => {
@@ -531,6 +535,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   #onReady(connection: Connection): void {
     this.#refusal = undefined;
     this.#partition.connection = connection;
+    this.#lostSubscription.onReady(connection);
     this.#closedTopic.watch(connection);
     this.#receiverQueue.attach(connection.maxMessageSizeBytes);
     if (this.#resubscribeTimer === undefined) this.reportState({ state: "ready" });

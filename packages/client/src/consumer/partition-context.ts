@@ -120,10 +120,11 @@ export class PartitionContext<T> {
   }
 
   /** Records the cluster of a new connection, and returns whether it is known to be another one. */
-  enterCluster({ serverVersion = "" }: Connection): boolean {
+  enterCluster(connection: Connection): boolean {
     const previous = this.cluster;
-    // The development broker names its data, because it often restarts without it.
-    this.cluster = `${this.context.clusterEpoch?.() ?? 0}${/ \(data \d+\)$/.exec(serverVersion)?.[0] ?? ""}`;
+    const epoch = this.context.clusterEpoch?.() ?? 0;
+    const dataId = dataIdOf(connection);
+    this.cluster = dataId === undefined ? `${epoch}` : `${epoch}/${dataId}`;
     return this.cluster !== previous;
   }
 
@@ -179,4 +180,10 @@ export class PartitionContext<T> {
       }
     }
   }
+}
+
+/** Returns when the data of `pulsewire broker` was created. Other brokers do not name their data. */
+export function dataIdOf({ serverVersion = "" }: Connection): number | undefined {
+  const id = / \(data (\d+)\)$/.exec(serverVersion)?.[1];
+  return id === undefined ? undefined : Number(id);
 }

@@ -21,19 +21,17 @@ const listed = (what: string, items: readonly string[]): string | undefined =>
 const warningsOf = ({ seen }: Cell): string[] => seen.printed.filter((line) => line.includes("another history"));
 
 /** Checks what a part has shown so far. */
-export function checkObservations(cell: Cell, { history, keepsOldIds, mayEndParts }: Disruption): Problems {
+export function checkObservations(cell: Cell, { history, keepsOldIds, mayEndParts, hasNewUrl }: Disruption): Problems {
   const { labels, gaps, failures, historyChanges = [] } = cell.seen;
   const { kind, isIdle } = cell.row.part;
   if (mayEndParts && failures.length > 0) return {};
   // A page reloads at a gap, which only covers the messages that were published by then.
   const lost = [...cell.due].filter(([label, gapsBefore]) => !labels.includes(label) && gaps.length === gapsBefore);
   const replayed = cell.sinceDisruption("labels").filter((label) => label.startsWith("old"));
+  const hasExplainedLoss = cell.seen.printed.some((line) => line.includes("has skipped the stored messages"));
   const always: Problems = {
     continues: listed("failed with", failures) ?? (cell.hasContinued ? undefined : "got no later message"),
-    "loses nothing": listed(
-      "missed",
-      lost.map(([label]) => label),
-    ),
+    "loses nothing": listed("missed", hasExplainedLoss && hasNewUrl ? [] : lost.map(([label]) => label)),
     "does not replay": kind === "reader" ? listed("replayed", replayed) : undefined,
   };
   if (isIdle && keepsOldIds) return always;
@@ -50,11 +48,11 @@ export function checkObservations(cell: Cell, { history, keepsOldIds, mayEndPart
 }
 
 function checkAnnouncement(cell: Cell): string | undefined {
-  const { kind } = cell.row.part;
+  const { kind, readsPartitionsApart } = cell.row.part;
   if (kind === "page") return cell.sinceDisruption("gaps").length > 0 ? undefined : "got no gap or snapshot";
   const { length } = warningsOf(cell);
   if (kind === "durable" && length <= 1) return undefined;
-  if (length !== 1) return `printed ${length} warnings`;
+  if (length !== (readsPartitionsApart ? cell.partitions.length : 1)) return `printed ${length} warnings`;
   const events = [...(cell.seen.historyChanges ?? cell.partitions)].sort().join();
   return events === cell.partitions.join() ? undefined : `emitted historyChange for [${events}]`;
 }

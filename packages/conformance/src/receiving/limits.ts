@@ -11,5 +11,32 @@ export interface Limit {
   readonly doc: `${string}.md#${string}`;
 }
 
+const UNNOTICED = "reference/receiving.md#changes-that-go-unnoticed";
+const DURABLE = "reference/receiving.md#durable-subscriptions";
+
 /** The cells that cannot hold. If a cell fails, suspect the product first. */
-export const LIMITS: readonly Limit[] = [];
+export const LIMITS: readonly Limit[] = [
+  {
+    applies: ({ kind }, { name }) => name === "a deleted topic" && kind !== "durable" && kind !== "page",
+    checks: ["announces the change", "equals a new view"],
+    doc: UNNOTICED,
+  },
+  {
+    // Its topic has no old message to recognise.
+    applies: ({ hasOwnTopic = false }, { name }) =>
+      hasOwnTopic && name === "a cluster with higher ledgers at the same URL",
+    checks: ["announces the change"],
+    doc: UNNOTICED,
+  },
+  {
+    applies: ({ name }, { history, hasNewUrl, server }) =>
+      name === "durable consumer from latest" && history === "another" && !hasNewUrl && server !== "command in memory",
+    checks: ["loses nothing"],
+    doc: DURABLE,
+  },
+  {
+    applies: ({ kind }, { name }) => kind === "durable" && name === "a cluster with equal message ids at the same URL",
+    checks: ["loses nothing"],
+    doc: DURABLE,
+  },
+];

@@ -45,6 +45,8 @@ export interface Part {
   readonly isIdle?: boolean;
   /** Has no way to learn a new service URL. */
   readonly hasFixedUrl?: boolean;
+  /** Has a reader for each partition, and each of them warns. */
+  readonly readsPartitionsApart?: boolean;
   /** Creates its own topic, which has no partitions. */
   readonly hasOwnTopic?: boolean;
   /** Returns the properties that each message needs. */

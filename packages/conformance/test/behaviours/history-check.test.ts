@@ -110,6 +110,20 @@ onEachBroker("the history of a reader's topic", (behaviour) => {
     expect([changes, texts(await read(reader, 1))]).toEqual([[], ["d"]]);
   });
 
+  behaviour("is another if the topic has been deleted, which empties a table view", async (context) => {
+    const { topic, admin } = context;
+    const { client, whileAway, changes } = await stage(context);
+    const producer = await client.createProducer({ topic });
+    await producer.send({ key: "tea", value: Buffer.from("a") });
+    await producer.close();
+    const view = await client.createTableView({ topic });
+    const applied: unknown[] = [];
+    view.listen((change) => applied.push(change));
+    await whileAway(view, () => admin.topics.delete(topic, { force: true }));
+    await view.refresh();
+    expect([changes.length, applied]).toEqual([1, [{ key: "tea", value: null }]]);
+  });
+
   behaviour("continues at the first unread message if its copies have later ids", async (context) => {
     const { open, send, whileAway, trim, changes } = await stage(context);
     const fill = async () => {

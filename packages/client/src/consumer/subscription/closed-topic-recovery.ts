@@ -1,4 +1,4 @@
-import { AckType, InitialPosition, MessageId, SubType } from "@pulsewire/protocol";
+import { AckType, MessageId, SubType } from "@pulsewire/protocol";
 import type { Connection, RequestOptions } from "../../connection/connection.ts";
 import { PulsarError } from "../../errors.ts";
 import { operatorLogOf } from "../../faults/background-faults.ts";
@@ -41,11 +41,10 @@ export class ClosedTopicRecovery {
     if (this.#start?.cluster !== partition.cluster) return undefined;
     const { ledger: ledgerId, entry: entryId } = this.#start.after;
     const fields = {
-      ...toSubscribe(partition, { consumerEpoch: 0 }, connection.protocolVersion, undefined),
+      ...toSubscribe(partition, { consumerEpoch: 0, startsAtEarliest: true }, connection.protocolVersion, undefined),
       subscription: partition.subscriptionName.current,
       subType: SubType.Exclusive,
       keySharedMeta: undefined,
-      initialPosition: InitialPosition.Earliest,
     };
     const acknowledge = async (consumerId: number): Promise<void> => {
       const ack = { consumerId, ackType: AckType.Cumulative, messageId: [{ ledgerId, entryId }] };

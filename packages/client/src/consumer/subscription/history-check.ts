@@ -5,6 +5,7 @@ import { MessageId } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
 import { NotConnectedError, PulsarError } from "../../errors.ts";
 import type { AttachAttempt } from "../../session/session-types.ts";
+import { hasCode } from "../../util/has-code.ts";
 import { compareEntries } from "../entry-map.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { SeenHistory } from "./seen-history.ts";
@@ -90,7 +91,13 @@ export class HistoryCheck {
   }
 
   async #isOther(view: TopicView, landmark: MessageId): Promise<boolean> {
-    const { first, markDelete } = await view.readAt(landmark);
+    const found = await view.readAt(landmark).catch(async (error: unknown) => {
+      if (!hasCode(error, "TOPIC_NOT_FOUND")) throw error;
+      // Creates the deleted topic again, if the consumer's own SUBSCRIBE would.
+      await view.cursorAt(MessageId.latest);
+    });
+    if (found === undefined) return true;
+    const { first, markDelete } = found;
     const isStored = first !== undefined && compareEntries(first.id, landmark) === 0;
     const isSame = isStored ? this.seen.isLandmark(first.metadata) : undefined;
     if (isSame !== undefined) return !isSame;

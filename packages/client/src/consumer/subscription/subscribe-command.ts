@@ -22,6 +22,8 @@ export interface SubscribeState {
   readonly start?: StartPosition | undefined;
   /** Starts a reader this many seconds in the past, instead of at `start`. */
   readonly startMessageRollbackDurationSec?: number | undefined;
+  /** Overrides the initial position, which applies if the broker has to create the subscription. */
+  readonly startsAtEarliest?: boolean;
   /** Incremented by each full redelivery. */
   readonly consumerEpoch: number;
 }
@@ -57,7 +59,7 @@ export function toSubscribe<T>(
     metadata: toKeyValues(options.properties),
     readCompacted: options.readCompacted,
     schema: info === undefined || !isSchemaSupported(protocolVersion, info) ? undefined : schemaInfoToWire(info),
-    initialPosition: InitialPosition[options.subscriptionInitialPosition],
+    initialPosition: InitialPosition[state.startsAtEarliest ? "Earliest" : options.subscriptionInitialPosition],
     replicateSubscriptionState: options.replicateSubscriptionState,
     forceTopicCreation: options.forceTopicCreation,
     startMessageRollbackDurationSec,

@@ -60,10 +60,10 @@ export class TopicView {
     return this.#subscribe(start, fields, (consumerId) => this.cursorOf(consumerId));
   }
 
-  /** Also returns the first stored entry from `start` on. */
+  /** Also returns the first stored entry from `start` on. Rejects instead of creating the topic. */
   readAt(start: MessageId): Promise<Cursor & { readonly first?: StoredEntry }> {
     const { readCompacted } = this.#partition.options;
-    return this.#subscribe(start, { readCompacted }, async (consumerId) => {
+    return this.#subscribe(start, { readCompacted, forceTopicCreation: false }, async (consumerId) => {
       const cursor = await this.cursorOf(consumerId);
       if (cursor.last.entry < 0 || compareEntries(cursor.last, start) < 0) return cursor;
       const limits = { signal: this.#request.signal, timeoutMs: READ_TIMEOUT_MS };

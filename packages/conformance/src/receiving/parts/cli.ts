@@ -14,5 +14,11 @@ function running(command: string, ...flags: string[]): Part["open"] {
 
 export const cliParts: readonly Part[] = [
   { name: "pulsewire consume", kind: "durable", hasFixedUrl: true, open: running("consume", "--subscription", "cli") },
-  { name: "pulsewire read --follow", kind: "reader", hasFixedUrl: true, open: running("read", "--follow") },
+  {
+    name: "pulsewire read --follow",
+    kind: "reader",
+    readsPartitionsApart: true,
+    hasFixedUrl: true,
+    open: running("read", "--follow"),
+  },
 ];
