@@ -3,12 +3,14 @@ import { reasonOf } from "@pulsewire/protocol/internal";
 import type { BrokerContext } from "../core/broker-context.ts";
 import type { SchemaRegistry } from "../schema/schema-registry.ts";
 import { ServerFailure } from "../server-failure.ts";
+import { dataIdOf } from "../storage/data-id.ts";
 import type { Topic } from "../topic/topic.ts";
 import type { Catalog } from "./catalog.ts";
 import { metadataPaths as paths, topicsWithDocument } from "./metadata-paths.ts";
 import { TopicWatchers } from "./topic-watchers.ts";
 
 const MINUTE_MS = 60_000;
+const MAX_INFERRED_PARTITIONS = 1000;
 
 type RegistryCore = BrokerContext & { readonly catalog: Catalog; readonly schemas: SchemaRegistry };
 
@@ -24,6 +26,8 @@ export class TopicRegistry {
   readonly #loaded = new Map<string, Topic>();
   readonly #unloading = new Map<string, Promise<void>>();
   readonly #watchers: TopicWatchers;
+  /** The partitioned topics whose count is only known from their clients. */
+  readonly #inferred = new Set<string>();
   #isClosed = false;
 
   /** @param open creates a topic instance, restoring any stored state */
@@ -58,6 +62,7 @@ export class TopicRegistry {
    * @throws ServerFailure TopicNotFound, including for an out-of-range partition or a missing namespace
    */
   getOrCreate(topic: TopicName, mayCreate: boolean): Topic {
+    if (mayCreate && topic.isPartition) this.#inferPartitions(topic);
     const present = this.get(topic);
     if (present !== undefined) return present;
     this.#checkNamespace(topic);
@@ -182,6 +187,22 @@ export class TopicRegistry {
     // Do not force-delete a topic without subscriptions, so that one created in the meantime keeps it alive.
     this.delete(topic.name, topic.subscriptions.size > 0);
     this.#core.logger.info("Deleted inactive topic", { topic: topic.name.toString() });
+  }
+
+  /**
+   * After the command restarts without its data, running clients ask for their partitions by name. Without the partitioned
+   * topic, a new client would create a plain one, and their messages would never meet.
+   */
+  #inferPartitions({ partitionedTopic: parent, partitionIndex }: TopicName): void {
+    const { catalog, storage } = this.#core;
+    if (dataIdOf(storage.metadata) === undefined || partitionIndex >= MAX_INFERRED_PARTITIONS) return;
+    if (!catalog.hasNamespace(parent.namespace) || this.has(parent)) return;
+    const count = catalog.partitions(parent);
+    if (count !== undefined && (partitionIndex < count || !this.#inferred.has(parent.toString()))) return;
+    const auto = autoCreationOf(this.#core, parent);
+    if (auto.kind === "refused") return;
+    this.#inferred.add(parent.toString());
+    catalog.setPartitions(parent, Math.max(partitionIndex + 1, auto.kind === "partitioned" ? auto.partitions : 0));
   }
 
   /** Whether a request may use a topic that is neither loaded nor stored. */

@@ -3,7 +3,7 @@ import { CredentialRefresh } from "../auth/credential-refresh.ts";
 import type { Principal } from "../auth/principal.ts";
 import { ReadHold } from "../server/connection.ts";
 import { ServerFailure } from "../server-failure.ts";
-import { dataIdSuffix } from "../storage/data-id.ts";
+import { dataIdOf } from "../storage/data-id.ts";
 import { MinProtocolVersion, PROTOCOL_VERSION, PULSAR_VERSION } from "../versions.ts";
 import type { Session } from "./session.ts";
 
@@ -93,8 +93,9 @@ function accept(session: Session, body: CommandConnect, principal: Principal | u
   });
   session.transitionTo({ kind: "connected", refresh });
   refresh.watch(principal?.expiresAtMs);
+  const dataId = dataIdOf(core.storage.metadata);
   connection.send("CONNECTED", {
-    serverVersion: `Pulsar Server${PULSAR_VERSION}${dataIdSuffix(core.storage.metadata)}`,
+    serverVersion: `Pulsar Server${PULSAR_VERSION}${dataId === undefined ? "" : ` (data ${dataId})`}`,
     protocolVersion,
     maxMessageSize: core.config.maxMessageSizeBytes,
     featureFlags: {

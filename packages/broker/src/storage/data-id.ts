@@ -18,8 +18,7 @@ export function assignDataId({ metadata, ledgers }: Storage, nowMs: number): voi
   metadata.put(PATH, id);
 }
 
-/** Returns the end of the server version in the handshake. */
-export function dataIdSuffix(metadata: MetadataStore): string {
+export function dataIdOf(metadata: MetadataStore): number | undefined {
   const id = metadata.get(PATH);
-  return typeof id === "number" ? ` (data ${id})` : "";
+  return typeof id === "number" ? id : undefined;
 }

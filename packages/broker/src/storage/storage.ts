@@ -27,7 +27,7 @@ export type OnStored = (error?: Error) => void;
 
 /** Append-only ledgers. Entry ids are contiguous and start at 0. */
 export interface LedgerStore {
-  /** Allocates a unique, increasing id. */
+  /** Allocates a unique, increasing id that is not below `atLeast`. */
   newLedgerId(atLeast?: number): number;
   /**
    * Stores a ledger's next entry, copying it if it is a small view into a large buffer. Calls back synchronously

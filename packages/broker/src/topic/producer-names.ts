@@ -1,4 +1,5 @@
 import type { BrokerCore } from "../core/broker-core.ts";
+import { dataIdOf } from "../storage/data-id.ts";
 
 const PATH = "/counters/producer-names";
 
@@ -10,13 +11,14 @@ interface Generator {
 const generators = new WeakMap<object, Generator>();
 
 /**
- * Generates a name of the form `<cluster>-<start>-<n>`. The zero-based start count keeps names unique across restarts.
+ * Generates a name of the form `<cluster>-<start>-<n>`. The start count keeps names unique across restarts. It begins at
+ * the data id, if there is one, because running producers keep the names that earlier data gave them.
  */
 export function generateProducerName({ config, storage }: Pick<BrokerCore, "config" | "storage">): string {
   let generator = generators.get(storage);
   if (generator === undefined) {
     const starts = storage.metadata.get(PATH);
-    const start = typeof starts === "number" ? starts : 0;
+    const start = typeof starts === "number" ? starts : (dataIdOf(storage.metadata) ?? 0);
     storage.metadata.put(PATH, start + 1);
     generator = { prefix: `${config.clusterName}-${start}-`, next: 0 };
     generators.set(storage, generator);
