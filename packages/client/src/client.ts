@@ -254,7 +254,7 @@ export class PulsarClient {
       clusterEpoch: () => clusters.epoch,
       serviceUrl: () => clusters.serviceUrl,
       createProducer,
-      closedTopics: new ClosedTopicCheck(clock),
+      closedTopics: this.#options.closedTopicCheckEnabled ? new ClosedTopicCheck(clock) : undefined,
       onHistoryChange: (change) => this.#emitter.emit("historyChange", change),
       rolePrefix: { role: undefined },
       nextProducerId: () => producerId++,
@@ -555,7 +555,8 @@ export class PulsarClient {
    *
    * - A message whose receipt was lost may be in both clusters.
    * - Acknowledgements of the old cluster's messages are ignored. A bare id does not name its cluster, so do not
-   *   acknowledge old ids. Readers resume by id, so seek them to a time.
+   *   acknowledge old ids.
+   * - Unless they find their last message under the same id, readers continue by publish time and table views reload.
    * - A pattern consumer reads topics that exist only on the new cluster from their start.
    * - Open transactions are in state `TIME_OUT`, because each cluster numbers its own. The old cluster aborts them
    *   after their `timeoutMs`. If the commit was already sent, the state is `ERROR`.

@@ -116,6 +116,11 @@ export interface ClientSettings extends ProxyOptions {
    */
   readonly statsIntervalMs?: number | undefined;
   /**
+   * Checks whether the broker has left a quiet consumer on an unloaded topic, where it would receive nothing. Each check
+   * briefly counts against the topic's limits on consumers and subscriptions. Default true.
+   */
+  readonly closedTopicCheckEnabled?: boolean | undefined;
+  /**
    * Maximum bytes of pending messages across the application's producers. Default 64 MiB; 0 means unlimited.
    *
    * Copies for retry and dead letter topics do not count, so they and your own sends never make each other fail. Await
@@ -184,6 +189,7 @@ export function resolveClientOptions(given: ClientOptions): ResolvedClientOption
     logger: readLogger(options),
     backoff: readBackoff(options),
     statsIntervalMs: options.integer("statsIntervalMs", { default: 0, min: 0, max: MAX_TIMER_MS }),
+    closedTopicCheckEnabled: options.boolean("closedTopicCheckEnabled", true),
     memoryLimitBytes: options.integer("memoryLimitBytes", { default: 64 * 1024 * 1024, min: 0 }),
   };
   if (options.has("proxyServiceUrl") && target.hosts.length > 0 && !target.usesTls) {

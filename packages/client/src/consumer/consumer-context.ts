@@ -11,7 +11,7 @@ export interface ConsumerContext extends ClientContext {
   readonly rolePrefix?: { role: string | undefined };
   /** Limits the pending bytes of automatic dead letters, which have no caller to apply backpressure. */
   readonly deadLetterLimiter?: Limiter;
-  readonly closedTopics?: ClosedTopicCheck;
+  readonly closedTopics?: ClosedTopicCheck | undefined;
   /** Emits the client's event. */
   readonly onHistoryChange?: (change: HistoryChange) => void;
   createProducer<T>(

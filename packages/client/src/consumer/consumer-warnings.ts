@@ -40,7 +40,8 @@ export class ConsumerWarnings {
     this.#context.onHistoryChange?.(change);
     if (this.#hasPrintedChange) return;
     this.#hasPrintedChange = true;
-    const text = "found another history, as after a failover or a restart without data. Some messages may repeat";
+    const text =
+      "cannot resume from its last message id: the topic has another history, as after a failover or a restart without data. Messages may repeat or be missing";
     this.#warn("history change", "PULSEWIRE_HISTORY_CHANGED", change.topic, text);
   }
 

@@ -50,7 +50,7 @@ import type { Resumption } from "./subscription/history-check.ts";
 import { LostSubscription } from "./subscription/lost-subscription.ts";
 import { type PartitionCursor, ReadPosition } from "./subscription/read-position.ts";
 import { Seeker } from "./subscription/seek.ts";
-import { retryAtTopicLimit } from "./subscription/side-subscription.ts";
+import { retryIfSlotTaken } from "./subscription/side-subscription.ts";
 import { EARLIEST, type StartPosition } from "./subscription/start-position.ts";
 import { declaredSchema, toSubscribe } from "./subscription/subscribe-command.ts";
 import { Unsubscriber } from "./subscription/unsubscriber.ts";
@@ -519,7 +519,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     const declare = this.#untypedTopic.wrap(partition.options.schema, (info) => {
       const subscribe = toSubscribe(partition, subscribeState, connection.protocolVersion, info);
       return partition.subscriptionName.subscribe((subscription) =>
-        retryAtTopicLimit(partition, signal, () =>
+        retryIfSlotTaken(partition, signal, () =>
           connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),
         ),
       );

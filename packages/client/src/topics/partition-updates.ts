@@ -1,3 +1,4 @@
+import { warnOnce } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { reportIfRefused } from "../faults/background-faults.ts";
 import { PeriodicCheck } from "../session/periodic-check.ts";
@@ -14,7 +15,7 @@ export interface PartitionUpdatesOptions {
 }
 
 /**
- * Polls a topic for new partitions. A lower count or missing topic is ignored, because partition counts never shrink.
+ * Polls a topic for new partitions. A lower count gets a warning, because it means that the topic has been replaced.
  * Polling never recreates a deleted topic.
  */
 export class PartitionUpdates extends PeriodicCheck {
@@ -23,7 +24,12 @@ export class PartitionUpdates extends PeriodicCheck {
       clock: context.clock,
       intervalMs,
       check: async (signal) => {
+        const inUse = known();
         const count = await context.lookup.partitions(topic, { signal, autoCreate: false });
+        if (count < inUse) {
+          const text = `${topic} now has ${count} partitions instead of ${inUse}, so running and new clients miss each other's messages; create it with ${inUse} partitions, or restart this application`;
+          warnOnce(context.logger, "PULSEWIRE_PARTITIONS_LOST", text, { topic });
+        }
         if (count > known() && !signal.aborted) await onMore(count, signal);
       },
       onError: (error) => {

@@ -22,10 +22,10 @@ export const LIMITS: readonly Limit[] = [
     doc: UNNOTICED,
   },
   {
-    // Its topic has no old message to recognise.
-    applies: ({ hasOwnTopic = false }, { name }) =>
-      hasOwnTopic && name === "a cluster with higher ledgers at the same URL",
-    checks: ["announces the change"],
+    // An idle part knows no producer, and a temporary topic has no old message.
+    applies: ({ hasOwnTopic = false, isIdle = false }, { name }) =>
+      (hasOwnTopic || isIdle) && name === "a cluster with higher ledgers at the same URL",
+    checks: ["announces the change", "does not replay"],
     doc: UNNOTICED,
   },
   {

@@ -56,6 +56,27 @@ onEachBroker("the closed copy of a topic", (behaviour) => {
     });
   }
 
+  behaviour(
+    "does not give a reader at the latest position an earlier message, if it closes at once",
+    async (context) => {
+      const { topic } = context;
+      const producer = await context.connect().createProducer({ topic, schema });
+      await producer.send({ value: "earlier" });
+      const proxy = await context.startProxy();
+      const stop = proxy.onFrame(({ type, bytes }) => {
+        if (type !== "GET_LAST_MESSAGE_ID_RESPONSE") return pass;
+        stop();
+        return {
+          kind: "replace",
+          bytes: [Buffer.concat([bytes, encodeCommand("CLOSE_CONSUMER", { consumerId: 0, requestId: 0 })])],
+        };
+      });
+      const next = await PARTS["a reader"](context.connect({ serviceUrl: proxy.serviceUrl }), topic);
+      await producer.send({ value: "later" });
+      expect((await next()).value).toBe("later");
+    },
+  );
+
   behaviour("is checked without failing a consumer that needs the topic's last slot", async (context) => {
     const proxy = await context.startProxy();
     const stop = proxy.onFrame(({ command, connection }) => {

@@ -1,5 +1,7 @@
 // @module-tag slow
 // @module-tag each-pulsar
+import { PulsarAdmin } from "@pulsewire/admin";
+import { EmbeddedBroker } from "@pulsewire/broker";
 import { MessageId, type ReaderStartId } from "@pulsewire/client";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
@@ -65,6 +67,28 @@ onEachBroker("the history of a reader's topic", (behaviour) => {
       expect(texts(await read(reader, 1))).toEqual(["b"]);
     });
   }
+
+  behaviour("is the same if a trimmed topic starts with a message from before the reader's start", async (context) => {
+    const { open, send, whileAway, trim, changes } = await stage(context);
+    await send("a");
+    const reader = await open("latest");
+    await whileAway(reader, () => trim().then(() => send("b", HOUR_MS, "slow")));
+    expect(changes).toEqual([]);
+    expect(texts(await read(reader, 1))).toEqual(["b"]);
+  });
+
+  behaviour("is not replayed after a failover to an empty cluster and back", async (context) => {
+    const { client, open, send, whileAway, changes } = await stage(context);
+    const standby = await EmbeddedBroker.start();
+    context.onEnd(() => standby.close());
+    await new PulsarAdmin({ serviceUrl: standby.webServiceUrl }).namespaces.createNamespace(context.namespace);
+    await send("old", HOUR_MS);
+    const reader = await open("latest");
+    for (const { serviceUrl } of [standby, context.broker])
+      await whileAway(reader, async () => client.updateServiceUrl(serviceUrl));
+    await send("new");
+    expect([changes.length, texts(await read(reader, 1))]).toEqual([2, ["new"]]);
+  });
 
   behaviour("is the same while the topic is empty, before and after its messages", async (context) => {
     const { open, send, whileAway, trim, changes } = await stage(context);

@@ -1,5 +1,5 @@
 import type { Message } from "@pulsewire/client";
-import { type LostPosition, waitForSendTurn, watchRefusals } from "@pulsewire/client/internal";
+import { type LostPosition, untilReconnected, waitForSendTurn, watchRefusals } from "@pulsewire/client/internal";
 import { anySignal, onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import { isPersistent } from "../broker/topic-name.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -48,6 +48,8 @@ export class ReaderFeed implements StreamFeed {
   /** These positions move together with their gap, so that a client cannot resume past it unawares. */
   readonly #lost: LostPosition[];
   #turnBytes = 0;
+  /** Set once the history has changed. The feed returns nothing more. */
+  #ending: Promise<void> | undefined;
 
   /** @param isShared a reader that serves many clients does not wait for turns */
   constructor(opened: OpenedReader, signal: AbortSignal, isShared = false) {
@@ -56,7 +58,10 @@ export class ReaderFeed implements StreamFeed {
     this.positions = opened.positions;
     const broken = new AbortController();
     watchRefusals(opened.reader, (error) => broken.abort(error));
-    opened.reader.on("historyChange", () => broken.abort(HISTORY_CHANGED));
+    opened.reader.on("historyChange", () => {
+      // A new reader needs every partition too.
+      this.#ending ??= untilReconnected(opened.reader).then(() => broken.abort(HISTORY_CHANGED));
+    });
     this.#signal = anySignal(signal, broken.signal);
     if (opened.isUnknownPosition) this.#pending.push(new Gap("UNKNOWN_POSITION"));
     this.#lost = [...opened.lost];
@@ -94,6 +99,8 @@ export class ReaderFeed implements StreamFeed {
       this.#turnBytes = 0;
     }
     for (;;) {
+      const ending = this.#ending;
+      if (ending !== undefined) await untilAborted(this.#signal, () => ending);
       this.#signal.throwIfAborted();
       if (this.#reading.signal.aborted) this.#reading = new AbortController();
       const item = this.#pending.shift() ?? this.#takeLost();

@@ -9,6 +9,7 @@ import {
   type PartitionProbe,
   partitionProbe,
   SharedFeed,
+  untilReconnected,
   watchRefusals,
 } from "@pulsewire/client/internal";
 import { partitionOf } from "@pulsewire/protocol/internal";
@@ -189,8 +190,11 @@ export class ReaderFeed {
       this.#resume = undefined;
     }
     const next = await this.#read().catch(() => undefined);
-    if (next === undefined) void this.#stop();
-    return next;
+    if (next !== undefined) return next;
+    // A partition that is still away may find another history, and the sessions then need its new position.
+    await untilReconnected(this.#reader);
+    void this.#stop();
+    return undefined;
   }
 
   /** Returns undefined at anything that the sessions must read alone. */
@@ -201,7 +205,7 @@ export class ReaderFeed {
       if (reader.queuedMessages === 0) this.#backlogSinceMs = undefined;
       this.#watch.beforeRead();
       message = await reader.readNext();
-      if (this.moves.hasChanged) return this.moves.complete.then(() => undefined);
+      if (this.moves.hasChanged) return undefined;
       this.#backlogSinceMs ??= performance.now();
     } while (hasPassed(this.#starts.get(message.messageId.partitionIndex), message.messageId));
     // Permits return half a queue at a time.

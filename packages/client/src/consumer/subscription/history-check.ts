@@ -11,7 +11,7 @@ import type { PartitionContext } from "../partition-context.ts";
 import { SeenHistory } from "./seen-history.ts";
 import { EARLIEST, type StartPosition, toStartPosition } from "./start-position.ts";
 import { isOrdered } from "./subscribe-command.ts";
-import { TopicView } from "./topic-view.ts";
+import { type Cursor, type StoredEntry, TopicView } from "./topic-view.ts";
 
 /** A broker rolls back by its own clock. Each attempt allows for that clock to be further ahead. */
 const CLOCK_LEADS_MS = [0, 60_000, 3_600_000];
@@ -62,7 +62,7 @@ export class HistoryCheck {
     if (landmark === undefined) return undefined;
     const { cluster, context, options } = this.#partition;
     const view = new TopicView(this.#partition, connection, { signal, timeoutMs });
-    const next = new SeenHistory();
+    const next = seen.withoutIds();
     let isOther = false;
     let resumption: Resumption = { after: MessageId.earliest, start: { kind: "time", publishTime: resumeTime } };
     try {
@@ -103,30 +103,48 @@ export class HistoryCheck {
     if (isSame !== undefined) return !isSame;
     if (this.#partition.cluster !== this.#cluster) return true;
     if (isStored || markDelete === undefined) return false;
-    if (first !== undefined && this.seen.hasPassed(first.metadata)) return true;
+    if (first !== undefined && (await this.#holdsCopies(view, first))) return true;
     if (compareEntries(markDelete, landmark) >= 0) return false;
     // Brokers delete from the start of a topic. So a cursor after the landmark falls short of it only if it never existed.
-    const after = await view.cursorAt(MessageId.of({ ledgerId: landmark.ledgerId, entryId: landmark.entryId + 1n }));
+    const after = await view.cursorAt(idAfter(landmark));
     return compareEntries(after.markDelete ?? landmark, landmark) < 0;
+  }
+
+  /**
+   * Tells copies with higher ids from a trimmed topic. An old first entry alone may come from a slow clock, and a repeat
+   * alone may be a resend, so it takes both.
+   */
+  async #holdsCopies(view: TopicView, { metadata }: StoredEntry): Promise<boolean> {
+    const { seen } = this;
+    if (metadata.publishTime >= seen.resumeTime) return false;
+    if (seen.hasPassed(metadata)) return true;
+    // The first entry's producer may have stopped before the subscription began.
+    const { markDelete } = await this.#rollBack(view, seen.resumeTime);
+    const recent = markDelete && (await view.readAt(idAfter(markDelete))).first;
+    return recent !== undefined && seen.hasPassed(recent.metadata);
+  }
+
+  #rollBack(view: TopicView, time: number): Promise<Cursor> {
+    const seconds = Math.max(1, Math.ceil((this.#partition.clock.now() - time) / 1000));
+    return view.cursorAt(MessageId.earliest, { startMessageRollbackDurationSec: seconds });
   }
 
   /** Finds an entry before the resume time, and records it in `next`. */
   async #findStart(view: TopicView, next: SeenHistory): Promise<Resumption> {
     const { resumeTime, unreadTime } = this.seen;
-    const { clock, source, options } = this.#partition;
+    const { source, options } = this.#partition;
     for (const leadMs of resumeTime > 0 ? CLOCK_LEADS_MS : []) {
-      const seconds = Math.max(1, Math.ceil((clock.now() - resumeTime + leadMs) / 1000));
-      const cursor = await view.cursorAt(MessageId.earliest, { startMessageRollbackDurationSec: seconds });
+      const cursor = await this.#rollBack(view, resumeTime - leadMs);
       const { markDelete = MessageId.earliest, last: end } = cursor;
-      if (end.entry < 0) break;
       // Compacted entries may precede the first ledger.
       let after = MessageId.earliest;
-      if (markDelete.entry >= 0) {
+      if (markDelete.entry >= 0 && end.entry >= 0) {
         after = new MessageId(markDelete.ledger, markDelete.entry, source.partitionIndex);
         const { first } = await view.readAt(after);
         if (first && compareEntries(first.id, after) === 0 && first.metadata.publishTime >= resumeTime) continue;
       }
       next.onStart(cursor, unreadTime);
+      if (end.entry < 0) break;
       // On a shared subscription, skipped entries would count as unacknowledged.
       if (!isOrdered(options.subscriptionType)) return { after, start: toStartPosition(after, false) };
       // A broker may go by the time at which it stored a copy, so the consumer also compares publish times.
@@ -134,4 +152,8 @@ export class HistoryCheck {
     }
     return { after: MessageId.earliest, start: EARLIEST };
   }
+}
+
+function idAfter({ ledgerId, entryId }: MessageId): MessageId {
+  return MessageId.of({ ledgerId, entryId: entryId + 1n });
 }

@@ -34,6 +34,8 @@ export class ReadPosition<T> {
   #subscribeFrom: StartPosition | undefined;
   /** Applies until there is a position to resume from. */
   #rollbackSec: number | undefined;
+  /** The id that replaced "latest" or a time. */
+  #pinned: StartPosition | undefined;
   /** The cached end of the topic, which can save a request. */
   #topicEnd: CommandGetLastMessageIdResponse | undefined;
 
@@ -143,6 +145,8 @@ export class ReadPosition<T> {
     if (history === undefined) return;
     history.onSubscribed();
     const { seen } = history;
+    // The attempt that pinned the start may have ended without a disconnect, and the broker resends the entry at an id.
+    if (this.#pinned === this.#start) this.#receiverQueue.filterFrom(this.#start);
     const start = this.#subscribeFrom;
     const isRelative = start === undefined || start.kind === "latest" || (start.kind === "time" && !start.end);
     if (!isRelative) {
@@ -168,6 +172,7 @@ export class ReadPosition<T> {
       this.#receiverQueue.filterFrom(this.#start);
     } else {
       this.#setStart(toStartPosition(new MessageId(before.ledgerId, before.entryId), false));
+      this.#pinned = this.#start;
       this.#receiverQueue.filterFrom(EARLIEST);
     }
   }

@@ -4,8 +4,6 @@ import type { Cursor } from "./topic-view.ts";
 
 /** Allows for the producers' clocks, and for clusters that store the same messages in different orders. */
 const MARGIN_MS = 10_000;
-/** Compares a producer's clock with ours, which may differ by more. */
-const START_MARGIN_MS = 60_000;
 const MAX_PRODUCERS = 100;
 
 /** Records what a non-durable subscription has seen of its topic, so that it can recognise that history later. */
@@ -26,8 +24,6 @@ export class SeenHistory {
   #unreadTime = 0;
   /** The subscription began after this entry. */
   #start: MessageId | undefined;
-  /** Set if it began by time, or at "latest", and skipped stored messages. */
-  #startTime = 0;
 
   /** The latest entry that is known to exist, or the start of an empty ledger. */
   get landmark(): MessageId | undefined {
@@ -52,7 +48,6 @@ export class SeenHistory {
     this.#entry = landmark.entry;
     this.#start = markDelete;
     this.#unreadTime = time;
-    if (landmark.entry >= 0 && last.entry >= 0) this.#startTime = time;
   }
 
   /** Call for each entry that arrives. */
@@ -88,13 +83,19 @@ export class SeenHistory {
     );
   }
 
-  /**
-   * Whether the subscription is long past an entry. Its age alone proves nothing, because its producer's clock may be slow.
-   * A recent repeat proves nothing either, because producers resend.
-   */
+  /** Whether an entry is no newer than the last one seen from its producer, which makes it a copy or a resend. */
   hasPassed({ producerName, publishTime }: MessageMetadata): boolean {
     const lastTime = producerName === this.#producerName ? this.#publishTime : this.#producers?.get(producerName);
-    return publishTime < this.resumeTime && publishTime <= (lastTime ?? this.#startTime - START_MARGIN_MS);
+    return lastTime !== undefined && publishTime <= lastTime;
+  }
+
+  /** Returns a record for another history. It keeps what is known of the producers, which are the same there. */
+  withoutIds(): SeenHistory {
+    this.#rememberProducer();
+    const next = new SeenHistory();
+    next.#producers = this.#producers;
+    next.#disorderMs = this.#disorderMs;
+    return next;
   }
 
   #rememberProducer(): void {

@@ -9,7 +9,7 @@ import type { MessageFrame } from "../receiving/entry-decoder.ts";
 
 /** Much longer than a side subscription normally lasts. */
 const SLOT_WAIT_MS = 250;
-const TOPIC_LIMIT = /Topic reached max|maximum number of subscriptions/;
+const NO_SLOT = /Topic reached max|maximum number of subscriptions|Active subscription type of 'Exclusive'/;
 
 /** Runs `use` with a temporary subscription that starts at an entry. The consumer's own subscription is not affected. */
 export async function withSideSubscription<R>(
@@ -66,8 +66,8 @@ export function readFirstEntry(
   return untilAborted(signal, () => result.promise).finally(() => clock.clearTimeout(timer));
 }
 
-/** Subscribes once more if the topic is at a limit, because any client's side subscription may have held the last slot. */
-export async function retryAtTopicLimit<R>(
+/** Subscribes once more after a refusal that any client's side subscription may have caused. */
+export async function retryIfSlotTaken<R>(
   { clock }: PartitionContext<unknown>,
   signal: AbortSignal,
   subscribe: () => Promise<R>,
@@ -75,7 +75,7 @@ export async function retryAtTopicLimit<R>(
   try {
     return await subscribe();
   } catch (error) {
-    if (!PulsarError.isPulsarError(error) || !TOPIC_LIMIT.test(error.message)) throw error;
+    if (!PulsarError.isPulsarError(error) || !NO_SLOT.test(error.message)) throw error;
     await sleep(SLOT_WAIT_MS, clock, signal);
     return subscribe();
   }

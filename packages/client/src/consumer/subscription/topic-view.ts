@@ -13,7 +13,7 @@ import { autoConsume } from "../../schema/auto/auto-consume.ts";
 import { hasCode } from "../../util/has-code.ts";
 import { compareEntries } from "../entry-map.ts";
 import type { PartitionContext } from "../partition-context.ts";
-import { readFirstEntry, retryAtTopicLimit, withSideSubscription } from "./side-subscription.ts";
+import { readFirstEntry, retryIfSlotTaken, withSideSubscription } from "./side-subscription.ts";
 import { toSubscribe } from "./subscribe-command.ts";
 
 /** An entry filter or a dispatch rate can keep a stored entry from arriving. */
@@ -87,7 +87,7 @@ export class TopicView {
     const { schema, metadata, subscriptionProperties, forceTopicCreation } = own;
     const shared = { schema, metadata, subscriptionProperties, forceTopicCreation, ...fields };
     const subscribeAs = (subType: CommandSubscribe["subType"]): Promise<R> =>
-      retryAtTopicLimit(partition, this.#request.signal, () =>
+      retryIfSlotTaken(partition, this.#request.signal, () =>
         withSideSubscription(partition, connection, start, use, { ...shared, subType }, this.#request),
       );
     try {
