@@ -31,14 +31,15 @@ function show({ catalog, topics }: BrokerCore, request: AdminRequest): HttpRespo
   return json({ partitions: partitions ?? 0, deleted: false, ...(properties === undefined ? {} : { properties }) });
 }
 
-function create({ catalog }: BrokerCore, request: AdminRequest): HttpResponse {
+function create({ catalog, topics }: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
   const { body } = request;
   body.skipDefaults({ deleted: false });
   const partitions = countOf(isObject(body.value) ? body.field("partitions") : body);
   const hasProperties = isObject(body.value) && isObject(body.value["properties"]);
   const properties = hasProperties ? body.field("properties").properties() : undefined;
-  if (catalog.partitions(topic) !== undefined) throw httpError(409, "This topic already exists");
+  const wasInferred = topics.inferred?.release(topic) === true;
+  if (catalog.partitions(topic) !== undefined && !wasInferred) throw httpError(409, "This topic already exists");
   catalog.setPartitions(topic, partitions, properties);
   return NO_CONTENT;
 }
@@ -73,6 +74,7 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
   }
   for (const name of partitions) deleteTopic(core, name, true);
   catalog.deletePartitions(topic);
+  topics.inferred?.release(topic);
   if (schemas.latest(topic.toString()) !== undefined) schemas.delete(topic.toString(), true);
   return NO_CONTENT;
 }

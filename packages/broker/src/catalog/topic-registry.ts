@@ -6,11 +6,11 @@ import { ServerFailure } from "../server-failure.ts";
 import { dataIdOf } from "../storage/data-id.ts";
 import type { Topic } from "../topic/topic.ts";
 import type { Catalog } from "./catalog.ts";
+import { InferredPartitions } from "./inferred-partitions.ts";
 import { metadataPaths as paths, topicsWithDocument } from "./metadata-paths.ts";
 import { TopicWatchers } from "./topic-watchers.ts";
 
 const MINUTE_MS = 60_000;
-const MAX_INFERRED_PARTITIONS = 1000;
 
 type RegistryCore = BrokerContext & { readonly catalog: Catalog; readonly schemas: SchemaRegistry };
 
@@ -26,14 +26,15 @@ export class TopicRegistry {
   readonly #loaded = new Map<string, Topic>();
   readonly #unloading = new Map<string, Promise<void>>();
   readonly #watchers: TopicWatchers;
-  /** The partitioned topics whose count is only known from their clients. */
-  readonly #inferred = new Set<string>();
+  /** Only for the command's data. */
+  readonly inferred: InferredPartitions | undefined;
   #isClosed = false;
 
   /** @param open creates a topic instance, restoring any stored state */
   constructor(core: RegistryCore, open: (name: TopicName) => Topic) {
     this.#core = core;
     this.#open = open;
+    if (dataIdOf(core.storage.metadata) !== undefined) this.inferred = new InferredPartitions();
     this.#watchers = new TopicWatchers(core.logger);
   }
 
@@ -189,20 +190,13 @@ export class TopicRegistry {
     this.#core.logger.info("Deleted inactive topic", { topic: topic.name.toString() });
   }
 
-  /**
-   * After the command restarts without its data, running clients ask for their partitions by name. Without the partitioned
-   * topic, a new client would create a plain one, and their messages would never meet.
-   */
-  #inferPartitions({ partitionedTopic: parent, partitionIndex }: TopicName): void {
-    const { catalog, storage } = this.#core;
-    if (dataIdOf(storage.metadata) === undefined || partitionIndex >= MAX_INFERRED_PARTITIONS) return;
-    if (!catalog.hasNamespace(parent.namespace) || this.has(parent)) return;
-    const count = catalog.partitions(parent);
-    if (count !== undefined && (partitionIndex < count || !this.#inferred.has(parent.toString()))) return;
+  #inferPartitions(partition: TopicName): void {
+    const { catalog } = this.#core;
+    const parent = partition.partitionedTopic;
+    if (this.inferred === undefined || !catalog.hasNamespace(parent.namespace) || this.has(parent)) return;
     const auto = autoCreationOf(this.#core, parent);
-    if (auto.kind === "refused") return;
-    this.#inferred.add(parent.toString());
-    catalog.setPartitions(parent, Math.max(partitionIndex + 1, auto.kind === "partitioned" ? auto.partitions : 0));
+    if (auto.kind !== "refused")
+      this.inferred.onRequested(catalog, partition, auto.kind === "partitioned" ? auto.partitions : 0);
   }
 
   /** Whether a request may use a topic that is neither loaded nor stored. */

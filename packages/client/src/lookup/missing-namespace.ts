@@ -32,6 +32,7 @@ const EMPTY_RESULTS: Readonly<Record<string, string>> = {
   "DELETE non-persistent": "",
 };
 
+const MAX_ATTEMPTS = 3;
 const DENIED: readonly number[] = [401, 403];
 /** These leave it open whether the namespace exists. */
 const BUSY: readonly number[] = [429, 502, 503, 504];
@@ -50,10 +51,7 @@ export async function guardHttpRequest(
   const [, kind = "", topic, rest = ""] = TOPIC_ROUTE.exec(url.pathname) ?? [];
   const route = `${method} ${kind}${rest}`;
   if (!UNSAFE_ROUTES.some((unsafe) => unsafe.test(route))) return await send();
-  let response = await get(new URL(`/admin/v2/persistent/${topic}/partitions`, url)).catch((error: unknown) => {
-    // A test's mock may drop requests that it does not expect. An unreachable broker fails the next one too.
-    if (!hasCode(error, "CONNECT")) throw error;
-  });
+  let response = await getUnlessDropped(get, new URL(`/admin/v2/persistent/${topic}/partitions`, url));
   if (response === undefined) return await send();
   // A refused request does the same harm. Only a lookup checks the namespace before the role.
   if (DENIED.includes(response.status)) {
@@ -64,6 +62,18 @@ export async function guardHttpRequest(
   if (!isMissing(response)) return BUSY.includes(response.status) ? response : await send();
   const body = EMPTY_RESULTS[route];
   return body === undefined ? response : { ...response, status: 200, body, bytes: Buffer.from(body) };
+}
+
+/** Returns undefined if every attempt loses its connection, as with a test's mock that does not expect the request. */
+async function getUnlessDropped(get: (url: URL) => Promise<HttpResponse>, url: URL): Promise<HttpResponse | undefined> {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    try {
+      return await get(url);
+    } catch (error) {
+      if (!hasCode(error, "CONNECT")) throw error;
+    }
+  }
+  return undefined;
 }
 
 function isMissing({ status, body }: HttpResponse): boolean {

@@ -9,5 +9,5 @@ it("warns once if a topic has been replaced by one with fewer partitions", async
   const context = testContext(clock, { logger: { debug() {}, info() {}, warn, error() {} } });
   new PartitionUpdates({ topic: TOPIC, intervalMs: 1000, context, known: () => 3, onMore: async () => {} }).start();
   await clock.advance(5000);
-  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("0 partitions instead of 3"), { topic: TOPIC }]]);
+  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("from 3 to 0"), { topic: TOPIC }]]);
 });

@@ -19,7 +19,7 @@ async function start() {
     await broker.start();
     await Promise.all(back);
   };
-  return { client, restartUnder };
+  return { admin: broker.admin, client, restartUnder };
 }
 
 it("joins running and new clients of a partitioned topic after a restart without data", async () => {
@@ -33,4 +33,13 @@ it("joins running and new clients of a partitioned topic after a restart without
   await running.send({ value: "running" });
   await added.send({ value: "added" });
   expect(texts(await receive(consumer, 2)).sort()).toEqual(["added", "running"]);
+});
+
+it("lets the user create and delete a partitioned topic that running clients have brought back", async () => {
+  const { admin, client, restartUnder } = await start();
+  await restartUnder(await client.subscribe({ ...orders, subscription: "s" }));
+  await admin.topics.createPartitionedTopic(orders.topic, 3);
+  await admin.topics.deletePartitionedTopic(orders.topic, { force: true });
+  await client.createProducer({ ...orders, topic: `${orders.topic}-partition-0` });
+  expect(await admin.topics.getPartitionedTopicList("public/default")).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import type { MessageId, Reader } from "@pulsewire/client";
 import { Deferred, partitionOf } from "@pulsewire/protocol/internal";
+import { isFloor } from "./floor-id.ts";
 import type { ReadPositions } from "./read-positions.ts";
 
 /** Collects the new positions of a reader that finds another history. Its sessions then continue with new readers. */
@@ -23,6 +24,8 @@ export class HistoryMoves {
   }
 
   applyTo(positions: ReadPositions, startsOver: boolean): void {
+    // A partition without messages cannot notice the change. It starts at its first message in any history.
+    for (const [index, id] of positions) if (isFloor(id) || id.entry < 0) positions.delete(index);
     for (const [index, id] of this.#moves) {
       if (startsOver || id.entry < 0) positions.delete(index);
       else positions.set(index, id);

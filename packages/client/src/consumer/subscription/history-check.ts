@@ -119,9 +119,12 @@ export class HistoryCheck {
     if (metadata.publishTime >= seen.resumeTime) return false;
     if (seen.hasPassed(metadata)) return true;
     // The first entry's producer may have stopped before the subscription began.
-    const { markDelete } = await this.#rollBack(view, seen.resumeTime);
-    const recent = markDelete && (await view.readAt(idAfter(markDelete))).first;
-    return recent !== undefined && seen.hasPassed(recent.metadata);
+    for (const time of [seen.unreadTime, seen.resumeTime]) {
+      const { markDelete } = await this.#rollBack(view, time);
+      const recent = markDelete && (await view.readAt(idAfter(markDelete))).first;
+      if (recent !== undefined && seen.hasPassed(recent.metadata)) return true;
+    }
+    return false;
   }
 
   #rollBack(view: TopicView, time: number): Promise<Cursor> {

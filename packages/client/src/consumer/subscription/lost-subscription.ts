@@ -1,8 +1,6 @@
+import { warnOnce, withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
-import { operatorLogOf } from "../../faults/background-faults.ts";
-import { compareEntries } from "../entry-map.ts";
 import { dataIdOf, type PartitionContext } from "../partition-context.ts";
-import { toCursor } from "./topic-view.ts";
 
 /** Handles a durable subscription from `Latest` on another cluster, which creates it at the end if it is missing there. */
 export class LostSubscription {
@@ -21,7 +19,7 @@ export class LostSubscription {
 
   onReady(connection: Connection): void {
     const { cluster, clock } = this.#partition;
-    if (this.#hasMoved && !this.startsAtEarliest(connection)) this.#warnIfAtEnd(connection).catch(() => {});
+    if (this.#hasMoved && !this.startsAtEarliest(connection)) this.#warn();
     this.#last = { cluster, sinceMs: clock.now() };
   }
 
@@ -32,12 +30,11 @@ export class LostSubscription {
   }
 
   /** The broker does not say whether it has created a subscription. */
-  async #warnIfAtEnd(connection: Connection): Promise<void> {
-    const { consumerId, context, options, signal } = this.#partition;
-    const { last, markDelete } = toCursor(await connection.request("GET_LAST_MESSAGE_ID", { consumerId }, { signal }));
-    if (last.entry < 0 || markDelete === undefined || compareEntries(markDelete, last) < 0) return;
-    const { topic, subscription } = options;
-    const text = `subscription "${subscription}" continues at the end of ${topic} on another cluster. If it did not exist there, it has skipped the stored messages; create it on every cluster`;
-    operatorLogOf(context.logger).topicWarning("move", "PULSEWIRE_SUBSCRIPTION_AT_END", text, { topic, subscription });
+  #warn(): void {
+    const { subscription, topic: partition, replicateSubscriptionState } = this.#partition.options;
+    if (replicateSubscriptionState) return;
+    const topic = withoutPartitionSuffix(partition);
+    const text = `subscription "${subscription}" on ${topic} has moved to another cluster. If it did not exist there, it has skipped the stored messages; create it on every cluster, or start it at "Earliest"`;
+    warnOnce(this.#partition.context.logger, "PULSEWIRE_SUBSCRIPTION_MOVED", text, { topic, subscription });
   }
 }

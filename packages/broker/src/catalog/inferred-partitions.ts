@@ -1,0 +1,31 @@
+import type { TopicName } from "@pulsewire/protocol";
+import { PARTITION_SUFFIX } from "@pulsewire/protocol/internal";
+import type { Catalog } from "./catalog.ts";
+
+const MAX_INFERRED_PARTITIONS = 1000;
+
+/**
+ * After the command restarts without its data, running clients ask for their partitions by name. This creates the
+ * partitioned topic from those requests. Otherwise a new client would create a plain topic, and miss their messages.
+ */
+export class InferredPartitions {
+  /** False once a user has created or deleted the topic. */
+  readonly #isInferred = new Map<string, boolean>();
+
+  /** @param atLeast the number of partitions that automatic creation would choose */
+  onRequested(catalog: Catalog, { partitionedTopic: parent, partitionIndex }: TopicName, atLeast: number): void {
+    const count = catalog.partitions(parent) ?? 0;
+    if (partitionIndex < count || partitionIndex >= MAX_INFERRED_PARTITIONS) return;
+    if (!(this.#isInferred.get(parent.toString()) ?? count === 0) || parent.localName.includes(PARTITION_SUFFIX))
+      return;
+    catalog.setPartitions(parent, Math.max(partitionIndex + 1, atLeast));
+    this.#isInferred.set(parent.toString(), true);
+  }
+
+  /** Leaves a partitioned topic to the user from now on. Returns whether it was inferred. */
+  release(topic: TopicName): boolean {
+    const wasInferred = this.#isInferred.get(topic.toString()) === true;
+    this.#isInferred.set(topic.toString(), false);
+    return wasInferred;
+  }
+}
