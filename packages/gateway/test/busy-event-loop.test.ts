@@ -1,10 +1,11 @@
 import { MessageId } from "@pulsewire/client";
-import { beforeEach, expect, it, vi } from "vitest";
+import { beforeAll, expect, it, vi } from "vitest";
 import { PATHS, serveGateway, socketOf, WAIT_OPTIONS } from "./served-gateway.ts";
 
 const publishOf = (bytes: number): string => JSON.stringify({ payload: Buffer.alloc(bytes).toString("base64") });
 
-beforeEach(() => {
+// All gateways of a process share one time slice. If one closed by the real clock, a busy machine would lengthen it.
+beforeAll(() => {
   vi.useFakeTimers({ toFake: ["performance"] });
   return () => void vi.useRealTimers();
 });
