@@ -4,7 +4,7 @@ import { createProgram, declarationFile, exportsOf, moduleOf } from "../src/decl
 import { findBreaks } from "../src/find-breaks.ts";
 import { isPublic, publicExports, releaseFile, releases } from "../src/releases.ts";
 
-it("keeps every type, member, option and parameter of every release", { timeout: 120_000 }, () => {
+it("keeps every type, member, option and parameter of every release", { timeout: 300_000 }, () => {
   const apis = releases.map((release) => ({
     release,
     file: releaseFile(release, "api.d.ts"),

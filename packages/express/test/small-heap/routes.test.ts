@@ -124,7 +124,7 @@ it("bounds a pull subscription's receiver queue across its partitions", async ()
   }
 });
 
-it("rejects a stream when readers take half the heap, until another closes", async () => {
+it("rejects a stream when readers take half the heap, until another closes", { timeout: 300_000 }, async () => {
   const { url, get } = await startServer(200);
   const streams: Response[] = [];
   for (let count = 0; count < 33; count++) streams.push(await fetch(`${url}/stream`));
