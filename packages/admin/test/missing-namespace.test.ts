@@ -10,6 +10,7 @@ const CHECK = `GET /admin/v2/persistent/${TOPIC}/partitions`;
 const LOOKUP = `GET /lookup/v2/topic/persistent/${TOPIC}`;
 
 const missing = reply(404, '{"reason":"Namespace not found"}');
+const drop: Respond = (response) => response.destroy();
 const linesOf = ({ requests }: FakeService): string[] => requests.map(({ line }) => line);
 
 function serveInTurn(...responses: Respond[]): Promise<FakeService> {
@@ -54,6 +55,12 @@ describe("a namespace that does not exist", () => {
     expect(linesOf(service)).toEqual([CHECK]);
   });
 
+  it("gets no unsafe request after a check that loses its connection", async () => {
+    const service = await serveInTurn(drop, drop);
+    expect(await adminOf(service.url).schemas.getAllSchemas(TOPIC)).toEqual([]);
+    expect(linesOf(service)).toEqual([CHECK, CHECK, CHECK]);
+  });
+
   it("gets no unsafe request from a role without a grant", async () => {
     const service = await serveInTurn(reply(403), missing);
     await expect(adminOf(service.url).schemas.getAllSchemas(TOPIC)).rejects.toMatchObject({ code: "AUTHORIZATION" });
@@ -65,6 +72,7 @@ describe("an unsafe request", () => {
   it.each([
     ["only the topic is missing", [reply(404, '{"reason":"Topic not found"}')]],
     ["the role may not make the check", [reply(403), reply(403)]],
+    ["every check loses its connection", [drop, drop, drop]],
   ])("is sent if %s", async (_, checks) => {
     const service = await serveInTurn(...checks, reply(200, '{"partitions":2}'));
     expect(await adminOf(service.url).topics.getPartitionedTopicMetadata(LIVE)).toMatchObject({ partitions: 2 });

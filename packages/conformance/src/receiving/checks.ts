@@ -12,7 +12,7 @@ export type Check =
   | "refreshes"
   | "equals a new view";
 
-/** What went wrong, for each check that failed. */
+/** A description of each failed check. */
 export type Problems = { [Name in Check]?: string | undefined };
 
 const listed = (what: string, items: readonly string[]): string | undefined =>

@@ -25,7 +25,7 @@ export interface PartSetup {
   readonly signal: AbortSignal;
 }
 
-/** What the runner needs from the few parts that do more than report to `seen`. */
+/** Lets the runner control the few parts that do more than report to `seen`. */
 export interface PartControls {
   /** The topic that the part chose instead of the given one. */
   readonly topic?: string;

@@ -56,6 +56,22 @@ onEachBroker("the closed copy of a topic", (behaviour) => {
     });
   }
 
+  behaviour("is not looked for with closedTopicCheckEnabled: false", async (context) => {
+    const { client, producer, proxy } = await stage(context);
+    const quiet = context.newTopic();
+    let subscribes = 0;
+    proxy.onFrame(({ command }) => {
+      if (command.type === "SUBSCRIBE" && command.body.topic === quiet) subscribes += 1;
+      return pass;
+    });
+    await subscribe({})(context.connect({ serviceUrl: proxy.serviceUrl, closedTopicCheckEnabled: false }), quiet);
+    // The first consumer's check would be due before this one heals.
+    const next = await subscribe({})(client, context.topic);
+    await producer.send({ value: "missed" });
+    await next();
+    expect(subscribes).toBe(1);
+  });
+
   behaviour(
     "does not give a reader at the latest position an earlier message, if it closes at once",
     async (context) => {

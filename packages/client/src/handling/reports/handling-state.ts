@@ -76,7 +76,7 @@ export class HandlingState {
     });
   }
 
-  /** What refuses the reconnect, such as a new schema, matters more than what ended the connection. */
+  /** Prefers the error of a refused reconnect, such as a new schema, to the one that ended the connection. */
   #causeOfOutage(): PulsarError | undefined {
     const refusalOf = (topic = ""): PulsarError | undefined => this.#client && retriedRefusalOf(this.#client, topic);
     return refusalOf(this.#lastError?.topic) ?? refusalOf(this.#consumer.topic) ?? this.#lastError;
