@@ -40,17 +40,19 @@ function create({ catalog, topics }: BrokerCore, request: AdminRequest): HttpRes
   const properties = hasProperties ? body.field("properties").properties() : undefined;
   const wasInferred = topics.inferred?.release(topic) === true;
   if (catalog.partitions(topic) !== undefined && !wasInferred) throw httpError(409, "This topic already exists");
-  catalog.setPartitions(topic, partitions, properties);
+  if (wasInferred) catalog.replacePartitions(topic, partitions, properties);
+  else catalog.setPartitions(topic, partitions, properties);
   return NO_CONTENT;
 }
 
-function expand({ catalog }: BrokerCore, request: AdminRequest): HttpResponse {
+function expand({ catalog, topics }: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
   const partitions = countOf(request.body);
   if (catalog.partitions(topic) === undefined) {
     throw httpError(409, `Topic ${topic.toString()} is not the partitioned topic.`);
   }
   catalog.setPartitions(topic, partitions);
+  topics.inferred?.release(topic);
   return NO_CONTENT;
 }
 

@@ -198,6 +198,13 @@ export class Catalog {
     if (first !== undefined) copySubscriptions(topics, first, names);
   }
 
+  /** Sets the count as if the topic were new: it may be lower, and no subscription is copied. */
+  replacePartitions(topic: TopicName, partitions: number, properties?: Readonly<Record<string, string>>): void {
+    const kept = properties ?? this.topicProperties(topic);
+    this.#metadata.delete(paths.partitionedTopic(topic));
+    this.setPartitions(topic, partitions, kept);
+  }
+
   /** Deletes a partitioned topic's metadata and policies. Delete its partitions first. */
   deletePartitions(topic: TopicName): void {
     this.#metadata.delete(paths.partitionedTopic(topic));

@@ -9,16 +9,16 @@ const MAX_INFERRED_PARTITIONS = 1000;
  * partitioned topic from those requests. Otherwise a new client would create a plain topic, and miss their messages.
  */
 export class InferredPartitions {
-  /** False once a user has created or deleted the topic. */
+  /** False once the topic is left to the user. */
   readonly #isInferred = new Map<string, boolean>();
 
   /** @param atLeast the number of partitions that automatic creation would choose */
   onRequested(catalog: Catalog, { partitionedTopic: parent, partitionIndex }: TopicName, atLeast: number): void {
     const count = catalog.partitions(parent) ?? 0;
     if (partitionIndex < count || partitionIndex >= MAX_INFERRED_PARTITIONS) return;
-    if (!(this.#isInferred.get(parent.toString()) ?? count === 0) || parent.localName.includes(PARTITION_SUFFIX))
-      return;
-    catalog.setPartitions(parent, Math.max(partitionIndex + 1, atLeast));
+    const mayInfer = this.#isInferred.get(parent.toString()) ?? count === 0;
+    if (!mayInfer || parent.localName.includes(PARTITION_SUFFIX)) return;
+    catalog.replacePartitions(parent, Math.max(partitionIndex + 1, atLeast));
     this.#isInferred.set(parent.toString(), true);
   }
 

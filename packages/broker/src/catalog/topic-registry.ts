@@ -3,7 +3,7 @@ import { reasonOf } from "@pulsewire/protocol/internal";
 import type { BrokerContext } from "../core/broker-context.ts";
 import type { SchemaRegistry } from "../schema/schema-registry.ts";
 import { ServerFailure } from "../server-failure.ts";
-import { dataIdOf } from "../storage/data-id.ts";
+import { hasNewData } from "../storage/data-id.ts";
 import type { Topic } from "../topic/topic.ts";
 import type { Catalog } from "./catalog.ts";
 import { InferredPartitions } from "./inferred-partitions.ts";
@@ -26,7 +26,7 @@ export class TopicRegistry {
   readonly #loaded = new Map<string, Topic>();
   readonly #unloading = new Map<string, Promise<void>>();
   readonly #watchers: TopicWatchers;
-  /** Only for the command's data. */
+  /** Set only if `pulsewire broker` has started without data. */
   readonly inferred: InferredPartitions | undefined;
   #isClosed = false;
 
@@ -34,11 +34,10 @@ export class TopicRegistry {
   constructor(core: RegistryCore, open: (name: TopicName) => Topic) {
     this.#core = core;
     this.#open = open;
-    if (dataIdOf(core.storage.metadata) !== undefined) this.inferred = new InferredPartitions();
+    if (hasNewData(core.storage.metadata)) this.inferred = new InferredPartitions();
     this.#watchers = new TopicWatchers(core.logger);
   }
 
-  /** Returns the topic, loading it if necessary, or undefined if it does not exist. */
   get loaded(): Iterable<Topic> {
     return this.#loaded.values();
   }
@@ -52,6 +51,7 @@ export class TopicRegistry {
     return this.#loaded.has(topic.toString()) || this.#isStored(topic);
   }
 
+  /** Returns the topic, loading it if necessary, or undefined if it does not exist. */
   get(topic: TopicName): Topic | undefined {
     const loaded = this.loadedTopic(topic);
     if (loaded !== undefined) return loaded;
@@ -105,6 +105,11 @@ export class TopicRegistry {
     const present = catalog.partitions(topic);
     if (present !== undefined) return present;
     if (this.has(topic)) return 0;
+    if (topic.isPartition && mayCreate) {
+      // A client that reconnects does not ask for the count, so this is a new client that names a partition.
+      if (catalog.partitions(topic.partitionedTopic) === undefined) this.inferred?.release(topic.partitionedTopic);
+      else this.#inferPartitions(topic);
+    }
     if (!this.#isUsable(topic, mayCreate)) throw notFound(`Topic ${topic.toString()} not found`);
     const auto = autoCreationOf(this.#core, topic);
     // A non-partitioned topic is created when its first producer or consumer connects.

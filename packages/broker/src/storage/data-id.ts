@@ -7,6 +7,9 @@ import type { MetadataStore, Storage } from "./storage.ts";
 
 const PATH = "/data-id";
 
+/** The command runs one broker in its process. */
+let assignedId: number | undefined;
+
 /** A broker option that only the command sets. */
 export const HAS_DATA_ID: unique symbol = Symbol("pulsewire.hasDataId");
 
@@ -16,9 +19,15 @@ export function assignDataId({ metadata, ledgers }: Storage, nowMs: number): voi
   const id = ledgers.newLedgerId(nowMs);
   ledgers.deleteLedger(id);
   metadata.put(PATH, id);
+  assignedId = id;
 }
 
 export function dataIdOf(metadata: MetadataStore): number | undefined {
   const id = metadata.get(PATH);
   return typeof id === "number" ? id : undefined;
+}
+
+/** Whether this process has assigned the id. */
+export function hasNewData(metadata: MetadataStore): boolean {
+  return assignedId !== undefined && dataIdOf(metadata) === assignedId;
 }
