@@ -130,6 +130,7 @@ export class WebService {
           url,
           (to) => send("GET", to),
           () => followRedirects(url, MAX_REDIRECTS, (to) => send(method, to, json)),
+          untried > 0,
         );
         if (response.status < 502) return response;
         this.#hosts.onFailed(host);

@@ -78,6 +78,15 @@ describe("an unsafe request", () => {
     expect(await adminOf(service.url).topics.getPartitionedTopicMetadata(LIVE)).toMatchObject({ partitions: 2 });
   });
 
+  it("goes to the next host as soon as a check loses its connection", async () => {
+    const responses = [drop, reply(200, "{}"), reply(200, '{"partitions":2}')];
+    const respond: Respond = (response) => responses.shift()?.(response);
+    const hosts = [await serve(respond), await serve(respond)];
+    const url = `http://${hosts.map((host) => new URL(host.url).host).join()}`;
+    expect(await adminOf(url).topics.getPartitionedTopicMetadata(LIVE)).toMatchObject({ partitions: 2 });
+    expect(hosts.map(({ requests }) => requests.length).sort()).toEqual([1, 2]);
+  });
+
   it("is not sent if the broker is too busy for the check", async () => {
     const service = await serveInTurn(reply(503));
     await expect(adminOf(service.url).schemas.getAllSchemas(TOPIC)).rejects.toMatchObject({ status: 503 });

@@ -82,7 +82,7 @@ export class HttpLookup extends BaseLookup implements LookupService {
 
   /** Queries the service host, follows redirects and returns the response body. */
   async #request(call: LookupCall, path: string, query: Readonly<Record<string, string>>): Promise<string> {
-    const { clock, usesTls, maxLookupRedirects } = this.options;
+    const { clock, usesTls, maxLookupRedirects, hosts } = this.options;
     const abort = new AbortController();
     const timer = clock.setTimeout(() => abort.abort(this.timeout(call)), this.remainingMs(call));
     const signal = call.signal === undefined ? abort.signal : anySignal(abort.signal, call.signal);
@@ -90,9 +90,8 @@ export class HttpLookup extends BaseLookup implements LookupService {
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     try {
       const send = (to: URL): Promise<HttpResponse> => this.#requester.get(to, signal);
-      const response = await guardHttpRequest("GET", url, send, () =>
-        followRedirects(url, maxLookupRedirects, send, call.topic),
-      );
+      const follow = (): Promise<HttpResponse> => followRedirects(url, maxLookupRedirects, send, call.topic);
+      const response = await guardHttpRequest("GET", url, send, follow, hosts.count > 1);
       if (response.status === 200 || response.body.startsWith('{"reason"')) this.#portAdvice = undefined;
       if (response.status === 200) return response.body;
       throw errorOf(response, call.topic);

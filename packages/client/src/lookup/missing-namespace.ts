@@ -41,17 +41,20 @@ const BUSY: readonly number[] = [429, 502, 503, 504];
  * Calls `send`, unless the request is unsafe and its namespace is missing. It then answers as the broker would.
  *
  * @param get need not follow redirects, because a broker only redirects within a namespace that exists
+ * @param hasOtherHost whether the caller tries another host after a lost connection
  */
 export async function guardHttpRequest(
   method: string,
   url: URL,
   get: (url: URL) => Promise<HttpResponse>,
   send: () => Promise<HttpResponse>,
+  hasOtherHost: boolean,
 ): Promise<HttpResponse> {
   const [, kind = "", topic, rest = ""] = TOPIC_ROUTE.exec(url.pathname) ?? [];
   const route = `${method} ${kind}${rest}`;
   if (!UNSAFE_ROUTES.some((unsafe) => unsafe.test(route))) return await send();
-  let response = await getUnlessDropped(get, new URL(`/admin/v2/persistent/${topic}/partitions`, url));
+  const check = new URL(`/admin/v2/persistent/${topic}/partitions`, url);
+  let response = await (hasOtherHost ? get(check) : getUnlessDropped(get, check));
   if (response === undefined) return await send();
   // A refused request does the same harm. Only a lookup checks the namespace before the role.
   if (DENIED.includes(response.status)) {
