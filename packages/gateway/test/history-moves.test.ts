@@ -8,7 +8,9 @@ it("moves a changed partition, restarts an empty one and keeps the others", asyn
   const reader = new TypedEmitter<ReaderEvents>(silentLogger);
   const moves = new HistoryMoves(reader);
   const [resumesAfter, kept] = [new MessageId(2, 5, 0), new MessageId(9, 1, 2)];
-  const positions = new Map([new MessageId(7, 1, 0), toFloor(new MessageId(8, 3, 1)), kept].entries());
+  const positions = new Map(
+    [new MessageId(7, 1, 0), toFloor(new MessageId(8, 3, 1)), kept, new MessageId(6, -1, 3)].entries(),
+  );
   reader.emit("historyChange", { topic: "persistent://public/default/t-partition-0", subscription: "s", resumesAfter });
   reader.emit("stateChange", { state: "ready" });
   await moves.complete;

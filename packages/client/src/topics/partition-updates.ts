@@ -27,8 +27,9 @@ export class PartitionUpdates extends PeriodicCheck {
         const inUse = known();
         const count = await context.lookup.partitions(topic, { signal, autoCreate: false });
         if (count < inUse) {
-          const remedy = count === 0 ? "delete it and create it with partitions" : "add the missing partitions";
-          const text = `the partition count of ${topic} has fallen from ${inUse} to ${count}, so running and new clients miss each other's messages; ${remedy}, or restart this application`;
+          const remedy =
+            count === 0 ? `stop its clients and recreate it with ${inUse} partitions` : "add the missing partitions";
+          const text = `the partition count of ${topic} has fallen from ${inUse} to ${count}, so running and new clients miss each other's messages; restart this application, or ${remedy}`;
           warnOnce(context.logger, "PULSEWIRE_PARTITIONS_LOST", text, { topic });
         }
         if (count > known() && !signal.aborted) await onMore(count, signal);

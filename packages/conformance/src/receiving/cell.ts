@@ -58,8 +58,8 @@ export class Cell {
   async messagesOf(round: Round): Promise<TestMessage[]> {
     const known = this.#rounds.get(round);
     if (known !== undefined) return known;
-    const { isIdle, properties } = this.row.part;
-    const isLeftOut = isIdle && (round === "before" || round === "unreplicated");
+    const { isIdle, hasEmptyTopic, properties } = this.row.part;
+    const isLeftOut = round === "old" ? hasEmptyTopic : isIdle && (round === "before" || round === "unreplicated");
     const messages: TestMessage[] = [];
     for (const [index, partition] of (isLeftOut ? [] : this.partitions).entries()) {
       messages.push({

@@ -8,6 +8,7 @@ export type Check =
   | "repeats nothing"
   | "announces the change"
   | "raises no false alarm"
+  | "reports no expiry"
   | "reports the outage"
   | "refreshes"
   | "equals a new view";
@@ -37,13 +38,16 @@ export function checkObservations(cell: Cell, { history, keepsOldIds, mayEndPart
   if (isIdle && keepsOldIds) return always;
   if (history === "another") return { ...always, "announces the change": checkAnnouncement(cell) };
   const repeats = labels.filter((label, index) => labels.indexOf(label) < index);
+  const newGaps = cell.sinceDisruption("gaps");
+  const otherGaps = newGaps.filter((code) => code !== "EXPIRED");
   return {
     ...always,
     "repeats nothing": kind === "durable" ? undefined : listed("repeated", repeats),
     "raises no false alarm":
       listed("printed", warningsOf(cell)) ??
       listed("emitted historyChange for", historyChanges) ??
-      listed("got", cell.sinceDisruption("gaps")),
+      listed("got", otherGaps),
+    "reports no expiry": newGaps.includes("EXPIRED") ? "got EXPIRED" : undefined,
   };
 }
 

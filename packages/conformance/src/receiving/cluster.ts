@@ -45,8 +45,9 @@ export class Cluster {
   }
 
   /** The first message creates a plain topic. */
-  async createTopic({ topic, row: { partitionCount } }: Cell): Promise<void> {
+  async createTopic({ topic, row: { partitionCount, part } }: Cell): Promise<void> {
     if (partitionCount > 0) await this.server.admin.topics.createPartitionedTopic(topic, partitionCount);
+    else if (part.hasEmptyTopic) await this.server.admin.topics.createNonPartitionedTopic(topic);
   }
 
   async createTopics(): Promise<void> {

@@ -39,4 +39,10 @@ export const LIMITS: readonly Limit[] = [
     checks: ["loses nothing"],
     doc: DURABLE,
   },
+  {
+    // A broker deletes an empty ledger when it loads the topic again.
+    applies: ({ hasEmptyTopic = false }, { name }) => hasEmptyTopic && /unload|unavailable|with data/.test(name),
+    checks: ["reports no expiry"],
+    doc: "reference/websocket.md#gaps",
+  },
 ];

@@ -43,6 +43,8 @@ export interface Part {
   readonly kind: PartKind;
   /** Gets no message between its start and the disruption. */
   readonly isIdle?: boolean;
+  /** For an idle part: its topic has no older message either. */
+  readonly hasEmptyTopic?: boolean;
   /** Has no way to learn a new service URL. */
   readonly hasFixedUrl?: boolean;
   /** Has a reader for each partition, and each of them warns. */
@@ -53,4 +55,9 @@ export interface Part {
   readonly properties?: (topic: string) => Properties;
   /** Resolves once the part will receive whatever is published next. */
   readonly open: (setup: PartSetup) => Promise<PartControls> | Promise<void>;
+}
+
+/** A page's server opens an empty partition at its start, so its reader has no message id to compare. */
+export function waitingForFirstMessage(part: Part): Part {
+  return { ...part, name: `${part.name} before the first message`, isIdle: true, hasEmptyTopic: true };
 }

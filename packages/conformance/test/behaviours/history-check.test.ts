@@ -4,19 +4,19 @@ import { PulsarAdmin } from "@pulsewire/admin";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { MessageId, type ReaderStartId } from "@pulsewire/client";
 import { expect } from "vitest";
-import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import type { BrokerUnderTest, OwnBroker } from "../../src/broker/broker-adapter.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { compact } from "../../src/suite/compact.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { keepMessages } from "../../src/suite/keep-messages.ts";
-import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { onEachBroker, onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { read, texts } from "../../src/suite/receiving.ts";
 import { nextState } from "../../src/suite/state-changes.ts";
 
 const HOUR_MS = 3_600_000;
 
-async function stage(context: BehaviourContext<BrokerUnderTest>) {
+async function stage(context: BehaviourContext<BrokerUnderTest | OwnBroker>) {
   const { topic, admin, broker } = context;
   const proxy = await context.startProxy();
   const client = context.connect({ serviceUrl: proxy.serviceUrl, backoff: { initialMs: 10, maxMs: 100 } });
@@ -29,9 +29,9 @@ async function stage(context: BehaviourContext<BrokerUnderTest>) {
     changes,
     open: (startMessageId: ReaderStartId) => client.createReader({ topic, startMessageId }),
     /** The same arguments store the same entry, as a resend or a replicator does. */
-    send: async (text: string, ageMs = 0, producerName = "first") => {
+    send: async (text: string, ageMs = 0, producerName = "first", partitionKey?: string) => {
       const producer = await eventually(async () => createProducer(await context.connectRaw(), topic));
-      return producer.sendForId(text, { metadata: { producerName, publishTime: startMs - ageMs } });
+      return producer.sendForId(text, { metadata: { producerName, partitionKey, publishTime: startMs - ageMs } });
     },
     whileAway: async (part: Parameters<typeof nextState>[0], action?: () => Promise<unknown>) => {
       const back = nextState(part, "reconnecting").then(() => nextState(part, "ready"));
@@ -115,6 +115,20 @@ onEachBroker("the history of a reader's topic", (behaviour) => {
     expect([changes, [...view.keys()]]).toEqual([[], ["kept", "added"]]);
   });
 
+  behaviour("is the same if a message from a slow clock follows a compacted one", async (context) => {
+    const { topic, admin } = context;
+    const { client, send, whileAway, changes } = await stage(context);
+    for (const [index, key] of ["a", "b", "c"].entries()) await send(key, 2000 - index * 1000, "first", key);
+    const reader = await client.createReader({ topic, startMessageId: "earliest", readCompacted: true });
+    await read(reader, 3);
+    await whileAway(reader, async () => {
+      await send("new c", HOUR_MS, "slow", "c");
+      for (const key of "defgh") await send(key, -1000, "first", key);
+      await compact(admin, topic);
+    });
+    expect([changes, texts(await read(reader, 1))]).toEqual([[], ["new c"]]);
+  });
+
   behaviour("is the same behind a new URL of the same cluster", async (context) => {
     const { client, open, send, whileAway, changes } = await stage(context);
     await send("a");
@@ -161,5 +175,44 @@ onEachBroker("the history of a reader's topic", (behaviour) => {
     expect(texts(await read(reader, 2))).toEqual(["b", "c"]);
     await whileAway(reader);
     expect(changes).toMatchObject([{ topic: context.topic }]);
+  });
+});
+
+const config = { brokerEntryMetadataInterceptors: "" };
+
+onOwnBroker("the history of a topic without broker timestamps", { config }, (behaviour) => {
+  behaviour("is another if only the latest copy is from a producer that the reader has seen", async (context) => {
+    const { open, send, whileAway, trim, changes } = await stage(context);
+    const fill = async () => {
+      await send("old", HOUR_MS, "stopped");
+      await send("recent", 8000, "unseen");
+    };
+    await fill();
+    const reader = await open("latest");
+    await send("live");
+    await read(reader, 1);
+    await whileAway(reader, () =>
+      trim()
+        .then(fill)
+        .then(() => send("live")),
+    );
+    expect(changes).toHaveLength(1);
+  });
+});
+
+onEachBroker("a durable subscription from the latest position", (behaviour) => {
+  behaviour("warns once for all its partitions after each new URL", async (context) => {
+    const { topic, admin, broker } = context;
+    await admin.topics.createPartitionedTopic(topic, 3);
+    const codes: unknown[] = [];
+    const warn = (_: string, fields?: { code?: unknown }) => void codes.push(fields?.code);
+    const client = context.connect({ logger: { debug() {}, info() {}, warn, error() {} } });
+    const consumer = await client.subscribe({ topic, subscription: "s" });
+    for (const { serviceUrl } of [await context.startProxy(), broker]) {
+      const back = nextState(consumer, "reconnecting").then(() => nextState(consumer, "ready"));
+      client.updateServiceUrl(serviceUrl);
+      await back;
+      expect(codes.splice(0).filter((code) => code === "PULSEWIRE_SUBSCRIPTION_MOVED")).toHaveLength(1);
+    }
   });
 });

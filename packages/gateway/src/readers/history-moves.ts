@@ -24,7 +24,7 @@ export class HistoryMoves {
   }
 
   applyTo(positions: ReadPositions, startsOver: boolean): void {
-    // A partition without messages cannot notice the change. It starts at its first message in any history.
+    // A partition without messages may not notice the change. Its first message is a safe start in any history.
     for (const [index, id] of positions) if (isFloor(id) || id.entry < 0) positions.delete(index);
     for (const [index, id] of this.#moves) {
       if (startsOver || id.entry < 0) positions.delete(index);

@@ -114,15 +114,17 @@ export class HistoryCheck {
    * Tells copies with higher ids from a trimmed topic. An old first entry alone may come from a slow clock, and a repeat
    * alone may be a resend, so it takes both.
    */
-  async #holdsCopies(view: TopicView, { metadata }: StoredEntry): Promise<boolean> {
+  async #holdsCopies(view: TopicView, { id, metadata }: StoredEntry): Promise<boolean> {
     const { seen } = this;
     if (metadata.publishTime >= seen.resumeTime) return false;
     if (seen.hasPassed(metadata)) return true;
-    // The first entry's producer may have stopped before the subscription began.
+    // The first entry's producer may have stopped before the subscription began. Later entries may be unread, so this
+    // samples both the latest time that has been read and an earlier one.
     for (const time of [seen.unreadTime, seen.resumeTime]) {
       const { markDelete } = await this.#rollBack(view, time);
       const recent = markDelete && (await view.readAt(idAfter(markDelete))).first;
-      if (recent !== undefined && seen.hasPassed(recent.metadata)) return true;
+      // A compacted topic still has the originals of earlier entries.
+      if (recent !== undefined && compareEntries(recent.id, id) > 0 && seen.hasPassed(recent.metadata)) return true;
     }
     return false;
   }

@@ -1,6 +1,11 @@
-import { warnOnce, withoutPartitionSuffix } from "@pulsewire/protocol/internal";
+import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
+import { operatorLogOf } from "../../faults/background-faults.ts";
+import type { ConsumerContext } from "../consumer-context.ts";
 import { dataIdOf, type PartitionContext } from "../partition-context.ts";
+
+/** The warnings that each client has printed on its current cluster. A topic's partitions share one. */
+const printed = new WeakMap<ConsumerContext, { readonly cluster: string; readonly texts: Set<string> }>();
 
 /** Handles a durable subscription from `Latest` on another cluster, which creates it at the end if it is missing there. */
 export class LostSubscription {
@@ -29,12 +34,16 @@ export class LostSubscription {
     return isFromLatest && this.#last !== undefined && this.#last.cluster !== cluster;
   }
 
-  /** The broker does not say whether it has created a subscription. */
+  /** The broker does not say whether it has created a subscription. Even a replicated one is missing until its first update. */
   #warn(): void {
-    const { subscription, topic: partition, replicateSubscriptionState } = this.#partition.options;
-    if (replicateSubscriptionState) return;
-    const topic = withoutPartitionSuffix(partition);
+    const { options, context, cluster } = this.#partition;
+    const { subscription } = options;
+    const topic = withoutPartitionSuffix(options.topic);
     const text = `subscription "${subscription}" on ${topic} has moved to another cluster. If it did not exist there, it has skipped the stored messages; create it on every cluster, or start it at "Earliest"`;
-    warnOnce(this.#partition.context.logger, "PULSEWIRE_SUBSCRIPTION_MOVED", text, { topic, subscription });
+    const earlier = printed.get(context);
+    const texts = earlier?.cluster === cluster ? earlier.texts : new Set<string>();
+    if (texts.has(text)) return;
+    printed.set(context, { cluster, texts: texts.add(text) });
+    operatorLogOf(context.logger).topicWarning("move", "PULSEWIRE_SUBSCRIPTION_MOVED", text, { topic, subscription });
   }
 }

@@ -78,9 +78,12 @@ export class ReadPosition<T> {
     return toLastMessageId(await this.#partition.fetchLastMessageId(), source.partitionIndex, source.topic);
   }
 
+  /** A page's server takes the result as a position. So from then on, even an empty partition has a history to check. */
   async getCursor(): Promise<PartitionCursor> {
-    const { topic, partitionIndex } = this.#partition.source;
+    const { source, history } = this.#partition;
+    const { topic, partitionIndex } = source;
     const response = await this.#partition.fetchLastMessageId();
+    if (history !== undefined && this.#subscribeFrom?.kind === "earliest") this.#recordStart(history.seen, response);
     // Not reported before protocol version 17.
     const fallback = this.#start.kind === "latest" ? response.lastMessageId : { ledgerId: -1, entryId: -1 };
     const { ledgerId, entryId } = response.consumerMarkDeletePosition ?? fallback;

@@ -7,7 +7,7 @@ import { EventSource } from "eventsource";
 import express, { type RequestHandler } from "express";
 import { z } from "zod";
 import { post, serve } from "../../express/serve.ts";
-import type { Part, PartSetup } from "../part.ts";
+import { type Part, type PartSetup, waitingForFirstMessage } from "../part.ts";
 import { DURABLE, receiveAll } from "./receive-all.ts";
 
 const retryMs = 100;
@@ -76,5 +76,7 @@ export const expressParts: readonly Part[] = [
   { name: "followEvents on its own stream", kind: "page", open: following(own) },
   { name: "followEvents on a shared stream", kind: "page", open: following(shared) },
   { name: "followEvents with a snapshot", kind: "page", open: following(withSnapshot) },
+  waitingForFirstMessage({ name: "own stream", kind: "page", open: following(own) }),
+  waitingForFirstMessage({ name: "shared stream", kind: "page", open: following(shared) }),
   { name: "HTTP pull", kind: "durable", open: openPull },
 ];

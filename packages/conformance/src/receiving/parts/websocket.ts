@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { eventually } from "../../suite/eventually.ts";
 import { connectWebSocket } from "../../suite/web-socket.ts";
 import { serveGateway } from "../../websocket/serve-gateway.ts";
-import type { Part, PartSetup } from "../part.ts";
+import { type Part, type PartSetup, waitingForFirstMessage } from "../part.ts";
 import { DURABLE, receiveAll } from "./receive-all.ts";
 
 async function connect({ context, client, seen }: PartSetup): Promise<PulsarWebSocketClient> {
@@ -49,4 +49,5 @@ export const webSocketParts: readonly Part[] = [
   },
   { name: "WebSocket reader", kind: "page", open: async (setup) => await read(setup, await connect(setup)) },
   { name: "shared WebSocket reader", kind: "page", open: openSharedReader },
+  waitingForFirstMessage({ name: "shared WebSocket reader", kind: "page", open: openSharedReader }),
 ];
