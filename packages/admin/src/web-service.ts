@@ -130,7 +130,7 @@ export class WebService {
           url,
           (to) => send("GET", to),
           () => followRedirects(url, MAX_REDIRECTS, (to) => send(method, to, json)),
-          untried > 0,
+          untried > 0 && method === "GET",
         );
         if (response.status < 502) return response;
         this.#hosts.onFailed(host);

@@ -61,6 +61,13 @@ describe("a namespace that does not exist", () => {
     expect(linesOf(service)).toEqual([CHECK, CHECK, CHECK]);
   });
 
+  it("gets no unsafe request from a client whose checks lose their connections on several hosts", async () => {
+    const service = await serveInTurn(drop, drop, drop);
+    await using client = new PulsarClient({ serviceUrl: `${service.url},localhost:${new URL(service.url).port}` });
+    await expect(client.createProducer({ topic: LIVE })).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
+    expect(new Set(linesOf(service))).toEqual(new Set([CHECK]));
+  });
+
   it("gets no unsafe request from a role without a grant", async () => {
     const service = await serveInTurn(reply(403), missing);
     await expect(adminOf(service.url).schemas.getAllSchemas(TOPIC)).rejects.toMatchObject({ code: "AUTHORIZATION" });
@@ -85,6 +92,13 @@ describe("an unsafe request", () => {
     const url = `http://${hosts.map((host) => new URL(host.url).host).join()}`;
     expect(await adminOf(url).topics.getPartitionedTopicMetadata(LIVE)).toMatchObject({ partitions: 2 });
     expect(hosts.map(({ requests }) => requests.length).sort()).toEqual([1, 2]);
+  });
+
+  it("makes its change after a check loses its connection, also with several hosts", async () => {
+    const service = await serveInTurn(drop, reply(200, "{}"), reply(204));
+    const { port } = new URL(service.url);
+    await adminOf(`${service.url},localhost:${port}`).schemas.deleteSchema(TOPIC);
+    expect(linesOf(service)).toEqual([CHECK, CHECK, expect.stringMatching(/^DELETE/u)]);
   });
 
   it("is not sent if the broker is too busy for the check", async () => {

@@ -11,14 +11,24 @@ const MAX_INFERRED_PARTITIONS = 1000;
 export class InferredPartitions {
   /** False once the topic is left to the user. */
   readonly #isInferred = new Map<string, boolean>();
+  /** The partitions of each topic that new clients have named. They are no sign of a lost topic. */
+  readonly #named = new Map<string, Set<number>>();
+
+  /** Call when a client asks whether a partition has partitions itself. A client that reconnects does not ask. */
+  onNamed({ partitionedTopic: parent, partitionIndex }: TopicName): void {
+    if (partitionIndex >= MAX_INFERRED_PARTITIONS) return;
+    const named = this.#named.get(parent.toString()) ?? new Set();
+    this.#named.set(parent.toString(), named.add(partitionIndex));
+  }
 
   /** @param atLeast the number of partitions that automatic creation would choose */
   onRequested(catalog: Catalog, { partitionedTopic: parent, partitionIndex }: TopicName, atLeast: number): void {
     const count = catalog.partitions(parent) ?? 0;
     if (partitionIndex < count || partitionIndex >= MAX_INFERRED_PARTITIONS) return;
-    const mayInfer = this.#isInferred.get(parent.toString()) ?? count === 0;
+    const named = this.#named.get(parent.toString()) ?? new Set();
+    const mayInfer = this.#isInferred.get(parent.toString()) ?? (count === 0 && !named.has(partitionIndex));
     if (!mayInfer || parent.localName.includes(PARTITION_SUFFIX)) return;
-    catalog.replacePartitions(parent, Math.max(partitionIndex + 1, atLeast));
+    catalog.replacePartitions(parent, Math.max(Math.max(partitionIndex, ...named) + 1, atLeast));
     this.#isInferred.set(parent.toString(), true);
   }
 

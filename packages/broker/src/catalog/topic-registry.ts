@@ -106,9 +106,8 @@ export class TopicRegistry {
     if (present !== undefined) return present;
     if (this.has(topic)) return 0;
     if (topic.isPartition && mayCreate) {
-      // A client that reconnects does not ask for the count, so this is a new client that names a partition.
-      if (catalog.partitions(topic.partitionedTopic) === undefined) this.inferred?.release(topic.partitionedTopic);
-      else this.#inferPartitions(topic);
+      this.inferred?.onNamed(topic);
+      this.#inferPartitions(topic);
     }
     if (!this.#isUsable(topic, mayCreate)) throw notFound(`Topic ${topic.toString()} not found`);
     const auto = autoCreationOf(this.#core, topic);

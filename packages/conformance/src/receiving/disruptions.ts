@@ -160,9 +160,9 @@ export const DISRUPTIONS: readonly Disruption[] = [
       await stage.setGrant(true);
     },
   },
-  { ...failover("lower", "a new"), gate: ["embedded"] },
+  failover("lower", "a new"),
   failover("lower", "the same"),
-  failover("overlapping", "a new"),
+  { ...failover("overlapping", "a new"), gate: ["embedded"] },
   failover("overlapping", "the same"),
   failover("higher", "a new"),
   failover("higher", "the same"),

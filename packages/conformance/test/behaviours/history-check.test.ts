@@ -101,6 +101,18 @@ onEachBroker("the history of a reader's topic", (behaviour) => {
     expect(changes).toEqual([]);
   });
 
+  behaviour("is the same for a start in a topic that was already trimmed", async (context) => {
+    const { open, send, whileAway, trim, changes } = await stage(context);
+    const { ledgerId, entryId } = await send("a");
+    await send("b");
+    await trim();
+    const reader = await open(MessageId.of({ ledgerId, entryId }));
+    await reader.getLastMessageId();
+    await whileAway(reader);
+    await send("c");
+    expect([changes, texts(await read(reader, 1))]).toEqual([[], ["c"]]);
+  });
+
   behaviour("is the same if compaction has removed the last message read", async (context) => {
     const { topic, admin } = context;
     const { client, whileAway, changes } = await stage(context);

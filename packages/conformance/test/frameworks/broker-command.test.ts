@@ -1,6 +1,7 @@
 // @module-tag slow
 import { PulsarClient, Schema } from "@pulsewire/client";
 import { expect, it, onTestFinished } from "vitest";
+import { Address } from "../../src/receiving/address.ts";
 import { startBrokerCommand } from "../../src/receiving/broker-command.ts";
 import { receive, texts } from "../../src/suite/receiving.ts";
 import { nextState } from "../../src/suite/state-changes.ts";
@@ -23,7 +24,7 @@ async function start(storage: "memory" | "disk" = "memory") {
     await broker.start();
     await Promise.all(back);
   };
-  return { admin: broker.admin, client, restartUnder };
+  return { broker, admin: broker.admin, client, restartUnder };
 }
 
 it("joins running and new clients of a partitioned topic after a restart without data", async () => {
@@ -69,4 +70,25 @@ it("brings back a later partition without the subscriptions of the first", async
   await restartUnder(await client.subscribe({ topic: `${orders.topic}-partition-0`, subscription: "s" }));
   const { topic } = await client.createProducer({ topic: `${orders.topic}-partition-2` });
   expect(await admin.topics.getSubscriptions(topic)).toEqual([]);
+});
+
+it("brings back all partitions if a new client names one before a running client reconnects", async () => {
+  const { broker, admin, client, restartUnder } = await start();
+  const address = await Address.open(broker.serviceUrl);
+  onTestFinished(() => address.close());
+  await using running = new PulsarClient({ serviceUrl: address.url, backoff: { initialMs: 20, maxMs: 100 } });
+  const back = reconnectOf(await running.subscribe({ ...orders, subscription: "s" }));
+  await address.close();
+  await restartUnder();
+  await client.createProducer({ ...orders, topic: `${orders.topic}-partition-2` });
+  await address.reopen(broker.serviceUrl);
+  await back;
+  expect(await admin.topics.getPartitionedTopicMetadata(orders.topic)).toMatchObject({ partitions: 3 });
+});
+
+it("keeps the count to which the user expands a topic that running clients have brought back", async () => {
+  const { admin, client, restartUnder } = await start();
+  await restartUnder(await client.createProducer(orders));
+  await admin.topics.updatePartitionedTopic(orders.topic, 4);
+  await expect(admin.topics.createPartitionedTopic(orders.topic, 2)).rejects.toMatchObject({ status: 409 });
 });

@@ -105,6 +105,10 @@ export class HistoryCheck {
     if (isStored || markDelete === undefined) return false;
     if (first !== undefined && (await this.#holdsCopies(view, first))) return true;
     if (compareEntries(markDelete, landmark) >= 0) return false;
+    // Apache Pulsar moves a start beyond the last entry back to it, even if that entry has been deleted. Only a cursor at
+    // the earliest position then shows the empty ledger.
+    const earliest = landmark.entry < 0 ? (await view.cursorAt(MessageId.earliest)).markDelete : undefined;
+    if (earliest !== undefined && compareEntries(earliest, landmark) >= 0) return false;
     // Brokers delete from the start of a topic. So a cursor after the landmark falls short of it only if it never existed.
     const after = await view.cursorAt(idAfter(landmark));
     return compareEntries(after.markDelete ?? landmark, landmark) < 0;
