@@ -91,7 +91,7 @@ describe("an unsafe request", () => {
     const hosts = [await serve(respond), await serve(respond)];
     const url = `http://${hosts.map((host) => new URL(host.url).host).join()}`;
     expect(await adminOf(url).topics.getPartitionedTopicMetadata(LIVE)).toMatchObject({ partitions: 2 });
-    expect(hosts.map(({ requests }) => requests.length).sort()).toEqual([1, 2]);
+    expect(hosts.map(({ requests }) => requests.length).sort((a, b) => a - b)).toEqual([1, 2]);
   });
 
   it("makes its change after a check loses its connection, also with several hosts", async () => {
