@@ -5,6 +5,7 @@ import { isRecord } from "@pulsewire/protocol/internal";
 import { PulsarClientProxy } from "../client/pulsar-client-proxy.ts";
 import { type OpenConnection, openConnection, type PulsarConnection } from "../connection.ts";
 import { yieldProvider } from "../nest-patches/yield-provider.ts";
+import { yieldToMocker } from "../nest-patches/yield-to-mocker.ts";
 import { PulsarHandlers } from "../server/pulsar-handlers.ts";
 import { ApplicationServers } from "./application-servers.ts";
 import { ClientCloser } from "./client-closer.ts";
@@ -81,8 +82,9 @@ export class PulsarConnectionModule {
 }
 
 /** A test that never uses the proxy may have replaced the client with anything. */
-function createProxy({ proxy }: ResolvedModuleOptions, client: PulsarClient): PulsarClientProxy {
-  return new PulsarClientProxy({ ...proxy, client: isRecord(client) ? client : ({} as PulsarClient) });
+function createProxy({ proxy, expectsProxy }: ResolvedModuleOptions, client: PulsarClient): PulsarClientProxy {
+  const created = new PulsarClientProxy({ ...proxy, client: isRecord(client) ? client : ({} as PulsarClient) });
+  return expectsProxy ? created : yieldToMocker(created);
 }
 
 function handlersOf(modules: ModulesContainer): PulsarHandlers {

@@ -79,6 +79,8 @@ interface PartOptions {
 export interface ResolvedModuleOptions extends PartOptions {
   readonly client: PulsarConnection;
   readonly lameDuckMs: number;
+  /** Without `server` and `proxy`, the application may not know that the module provides a proxy. */
+  readonly expectsProxy: boolean;
 }
 
 type FactoryResult = PulsarConnection | PulsarModuleOptions;
@@ -121,7 +123,12 @@ function resolveOptions(result: FactoryResult, connection: string, defaultLameDu
       "put client options in client, handler and startup options in server, and options for sending in proxy";
     new Logger("PulsarModule").warn(`ignoring ${ignored.join(" and ")}: ${advice}`);
   }
-  return { client: options.client, lameDuckMs, ...partOptionsOf({ server, proxy }) };
+  return {
+    client: options.client,
+    lameDuckMs,
+    expectsProxy: Boolean(server ?? proxy),
+    ...partOptionsOf({ server, proxy }),
+  };
 }
 
 /** The server and the proxy validate their own options. @throws InvalidConfigurationError */

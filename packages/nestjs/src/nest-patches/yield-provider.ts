@@ -1,5 +1,6 @@
 import type { Type } from "@nestjs/common";
 import { NestContainer } from "@nestjs/core";
+import { askMockerFor } from "./yield-to-mocker.ts";
 
 const patched: WeakSet<Type> = new WeakSet();
 
@@ -11,6 +12,7 @@ const patched: WeakSet<Type> = new WeakSet();
 export function yieldProvider(owner: Type, token: Type): void {
   if (patched.has(token)) return;
   patched.add(token);
+  askMockerFor(owner, token);
   const prototype: { bindGlobalScope: (this: NestContainer) => void } = NestContainer.prototype;
   const { bindGlobalScope } = prototype;
   prototype.bindGlobalScope = function () {
