@@ -9,7 +9,14 @@ import {
   tlsContextOf,
 } from "@pulsewire/client/internal";
 import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
-import { anySignal, formatJson, parseJson, readCallOptions, reportEach } from "@pulsewire/protocol/internal";
+import {
+  anySignal,
+  formatJson,
+  parseJson,
+  readCallOptions,
+  reportEach,
+  type WarningCode,
+} from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "./errors.ts";
 import { HostQueue, TOO_MANY_REQUESTS } from "./host-queue.ts";
 import { checkNumbers } from "./numbers.ts";
@@ -103,7 +110,7 @@ export class WebService {
   }
 
   /** By default, reports the part of a call that was left out. */
-  warn(message: string, code: `PULSEWIRE_${string}` = "PULSEWIRE_ADMIN_INCOMPLETE"): void {
+  warn(message: string, code: WarningCode = "PULSEWIRE_ADMIN_INCOMPLETE"): void {
     reportEach(this.#options.logger, "warn", code, message);
   }
 

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import type { LogFields, Logger } from "@pulsewire/client";
-import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
+import { silentLogger, type WarningCode, warnOnce } from "@pulsewire/protocol/internal";
 import { LogLevel } from "./log-level.ts";
 
 /** Receives log lines. `file` is always `pulsewire` and `line` is 0, since there is no C++ source location. */
@@ -33,7 +33,7 @@ export function createLogger(min: number): Logger {
 }
 
 /** Warnings about a likely mistake are visible without a handler, as in @pulsewire/client. */
-function isWarningCode(code: unknown): code is `PULSEWIRE_${string}` {
+function isWarningCode(code: unknown): code is WarningCode {
   return typeof code === "string" && code.startsWith("PULSEWIRE_");
 }
 

@@ -1,3 +1,4 @@
+import type { WarningCode } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../errors.ts";
 import { operatorLogOf } from "../faults/background-faults.ts";
 import type { Consumer, ConsumerStateChange, HistoryChange } from "./consumer.ts";
@@ -49,7 +50,7 @@ export class ConsumerWarnings {
     return [...this.#consumer.topics].flatMap(([topic, state]) => (state === "reconnecting" ? [topic] : []));
   }
 
-  #warn(kind: string, code: `PULSEWIRE_${string}`, topic: string, text: string): void {
+  #warn(kind: string, code: WarningCode, topic: string, text: string): void {
     const { subscription } = this.#consumer;
     const message = `subscription "${subscription}" on ${topic} ${text}`;
     operatorLogOf(this.#context.logger).topicWarning(kind, code, message, { topic, subscription });

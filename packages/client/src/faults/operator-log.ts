@@ -6,6 +6,7 @@ import {
   reportEach,
   silentLogger,
   systemClock,
+  type WarningCode,
 } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import { FailureLog } from "./failure-log.ts";
@@ -50,7 +51,7 @@ export class OperatorLog {
   }
 
   /** @param kind a singular noun from a fixed set. Each kind has its own limit. */
-  failure(kind: string, code: `PULSEWIRE_${string}`, what: string, error: unknown, entry: LogEntry = {}): void {
+  failure(kind: string, code: WarningCode, what: string, error: unknown, entry: LogEntry = {}): void {
     const reason = explainFault(error);
     if (!this.#failures.record(kind, reason)) return;
     // A client error's stack would add nothing to a process warning.
@@ -60,7 +61,7 @@ export class OperatorLog {
   }
 
   /** Prints a warning. Beyond the limit for its kind, a summary counts the warnings by topic. */
-  topicWarning(kind: string, code: `PULSEWIRE_${string}`, text: string, fields: LogFields & { topic: string }): void {
+  topicWarning(kind: string, code: WarningCode, text: string, fields: LogFields & { topic: string }): void {
     if (this.#failures.record(kind, fields.topic)) reportEach(this.#logger, "warn", code, text, fields);
   }
 

@@ -1,4 +1,11 @@
-import { type Clock, type Logger, reportEach, silentLogger, type TypedEmitter } from "@pulsewire/protocol/internal";
+import {
+  type Clock,
+  type Logger,
+  reportEach,
+  silentLogger,
+  type TypedEmitter,
+  type WarningCode,
+} from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
 import { refusalIn } from "../consumer/dead-letter/refused-copies.ts";
 import { FailureLog } from "../faults/failure-log.ts";
@@ -72,7 +79,7 @@ export class WorkerReports implements HandlingReports {
     this.#onError("unsettled message", topic, "could not settle a message, which will be redelivered", error);
   }
 
-  onWarning(topic: string, code: `PULSEWIRE_${string}`, text: string): void {
+  onWarning(topic: string, code: WarningCode, text: string): void {
     this.#log("warn", code, topic, text, {});
   }
 
@@ -86,7 +93,7 @@ export class WorkerReports implements HandlingReports {
     this.#log("error", "PULSEWIRE_WORKER_ERROR", topic, `${text}: ${reason}`, { error });
   }
 
-  #log(level: "warn" | "error", code: `PULSEWIRE_${string}`, topic: string, text: string, fields: object): void {
+  #log(level: "warn" | "error", code: WarningCode, topic: string, text: string, fields: object): void {
     const subscription = this.#subscription;
     const message = `worker "${subscription}" on ${topic} ${text}`;
     reportEach(this.#logger, level, code, message, { topic, subscription, ...fields });

@@ -44,3 +44,4 @@ export * from "./timers.ts";
 export * from "./typed-emitter.ts";
 export * from "./until-aborted.ts";
 export * from "./wait-for.ts";
+export type { WarningCode } from "./warning-codes.ts";

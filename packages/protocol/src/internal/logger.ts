@@ -1,4 +1,5 @@
 import { isPromise } from "./is-promise.ts";
+import type { WarningCode } from "./warning-codes.ts";
 
 /** Structured fields for a log message. */
 export type LogFields = Readonly<Record<string, unknown>>;
@@ -41,7 +42,7 @@ const warned = new WeakMap<Logger, Map<string, Set<string>>>();
  * Reports a probable mistake, once per logger and message. Without a logger it emits a process warning, or writes to
  * the console in a browser. Only a logger gets the `fields`, so the message must be complete without them.
  */
-export function warnOnce(logger: Logger, code: `PULSEWIRE_${string}`, message: string, fields?: LogFields): void {
+export function warnOnce(logger: Logger, code: WarningCode, message: string, fields?: LogFields): void {
   const byCode = warned.get(logger) ?? new Map<string, Set<string>>();
   const messages = byCode.get(code) ?? new Set<string>();
   if (messages.has(message) || messages.size >= MAX_WARNINGS_PER_CODE) return;
@@ -60,7 +61,7 @@ export function warnOfDeadLetterRetention(logger: Logger, topic: string | undefi
 export function reportEach(
   logger: Logger,
   level: "warn" | "error",
-  code: `PULSEWIRE_${string}`,
+  code: WarningCode,
   message: string,
   fields?: LogFields,
 ): void {

@@ -4,6 +4,7 @@ import {
   readCallOptions,
   rejected,
   TypedEmitter,
+  type WarningCode,
   warnOfDeadLetterRetention,
   warnOnce,
 } from "@pulsewire/protocol/internal";
@@ -264,7 +265,7 @@ export class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     return true;
   }
 
-  #warn(code: `PULSEWIRE_${string}`, message: string): void {
+  #warn(code: WarningCode, message: string): void {
     warnOnce(this.#environment.options.logger, code, message + describeTarget(this.errorContext));
   }
 

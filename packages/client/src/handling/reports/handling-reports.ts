@@ -1,3 +1,4 @@
+import type { WarningCode } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerStateChange } from "../../consumer/consumer.ts";
 import type { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
@@ -21,7 +22,7 @@ export interface HandlingReports {
   onDeadLetterFailed(message: Message<unknown>, error: unknown): void;
   onSettleFailed(topic: string, error: unknown): void;
   /** Warns about the whole subscription. `text` continues a sentence that starts with its name. */
-  onWarning(topic: string, code: `PULSEWIRE_${string}`, text: string): void;
+  onWarning(topic: string, code: WarningCode, text: string): void;
   /** The attempts are used up, and dead-lettering is disabled or failed. */
   onExhausted?(message: Message<unknown>, reason: string): void;
 }
