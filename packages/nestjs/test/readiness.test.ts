@@ -257,38 +257,13 @@ describe("a running caller", () => {
 });
 
 describe("a service", () => {
-  it("is down while its replies are refused, and recovers without a request", async () => {
-    const role = createRole();
-    const { request, ready, healthy, alive, printed, topic, idle } = await startService(role);
-    const [first, second] = [await role.createTopic(), await role.createTopic()];
-    await role.grant(`${topic}-s-DLQ`);
-    await request(first);
-    await idle();
-    for (const check of [ready, healthy]) expect(await check()).toContain(`replies to ${first} are refused`);
-    expect(printed()).toMatch(/failed to reply to .*grant/u);
-    expect(await alive()).toBe("up");
-    await Promise.all([first, second].map(role.grant));
-    for (const check of [healthy, ready]) await expect.poll(check, WAIT).toBe("up");
-
-    await Promise.all([first, second].map(request));
-    await idle();
-    await Promise.all([first, second].map(role.revoke));
-    // The callers may have been retired, so only a reply that fails counts.
-    await pulsar.faults.incoming("LOOKUP", { topic: first, times: 3 }).delay(1).hit(3);
-    expect(await ready()).toBe("up");
-    await Promise.all([first, second].map(request));
-    await expect.poll(ready, WAIT).toContain("are refused");
-    await role.grant(second);
-    await expect.poll(ready, WAIT).toBe("up");
-  });
-
   it("stays up if one caller's reply topic is refused or gone", async () => {
     const role = createRole();
     const { request, ready, healthy, printed, topic, idle } = await startService(role);
     const [good, refused, gone] = [await role.createTopic(), await role.createTopic(), await role.createTopic()];
     await Promise.all([good, gone, `${topic}-s-DLQ`].map(role.grant));
     pulsar.faults.incoming("PRODUCER", { topic: gone, times: ALWAYS }).refuse("TopicNotFound");
-    for (const replyTopic of [gone, good, refused]) {
+    for (const replyTopic of [refused, gone, good]) {
       await request(replyTopic);
       await idle();
       expect([await ready(), await healthy()]).toEqual(["up", "up"]);

@@ -1,9 +1,7 @@
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
-import { AuthorizationError, PulsarClient } from "@pulsewire/client";
-import { AsyncManualClock } from "@pulsewire/protocol/internal";
+import { PulsarClient } from "@pulsewire/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { ControlTopic } from "../src/server/control-topic.ts";
-import { ReplyHealth } from "../src/server/reply-health.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
 
@@ -17,19 +15,4 @@ it("a service stays ready if it loses its control topic", async () => {
   pulsar.faults.closeConsumers(topic);
   await expect.poll(() => errors, { timeout: 20_000, interval: 10 }).toMatchObject([{ code: "AUTHORIZATION" }]);
   expect([control.isRefused, await client.checkReadiness()]).toMatchObject([true, { isReady: true }]);
-});
-
-it("a service forgets a refused caller after a minute", async () => {
-  const clock = new AsyncManualClock();
-  const error = new AuthorizationError("denied");
-  const replies = new ReplyHealth(() => Promise.reject(error), clock);
-  replies.onFailed("replies", error);
-  for (const [ms, problem] of [
-    [59_999, expect.any(String)],
-    [1, undefined],
-  ]) {
-    await clock.advance(ms);
-    await replies.recheck();
-    expect(replies.problem).toEqual(problem);
-  }
 });

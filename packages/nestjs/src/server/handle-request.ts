@@ -27,7 +27,7 @@ export interface RequestCall {
   readonly maxPendingReplies: number;
   readonly controlTopic: ControlTopic;
   readonly running: RunningCall;
-  readonly reports: Pick<ServerReports, "onReplyStored" | "onReplyFailed" | "onInvalidReply">;
+  readonly reports: Pick<ServerReports, "onReplyFailed" | "onInvalidReply">;
 }
 
 /**
@@ -85,7 +85,6 @@ async function answer(
   }
   try {
     await answered;
-    reports.onReplyStored(replyTo);
   } catch (error) {
     reports.onReplyFailed(replyTo, error);
     // Leaves the request to another instance.

@@ -38,7 +38,6 @@ import { readsNonPersistent } from "./handling-plan.ts";
 import { type ConsumerServices, ManagedConsumer, type PulsarConsumerState } from "./managed-consumer.ts";
 import { type ConsumerPlan, planConsumers, type Registration } from "./plan-consumers.ts";
 import { PulsarHandlers } from "./pulsar-handlers.ts";
-import { ReplyHealth } from "./reply-health.ts";
 import { RequestDeadlines } from "./request-deadlines.ts";
 import { INTERNALS, type ServerInternals, type SetupStep } from "./server-internals.ts";
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
@@ -89,8 +88,6 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #controls: Map<string, HandlerControl> = new Map();
   readonly #rates: Map<string, RateLimit> = new Map();
   readonly #replies: Producers;
-  /** Caches nothing, so each check asks the broker. */
-  readonly #replyChecks: Producers;
   readonly #controlTopic: ControlTopic;
   readonly #deadlines: RequestDeadlines;
   readonly #stopping: AbortController = new AbortController();
@@ -125,8 +122,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#shutdown = new ServerShutdown(this.#consumers, this.logger, this.#options.drainTimeoutMs);
     this.#handlerDefaults = options;
     this.transportId = this.#options.transportId;
-    const replyHealth = new ReplyHealth((topic) => this.#replyChecks.check({ topic }));
-    this.#reports = new ServerReports(new Logger(PulsarServer.name), replyHealth);
+    this.#reports = new ServerReports(new Logger(PulsarServer.name));
     const { declareTopics } = this.#options;
     if (declareTopics !== undefined) {
       this.#setupSteps.push(declaringStep(declareTopics, this.#options, this.#startup, this.logger, this.#reports));
@@ -135,7 +131,6 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     const { client } = this.#connection;
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
     this.#replies = new Producers(client, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
-    this.#replyChecks = new Producers(client, 0, () => settings);
     this.#controlTopic = new ControlTopic(client, controlTopicDeclaration(this.#options).topic, (error) =>
       this.#reports.onCancellationUnavailable(this.#controlTopic.topic, error),
     );
@@ -150,9 +145,9 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     );
     const health: HealthSource = {
       client: () => client,
-      recheck: () => replyHealth.recheck(),
+      recheck: async () => {},
       problems: () => [
-        ...[...this.#consumers, replyHealth].flatMap(({ problem }) => problem ?? []),
+        ...this.#consumers.flatMap(({ problem }) => problem ?? []),
         // The application may never connect the module's server.
         ...(isFromModule(options) && !this.#hasListened ? [NOT_SUBSCRIBED] : []),
       ],
@@ -356,12 +351,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#stopping.abort(new StoppingError("the server is closed"));
     this.#withdrawNeeds?.();
     await this.drain();
-    const isClosed = await this.#shutdown.close([
-      this.#replies,
-      this.#replyChecks,
-      this.#deadlines,
-      this.#controlTopic,
-    ]);
+    const isClosed = await this.#shutdown.close([this.#replies, this.#deadlines, this.#controlTopic]);
     this.#unwatch();
     this.#reports.flush();
     if (this.#connection.isOwned) await this.#connection.client.close({ drain: isClosed });

@@ -1,11 +1,16 @@
 import { EventEmitter } from "node:events";
 import type { LoggerService } from "@nestjs/common";
 import type { Consumer, ConsumerStateChange, Message, MessageId } from "@pulsewire/client";
-import { type FailedAttempt, FailureLog, type HandlingReports, publishedPlaceOf } from "@pulsewire/client/internal";
+import {
+  type FailedAttempt,
+  FailureLog,
+  type HandlingReports,
+  publishedPlaceOf,
+  refusalOf,
+} from "@pulsewire/client/internal";
 import { escapeControls, systemClock } from "@pulsewire/protocol/internal";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
 import { explain } from "../reason-of.ts";
-import type { ReplyHealth } from "./reply-health.ts";
 
 /** Fields common to server events about a message. */
 export interface PulsarMessageEvent {
@@ -45,21 +50,18 @@ export const failureLogs: WeakMap<object, FailureLog> = new WeakMap();
 export class ServerReports implements HandlingReports {
   readonly advice: Advice;
   readonly #logger: LoggerService;
-  readonly #replies: ReplyHealth;
   readonly #emitter: EventEmitter;
   readonly #failures: FailureLog;
   readonly #afterStateChange: (() => void) | undefined;
 
   constructor(
     logger: LoggerService,
-    replies: ReplyHealth,
     name = "the server",
     emitter: EventEmitter = new EventEmitter(),
     afterStateChange?: () => void,
   ) {
     this.advice = new Advice(logger);
     this.#logger = logger;
-    this.#replies = replies;
     this.#emitter = emitter;
     this.#afterStateChange = afterStateChange;
     this.#failures = new FailureLog(systemClock, (text) =>
@@ -70,7 +72,7 @@ export class ServerReports implements HandlingReports {
   /** Returns reports with their own log limits, so that one consumer's failures cannot hide another's. */
   forConsumer(topic: string, subscription: string, afterStateChange: () => void): ServerReports {
     const name = `consumer "${subscription}" for ${topic}`;
-    return new ServerReports(this.#logger, this.#replies, name, this.#emitter, afterStateChange);
+    return new ServerReports(this.#logger, name, this.#emitter, afterStateChange);
   }
 
   /** Prints the pending summaries. */
@@ -135,15 +137,13 @@ export class ServerReports implements HandlingReports {
     this.#logger.warn?.(`${describeMessage(message)}: ${advice} (logged once)`);
   }
 
-  onReplyStored(replyTopic: string): void {
-    this.#replies.onStored(replyTopic);
-  }
-
   /** Unless the broker has refused the reply, the caller is gone or will time out. */
   onReplyFailed(replyTopic: string, error: unknown): void {
     const text = `failed to reply to ${replyTopic}`;
-    const refusal = this.#replies.onFailed(replyTopic, error);
-    if (refusal === undefined) this.#logger.debug?.(escapeControls(`${text}: ${explain(error)}`));
+    const refusal = refusalOf(error);
+    // A reply topic is deleted once its caller has gone.
+    if (refusal === undefined || refusal.code === "TOPIC_NOT_FOUND")
+      this.#logger.debug?.(escapeControls(`${text}: ${explain(error)}`));
     else this.#log("error", "refused reply attempt", text, `${explain(refusal)} [PULSEWIRE_REFUSED]`);
   }
 
