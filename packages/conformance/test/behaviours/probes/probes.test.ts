@@ -1,0 +1,61 @@
+// @module-tag long-on-pulsar
+// @module-tag slow
+// Tests each cell of the probe table. The expected answers come from the page itself.
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { isOperatorFault } from "@pulsewire/client/internal";
+import { assert, expect } from "vitest";
+import { onOwnBroker } from "../../../src/suite/on-each-broker.ts";
+import { WAIT } from "../readiness-kit.ts";
+import { INSTANCES, type Instance } from "./instances.ts";
+import { SITUATIONS } from "./situations.ts";
+import { createStage } from "./stage.ts";
+
+const page = readFileSync(new URL("../../../../../docs/operations.md", import.meta.url), "utf8");
+const [headings = [], , ...rows] = (/^\| Situation \|.*?\|(?=\n\n)/msu.exec(page)?.[0] ?? "")
+  .replace(/\*\*|\[|\]\(.*?\)/gu, "")
+  .split("\n")
+  .map((line) => line.split(/ ?\| ?/u).slice(1, -1));
+assert.sameMembers(
+  rows.map(([row]) => row),
+  Object.keys(SITUATIONS),
+);
+
+/** One answer could come from before the instance has noticed a change, or has finished its checks. */
+async function answersOf(instance: Instance): Promise<string> {
+  const answers = new Set<string>();
+  for (let probe = 0; probe < 4; probe++)
+    answers.add(await sleep(25, (await instance.isReady()) ? "ready" : "not ready"));
+  return [...answers].join(", then ");
+}
+
+onOwnBroker("the probe table", { auth: true, authorization: true }, (behaviour) => {
+  const cells = rows.flatMap(([row = "", ...answers]) =>
+    answers.map((answer, index) => ({ row, answer, column: headings[index + 1]?.split(" ")[0] ?? "" })),
+  );
+  for (const { row, column, answer } of cells.filter((cell) => cell.answer !== "")) {
+    for (const [name, { before, later, repair }] of Object.entries(SITUATIONS[row] ?? {})) {
+      behaviour(`${column} with ${name}: ${answer}`, async (context) => {
+        const [start, allowed] = [INSTANCES[column], answer.split(", or ")];
+        assert(start);
+        const stage = await createStage(context);
+        const checkAtEnd = await before?.(stage);
+        const instance = await start(stage, stage.client).catch((error: unknown) => {
+          if (!isOperatorFault(error) || !allowed.includes("the start fails")) throw error;
+        });
+        if (instance === undefined) return;
+        const until = (isReady: boolean) => expect.poll(() => instance.isReady(), WAIT).toBe(isReady);
+        if (later !== undefined || answer === "ready") await until(true);
+        if (later !== undefined) {
+          await instance.use?.();
+          await later(stage, instance);
+          if (answer !== "ready") await until(false);
+        }
+        expect(allowed).toContain(await answersOf(instance));
+        await repair?.(stage);
+        if (repair !== undefined) await until(true);
+        if (typeof checkAtEnd === "function") await checkAtEnd();
+      });
+    }
+  }
+});
