@@ -2,8 +2,8 @@
 export type { KeyValueBytes, KeyValueEncodingType, SchemaDecoder, SchemaInfo, SchemaType } from "@pulsewire/protocol";
 export { MessageId } from "@pulsewire/protocol";
 export type { BackoffOptions, Listener, LogFields, Logger, StandardValidator } from "@pulsewire/protocol/internal";
-export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client.ts";
 export { PulsarClient } from "./client.ts";
+export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client-events.ts";
 export type { ClientOptions, ClientServiceOptions, ClientSettings } from "./connection/client-options.ts";
 export type { ProxyOptions, Socks5ProxyOptions } from "./connection/proxy-options.ts";
 export type { ServiceInfo } from "./connection/service-target.ts";
@@ -139,6 +139,11 @@ export type {
 } from "./needs/topic-declaration.ts";
 export type { CallOptions } from "./options/call-options.ts";
 export type { CloseClientOptions } from "./options/close-options.ts";
+// Public only because a user's declaration file may mention them.
+/** @hidden */
+export type { CreatedProducer, InferValue, IntendedWorker, SchemaOption, WorkerValue } from "./options/inference.ts";
+/** @hidden */
+export type { Infer } from "./options/overloads.ts";
 // Producing
 export type { MessageBatcher } from "./producer/message-batcher.ts";
 export type { HashingScheme, MessageRouter, MessageRoutingMode, TopicMetadata } from "./producer/message-routing.ts";

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type ClientSettings, type Logger, type Message, PulsarClient } from "@pulsewire/client";
-import { adaptPino, closeWorkers, type Infer } from "@pulsewire/client/internal";
+import { adaptPino, type Infer, internalsOf } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
 import { type AnyName, safeLogger, silentLogger, type TopicOption } from "@pulsewire/protocol/internal";
 import type { ErrorRequestHandler, RequestHandler } from "express";
@@ -274,7 +274,8 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
       prepareShutdown(server, given, {
         lifecycle,
         logger,
-        closeWorkers: (timeoutMs, closing) => (ownsClient ? closeWorkers(client, timeoutMs, closing) : undefined),
+        closeWorkers: (timeoutMs, closing) =>
+          ownsClient ? internalsOf(client)?.closeWorkers(timeoutMs, closing) : undefined,
         close: closeOnce,
       }),
     close: ({ timeoutMs } = {}) => closeOnce(timeoutMs),

@@ -3,16 +3,14 @@ import type { PulsarClient } from "@pulsewire/client";
 /** A global symbol, because a server or proxy may come from another copy of the package. */
 export const HEALTH: unique symbol = Symbol.for("pulsewire.nestjs.health");
 
-/** What a server or proxy reports to `PulsarHealthIndicator`. Each probe repeats its checks, so it recovers without traffic. */
+/** What a server or proxy reports to `PulsarHealthIndicator`. */
 export interface HealthSource {
   /** Starts the checks that a new instance must pass once. Only a readiness probe calls it. */
   startChecks?(): void;
   /** Undefined while a proxy is closed or unused. */
   client(): PulsarClient | undefined;
-  /** Tries again what has failed. Never rejects, but may take as long as the client's `operationTimeoutMs`. */
-  recheck(): Promise<unknown>;
   /** Returns each reason why it cannot do its job. A moving or lost topic is not one. */
-  problems(): readonly string[];
+  problems(timeoutMs: number | undefined): Promise<readonly string[]>;
 }
 
 /** Returns undefined unless the value is a `PulsarServer` or `PulsarClientProxy`. */

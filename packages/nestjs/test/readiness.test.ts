@@ -71,8 +71,11 @@ function createRole() {
 }
 
 /** The module has a client of its own, which never has a problem. */
-async function start(metadata: ModuleMetadata, server?: PulsarServer) {
-  @Module({ ...metadata, imports: [PulsarModule.forRoot({ client: optionsOf("admin") }), ...(metadata.imports ?? [])] })
+async function start(metadata: ModuleMetadata, server?: PulsarServer, options = {}) {
+  @Module({
+    ...metadata,
+    imports: [PulsarModule.forRoot({ client: optionsOf("admin"), ...options }), ...(metadata.imports ?? [])],
+  })
   class AppModule {}
   const lines: string[] = [];
   const log = (line: unknown): void => void lines.push(String(line));
@@ -198,13 +201,25 @@ describe("a new caller", () => {
 });
 
 describe("a running caller", () => {
+  it.each([
+    ["up", "nothing newer", {}, []],
+    ["are refused", "checkRoutes", {}, ["orders"]],
+    ["are refused", "the module's server", { server: { subscription: "s" } }, []],
+  ])("is reported by isHealthy() as '%s' for a refused reply topic, with %s", async (answer, _, own, checkRoutes) => {
+    const { client, createTopic } = createRole();
+    const proxy = new PulsarClientProxy({ client, replyTopic: await createTopic(), checkRoutes });
+    const { healthy, printed } = await start({ providers: [{ provide: "PULSAR", useValue: proxy }] }, undefined, own);
+    await expect.poll(printed, WAIT).toContain("cannot receive replies on");
+    expect(await healthy()).toMatch(new RegExp(`^(replies on \\S+ )?${answer}`, "u"));
+  });
+
   it("is down while its reply topic is refused, and recovers without a request", async () => {
     const { client, createTopic, grant, revoke } = createRole();
     const replyTopic = await createTopic();
     const { ready, healthy, lines, printed } = await startCaller({ client, replyTopic });
     for (const refuse of [async () => {}, revoke]) {
       await refuse(replyTopic);
-      for (const check of [healthy, ready])
+      for (const check of [ready, healthy])
         await expect.poll(check, WAIT).toContain(`replies on ${replyTopic} are refused`);
       await expect.poll(printed, WAIT).toMatch(/cannot receive replies on .*grant/u);
       await grant(replyTopic);
@@ -269,6 +284,22 @@ describe("a service", () => {
       expect([await ready(), await healthy()]).toEqual(["up", "up"]);
     }
     expect([refused, gone].map((each) => printed().includes(each))).toEqual([true, false]);
+
+    await role.revoke(good);
+    await pulsar.faults.incoming("LOOKUP", { topic: good, times: 3 }).delay(1).hit(3);
+    expect([await ready(), await healthy()]).toEqual(["up", "up"]);
+  });
+
+  it("counts a refused dead letter in its health checks only once it has a readiness probe", async () => {
+    const { send, ready, healthy, server } = await startService(createRole());
+    const client = server.unwrap<PulsarClient>();
+    await send();
+    const problems = async () => (await client.checkHealth()).attachments.map(({ problem }) => problem).join();
+    await expect.poll(problems, WAIT).toContain("is stuck on a dead letter");
+    expect([await healthy(), await healthy(), (await client.checkHealth()).isHealthy]).toEqual(["up", "up", true]);
+    await ready();
+    await expect.poll(healthy, WAIT).toContain("is stuck on a dead letter");
+    await expect.poll(() => client.checkHealth(), WAIT).toMatchObject({ isHealthy: false });
   });
 
   it("is down while it is stuck on a dead letter or refused its subscription", async () => {

@@ -50,6 +50,8 @@ const strategy = new PulsarServer({ client: { serviceUrl }, subscription: "billi
 await (await NestFactory.createMicroservice(AppModule, { strategy, logger: ["error"] })).listen();
 
 const client = new PulsarClient({ serviceUrl });
+// The declaration file must be able to name the types of these methods.
+export const { createProducer, createWorker, subscribe } = client;
 const producer = await client.createProducer({ topic: receipts });
 await client.createWorker({
   topic: invoices,

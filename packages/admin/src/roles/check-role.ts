@@ -1,5 +1,5 @@
 import { AlreadyClosedError, type PulsarClient } from "@pulsewire/client";
-import { startCheckOf } from "@pulsewire/client/internal";
+import { internalsOf } from "@pulsewire/client/internal";
 import { invalidArgument } from "../paths.ts";
 import { type ClusterDeclaration, readCluster } from "./cluster-declaration.ts";
 
@@ -21,7 +21,7 @@ export async function checkRole(client: PulsarClient, cluster: ClusterDeclaratio
   const { roles } = await readCluster(cluster);
   const needs = roles.get(role);
   if (needs === undefined) throw invalidArgument("role", role, `one of ${[...roles.keys()].join(", ")}`);
-  const check = startCheckOf(Object(client));
+  const check = internalsOf(Object(client))?.startCheck;
   if (check === undefined)
     throw invalidArgument("client", client, "a PulsarClient of the same version as this package");
   if (client.state !== "open") throw new AlreadyClosedError("the client is closed");

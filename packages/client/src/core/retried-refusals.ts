@@ -1,9 +1,7 @@
 import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import { isOperatorFault, refusesCredentials } from "../faults/operator-faults.ts";
-
-/** A registered symbol, because the client may come from another copy of this package. */
-export const RETRIED_REFUSALS: unique symbol = Symbol.for("pulsewire.retriedRefusals");
+import { internalsOf } from "./internals-of.ts";
 
 /**
  * Must not throw. Returns true if it is responsible for printing the refusal, so that the client does not print it too.
@@ -59,15 +57,10 @@ export class RetriedRefusals {
 
 /** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */
 export function retriedRefusalOf(client: object, topic: string): PulsarError | undefined {
-  return refusalsOf(client)?.find(topic);
+  return internalsOf(client)?.refusals.find(topic);
 }
 
 /** Reports each refusal that needs an operator, and that a client is going to retry. Returns a function that stops that. */
 export function onRetriedRefusal(client: object, listener: RefusalListener): () => void {
-  // A client of an older release cannot be listened to.
-  return refusalsOf(client)?.listen?.(listener) ?? (() => {});
-}
-
-function refusalsOf(client: object): RetriedRefusals | undefined {
-  return (client as { readonly [RETRIED_REFUSALS]?: RetriedRefusals })[RETRIED_REFUSALS];
+  return internalsOf(client)?.refusals.listen(listener) ?? (() => {});
 }

@@ -1,5 +1,5 @@
 import { TopicName } from "@pulsewire/protocol";
-import { anySignal, Backoff, type Clock, classicNameOf, type Random } from "@pulsewire/protocol/internal";
+import { anySignal, Backoff, type Clock, classicNameOf, type Random, withDeadline } from "@pulsewire/protocol/internal";
 import { formatHostPort, type HostPort } from "../connection/broker-address.ts";
 import type { ResolvedClientOptions } from "../connection/client-options.ts";
 import {
@@ -125,10 +125,8 @@ export abstract class BaseLookup {
       const message = `too many lookups: ${inFlight.used} in flight and ${inFlight.waiting} queued`;
       throw new TooManyRequestsError(message, { topic: call.topic });
     }
-    const abort = new AbortController();
-    const timer = clock.setTimeout(() => abort.abort(this.timeout(call)), lookupTimeoutMs);
-    const signals = call.signal === undefined ? [abort.signal] : [abort.signal, call.signal];
-    await inFlight.acquire(1, anySignal(...signals)).finally(() => clock.clearTimeout(timer));
+    const deadline = { clock, timeoutMs: lookupTimeoutMs, signal: call.signal, onTimeout: () => this.timeout(call) };
+    await withDeadline(deadline, (signal) => inFlight.acquire(1, signal));
   }
 
   async #retry<T>(call: LookupCall, request: (call: LookupCall) => Promise<T>): Promise<T> {

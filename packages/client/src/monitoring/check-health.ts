@@ -1,5 +1,6 @@
-import { anySignal, type Clock, isScalable, MAX_TIMER_MS, waitFor } from "@pulsewire/protocol/internal";
+import { type Clock, isScalable, MAX_TIMER_MS, waitFor, withDeadline } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
+import type { ClientInternals } from "../core/client-internals.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { withLookupGrant } from "../faults/missing-grant.ts";
 import { OptionReader } from "../options/option-reader.ts";
@@ -17,26 +18,19 @@ const NAMESPACE_NOT_SERVED = /Policies not found|Namespace (not found|is deleted
 /**
  * Checks the service, topics, producers and consumers concurrently under one deadline.
  *
- * @param closables the client's open producers, consumers, readers and table views
  * @param signal rejects the check with its reason when aborted
  * @throws InvalidConfigurationError, InvalidTopicNameError
  */
 export async function checkHealth(
   given: CheckHealthOptions,
-  closables: readonly Closable[],
-  context: ClientContext,
+  { context, resources, readiness }: ClientInternals,
   signal: AbortSignal,
 ): Promise<HealthReport> {
   const { timeoutMs, topics, allowMissingTopics } = readOptions(given);
   const names = topics?.map((topic) => (isScalable(topic) ? topic : parseTopic(topic)));
-  const deadline = new AbortController();
-  const timer = context.clock.setTimeout(
-    () => deadline.abort(new TimeoutError(`timed out after ${timeoutMs} ms waiting for the health check`)),
-    timeoutMs,
-    true,
-  );
-  const either = anySignal(deadline.signal, signal);
-  try {
+  const closables = resources.monitored;
+  const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for the health check`);
+  return withDeadline({ clock: context.clock, timeoutMs, onTimeout, signal, keepsProcess: true }, async (either) => {
     const [service, checked] = await Promise.all([
       checkService(context, either),
       names === undefined
@@ -46,12 +40,10 @@ export async function checkHealth(
           ),
     ]);
     signal.throwIfAborted();
-    const attachments = closables.filter(isInUse).map(attachmentOf);
+    const attachments = closables.filter(isInUse).map((each) => attachmentOf(each, readiness.isUsed));
     const isHealthy = [service, ...checked, ...attachments].every((check) => check.isHealthy);
     return { isHealthy, service, topics: checked, attachments };
-  } finally {
-    context.clock.clearTimeout(timer);
-  }
+  });
 }
 
 function readOptions(given: CheckHealthOptions): {
@@ -124,9 +116,12 @@ export function ignoreTopicError(error: unknown): void {
   if (!TOPIC_ERRORS.has(error.code) && !NAMESPACE_NOT_SERVED.test(error.message)) throw error;
 }
 
-function attachmentOf({ topic, name, subscription, state, problem }: Closable): AttachmentHealth {
+function attachmentOf(
+  { topic, name, subscription, state, problem }: Closable,
+  countsProblem: boolean,
+): AttachmentHealth {
   const health = { topic, name, subscription, isHealthy: state === "ready", state };
-  return problem === undefined ? health : { ...health, isHealthy: false, problem };
+  return problem === undefined ? health : { ...health, isHealthy: health.isHealthy && !countsProblem, problem };
 }
 
 async function measure(clock: Clock, signal: AbortSignal, work: () => Promise<unknown>): Promise<HealthCheck> {

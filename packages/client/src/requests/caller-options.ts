@@ -46,7 +46,7 @@ export interface RequestCallOptions extends CallOptions {
   readonly properties?: Readonly<Record<string, string>> | undefined;
 }
 
-export interface ResolvedCallerOptions extends Omit<SenderOptions, "log" | "warn"> {
+export interface ResolvedCallerOptions extends Omit<SenderOptions, "kind" | "log" | "warn"> {
   readonly requestTimeoutMs: number;
 }
 

@@ -1,6 +1,6 @@
 import { Deferred, onAbort, partsOf, silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import type { RequestDefinition } from "@pulsewire/protocol/topics";
-import { type Callers, callersOf } from "../core/callers.ts";
+import { internalsOf } from "../core/internals-of.ts";
 import { AlreadyClosedError, MemoryBufferIsFullError } from "../errors.ts";
 import { operatorLogOf } from "../faults/background-faults.ts";
 import { RingQueue } from "../util/ring-queue.ts";
@@ -73,20 +73,16 @@ interface Receiver {
 
 class ClientCaller implements Caller {
   readonly #sender: RequestSender;
-  readonly #callers: Callers | undefined;
   readonly #requestTimeoutMs: number;
   #closed: Promise<void> | undefined;
 
   constructor(given: CallerOptions) {
     const options = resolveCallerOptions(given);
-    this.#callers = callersOf(options.client);
     this.#requestTimeoutMs = options.requestTimeoutMs;
-    const logger = this.#callers?.logger ?? silentLogger;
+    const logger = internalsOf(options.client)?.context.logger ?? silentLogger;
     const warn = (text: string): void => warnOnce(logger, "PULSEWIRE_SEND_FAILED", text);
-    this.#sender = new RequestSender({ ...options, log: operatorLogOf(logger), warn });
-    this.#callers?.open.add(this.#sender);
+    this.#sender = new RequestSender({ ...options, kind: "caller", log: operatorLogOf(logger), warn });
     this.#sender.startChecks();
-    void this.#sender.recheck();
   }
 
   requestFrom<Reply>(
@@ -150,7 +146,6 @@ class ClientCaller implements Caller {
   }
 
   close(): Promise<void> {
-    this.#callers?.open.delete(this.#sender);
     this.#closed ??= this.#sender.close();
     return this.#closed;
   }

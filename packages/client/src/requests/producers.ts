@@ -9,7 +9,7 @@ import {
 import type { PulsarClient } from "../client.ts";
 import { AlreadyClosedError } from "../errors.ts";
 import type { Producer } from "../producer/producer.ts";
-import { OPENS_PARTLY, type ProducerOptions } from "../producer/producer-options.ts";
+import { isExclusive, NOT_EXCLUSIVE, OPENS_PARTLY, type ProducerOptions } from "../producer/producer-options.ts";
 import { inRootContext } from "../util/root-context.ts";
 
 /** The part of a client that attaches producers and consumers. */
@@ -45,7 +45,7 @@ interface Entry {
 
 /** An LRU cache with one lazily created producer per destination. A producer that is in use is never evicted. */
 export class Producers {
-  readonly #client: Attacher;
+  readonly #client: Pick<Attacher, "createProducer">;
   readonly #max: number;
   readonly #settingsOf: SettingsOf;
   readonly #idleMs: number | undefined;
@@ -55,7 +55,7 @@ export class Producers {
   #idleTimer: Timer | undefined;
 
   /** @param idleMs closes a producer that has not been used for this long */
-  constructor(client: Attacher, max: number, settingsOf: SettingsOf, idleMs?: number) {
+  constructor(client: Pick<Attacher, "createProducer">, max: number, settingsOf: SettingsOf, idleMs?: number) {
     this.#idleMs = idleMs;
     this.#client = client;
     this.#max = max;
@@ -89,8 +89,12 @@ export class Producers {
   }
 
   /** Rejects unless the destination accepts a producer. */
-  check(to: Destination): Promise<void> {
-    return this.use(to, () => {});
+  async check(to: Destination): Promise<void> {
+    const settings = { ...this.#settingsOf(to.topic, to.definition), topic: to.topic, [OPENS_PARTLY]: true };
+    if (!isExclusive(settings)) return this.use(to, () => {});
+    await (
+      await this.#client.createProducer({ ...settings, ...NOT_EXCLUSIVE }, { signal: this.#closing.signal })
+    ).close();
   }
 
   /** Whether {@link use} can start without waiting. */

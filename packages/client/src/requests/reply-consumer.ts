@@ -2,7 +2,6 @@ import { AsyncResource } from "node:async_hooks";
 import { isNonPersistent, now } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import type { ConsumerStateChange } from "../consumer/consumer.ts";
-import type { CallerProblem } from "../core/callers.ts";
 import { retriedRefusalOf } from "../core/retried-refusals.ts";
 import { AlreadyClosedError, AuthorizationError, PulsarError, TimeoutError, TopicNotFoundError } from "../errors.ts";
 import { requiredPrefixOf } from "../faults/missing-grant.ts";
@@ -10,6 +9,7 @@ import { explainFault } from "../faults/operator-faults.ts";
 import type { OperatorLog } from "../faults/operator-log.ts";
 import type { Message } from "../message.ts";
 import type { ProducerMessage } from "../producer-message.ts";
+import type { Problem } from "../readiness/register.ts";
 import type { Schema } from "../schema/schema.ts";
 import { BusyMap } from "../util/busy-map.ts";
 import { inRootContext } from "../util/root-context.ts";
@@ -93,11 +93,12 @@ export class ReplyConsumer {
   }
 
   /** Why no reply can arrive, if the broker refuses the reply topic. */
-  get problem(): CallerProblem | undefined {
+  problems(): Problem[] {
     const refusal =
       this.#openRefusal ?? this.#topicRefusal(retriedRefusalOf(this.#client, this.topic) ?? this.#check.refusal);
     const { topic } = this;
-    return refusal && { topic, code: refusal.code, text: `replies on ${topic} are refused: ${explainFault(refusal)}` };
+    if (refusal === undefined) return [];
+    return [{ topic, code: refusal.code, text: `replies on ${topic} are refused: ${explainFault(refusal)}` }];
   }
 
   /** Tries again what the broker has refused. Never rejects. */

@@ -1,17 +1,17 @@
 // The calling side of requests. `createCaller()` and the NestJS proxy are adapters over it.
+
 import { partsOf } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
-import type { CallerProblem } from "../core/callers.ts";
+import { internalsOf } from "../core/internals-of.ts";
 import { PulsarError, TopicNotFoundError } from "../errors.ts";
 import { failureReasonOf } from "../faults/failure-reason.ts";
-import { startCheckOf } from "../needs/start-check.ts";
+import { type Part, type ReadinessRegister, readinessOf } from "../readiness/register.ts";
 import { type CallerPlan, callerNeeds } from "./caller-needs.ts";
 import type { CallerReports } from "./caller-reports.ts";
 import { type MarkedMessage, UNBATCHED } from "./producer-defaults.ts";
 import { type Attacher, type Destination, Producers } from "./producers.ts";
 import { refusalOf, watchTopicRefusals } from "./refusals.ts";
 import { type PendingRequest, ReplyConsumer, type ReplyPacket } from "./reply-consumer.ts";
-import { type Route, RouteChecks } from "./route-checks.ts";
 
 export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;
 export const DEFAULT_MAX_PRODUCERS = 1000;
@@ -19,7 +19,7 @@ export const DEFAULT_MAX_PRODUCERS = 1000;
 /** Enough to keep two instances busy. Later requests of a burst would wait anyway, so they may share a batch. */
 const UNBATCHED_REQUESTS = 32;
 
-export interface SenderOptions extends CallerReports, CallerPlan {
+export interface SenderOptions extends CallerReports, CallerPlan, Part {
   readonly client: PulsarClient;
   /** Default: the client. */
   readonly attacher?: Attacher | undefined;
@@ -27,14 +27,16 @@ export interface SenderOptions extends CallerReports, CallerPlan {
 }
 
 /** Publishes requests and routes their replies. */
-export class RequestSender {
+export class RequestSender implements Part {
+  readonly kind: Part["kind"];
   /** The proxy also publishes its events with these, which keeps them in order with its requests. */
   readonly producers: Producers;
   readonly #options: SenderOptions;
   readonly #replies: ReplyConsumer;
   readonly #unwatch: () => void;
   readonly #withdrawNeeds: (() => void) | undefined;
-  #routeChecks: RouteChecks | undefined;
+  readonly #readiness: ReadinessRegister;
+  #hasStartedChecks = false;
   #isClosed = false;
 
   constructor(options: SenderOptions) {
@@ -42,6 +44,10 @@ export class RequestSender {
     this.#options = options;
     this.producers = new Producers(attacher, maxProducers, settingsOf);
     this.#replies = new ReplyConsumer(attacher, replyTopic, client, options);
+    this.kind = options.kind;
+    this.#readiness = readinessOf(client);
+    this.#readiness.isUsed ||= options.routes.length > 0;
+    this.#readiness.add(this, { problems: () => this.#replies.problems(), run: () => this.#replies.recheck() });
     // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
     if (replyTopic.kind !== "temporary") {
       this.#replies.open().catch((error: unknown) => {
@@ -51,7 +57,7 @@ export class RequestSender {
       });
     }
     // An attacher creates the topics first.
-    if (attacher === client) this.#withdrawNeeds = startCheckOf(client)?.add(callerNeeds(options));
+    if (attacher === client) this.#withdrawNeeds = internalsOf(client)?.startCheck.add(callerNeeds(options));
     this.#unwatch = watchTopicRefusals(
       client,
       (topic) => topic === replyTopic.topic || this.producers.publishesTo(topic),
@@ -66,28 +72,22 @@ export class RequestSender {
     return this.#replies.topic;
   }
 
-  /** Why requests cannot work. Includes the routes once {@link startChecks} was called. */
-  get problems(): CallerProblem[] {
-    const { problem } = this.#replies;
-    const routes = this.#routeChecks?.problems ?? [];
-    return problem === undefined ? routes : [problem, ...routes.filter(({ topic }) => topic !== problem.topic)];
-  }
-
-  /** Makes {@link recheck} check the routes and the reply topic, until each has passed once. Idempotent. */
+  /** Makes the routes and the reply topic count for readiness, until each has passed once. Idempotent. */
   startChecks(): void {
-    if (this.#routeChecks !== undefined) return;
+    if (this.#hasStartedChecks) return;
+    this.#hasStartedChecks = true;
     const { routes, replyTopic, log } = this.#options;
-    const checks = routes.map((to): Route => ({ topic: to.topic, check: async () => this.producers.check(to) }));
+    for (const to of routes)
+      this.#readiness.addRoute(this, { topic: to.topic, open: () => this.producers.check(to) }, log);
     // Any other proxy may only emit events, and then needs no grant for a reply topic.
     if (replyTopic.kind !== "temporary" || routes.some(({ definition }) => definition?.kind === "request")) {
-      checks.push({ topic: replyTopic.topic, check: () => this.#replies.open() });
+      this.#readiness.addRoute(this, { topic: replyTopic.topic, open: () => this.#replies.open() }, log);
     }
-    this.#routeChecks = new RouteChecks(checks, log);
   }
 
-  /** Tries again what has failed. Never rejects. */
-  recheck(): Promise<unknown> {
-    return Promise.all([this.#replies.recheck(), this.#routeChecks?.run()]);
+  /** Checks again, and returns why requests cannot work. Never rejects. */
+  async check(timeoutMs?: number): Promise<string[]> {
+    return (await this.#readiness.check((part) => part === this, timeoutMs)).map(({ text }) => text);
   }
 
   /** Starts a request's timeout. Call {@link publish} next. */
@@ -142,6 +142,7 @@ export class RequestSender {
   async close(flushed?: Promise<void>): Promise<void> {
     this.#isClosed = true;
     this.#withdrawNeeds?.();
+    this.#readiness.remove(this);
     await Promise.all([this.#replies.close(), Promise.resolve(flushed).then(() => this.producers.close())]);
     this.#unwatch();
   }

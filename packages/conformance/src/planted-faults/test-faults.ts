@@ -207,7 +207,7 @@ export const TEST_FAULTS: readonly Fault[] = [
   },
   {
     name: "an instance is ready although the cluster lacks a grant",
-    file: "client/src/needs/start-check.ts",
+    file: "client/src/readiness/start-check.ts",
     find: "entry.missing?.length === 0",
     replace: "entry.missing !== undefined",
     caughtBy: "conformance/test/locked-down/start-check.test.ts",

@@ -1,5 +1,5 @@
 import { ConnectError, type PulsarClient, type PulsarError } from "@pulsewire/client";
-import { refusesCredentials, tryCredentials } from "@pulsewire/client/internal";
+import { clusterErrorOf, internalsOf, refusesCredentials } from "@pulsewire/client/internal";
 
 /** Longer than callers wait, so that a slow refusal of the credentials is still seen. */
 const CHECK_TIMEOUT_MS = 3000;
@@ -27,7 +27,7 @@ export class ClusterCheck {
         this.error ??= new ConnectError(`no broker has answered within ${this.#waitMs} ms`);
         resolve();
       }, this.#waitMs);
-      void this.#ask().then((error) => {
+      void clusterErrorOf(this.#client, CHECK_TIMEOUT_MS).then((error) => {
         clearTimeout(timer);
         this.#running = undefined;
         this.error = error;
@@ -52,19 +52,12 @@ export class ClusterCheck {
   async #tryCredentials(): Promise<void> {
     this.#isTrying = true;
     try {
-      await tryCredentials(this.#client, AbortSignal.timeout(CHECK_TIMEOUT_MS));
+      await internalsOf(this.#client)?.tryCredentials(AbortSignal.timeout(CHECK_TIMEOUT_MS));
       this.onAccepted();
     } catch (error) {
       // The first request reports any other error.
       if (refusesCredentials(error)) this.error = error;
     }
     this.#isTrying = false;
-  }
-
-  async #ask(): Promise<PulsarError | undefined> {
-    // The application's client may be a mock, or come from an older release.
-    const report = await this.#client.checkReadiness?.({ timeoutMs: CHECK_TIMEOUT_MS });
-    // A closing client still sends its pending messages.
-    return report?.clusterError?.code === "ALREADY_CLOSED" ? undefined : report?.clusterError;
   }
 }

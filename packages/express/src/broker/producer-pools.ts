@@ -1,5 +1,5 @@
 import type { ProducerState, PulsarClient, Schema } from "@pulsewire/client";
-import { applyProducerDefinition, keyOrderOptions, OPENS_PARTLY } from "@pulsewire/client/internal";
+import { applyProducerDefinition, isExclusive, keyOrderOptions, OPENS_PARTLY } from "@pulsewire/client/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { Availability } from "./availability.ts";
 import type { PartitionWaits } from "./partition-waits.ts";
@@ -72,9 +72,12 @@ export class ProducerPools {
 
   #publisherOf(pool: RouteProducers<unknown>, name: string | undefined): Publisher<unknown> {
     const { sendTimeoutMs, producer } = this.#options;
-    const isExclusive = name !== undefined || (producer.accessMode ?? "Shared") !== "Shared";
     const startsLazily = producer.lazyStartPartitionedProducers === true;
-    return new Publisher(pool, this.#waits, { sendTimeoutMs, isExclusive, startsLazily });
+    return new Publisher(pool, this.#waits, {
+      sendTimeoutMs,
+      isExclusive: isExclusive({ ...producer, name }),
+      startsLazily,
+    });
   }
 
   #addPool(overrides: ProducerOverrides): RouteProducers<unknown> {

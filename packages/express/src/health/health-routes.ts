@@ -1,5 +1,5 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
-import { callersOf, retriedRefusalOf, startCheckOf } from "@pulsewire/client/internal";
+import { retriedRefusalOf } from "@pulsewire/client/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
@@ -71,20 +71,13 @@ export function createReadiness(options: ReadinessOptions, sources: HealthSource
     const shown =
       typeof showTopics === "function" ? await callbacks.wait("showTopics", showTopics(request)) : showTopics;
     const isOpen = (): boolean => client.state === "open" && lifecycle.phase === "open";
-    const [error, ofCallers = [], ofStart = []] = isOpen()
-      ? await Promise.all([
-          clusterErrorOf(sources, checkRoutes),
-          callersOf(client)?.check(),
-          checkRoutes ? startCheckOf(client)?.check() : [],
-        ])
+    const [error, failed = []] = isOpen()
+      ? await Promise.all([clusterErrorOf(sources, checkRoutes), checks.problems(checkRoutes)])
       : [];
     if (error !== undefined) callbacks.log.report({ name: "the readiness check" }, unavailable(error));
-    const failed = [...(checkRoutes ? checks.problems : []), ...ofCallers];
-    // A topic's own check gives the more exact code.
-    const lacking = ofStart.filter(({ topic }) => !failed.some((other) => other.topic === topic));
     const problems = [
       ...(error === undefined && !availability.isUnreachable ? [] : [error?.code ?? "CONNECT"]),
-      ...[...failed, ...lacking].map(({ topic, code }) => (shown === true ? `${code} ${topic}` : code)),
+      ...failed.map(({ topic, code }) => (shown === true ? `${code} ${topic}` : code)),
     ];
     const isReady = isOpen() && problems.length === 0;
     if (isReady && checkRoutes) checks.finish();

@@ -74,10 +74,11 @@ class PublishRoute {
     this.#publisher = parts.producers.publisherWith({ schema, name: producerName, batchingEnabled });
     checkPublishOptions(options, parts.producers.sendTimeoutMs, parts.logger);
     this.origin = originOf("publish route", options);
-    parts.checks.addNeeds(() => publishNeeds(options));
-    for (const topic of fixedTopicsOf(options)) {
-      parts.checks.add({ name: this.origin.name, topic: topicNameOf(topic), open: () => this.#publisher.check(topic) });
-    }
+    const { name } = this.origin;
+    parts.checks.add(
+      fixedTopicsOf(options).map((to) => ({ name, topic: topicNameOf(to), open: () => this.#publisher.check(to) })),
+      () => publishNeeds(options),
+    );
   }
 
   async serve(request: Request, response: Response): Promise<void> {

@@ -75,11 +75,11 @@ class PullRoute {
       ([name, subscription]) => [name, new PulledSubscription(subscription, { ...parts, options })] as const,
     );
     this.#subscriptions = new Map(subscriptions);
-    checks.addNeeds(() => pullNeeds(options));
-    for (const [name, subscription] of subscriptions) {
+    const routes = subscriptions.map(([name, subscription]) => {
       const { topic } = subscription.allowed;
-      checks.add({ name: `the pull route for "${name}" on ${topic}`, topic, open: () => subscription.check() });
-    }
+      return { name: `the pull route for "${name}" on ${topic}`, topic, open: () => subscription.check() };
+    });
+    checks.add(routes, () => pullNeeds(options));
     lifecycle.add({ leave: () => this.#leave(), close: () => this.#close() });
   }
 

@@ -54,10 +54,14 @@ export function createSseRoute(options: ResolvedSseOptions, parts: SseParts): Re
   checkSseOptions(options, parts.logger);
   const origin = originOf("stream route", options);
   const { log } = parts.callbacks;
-  parts.checks.addNeeds(() => sseNeeds(options));
-  for (const topic of fixedTopicsOf(options)) {
-    parts.checks.add({ name: origin.name, topic: topicNameOf(topic), open: () => tryReading(topic, parts) });
-  }
+  parts.checks.add(
+    fixedTopicsOf(options).map((of) => ({
+      name: origin.name,
+      topic: topicNameOf(of),
+      open: () => tryReading(of, parts),
+    })),
+    () => sseNeeds(options),
+  );
   const serve = (request: Request, response: Response): Promise<void> =>
     parts.bodies
       .holdIfLarge(request, () => followers.replace(request, response, () => route.serve(request, response)))

@@ -10,7 +10,7 @@ import {
   type Transaction,
 } from "@pulsewire/client";
 import type { Destination, Producers, SettingsOf } from "@pulsewire/client/internal";
-import { Deferred, systemClock, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, systemClock, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
 
 type Send<T> = (producer: Producer<unknown>, options: SendOptions | undefined) => Promise<T>;
 
@@ -60,35 +60,28 @@ export class EventPublisher {
   }
 
   /** The producer's own send timeout would not start until the producer exists. */
-  async #connectAndSend<T>(
+  #connectAndSend<T>(
     to: Destination,
     send: Send<T>,
     timeoutMs: number,
     transaction: Transaction | undefined,
   ): Promise<T> {
     const { topic } = to;
-    const deadline = new AbortController();
-    const { signal } = deadline;
-    const timer = systemClock.setTimeout(() => {
-      deadline.abort(
-        new TimeoutError(`timed out after ${timeoutMs} ms connecting and publishing to ${topic}`, { topic }),
-      );
-    }, timeoutMs);
+    const onTimeout = (): Error =>
+      new TimeoutError(`timed out after ${timeoutMs} ms connecting and publishing to ${topic}`, { topic });
     let sent: Promise<T> | undefined;
-    try {
-      return await untilAborted(signal, () =>
+    return withDeadline({ clock: systemClock, timeoutMs, onTimeout }, (signal) =>
+      untilAborted(signal, () =>
         this.#producers.use(to, (producer) => {
           sent = send(producer, { signal, transaction });
           return sent;
         }),
-      );
-    } catch (error) {
-      // The signal also ends the send, whose result says which messages were stored by then.
-      if (sent === undefined) throw error;
-      return await sent;
-    } finally {
-      systemClock.clearTimeout(timer);
-    }
+      ).catch((error: unknown) => {
+        // The signal also ends the send, whose result says which messages were stored by then.
+        if (sent === undefined) throw error;
+        return sent;
+      }),
+    );
   }
 }
 

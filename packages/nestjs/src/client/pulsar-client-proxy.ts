@@ -112,8 +112,7 @@ export class PulsarClientProxy extends ClientProxy {
     const health: HealthSource = {
       startChecks: () => void (hasChecks && this.#startChecks()),
       client: () => (isProvided ? undefined : this.#open?.client),
-      recheck: async () => this.#open?.sender.recheck(),
-      problems: () => this.#open?.sender.problems.map(({ text }) => text) ?? [],
+      problems: async (timeoutMs) => this.#open?.sender.check(timeoutMs) ?? [],
     };
     Object.defineProperty(this, HEALTH, { value: health });
     Object.defineProperty(this, FLUSH, { value: () => nextTurn().then(() => this.#open?.events.flush()) });
@@ -476,6 +475,7 @@ export class PulsarClientProxy extends ClientProxy {
     const sender = new RequestSender({
       ...options,
       client,
+      kind: "proxy",
       attacher: declaring?.attacher,
       replyTopic: replyTopicOf(options),
       log,

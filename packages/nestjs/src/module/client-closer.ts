@@ -1,6 +1,6 @@
 import type { OnApplicationShutdown } from "@nestjs/common";
 import type { PulsarClient } from "@pulsewire/client";
-import { type ClosingServer, closeWorkers } from "@pulsewire/client/internal";
+import { type ClosingServer, internalsOf } from "@pulsewire/client/internal";
 import { flushEvents } from "../client/flush-events.ts";
 import type { PulsarClientProxy } from "../client/pulsar-client-proxy.ts";
 
@@ -23,7 +23,7 @@ export class ClientCloser implements OnApplicationShutdown {
    * their time limit.
    */
   closeWorkers(server: ClosingServer): boolean {
-    return this.#client !== undefined && closeWorkers(this.#client, Number.POSITIVE_INFINITY, server) !== undefined;
+    return internalsOf(this.#client ?? {})?.closeWorkers(Number.POSITIVE_INFINITY, server) !== undefined;
   }
 
   /** The proxy closes last, because the client waits for workers that may still use it. */

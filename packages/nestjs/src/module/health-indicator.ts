@@ -1,12 +1,17 @@
 import { Logger } from "@nestjs/common";
 import { type ModuleRef, ModulesContainer } from "@nestjs/core";
 import type { PulsarClient } from "@pulsewire/client";
-import { explainFault, type OperatorLog, RECHECK_WAIT_MS, refusesCredentials } from "@pulsewire/client/internal";
+import {
+  clusterErrorOf,
+  explainFault,
+  type OperatorLog,
+  readinessOf,
+  refusesCredentials,
+} from "@pulsewire/client/internal";
 import { type HealthSource, healthOf } from "../health-source.ts";
 import { messageOf } from "../reason-of.ts";
 import { operatorLogOf } from "../refusals.ts";
 import type { PulsarConsumerState } from "../server/managed-consumer.ts";
-import { resolvesWithin } from "../server/resolves-within.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import type { ApplicationServers } from "./application-servers.ts";
 import { getPulsarClientToken } from "./tokens.ts";
@@ -32,6 +37,7 @@ export class PulsarHealthIndicator {
   readonly #modules: ModuleRef;
   readonly #servers: ApplicationServers;
   readonly #log: OperatorLog = operatorLogOf("the readiness check", new Logger("PulsarHealthIndicator"));
+  #hasReadinessProbe = false;
 
   constructor(modules: ModuleRef, servers: ApplicationServers) {
     this.#modules = modules;
@@ -45,42 +51,48 @@ export class PulsarHealthIndicator {
    * - until those checks have passed and every server has started, and during shutdown
    * - while a client reaches no broker, or its credentials are refused
    * - while a handler or worker has failed, is refused its subscription, or is stuck on a refused retry or dead letter
-   * - while the broker refuses a proxy's reply topic, or all of a server's replies
+   * - while the broker refuses a proxy's reply topic
    *
-   * It ignores what would take every instance out at once: a moving topic, a lost partition, an open circuit breaker, and
-   * a later refusal of a topic that the instance only publishes to.
+   * It ignores what would take every instance out at once: a moving topic, a lost partition, an open circuit breaker, a
+   * refused reply, and a later refusal of a topic that the instance only publishes to.
    *
    * @param key name of the result
    */
   async isReady(key: string = "pulsar", options: PulsarHealthOptions = {}): Promise<PulsarHealthResult> {
+    this.#hasReadinessProbe = true;
     return this.#check(key, options, async (client, sources) => {
       for (const source of sources) source.startChecks?.();
-      const reports = await Promise.all(
-        [...new Set([client, ...clientsOf(sources)])].map((each) =>
-          each.checkReadiness({ timeoutMs: options.timeoutMs }),
-        ),
-      );
+      const { timeoutMs } = options;
+      const [reports, ofSources] = await Promise.all([
+        Promise.all([...new Set([client, ...clientsOf(sources)])].map((each) => each.checkReadiness({ timeoutMs }))),
+        Promise.all(sources.map((source) => source.problems(timeoutMs))),
+      ]);
       for (const { clusterError } of reports) this.#log.refusal("cannot connect to the cluster", clusterError);
-      return reports.flatMap(({ problems }) => problems);
+      return [...ofSources.flat(), ...reports.flatMap(({ problems }) => problems)];
     });
   }
 
   /**
    * Strict check, for diagnosis and alerts: the service and each topic's broker respond, and all producers and consumers
-   * are connected, including those of the servers. It is also `down` until every server has started, during shutdown, and
-   * for the refusals that {@link isReady} reports. It does not start a proxy. Paused and stopped handlers and open
-   * circuit breakers do not affect it.
+   * are connected, including those of the servers. It is also `down` until every server has started, and during shutdown.
+   * It does not start a proxy. Paused and stopped handlers and open circuit breakers do not affect it.
+   *
+   * The refusals that {@link isReady} reports count too, once the application uses that method, `checkRoutes` or the
+   * module's `server`. Otherwise this may be its readiness probe, which one bad event must not fail on every instance.
    *
    * @param key name of the result
    */
   async isHealthy(key: string = "pulsar", options: PulsarHealthOptions = {}): Promise<PulsarHealthResult> {
     return this.#check(key, options, async (client, sources) => {
       const others = [...new Set(clientsOf(sources))].filter((each) => each !== client);
-      const found = await Promise.all([
+      const readiness = readinessOf(client);
+      readiness.isUsed ||= this.#hasReadinessProbe || others.some((each) => readinessOf(each).isUsed);
+      const [problems, ...refusals] = await Promise.all([
         this.#diagnose(client, options),
+        ...sources.map((source) => source.problems(options.timeoutMs)),
         ...others.map((each) => credentialProblemsOf(each, options)),
       ]);
-      return found.flat();
+      return readiness.isUsed || problems.length > 0 ? [...refusals.flat(), ...problems] : [];
     });
   }
 
@@ -95,28 +107,19 @@ export class PulsarHealthIndicator {
     return toResult(key, failed.map(describe));
   }
 
-  /** Runs `checkClients` first, so that it can start a source's checks. Then adds what the sources report. */
+  /** Adds the problems of the start and the shutdown. */
   async #check(
     key: string,
-    { connection, timeoutMs }: PulsarHealthOptions,
-    checkClients: (client: PulsarClient, sources: readonly HealthSource[]) => Promise<readonly string[]>,
+    { connection }: PulsarHealthOptions,
+    find: (client: PulsarClient, sources: readonly HealthSource[]) => Promise<readonly string[]>,
   ): Promise<PulsarHealthResult> {
     if (this.#servers.isShuttingDown) return toResult(key, [SHUTTING_DOWN]);
     const client = this.#modules.get<PulsarClient>(getPulsarClientToken(connection), { strict: false });
-    const sources = this.#sources();
-    const waitMs = Math.min(timeoutMs ?? RECHECK_WAIT_MS, RECHECK_WAIT_MS);
-    const [ofClients] = await Promise.all([
-      checkClients(client, sources).catch((error: unknown) => [messageOf(error)]),
-      resolvesWithin(Promise.all(sources.map((source) => source.recheck())), waitMs),
-    ]);
+    const problems = await find(client, this.#sources()).catch((error: unknown) => [messageOf(error)]);
     // Shutdown can begin while the broker is asked.
     if (this.#servers.isShuttingDown) return toResult(key, [SHUTTING_DOWN]);
-    const problems = [
-      ...sources.flatMap((source) => source.problems()),
-      ...this.#servers.all.flatMap((server) => internalsOf(server)?.whyNotReady() ?? []),
-      ...ofClients,
-    ];
-    return toResult(key, [...new Set(problems)]);
+    const starting = this.#servers.all.flatMap((server) => internalsOf(server)?.whyNotReady() ?? []);
+    return toResult(key, [...new Set([...problems, ...starting])]);
   }
 
   async #diagnose(client: PulsarClient, { timeoutMs }: PulsarHealthOptions): Promise<string[]> {
@@ -157,9 +160,8 @@ function clientsOf(sources: readonly HealthSource[]): PulsarClient[] {
 
 /** Ignores outages, because the client may belong to another cluster, which has a check of its own. */
 async function credentialProblemsOf(client: PulsarClient, { timeoutMs }: PulsarHealthOptions): Promise<string[]> {
-  // The client may come from an older copy of the package.
-  const report = await (client as Partial<PulsarClient>).checkReadiness?.({ timeoutMs });
-  return refusesCredentials(report?.clusterError) ? [explainFault(report.clusterError)] : [];
+  const error = await clusterErrorOf(client, timeoutMs);
+  return refusesCredentials(error) ? [explainFault(error)] : [];
 }
 
 function describe({ topic, subscription, state }: PulsarConsumerState): string {

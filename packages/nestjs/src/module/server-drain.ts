@@ -2,9 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { OnModuleDestroy, Type } from "@nestjs/common";
 import type { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { ClosingServer } from "@pulsewire/client/internal";
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 import { destroyFirst, destroyLast } from "../nest-patches/destroy-order.ts";
-import { resolvesWithin } from "../server/resolves-within.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { ApplicationServers } from "./application-servers.ts";
 import { ClientCloser } from "./client-closer.ts";
@@ -68,7 +67,7 @@ export class ServerDrain implements OnModuleDestroy {
     } finally {
       drained.resolve();
     }
-    if (lateWork.length > 0) await resolvesWithin(Promise.all(lateWork), WORKERS_TIMEOUT_MS);
+    if (lateWork.length > 0) await resolvesWithin(Promise.all(lateWork), WORKERS_TIMEOUT_MS, systemClock, true);
   }
 
   get #wrappers(): { readonly token: unknown; readonly instance: unknown }[] {

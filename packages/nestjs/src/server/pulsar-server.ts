@@ -3,10 +3,11 @@ import { type CustomTransportStrategy, type MessageHandler, Server } from "@nest
 import type { Metric, MetricSource } from "@pulsewire/client";
 import {
   handlingMetrics,
+  internalsOf,
   Producers,
   RateLimit,
+  readinessOf,
   StoppingError,
-  startCheckOf,
   watchTopicRefusals,
 } from "@pulsewire/client/internal";
 import {
@@ -38,6 +39,7 @@ import { readsNonPersistent } from "./handling-plan.ts";
 import { type ConsumerServices, ManagedConsumer, type PulsarConsumerState } from "./managed-consumer.ts";
 import { type ConsumerPlan, planConsumers, type Registration } from "./plan-consumers.ts";
 import { PulsarHandlers } from "./pulsar-handlers.ts";
+import { replyingClient } from "./replying-client.ts";
 import { RequestDeadlines } from "./request-deadlines.ts";
 import { INTERNALS, type ServerInternals, type SetupStep } from "./server-internals.ts";
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
@@ -129,12 +131,17 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     }
     this.#connection = openConnection(options.client);
     const { client } = this.#connection;
+    // An application with the module's server has `isReady()` for its readiness probe.
+    readinessOf(client).isUsed ||= isFromModule(options);
+    const replying = replyingClient(client);
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
-    this.#replies = new Producers(client, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
+    this.#replies = new Producers(replying, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
     this.#controlTopic = new ControlTopic(client, controlTopicDeclaration(this.#options).topic, (error) =>
       this.#reports.onCancellationUnavailable(this.#controlTopic.topic, error),
     );
-    this.#deadlines = new RequestDeadlines(client, this.#controlTopic, (topic) => this.#reports.onCallerSilent(topic));
+    this.#deadlines = new RequestDeadlines(replying, this.#controlTopic, (topic) =>
+      this.#reports.onCallerSilent(topic),
+    );
     this.#unwatch = watchTopicRefusals(
       client,
       (topic) => this.#replies.publishesTo(topic),
@@ -145,8 +152,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     );
     const health: HealthSource = {
       client: () => client,
-      recheck: async () => {},
-      problems: () => [
+      problems: async () => [
         ...this.#consumers.flatMap(({ problem }) => problem ?? []),
         // The application may never connect the module's server.
         ...(isFromModule(options) && !this.#hasListened ? [NOT_SUBSCRIBED] : []),
@@ -302,7 +308,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       this.#gate?.add(consumer);
     }
     if (!this.#shutdown.hasBegun) this.#shutdown.ownRequests.watch();
-    const check = startCheckOf(this.#connection.client);
+    const check = internalsOf(this.#connection.client)?.startCheck;
     let opening: Promise<void>[] = [];
     try {
       for (const step of this.#setupSteps) await step(plans, this.#stopping.signal);

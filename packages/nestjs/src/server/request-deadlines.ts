@@ -33,7 +33,11 @@ export class RequestDeadlines {
   /** By {@link keyOf}, least recently probed first. */
   readonly #callers: Map<string, Caller> = new Map();
 
-  constructor(client: PulsarClient, control: ControlTopic, onUnanswered: (replyTopic: string) => void) {
+  constructor(
+    client: Pick<PulsarClient, "createProducer">,
+    control: ControlTopic,
+    onUnanswered: (replyTopic: string) => void,
+  ) {
     this.#control = control;
     this.#producers = new Producers(client, 0, () => ({ batchingEnabled: false }));
     this.#onUnanswered = onUnanswered;

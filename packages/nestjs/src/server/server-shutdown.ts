@@ -1,10 +1,9 @@
 import { setMaxListeners } from "node:events";
 import type { LoggerService } from "@nestjs/common";
 import { StoppingError } from "@pulsewire/client/internal";
-import { monotonicNow } from "@pulsewire/protocol/internal";
+import { monotonicNow, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 import type { ManagedConsumer } from "./managed-consumer.ts";
 import { OwnRequests } from "./own-requests.ts";
-import { resolvesWithin } from "./resolves-within.ts";
 import type { ClosingApplication } from "./server-internals.ts";
 
 /** Time to send acknowledgements and disconnect, even if handlers have used up `drainTimeoutMs`. */
@@ -60,7 +59,12 @@ export class ServerShutdown {
   async close(parts: readonly { close(): Promise<void> }[]): Promise<boolean> {
     await this.#waitForHandlers(this.ownRequests.close());
     const all = [...this.#all.map(({ processor }) => processor), ...parts];
-    return resolvesWithin(Promise.all(all.map((part) => part.close())), Math.max(MIN_CLOSE_MS, this.#leftMs));
+    return resolvesWithin(
+      Promise.all(all.map((part) => part.close())),
+      Math.max(MIN_CLOSE_MS, this.#leftMs),
+      systemClock,
+      true,
+    );
   }
 
   get #all(): ManagedConsumer[] {
@@ -75,7 +79,7 @@ export class ServerShutdown {
 
   async #waitForHandlers(ended: Promise<unknown>): Promise<void> {
     const deadlineMs = monotonicNow() + this.#leftMs;
-    const hasEnded = await resolvesWithin(ended, this.#leftMs);
+    const hasEnded = await resolvesWithin(ended, this.#leftMs, systemClock, true);
     this.#leftMs = Math.max(0, deadlineMs - monotonicNow());
     if (hasEnded) return;
     this.#logger.warn?.(

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { LoggerService } from "@nestjs/common";
 import { PulsarError } from "@pulsewire/client";
 import { isTransient } from "@pulsewire/client/internal";
-import { resolvesWithin } from "./resolves-within.ts";
+import { resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 import type { ResolvedServerOptions } from "./server-options.ts";
 
 /** Long enough for a healthy broker, so that a wrong token or topic usually still fails the start. */
@@ -29,7 +29,7 @@ export class Startup {
       });
       return true;
     }
-    if (await resolvesWithin(started, FOREGROUND_MS)) return true;
+    if (await resolvesWithin(started, FOREGROUND_MS, systemClock, true)) return true;
     // A start that has failed may still be closing the server.
     if (stopping.aborted) await started;
     this.#isInBackground = true;

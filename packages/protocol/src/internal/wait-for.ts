@@ -1,3 +1,4 @@
+import { anySignal } from "./any-signal.ts";
 import type { Clock } from "./clock.ts";
 import { onAbort } from "./on-abort.ts";
 
@@ -44,4 +45,31 @@ export function waitFor<T>(promise: Promise<T>, options: WaitOptions): Promise<T
     const stopListening = onAbort(signal, abort);
     if (signal?.aborted) abort();
   });
+}
+
+/** Resolves with false if the time runs out, and rejects if the work fails before that. */
+export function resolvesWithin(
+  work: Promise<unknown>,
+  timeoutMs: number,
+  clock: Clock,
+  keepsProcess = false,
+): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const timer = clock.setTimeout(() => resolve(false), Math.max(1, Math.ceil(timeoutMs)), keepsProcess);
+    work.finally(() => clock.clearTimeout(timer)).then(() => resolve(true), reject);
+  });
+}
+
+/** Runs `work` with a signal that aborts at the timeout, or with the given signal. The work itself must then end. */
+export async function withDeadline<T>(
+  { signal, timeoutMs, onTimeout, clock, keepsProcess }: WaitOptions & { timeoutMs: number; keepsProcess?: boolean },
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const deadline = new AbortController();
+  const timer = clock.setTimeout(() => deadline.abort(onTimeout()), timeoutMs, keepsProcess);
+  try {
+    return await work(signal === undefined ? deadline.signal : anySignal(deadline.signal, signal));
+  } finally {
+    clock.clearTimeout(timer);
+  }
 }

@@ -1,8 +1,7 @@
-import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, resolvesWithin, type Timer } from "@pulsewire/protocol/internal";
 import type { Call, Job } from "../jobs/job.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 import type { Workload } from "../workload.ts";
-import { resolvesWithin } from "./crashes/resolves-within.ts";
 
 /** A timeout cannot stop a handler, so it is assumed to run this much longer. */
 export const OVERRUN_MS = 20_000;

@@ -1,4 +1,4 @@
-import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, resolvesWithin, untilAborted } from "@pulsewire/protocol/internal";
 import type { ReceivedEntry } from "../../../consumer/receiving/received-message.ts";
 import { explainFault } from "../../../faults/operator-faults.ts";
 import type { Message } from "../../../message.ts";
@@ -13,7 +13,6 @@ import { CrashLog, type CrashLogMember } from "./crash-log.ts";
 import type { Mark } from "./crash-records.ts";
 import { followsException, watchProcessEnd } from "./process-end.ts";
 import { RecordedEntries, type RecordedEntry } from "./recorded-entries.ts";
-import { resolvesWithin } from "./resolves-within.ts";
 
 /**
  * Finds a message that ends its process. A process stores a mark before risky work and withdraws it afterwards, so a

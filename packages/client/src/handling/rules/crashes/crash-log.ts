@@ -1,4 +1,4 @@
-import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, resolvesWithin, type Timer } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../../../errors.ts";
 import type { CryptoKeyReader } from "../../../security/crypto/crypto-key-reader.ts";
 import { hasCode } from "../../../util/has-code.ts";
@@ -8,7 +8,6 @@ import { CrashTopic, type CrashTopicOptions } from "./crash-topic.ts";
 import { type PlainCount, recordsOfCount } from "./plain-counts.ts";
 import { RecordKeys } from "./record-keys.ts";
 import { WRITE_TIMEOUT_MS } from "./record-producer.ts";
-import { resolvesWithin } from "./resolves-within.ts";
 import { RollCall } from "./roll-call.ts";
 
 /** A change that no call waits for is stored after this time, unless another record takes it along. */
@@ -190,7 +189,8 @@ export class CrashLog {
       failure = error;
       readBack.reject(error);
     });
-    if (await resolvesWithin(readBack.promise, WRITE_TIMEOUT_MS, this.#clock)) this.#isFailing = false;
+    if (await resolvesWithin(readBack.promise, WRITE_TIMEOUT_MS, this.#clock).catch(() => false))
+      this.#isFailing = false;
     else this.#onError(failure ?? new TimeoutError(`a record was not stored and read within ${WRITE_TIMEOUT_MS} ms`));
     return !this.#isFailing && !this.#isClosed;
   }

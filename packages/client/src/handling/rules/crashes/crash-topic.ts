@@ -1,9 +1,10 @@
 import { MessageId } from "@pulsewire/protocol";
-import { anySignal, type Clock, type Timer } from "@pulsewire/protocol/internal";
+import { type Clock, resolvesWithin, type Timer, withDeadline } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../../../consumer/consumer.ts";
 import { compareEntries } from "../../../consumer/entry-map.ts";
 import { CryptoError, PulsarError, TimeoutError } from "../../../errors.ts";
 import type { Message } from "../../../message.ts";
+import type { CallOptions } from "../../../options/call-options.ts";
 import type { CursorReader } from "../../../reader/cursors.ts";
 import type { Reader, ReaderState } from "../../../reader/reader.ts";
 import { hasCode } from "../../../util/has-code.ts";
@@ -13,7 +14,6 @@ import { type CrashRecord, isNeeded, parseCrashRecord } from "./crash-records.ts
 import { type PlainCount, parsePlainCount, readLastMessage, readPlainCounts } from "./plain-counts.ts";
 import type { RecordKeys } from "./record-keys.ts";
 import { isUsable, RecordProducer, WRITE_TIMEOUT_MS } from "./record-producer.ts";
-import { resolvesWithin } from "./resolves-within.ts";
 
 /** A close waits this long for the last record. */
 const CLOSE_TIMEOUT_MS = 1000;
@@ -185,12 +185,21 @@ export class CrashTopic {
   }
 
   /** Reads the counts of earlier releases, unless an instance has done so. A failure must not stop the worker. */
-  async #migrate(partitions: readonly string[], acknowledged: MessageId | undefined): Promise<void> {
+  #migrate(partitions: readonly string[], acknowledged: MessageId | undefined): Promise<void> {
+    const [{ clock }, { signal }, timeoutMs] = [this.#options, this.#closing, WRITE_TIMEOUT_MS];
+    const onTimeout = (): Error =>
+      new TimeoutError(`the counts of an earlier release were not read within ${timeoutMs} ms`);
+    return withDeadline({ clock, signal, timeoutMs, onTimeout, keepsProcess: true }, (until) =>
+      this.#readOldCounts(partitions, acknowledged, { signal: until }),
+    );
+  }
+
+  async #readOldCounts(
+    partitions: readonly string[],
+    acknowledged: MessageId | undefined,
+    call: CallOptions,
+  ): Promise<void> {
     const { client, clock } = this.#options;
-    const deadline = new AbortController();
-    const text = `the counts of an earlier release were not read within ${WRITE_TIMEOUT_MS} ms`;
-    const timer = clock.setTimeout(() => deadline.abort(new TimeoutError(text)), WRITE_TIMEOUT_MS, true);
-    const call = { signal: anySignal(this.#closing.signal, deadline.signal) };
     const onError = (error: unknown): void => {
       // A broker deletes inactive partitions.
       if (!hasCode(error, "TOPIC_NOT_FOUND")) this.#listener.onError(error);
@@ -213,7 +222,6 @@ export class CrashTopic {
     ) {
       this.#listener.onRecordDeleted();
     }
-    clock.clearTimeout(timer);
   }
 
   #onReaderState(state: ReaderState): void {

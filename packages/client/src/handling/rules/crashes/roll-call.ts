@@ -1,5 +1,4 @@
-import { type Clock, Deferred } from "@pulsewire/protocol/internal";
-import { resolvesWithin } from "./resolves-within.ts";
+import { type Clock, Deferred, resolvesWithin } from "@pulsewire/protocol/internal";
 
 /** The time that a process has to answer. */
 const ANSWER_MS = { usual: 300, decisive: 3000 } as const;

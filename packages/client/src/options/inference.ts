@@ -1,0 +1,49 @@
+// Helps TypeScript infer the types in the calls of `PulsarClient`.
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
+import type { BulkProducer } from "../producer/producer.ts";
+import type { Schema } from "../schema/schema.ts";
+
+/**
+ * Lets TypeScript infer `T` when a required option is misspelled. Otherwise it falls back to bytes and reports the
+ * schema instead of the misspelling.
+ *
+ * @inline
+ */
+export type SchemaOption<T> = { readonly schema?: Schema<T> | undefined };
+
+/**
+ * Does the same for a definition, and for a worker's schema.
+ *
+ * @inline
+ */
+export type InferValue<T> = [T] extends [unknown]
+  ? unknown
+  : SchemaOption<T> & { readonly topic?: TopicDefinition<T>; readonly topics?: readonly TopicDefinition<T>[] };
+
+/**
+ * The result of `createProducer()`. It also accepts the input type of a validating schema.
+ *
+ * @inline
+ */
+export type CreatedProducer<T, Input> = ([Input] extends [never]
+  ? unknown
+  : Pick<BulkProducer<T | Input>, "send" | "sendMany">) &
+  BulkProducer<T>;
+
+/** @inline */
+export type WorkerValue<T, AllowNull> = NoInfer<true extends AllowNull ? T | null : T>;
+
+/**
+ * The options that a call means, judging by its `batch`. A mock and `Parameters<>` get `Batch`, as released.
+ *
+ * @inline
+ */
+export type IntendedWorker<Name, Given, Single, Batch> = Name extends string
+  ? unknown extends Name
+    ? never
+    : Batch
+  : Given extends { readonly batch: NonNullable<unknown> }
+    ? Batch
+    : Given extends object & { readonly batch?: undefined }
+      ? Single
+      : Single | Batch;

@@ -1,0 +1,91 @@
+import { MAX_TIMER_MS, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
+import type { PulsarClient } from "../client.ts";
+import { reportsOutage } from "../connection/outage.ts";
+import type { ClientContext, Closable } from "../core/client-context.ts";
+import type { ClientInternals } from "../core/client-internals.ts";
+import { internalsOf } from "../core/internals-of.ts";
+import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
+import { explainFault } from "../faults/operator-faults.ts";
+import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "../monitoring/check-health.ts";
+import type { CheckReadinessOptions, ReadinessReport } from "../monitoring/health-report.ts";
+import { OptionReader } from "../options/option-reader.ts";
+import { parseTopic } from "../topics/topic-partitions.ts";
+
+const TIMEOUT_MS = 1000;
+/** A locked-down broker logs each request, so they must not come with every probe. */
+const CONFIRM_INTERVAL_MS = 10_000;
+const nextConfirmations: WeakMap<ClientContext, number> = new WeakMap();
+
+/** @throws InvalidConfigurationError */
+export async function checkReadiness(given: CheckReadinessOptions, client: ClientInternals): Promise<ReadinessReport> {
+  const options = new OptionReader("checkReadiness options", given);
+  const timeoutMs = options.integer("timeoutMs", { default: TIMEOUT_MS, min: 1, max: MAX_TIMER_MS });
+  const signal = options.value(
+    "signal",
+    undefined,
+    (value): value is AbortSignal => value instanceof AbortSignal,
+    "an AbortSignal",
+  );
+  options.finish();
+  signal?.throwIfAborted();
+  const { readiness, resources, shutdown } = client;
+  readiness.isUsed = true;
+  const [found, ofParts] = await untilAborted(signal, () =>
+    Promise.all([checkCluster(client, timeoutMs), readiness.check(() => true, timeoutMs)]),
+  );
+  if (shutdown.closing.aborted) {
+    const clusterError = new AlreadyClosedError("the client is closed");
+    return { isReady: false, problems: [clusterError.message], clusterError };
+  }
+  const ofResources = [...resources.monitored, ...resources.failedListeners].flatMap(problemsOf);
+  const problems = [...ofResources, ...ofParts.map(({ text }) => text)];
+  if (found !== undefined) problems.unshift(explainFault(found));
+  return { isReady: problems.length === 0, problems, clusterError: found };
+}
+
+/** Returns why an open client cannot use its cluster. Unlike {@link checkReadiness}, it is not a readiness probe. */
+export async function clusterErrorOf(
+  client: Partial<PulsarClient>,
+  timeoutMs: number = TIMEOUT_MS,
+): Promise<PulsarError | undefined> {
+  const internals = internalsOf(client);
+  const error = internals
+    ? await checkCluster(internals, timeoutMs)
+    : (await client.checkReadiness?.({ timeoutMs }))?.clusterError;
+  return error?.code === "ALREADY_CLOSED" ? undefined : error;
+}
+
+function checkCluster(client: ClientInternals, timeoutMs: number): Promise<PulsarError | undefined> | undefined {
+  const { context, resources, shutdown } = client;
+  if (shutdown.closing.aborted) return undefined;
+  if (client.connections === 0) return askCluster(client, timeoutMs);
+  // An idle connection to a proxy stays open when the brokers behind it have gone. The client drops it if a request
+  // reports that, and a later check then fails.
+  const nowMs = context.clock.monotonicNow();
+  if (nowMs < (nextConfirmations.get(context) ?? 0)) return undefined;
+  nextConfirmations.set(context, nowMs + CONFIRM_INTERVAL_MS);
+  if (!resources.monitored.some(({ state }) => state === "ready")) void askCluster(client, timeoutMs);
+  return undefined;
+}
+
+/** Any broker answers this request itself. A lookup could be redirected to one that is down. */
+async function askCluster(client: ClientInternals, timeoutMs: number): Promise<PulsarError | undefined> {
+  const { clock, lookup } = client.context;
+  const onTimeout = (): Error => new TimeoutError(`no broker has answered within ${timeoutMs} ms`);
+  // An older broker may create the topic that it is asked about, but never for the name of a partition.
+  const partition = parseTopic(ANY_TOPIC).partition(0).toString();
+  try {
+    await withDeadline({ clock, timeoutMs, onTimeout, signal: client.shutdown.closing, keepsProcess: true }, (signal) =>
+      lookup.partitions(partition, { signal, autoCreate: false }).catch(ignoreTopicError),
+    );
+    return undefined;
+  } catch (error) {
+    const failure = toPulsarError(error);
+    // A proxy accepts connections even when it has no broker.
+    return client.connections > 0 && !reportsOutage(failure) ? undefined : failure;
+  }
+}
+
+function problemsOf({ topic, subscription, problem }: Closable): readonly string[] {
+  return problem === undefined ? [] : [`subscription "${subscription}" on ${topic} ${problem}`];
+}

@@ -1,0 +1,152 @@
+import { type Clock, resolvesWithin, systemClock, type Timer } from "@pulsewire/protocol/internal";
+import { internalsOf } from "../core/internals-of.ts";
+import { PulsarError, type PulsarErrorCode } from "../errors.ts";
+import { explainFault } from "../faults/operator-faults.ts";
+import type { OperatorLog } from "../faults/operator-log.ts";
+import { refusalOf } from "../requests/refusals.ts";
+import { inRootContext } from "../util/root-context.ts";
+
+/** Within the second that Kubernetes gives a probe. A slower check continues, and a later probe gets its result. */
+const PROBE_WAIT_MS = 500;
+const RETRY_MS = 5000;
+
+/** The broker gives these answers only after it has accepted the role, and they are no fault of a new instance. */
+const HARMLESS: readonly PulsarErrorCode[] = [
+  "PRODUCER_BUSY",
+  "PRODUCER_FENCED",
+  "CONSUMER_BUSY",
+  "PRODUCER_BLOCKED_QUOTA_EXCEEDED",
+];
+
+/** Owns some checks. Each probe chooses the parts that count for it. */
+export interface Part {
+  readonly kind: "start" | "caller" | "proxy" | "routes";
+}
+
+/** A reason why the instance is not ready. */
+export interface Problem {
+  readonly topic: string;
+  /** An error's code, or `UNCHECKED`. */
+  readonly code: string;
+  readonly text: string;
+  /** Whether the broker has yet to accept or refuse. The check is then repeated even without a probe. */
+  readonly isPending?: boolean;
+}
+
+export interface Check {
+  problems(): readonly Problem[];
+  /** Tries again what has failed. Never rejects. */
+  run(): Promise<unknown>;
+}
+
+/** A topic that an instance must be able to use. */
+export interface Route {
+  /** Such as "the publish route for orders". Default: the topic. */
+  readonly name?: string;
+  readonly topic: string;
+  /** Opens the topic as its first use would. */
+  open(): Promise<unknown>;
+}
+
+interface Entry {
+  readonly part: Part;
+  running: Promise<void>;
+  queued?: Promise<void> | undefined;
+  timer?: Timer;
+}
+
+/** Holds the checks that decide a client's readiness, and repeats those that fail. */
+export class ReadinessRegister {
+  /**
+   * Whether the application uses a readiness probe or `checkRoutes`. Otherwise a health check may be its readiness probe,
+   * and must not fail on every instance because of one refused message.
+   */
+  isUsed = false;
+  readonly #entries: Map<Check, Entry> = new Map();
+  readonly #clock: Clock;
+  readonly #closing: AbortSignal | undefined;
+
+  constructor(clock: Clock, closing?: AbortSignal) {
+    this.#clock = clock;
+    this.#closing = closing;
+    closing?.addEventListener("abort", () => {
+      for (const { timer } of this.#entries.values()) clock.clearTimeout(timer);
+    });
+  }
+
+  /** Adds a check that counts until its part is removed. @param delayMs until its next run, unless a probe comes first */
+  add(part: Part, check: Check, delayMs?: number): void {
+    const entry = this.#entries.get(check) ?? { part, running: Promise.resolve() };
+    this.#entries.set(check, entry);
+    this.#clock.clearTimeout(entry.timer);
+    if (delayMs === undefined || this.#closing?.aborted) return;
+    entry.timer = inRootContext(() => this.#clock.setTimeout(() => void this.#run(check, entry), delayMs));
+  }
+
+  /** Checks a route until it has passed once. A later refusal would make every instance unready at once. */
+  addRoute(part: Part, route: Route, log: OperatorLog): void {
+    const { topic, name = topic } = route;
+    let problem: Problem = { topic, code: "UNCHECKED", text: `${topic}: not checked yet` };
+    const pass = (): void => void this.#entries.delete(check);
+    const fail = (error: unknown): void => {
+      const refusal = refusalOf(error);
+      if (refusal !== undefined && HARMLESS.includes(refusal.code)) {
+        pass();
+        return;
+      }
+      const code = PulsarError.isPulsarError(error) ? (refusal ?? error).code : "ERROR";
+      const isClosed = code === "ALREADY_CLOSED" || !this.#entries.has(check);
+      problem = { topic, code, text: `${topic}: ${explainFault(error)}`, isPending: !refusal && !isClosed };
+      const what = `the instance is not ready: cannot use ${name}`;
+      const warning = part.kind === "routes" ? "PULSEWIRE_REQUEST_FAILED" : "PULSEWIRE_SEND_FAILED";
+      if (!isClosed && !log.refusal(what, refusal)) log.failure("failed route check", warning, what, error);
+    };
+    const check: Check = { problems: () => [problem], run: () => route.open().then(pass, fail) };
+    // The delay lets the program finish its setup, which may still throw.
+    this.add(part, check, 0);
+  }
+
+  remove(part: Part): void {
+    for (const [check, entry] of this.#entries) {
+      if (entry.part === part && this.#entries.delete(check)) this.#clock.clearTimeout(entry.timer);
+    }
+  }
+
+  /** Repeats the failed checks, so that an instance recovers without traffic, and returns their problems. Never rejects. */
+  async check(
+    counts: (part: Part) => boolean,
+    timeoutMs?: number,
+    maxWaitMs: number = PROBE_WAIT_MS,
+  ): Promise<Problem[]> {
+    const failing = (): [Check, Entry][] =>
+      [...this.#entries].filter(([check, { part }]) => counts(part) && check.problems().length > 0);
+    const runs = failing().map(([check, entry]) => this.#run(check, entry));
+    if (runs.length > 0)
+      await resolvesWithin(Promise.all(runs), Math.min(timeoutMs ?? maxWaitMs, maxWaitMs), this.#clock);
+    // One check speaks for each topic. The start check comes last, because a real attempt gives the more exact reason.
+    const rankOf = ([, { part }]: [Check, Entry]): number => Number(part.kind === "start");
+    const problems: Problem[] = [];
+    for (const [check] of failing().sort((a, b) => rankOf(a) - rankOf(b))) {
+      problems.push(...check.problems().filter(({ topic }) => !problems.some((other) => other.topic === topic)));
+    }
+    return problems;
+  }
+
+  /** A running check may not have seen the latest needs or grants, so another run follows it. */
+  #run(check: Check, entry: Entry): Promise<void> {
+    entry.queued ??= entry.running.then(async () => {
+      entry.queued = undefined;
+      this.#clock.clearTimeout(entry.timer);
+      if (this.#entries.has(check)) await inRootContext(() => check.run());
+      const isPending = this.#entries.has(check) && check.problems().some((problem) => problem.isPending);
+      if (isPending) this.add(entry.part, check, RETRY_MS);
+    });
+    entry.running = entry.queued;
+    return entry.queued;
+  }
+}
+
+/** Returns a separate register for a mock, or a client of another release. */
+export function readinessOf(client: object): ReadinessRegister {
+  return internalsOf(client)?.readiness ?? new ReadinessRegister(systemClock);
+}
