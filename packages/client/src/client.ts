@@ -1,5 +1,15 @@
 import { type AnyName, isScalable, type Listener, printAs, type TopicOption } from "@pulsewire/protocol/internal";
-import type { ClientEvents, StatisticsEvent } from "./client-events.ts";
+import { INTERNALS } from "./client-internals.ts";
+import { type ClientEnvironment, ClientParts } from "./client-parts/client-parts.ts";
+import type { ClientEvents, StatisticsEvent } from "./client-parts/events.ts";
+import type {
+  CreatedProducer,
+  InferValue,
+  IntendedWorker,
+  SchemaOption,
+  WorkerValue,
+} from "./client-parts/inference.ts";
+import { type ClientResources, statisticsOf } from "./client-parts/resources.ts";
 import { type ClientShutdown, requireOpen, signalOf } from "./client-shutdown.ts";
 import type { ClientOptions } from "./connection/client-options.ts";
 import type { ServiceInfo } from "./connection/service-target.ts";
@@ -11,9 +21,6 @@ import { warnOfIgnoredOptions } from "./consumer/options/ignored-options.ts";
 import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-options.ts";
 import { isServingHandlers } from "./consumer/receiving/message-listener.ts";
 import { withCallerStack } from "./core/caller-stack.ts";
-import { type ClientEnvironment, ClientInternals } from "./core/client-internals.ts";
-import { type ClientResources, statisticsOf } from "./core/client-resources.ts";
-import { INTERNALS } from "./core/internals-of.ts";
 import { createConsumer } from "./create/create-consumer.ts";
 import { createProducer } from "./create/create-producer.ts";
 import { createReader } from "./create/create-reader.ts";
@@ -28,7 +35,6 @@ import type {
 } from "./monitoring/health-report.ts";
 import { type CallOptions, callOptions } from "./options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./options/close-options.ts";
-import type { CreatedProducer, InferValue, IntendedWorker, SchemaOption, WorkerValue } from "./options/inference.ts";
 import type { Infer } from "./options/overloads.ts";
 import { applyProducerDefinition } from "./producer/definition-options.ts";
 import type { Producer } from "./producer/producer.ts";
@@ -60,10 +66,10 @@ import {
  */
 export class PulsarClient {
   static {
-    printAs(PulsarClient, "PulsarClient", [["serviceUrl", (client) => client.#internals.clusters.serviceUrl], "state"]);
+    printAs(PulsarClient, "PulsarClient", [["serviceUrl", (client) => client.#parts.clusters.serviceUrl], "state"]);
   }
 
-  readonly #internals: ClientInternals;
+  readonly #parts: ClientParts;
   readonly #resources: ClientResources;
   readonly #shutdown: ClientShutdown;
   readonly #context: ConsumerContext;
@@ -74,9 +80,9 @@ export class PulsarClient {
    * @throws InvalidConfigurationError listing every invalid option
    */
   constructor(options: ClientOptions, environment: Partial<ClientEnvironment> = {}) {
-    this.#internals = new ClientInternals(options, environment);
-    ({ resources: this.#resources, shutdown: this.#shutdown, context: this.#context } = this.#internals);
-    Object.defineProperty(this, INTERNALS, { value: this.#internals });
+    this.#parts = new ClientParts(options, environment);
+    ({ resources: this.#resources, shutdown: this.#shutdown, context: this.#context } = this.#parts);
+    Object.defineProperty(this, INTERNALS, { value: this.#parts });
   }
 
   /** `open` until {@link PulsarClient.close} is called. */
@@ -213,9 +219,7 @@ export class PulsarClient {
     const call = callOptions("newTransaction()", given, this.#context.logger);
     const settings = callOptions("a transaction", options, this.#context.logger);
     const signal = signalOf(call, this.#shutdown.listenersDone);
-    return withCallerStack(call.signal, () =>
-      this.#internals.transactions.open(settings, signal, this.#resources.open),
-    );
+    return withCallerStack(call.signal, () => this.#parts.transactions.open(settings, signal, this.#resources.open));
   }
 
   /**
@@ -294,7 +298,8 @@ export class PulsarClient {
    */
   async checkHealth(given?: CheckHealthOptions): Promise<HealthReport> {
     const options = callOptions("checkHealth()", given, this.#context.logger);
-    return checkHealth(options, this.#internals, signalOf(options, this.#shutdown.closing));
+    const signal = signalOf(options, this.#shutdown.closing);
+    return checkHealth(options, this.#resources.monitored, this.#context, signal, this.#parts.readiness.isUsed);
   }
 
   /**
@@ -311,7 +316,7 @@ export class PulsarClient {
    */
   async checkReadiness(given?: CheckReadinessOptions): Promise<ReadinessReport> {
     const options = callOptions("checkReadiness()", given, this.#context.logger);
-    return checkReadiness(options, this.#internals);
+    return checkReadiness(options, this.#parts);
   }
 
   /**
@@ -334,12 +339,12 @@ export class PulsarClient {
    */
   updateServiceUrl(serviceUrl: string, credentials: Omit<ServiceInfo, "serviceUrl"> = {}): void {
     requireOpen(this.#shutdown.closing);
-    this.#internals.switchTo({ ...credentials, serviceUrl });
+    this.#parts.switchTo({ ...credentials, serviceUrl });
   }
 
   /** Adds a listener for one of the {@link ClientEvents}. Returns a function that removes it. */
   on<K extends keyof ClientEvents>(event: K, listener: Listener<ClientEvents[K]>): () => void {
-    return this.#internals.emitter.on(event, listener);
+    return this.#parts.emitter.on(event, listener);
   }
 
   /**

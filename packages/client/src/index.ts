@@ -3,7 +3,16 @@ export type { KeyValueBytes, KeyValueEncodingType, SchemaDecoder, SchemaInfo, Sc
 export { MessageId } from "@pulsewire/protocol";
 export type { BackoffOptions, Listener, LogFields, Logger, StandardValidator } from "@pulsewire/protocol/internal";
 export { PulsarClient } from "./client.ts";
-export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client-events.ts";
+export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client-parts/events.ts";
+// Public only because a user's declaration file may mention them.
+/** @hidden */
+export type {
+  CreatedProducer,
+  InferValue,
+  IntendedWorker,
+  SchemaOption,
+  WorkerValue,
+} from "./client-parts/inference.ts";
 export type { ClientOptions, ClientServiceOptions, ClientSettings } from "./connection/client-options.ts";
 export type { ProxyOptions, Socks5ProxyOptions } from "./connection/proxy-options.ts";
 export type { ServiceInfo } from "./connection/service-target.ts";
@@ -139,9 +148,6 @@ export type {
 } from "./needs/topic-declaration.ts";
 export type { CallOptions } from "./options/call-options.ts";
 export type { CloseClientOptions } from "./options/close-options.ts";
-// Public only because a user's declaration file may mention them.
-/** @hidden */
-export type { CreatedProducer, InferValue, IntendedWorker, SchemaOption, WorkerValue } from "./options/inference.ts";
 /** @hidden */
 export type { Infer } from "./options/overloads.ts";
 // Producing

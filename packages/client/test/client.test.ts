@@ -1,6 +1,6 @@
 import { MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { StatisticsEvent } from "../src/client-events.ts";
+import type { StatisticsEvent } from "../src/client-parts/events.ts";
 import type { ServiceUrlClient, ServiceUrlProvider } from "../src/connection/service-url-provider.ts";
 import { ClientFixture } from "./client-fixture.ts";
 import { type ManualClock, reactions } from "./util/manual-clock.ts";

@@ -1,14 +1,13 @@
 import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import { isOperatorFault, refusesCredentials } from "../faults/operator-faults.ts";
-import { internalsOf } from "./internals-of.ts";
 
 /**
  * Must not throw. Returns true if it is responsible for printing the refusal, so that the client does not print it too.
  *
  * @param isRepeat whether the topic or one of its partitions is already refused with this code
  */
-type RefusalListener = (topic: string, error: PulsarError, isRepeat: boolean) => boolean;
+export type RefusalListener = (topic: string, error: PulsarError, isRepeat: boolean) => boolean;
 
 /** The brokers' errors that a client is still retrying, such as a full backlog. They explain timeouts. */
 export class RetriedRefusals {
@@ -53,14 +52,4 @@ export class RetriedRefusals {
     }
     return found;
   }
-}
-
-/** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */
-export function retriedRefusalOf(client: object, topic: string): PulsarError | undefined {
-  return internalsOf(client)?.refusals.find(topic);
-}
-
-/** Reports each refusal that needs an operator, and that a client is going to retry. Returns a function that stops that. */
-export function onRetriedRefusal(client: object, listener: RefusalListener): () => void {
-  return internalsOf(client)?.refusals.listen(listener) ?? (() => {});
 }

@@ -1,11 +1,11 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { deadLetterTopicOf, isNonPersistent, retryTopicOf } from "@pulsewire/protocol/internal";
+import { retriedRefusalOf } from "../client-internals.ts";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
 import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
 import { type Copy, RefusedCopies } from "../consumer/dead-letter/refused-copies.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
-import { retriedRefusalOf } from "../core/retried-refusals.ts";
 import { reasonProperty } from "../faults/failure-reason.ts";
 import type { Message } from "../message.ts";
 import { type Failure, isFinal, type Outcome } from "./calls/outcome.ts";

@@ -1,6 +1,5 @@
 import { type Clock, isScalable, MAX_TIMER_MS, waitFor, withDeadline } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
-import type { ClientInternals } from "../core/client-internals.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { withLookupGrant } from "../faults/missing-grant.ts";
 import { OptionReader } from "../options/option-reader.ts";
@@ -19,16 +18,18 @@ const NAMESPACE_NOT_SERVED = /Policies not found|Namespace (not found|is deleted
  * Checks the service, topics, producers and consumers concurrently under one deadline.
  *
  * @param signal rejects the check with its reason when aborted
+ * @param countsProblems whether a consumer is unhealthy if it is attached, but has a problem
  * @throws InvalidConfigurationError, InvalidTopicNameError
  */
 export async function checkHealth(
   given: CheckHealthOptions,
-  { context, resources, readiness }: ClientInternals,
+  closables: readonly Closable[],
+  context: ClientContext,
   signal: AbortSignal,
+  countsProblems = false,
 ): Promise<HealthReport> {
   const { timeoutMs, topics, allowMissingTopics } = readOptions(given);
   const names = topics?.map((topic) => (isScalable(topic) ? topic : parseTopic(topic)));
-  const closables = resources.monitored;
   const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for the health check`);
   return withDeadline({ clock: context.clock, timeoutMs, onTimeout, signal, keepsProcess: true }, async (either) => {
     const [service, checked] = await Promise.all([
@@ -40,7 +41,7 @@ export async function checkHealth(
           ),
     ]);
     signal.throwIfAborted();
-    const attachments = closables.filter(isInUse).map((each) => attachmentOf(each, readiness.isUsed));
+    const attachments = closables.filter(isInUse).map((each) => attachmentOf(each, countsProblems));
     const isHealthy = [service, ...checked, ...attachments].every((check) => check.isHealthy);
     return { isHealthy, service, topics: checked, attachments };
   });

@@ -1,6 +1,6 @@
 import { isScalable, parentTopicOf } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
-import type { StatisticsEvent } from "../client-events.ts";
+import type { StatisticsEvent } from "../client-parts/events.ts";
 import type { MessageStatistics } from "../handling/reports/message-statistics.ts";
 import { subscriptionTemplateOf, topicTemplateOf } from "../monitoring/name-templates.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";

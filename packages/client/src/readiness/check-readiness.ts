@@ -1,23 +1,31 @@
 import { MAX_TIMER_MS, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
-import type { PulsarClient } from "../client.ts";
 import { reportsOutage } from "../connection/outage.ts";
 import type { ClientContext, Closable } from "../core/client-context.ts";
-import type { ClientInternals } from "../core/client-internals.ts";
-import { internalsOf } from "../core/internals-of.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import { explainFault } from "../faults/operator-faults.ts";
 import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "../monitoring/check-health.ts";
 import type { CheckReadinessOptions, ReadinessReport } from "../monitoring/health-report.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
+import type { ReadinessRegister } from "./register.ts";
 
 const TIMEOUT_MS = 1000;
 /** A locked-down broker logs each request, so they must not come with every probe. */
 const CONFIRM_INTERVAL_MS = 10_000;
 const nextConfirmations: WeakMap<ClientContext, number> = new WeakMap();
 
+/** The parts of a client that decide its readiness. */
+export interface ProbedClient {
+  readonly context: ClientContext;
+  readonly readiness: ReadinessRegister;
+  readonly resources: Readonly<Record<"open" | "monitored" | "failedListeners", Iterable<Closable>>>;
+  readonly shutdown: { readonly closing: AbortSignal };
+  /** The number of open connections. */
+  readonly connections: number;
+}
+
 /** @throws InvalidConfigurationError */
-export async function checkReadiness(given: CheckReadinessOptions, client: ClientInternals): Promise<ReadinessReport> {
+export async function checkReadiness(given: CheckReadinessOptions, client: ProbedClient): Promise<ReadinessReport> {
   const options = new OptionReader("checkReadiness options", given);
   const timeoutMs = options.integer("timeoutMs", { default: TIMEOUT_MS, min: 1, max: MAX_TIMER_MS });
   const signal = options.value(
@@ -43,19 +51,11 @@ export async function checkReadiness(given: CheckReadinessOptions, client: Clien
   return { isReady: problems.length === 0, problems, clusterError: found };
 }
 
-/** Returns why an open client cannot use its cluster. Unlike {@link checkReadiness}, it is not a readiness probe. */
-export async function clusterErrorOf(
-  client: Partial<PulsarClient>,
+/** Returns why the cluster cannot be used. It opens a connection if there is none. */
+export function checkCluster(
+  client: ProbedClient,
   timeoutMs: number = TIMEOUT_MS,
-): Promise<PulsarError | undefined> {
-  const internals = internalsOf(client);
-  const error = internals
-    ? await checkCluster(internals, timeoutMs)
-    : (await client.checkReadiness?.({ timeoutMs }))?.clusterError;
-  return error?.code === "ALREADY_CLOSED" ? undefined : error;
-}
-
-function checkCluster(client: ClientInternals, timeoutMs: number): Promise<PulsarError | undefined> | undefined {
+): Promise<PulsarError | undefined> | undefined {
   const { context, resources, shutdown } = client;
   if (shutdown.closing.aborted) return undefined;
   if (client.connections === 0) return askCluster(client, timeoutMs);
@@ -64,12 +64,12 @@ function checkCluster(client: ClientInternals, timeoutMs: number): Promise<Pulsa
   const nowMs = context.clock.monotonicNow();
   if (nowMs < (nextConfirmations.get(context) ?? 0)) return undefined;
   nextConfirmations.set(context, nowMs + CONFIRM_INTERVAL_MS);
-  if (!resources.monitored.some(({ state }) => state === "ready")) void askCluster(client, timeoutMs);
+  if (![...resources.monitored].some(({ state }) => state === "ready")) void askCluster(client, timeoutMs);
   return undefined;
 }
 
 /** Any broker answers this request itself. A lookup could be redirected to one that is down. */
-async function askCluster(client: ClientInternals, timeoutMs: number): Promise<PulsarError | undefined> {
+async function askCluster(client: ProbedClient, timeoutMs: number): Promise<PulsarError | undefined> {
   const { clock, lookup } = client.context;
   const onTimeout = (): Error => new TimeoutError(`no broker has answered within ${timeoutMs} ms`);
   // An older broker may create the topic that it is asked about, but never for the name of a partition.

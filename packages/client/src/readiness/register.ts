@@ -1,9 +1,8 @@
-import { type Clock, resolvesWithin, systemClock, type Timer } from "@pulsewire/protocol/internal";
-import { internalsOf } from "../core/internals-of.ts";
+import { type Clock, resolvesWithin, type Timer } from "@pulsewire/protocol/internal";
 import { PulsarError, type PulsarErrorCode } from "../errors.ts";
 import { explainFault } from "../faults/operator-faults.ts";
 import type { OperatorLog } from "../faults/operator-log.ts";
-import { refusalOf } from "../requests/refusals.ts";
+import { refusalOf } from "../faults/refusal-of.ts";
 import { inRootContext } from "../util/root-context.ts";
 
 /** Within the second that Kubernetes gives a probe. A slower check continues, and a later probe gets its result. */
@@ -144,9 +143,4 @@ export class ReadinessRegister {
     entry.running = entry.queued;
     return entry.queued;
   }
-}
-
-/** Returns a separate register for a mock, or a client of another release. */
-export function readinessOf(client: object): ReadinessRegister {
-  return internalsOf(client)?.readiness ?? new ReadinessRegister(systemClock);
 }

@@ -1,5 +1,4 @@
 import { domainOf, reportEach, withoutDomain } from "@pulsewire/protocol/internal";
-import type { ClientInternals } from "../core/client-internals.ts";
 import { PulsarError } from "../errors.ts";
 import { failureReasonOf } from "../faults/failure-reason.ts";
 import { isOperatorFault, refusesCredentials } from "../faults/operator-faults.ts";
@@ -8,6 +7,7 @@ import { isTopicNeed, type Need } from "../needs/needs.ts";
 import { retry } from "../session/retry.ts";
 import { Limiter } from "../util/limiter.ts";
 import { nextTurn } from "../util/sleep.ts";
+import type { ProbedClient } from "./check-readiness.ts";
 import type { Check, Part, Problem } from "./register.ts";
 
 /** The parts that start within this time of each other share one warning. */
@@ -32,14 +32,16 @@ interface Entry {
  */
 export class StartCheck implements Part, Check {
   readonly kind = "start";
-  readonly #client: ClientInternals;
+  readonly #client: ProbedClient;
+  readonly #hasCredentials: () => boolean;
   readonly #unmet: Set<Entry> = new Set();
   readonly #reported: Set<string> = new Set();
   /** The latest part's own topic in each namespace. */
   readonly #consumed: Map<string, string> = new Map();
 
-  constructor(client: ClientInternals) {
+  constructor(client: ProbedClient, hasCredentials: () => boolean) {
     this.#client = client;
+    this.#hasCredentials = hasCredentials;
   }
 
   /**
@@ -110,7 +112,7 @@ export class StartCheck implements Part, Check {
   async #inspect(entry: Entry, inspection: Inspection): Promise<readonly Missing[]> {
     if (!this.#unmet.has(entry)) return [];
     // One lookup spares the brokers of tests and development the other requests.
-    const mayBeOpen = !entry.isThorough && this.#client.clusters.target.authentication.methodName === "none";
+    const mayBeOpen = !entry.isThorough && !this.#hasCredentials();
     return mayBeOpen && (await inspection.isCreatedOnUse(entry.need)) ? [] : await inspection.missingOf(entry.need);
   }
 

@@ -1,6 +1,6 @@
 import { Deferred, onAbort, partsOf, silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import type { RequestDefinition } from "@pulsewire/protocol/topics";
-import { internalsOf } from "../core/internals-of.ts";
+import { internalsOf } from "../client-internals.ts";
 import { AlreadyClosedError, MemoryBufferIsFullError } from "../errors.ts";
 import { operatorLogOf } from "../faults/background-faults.ts";
 import { RingQueue } from "../util/ring-queue.ts";

@@ -1,14 +1,6 @@
-// Finds the refusals that an operator must fix.
 import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
-import { onRetriedRefusal } from "../core/retried-refusals.ts";
-import { PulsarError } from "../errors.ts";
-import { isOperatorFault } from "../faults/operator-faults.ts";
-
-/** Returns the refusal that an error is, or that has caused a timeout. */
-export function refusalOf(error: unknown): PulsarError | undefined {
-  const cause = PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? error.cause : error;
-  return isOperatorFault(cause) ? cause : undefined;
-}
+import { onRetriedRefusal } from "../client-internals.ts";
+import type { PulsarError } from "../errors.ts";
 
 /**
  * Reports each refusal that the client retries, as after a revoked grant. A send would only time out, much later. The

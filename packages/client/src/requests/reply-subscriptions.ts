@@ -6,10 +6,10 @@ import { type MessageListener, neverCloses, servesHandlers } from "../consumer/r
 import { temporarySubscription } from "../consumer/subscription/role-prefix.ts";
 import { AlreadyClosedError, ConsumerBusyError } from "../errors.ts";
 import type { OperatorLog } from "../faults/operator-log.ts";
+import { refusalOf } from "../faults/refusal-of.ts";
 import type { Message } from "../message.ts";
 import { hasCode } from "../util/has-code.ts";
 import type { Attacher } from "./producers.ts";
-import { refusalOf } from "./refusals.ts";
 import { ReplyBacklog } from "./reply-backlog.ts";
 import type { ReplyTopic } from "./reply-topic.ts";
 

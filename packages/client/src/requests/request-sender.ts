@@ -2,15 +2,16 @@
 
 import { partsOf } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
-import { internalsOf } from "../core/internals-of.ts";
+import { internalsOf, readinessOf } from "../client-internals.ts";
 import { PulsarError, TopicNotFoundError } from "../errors.ts";
 import { failureReasonOf } from "../faults/failure-reason.ts";
-import { type Part, type ReadinessRegister, readinessOf } from "../readiness/register.ts";
+import { refusalOf } from "../faults/refusal-of.ts";
+import type { Part, ReadinessRegister } from "../readiness/register.ts";
 import { type CallerPlan, callerNeeds } from "./caller-needs.ts";
 import type { CallerReports } from "./caller-reports.ts";
 import { type MarkedMessage, UNBATCHED } from "./producer-defaults.ts";
 import { type Attacher, type Destination, Producers } from "./producers.ts";
-import { refusalOf, watchTopicRefusals } from "./refusals.ts";
+import { watchTopicRefusals } from "./refusals.ts";
 import { type PendingRequest, ReplyConsumer, type ReplyPacket } from "./reply-consumer.ts";
 
 export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;

@@ -2,10 +2,10 @@ import { type Clock, systemClock } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import { isTransient } from "../faults/encryption-refusal.ts";
 import { explainFault } from "../faults/operator-faults.ts";
+import { refusalOf } from "../faults/refusal-of.ts";
 import type { Producer } from "../producer/producer.ts";
 import type { CallerReports } from "./caller-reports.ts";
 import { type Attacher, Producers } from "./producers.ts";
-import { refusalOf } from "./refusals.ts";
 import { heartbeatTimeoutMs } from "./wire/heartbeats.ts";
 import { PROPERTIES } from "./wire/properties.ts";
 

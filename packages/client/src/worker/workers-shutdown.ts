@@ -1,16 +1,7 @@
 import { type Clock, Deferred, type Logger, reasonOf, warnOnce } from "@pulsewire/protocol/internal";
+import type { ClosingServer } from "../client-internals.ts";
 import type { Closable } from "../core/client-context.ts";
 import { hasCode } from "../util/has-code.ts";
-
-/** An HTTP server that is shutting down. Its requests may be waiting for a worker of the same process. */
-export interface ClosingServer {
-  /** Returns one object for each request that awaits its answer. It is the same object in each call. */
-  unanswered(): Iterable<object>;
-  /** Resolves once no more requests need to be answered. */
-  readonly ended: Promise<unknown>;
-  /** Called when a worker handles messages for the sake of the requests. `work` resolves once its calls have ended. */
-  onWork?(work: Promise<unknown>): void;
-}
 
 /** A request that is unanswered at two checks in a row may be waiting for a worker. */
 const CHECK_MS = 200;

@@ -1,7 +1,7 @@
 import { ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import { fromServerError } from "../../src/connection/server-errors.ts";
-import type { Closable } from "../../src/core/client-context.ts";
+import type { ClientContext, Closable } from "../../src/core/client-context.ts";
 import { AuthorizationError, ConnectError, PulsarError, TopicNotFoundError } from "../../src/errors.ts";
 import { checkHealth } from "../../src/monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "../../src/monitoring/health-report.ts";
@@ -29,7 +29,7 @@ class HealthFixture {
       ...closable,
       statistics: () => ({ partitions: new Map() }),
     }));
-    return checkHealth(options, { context, resources: { monitored: closables }, readiness: {} } as never, signal);
+    return checkHealth(options, closables as never, context as unknown as ClientContext, signal);
   }
 }
 

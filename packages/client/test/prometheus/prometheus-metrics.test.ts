@@ -1,6 +1,6 @@
 import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
-import type { ClientEvents, StatisticsEvent } from "../../src/client-events.ts";
+import type { ClientEvents, StatisticsEvent } from "../../src/client-parts/events.ts";
 import { expose } from "../../src/prometheus/exposition.ts";
 import { PrometheusMetrics } from "../../src/prometheus/prometheus-metrics.ts";
 import { type ConsumerStatistics, ConsumerStatisticsRecorder } from "../../src/statistics/consumer-statistics.ts";

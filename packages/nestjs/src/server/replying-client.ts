@@ -5,7 +5,7 @@ import { type Attacher, internalsOf } from "@pulsewire/client/internal";
 export function replyingClient(client: PulsarClient): Pick<Attacher, "createProducer"> {
   const createProducer = async (options: ProducerOptions, call?: CallOptions): Promise<unknown> => {
     const producer = await client.createProducer(options, call);
-    internalsOf(client)?.resources.unmonitored.add(producer);
+    internalsOf(client)?.unmonitored.add(producer);
     return producer;
   };
   return { createProducer } as Attacher;

@@ -1,9 +1,9 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { retriedRefusalOf } from "../../client-internals.ts";
 import type { Consumer, ConsumerState } from "../../consumer/consumer.ts";
 import { describeFailure } from "../../consumer/consumer-problems.ts";
 import { OutageWatch } from "../../consumer/outage-watch.ts";
 import type { Closable } from "../../core/client-context.ts";
-import { retriedRefusalOf } from "../../core/retried-refusals.ts";
 import { type PulsarError, TopicTerminatedError } from "../../errors.ts";
 import type { HandlingReports } from "./handling-reports.ts";
 

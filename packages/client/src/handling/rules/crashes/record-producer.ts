@@ -1,5 +1,5 @@
 import type { Clock } from "@pulsewire/protocol/internal";
-import { onRetriedRefusal } from "../../../core/retried-refusals.ts";
+import { onRetriedRefusal } from "../../../client-internals.ts";
 import { BrokerMetadataError, PulsarError } from "../../../errors.ts";
 import { isEncryptionRefusal } from "../../../faults/encryption-refusal.ts";
 import type { Producer } from "../../../producer/producer.ts";

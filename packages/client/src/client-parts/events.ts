@@ -1,6 +1,6 @@
-import type { HistoryChange } from "./consumer/consumer.ts";
-import type { ConsumerStatistics } from "./statistics/consumer-statistics.ts";
-import type { ProducerStatistics } from "./statistics/producer-statistics.ts";
+import type { HistoryChange } from "../consumer/consumer.ts";
+import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
+import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 
 /** Identifies the connection in a client event. */
 export interface ConnectionEvent {

@@ -1,6 +1,6 @@
 import { formatServiceUrl } from "@pulsewire/protocol";
 import { type Clock, type Random, systemClock, type TypedEmitter } from "@pulsewire/protocol/internal";
-import type { ClientEvents } from "../client-events.ts";
+import type { ClientInternals, ClosingServer } from "../client-internals.ts";
 import { ClientShutdown, signalOf } from "../client-shutdown.ts";
 import { type ClientOptions, type ResolvedClientOptions, resolveClientOptions } from "../connection/client-options.ts";
 import type { Connection } from "../connection/connection.ts";
@@ -8,6 +8,8 @@ import type { Dialer } from "../connection/dialer.ts";
 import { type ServiceInfo, toServiceTarget } from "../connection/service-target.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { ClosedTopicCheck } from "../consumer/subscription/closed-topic-check.ts";
+import { KeepAlive } from "../core/keep-alive.ts";
+import { RetriedRefusals } from "../core/retried-refusals.ts";
 import { createProducer } from "../create/create-producer.ts";
 import type { ClusterLinkOptions } from "../failover/cluster-link.ts";
 import { ClusterSwitch } from "../failover/cluster-switch.ts";
@@ -20,10 +22,9 @@ import { PeriodicCheck } from "../session/periodic-check.ts";
 import { createReconnectLimiter } from "../session/reconnect-limiter.ts";
 import { Transactions } from "../transaction/transactions.ts";
 import { Limiter } from "../util/limiter.ts";
-import { type ClosingServer, WorkersShutdown } from "../worker/workers-shutdown.ts";
-import { ClientResources } from "./client-resources.ts";
-import { KeepAlive } from "./keep-alive.ts";
-import { RetriedRefusals } from "./retried-refusals.ts";
+import { WorkersShutdown } from "../worker/workers-shutdown.ts";
+import type { ClientEvents } from "./events.ts";
+import { ClientResources } from "./resources.ts";
 
 /** System dependencies that tests can override. */
 export interface ClientEnvironment {
@@ -32,8 +33,8 @@ export interface ClientEnvironment {
   readonly dialer: Dialer;
 }
 
-/** Creates and connects the parts behind a `PulsarClient`. Other packages reach them through `internalsOf()`. */
-export class ClientInternals {
+/** Creates and connects the parts behind a `PulsarClient`. */
+export class ClientParts implements ClientInternals {
   readonly clusters: ClusterSwitch;
   readonly context: ConsumerContext;
   readonly emitter: TypedEmitter<ClientEvents>;
@@ -45,7 +46,7 @@ export class ClientInternals {
   readonly shutdown: ClientShutdown;
   readonly startCheck: StartCheck;
   readonly transactions: Transactions;
-  /** The number of open connections. */
+  readonly unmonitored: WeakSet<object> = new WeakSet();
   connections = 0;
   readonly #options: ResolvedClientOptions;
   readonly #linkOptions: ClusterLinkOptions;
@@ -122,7 +123,7 @@ export class ClientInternals {
       serviceUrlProvider,
     });
     this.readiness = new ReadinessRegister(clock, this.shutdown.closing);
-    this.startCheck = new StartCheck(this);
+    this.startCheck = new StartCheck(this, () => clusters.target.authentication.methodName !== "none");
     if (statsIntervalMs > 0) statisticsReports.start();
     serviceUrlProvider?.start({
       logger,
@@ -133,13 +134,11 @@ export class ClientInternals {
     });
   }
 
-  /** Leaves the client open. Resolves once the handlers have ended, and returns undefined if there are no workers. */
   closeWorkers(timeoutMs: number, server: ClosingServer): Promise<unknown> | undefined {
     const { workers } = this.resources;
     return workers.size === 0 ? undefined : this.#workersShutdown.close([...workers], timeoutMs, server);
   }
 
-  /** Resolves once a broker accepts the credentials. The connection is closed again, so the process can still exit. */
   tryCredentials(signal: AbortSignal): Promise<void> {
     return askOnNewConnections(this.clusters.target, this.#linkOptions, signalOf({ signal }, this.shutdown.closing));
   }

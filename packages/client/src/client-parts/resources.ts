@@ -1,16 +1,16 @@
 import { untilAborted } from "@pulsewire/protocol/internal";
-import type { StatisticsEvent } from "../client-events.ts";
 import { requireOpen, signalOf } from "../client-shutdown.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
+import { withCallerStack } from "../core/caller-stack.ts";
+import type { Closable } from "../core/client-context.ts";
 import { withConsumeGrant } from "../faults/missing-grant.ts";
 import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { withConflictingVersion } from "../schema/conflicting-version.ts";
 import { isCrashTopic } from "../topics/crash-topic-name.ts";
 import { addMigrationHint } from "../topics/migration-hint.ts";
 import type { ClosableWorker } from "../worker/workers-shutdown.ts";
-import { withCallerStack } from "./caller-stack.ts";
-import type { Closable } from "./client-context.ts";
-import type { ClientInternals } from "./client-internals.ts";
+import type { ClientParts } from "./client-parts.ts";
+import type { StatisticsEvent } from "./events.ts";
 
 /** Creates and tracks a client's producers, consumers, readers, table views and workers. */
 export class ClientResources {
@@ -20,11 +20,9 @@ export class ClientResources {
   readonly workers: Set<ClosableWorker> = new Set();
   /** The same holds for a `messageListener`, but only for readiness. */
   failedListeners: readonly Closable[] = [];
-  /** The resources whose state says nothing about this instance, such as a producer for a caller's reply topic. */
-  readonly unmonitored: WeakSet<object> = new WeakSet();
-  readonly #client: ClientInternals;
+  readonly #client: ClientParts;
 
-  constructor(client: ClientInternals) {
+  constructor(client: ClientParts) {
     this.#client = client;
   }
 
@@ -32,7 +30,7 @@ export class ClientResources {
   get monitored(): readonly Closable[] {
     // Workers keep handling messages while their crash topic is unavailable.
     const others = [...this.open].filter(
-      (each) => each.dismissed === undefined && !isCrashTopic(each.topic) && !this.unmonitored.has(each),
+      (each) => each.dismissed === undefined && !isCrashTopic(each.topic) && !this.#client.unmonitored.has(each),
     );
     return [...others, ...this.workers];
   }

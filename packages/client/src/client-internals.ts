@@ -1,0 +1,64 @@
+import { systemClock } from "@pulsewire/protocol/internal";
+import type { RefusalListener, RetriedRefusals } from "./core/retried-refusals.ts";
+import type { PulsarError } from "./errors.ts";
+import type { CheckReadinessOptions, ReadinessReport } from "./monitoring/health-report.ts";
+import { checkCluster, type ProbedClient } from "./readiness/check-readiness.ts";
+import { ReadinessRegister } from "./readiness/register.ts";
+import type { StartCheck } from "./readiness/start-check.ts";
+
+/** An HTTP server that is shutting down. Its requests may be waiting for a worker of the same process. */
+export interface ClosingServer {
+  /** Returns one object for each request that awaits its answer. It is the same object in each call. */
+  unanswered(): Iterable<object>;
+  /** Resolves once no more requests need to be answered. */
+  readonly ended: Promise<unknown>;
+  /** Called when a worker handles messages for the sake of the requests. `work` resolves once its calls have ended. */
+  onWork?(work: Promise<unknown>): void;
+}
+
+/** What workers, callers and other Pulsewire packages may use of a client, beyond its public methods. */
+export interface ClientInternals extends ProbedClient {
+  readonly refusals: RetriedRefusals;
+  readonly startCheck: StartCheck;
+  /** The resources whose state says nothing about this instance, such as a producer for a caller's reply topic. */
+  readonly unmonitored: WeakSet<object>;
+  /** Leaves the client open. Resolves once the handlers have ended, and returns undefined if there are no workers. */
+  closeWorkers(timeoutMs: number, server: ClosingServer): Promise<unknown> | undefined;
+  /** Resolves once a broker accepts the credentials. The connection is closed again, so the process can still exit. */
+  tryCredentials(signal: AbortSignal): Promise<void>;
+}
+
+/** A registered symbol, because the client may come from another copy of this package. */
+export const INTERNALS: unique symbol = Symbol.for("pulsewire.client.internals");
+
+/** Returns undefined for a mock, or a client of an older release. */
+export function internalsOf(client: object): ClientInternals | undefined {
+  return (client as { readonly [INTERNALS]?: ClientInternals })[INTERNALS];
+}
+
+/** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */
+export function retriedRefusalOf(client: object, topic: string): PulsarError | undefined {
+  return internalsOf(client)?.refusals.find(topic);
+}
+
+/** Reports each refusal that needs an operator, and that a client is going to retry. Returns a function that stops that. */
+export function onRetriedRefusal(client: object, listener: RefusalListener): () => void {
+  return internalsOf(client)?.refusals.listen(listener) ?? (() => {});
+}
+
+/** Returns a separate register for a mock, or a client of another release. */
+export function readinessOf(client: object): ReadinessRegister {
+  return internalsOf(client)?.readiness ?? new ReadinessRegister(systemClock);
+}
+
+/** Returns why an open client cannot use its cluster. Unlike `checkReadiness()`, it is not a readiness probe. */
+export async function clusterErrorOf(
+  client: { checkReadiness?(options: CheckReadinessOptions): Promise<ReadinessReport> },
+  timeoutMs?: number,
+): Promise<PulsarError | undefined> {
+  const internals = internalsOf(client);
+  const error = internals
+    ? await checkCluster(internals, timeoutMs)
+    : (await client.checkReadiness?.({ timeoutMs }))?.clusterError;
+  return error?.code === "ALREADY_CLOSED" ? undefined : error;
+}
