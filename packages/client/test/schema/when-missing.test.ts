@@ -82,6 +82,14 @@ it("gives each field its own copy of an object", () => {
   expect(read(topic, { old: { at } })).toEqual({ old: { at: at.toJSON() }, paid: { at } });
 });
 
+it.each([0, false, ""])("fills in %j, and keeps it if it is stored", (value) => {
+  const validator = z.object({ field: z.union([z.number(), z.boolean(), z.string()]).default("default") });
+  const topic = defineTopic({ name, validator, whenMissing: { field: (stored) => stored.old } });
+  for (const stored of [{ old: value }, { old: value, field: null }, { old: 1, field: value }]) {
+    expect(read(topic, stored)).toEqual({ field: value });
+  }
+});
+
 it("keeps null in a nullable field", () => {
   const topic = defineTopic({ name, validator: z.object({ amount: z.number().nullable() }), whenMissing: renamed });
   expect(read(topic, { cents: 5, amount: null })).toEqual({ amount: null });
