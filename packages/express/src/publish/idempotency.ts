@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import { identityOfKey } from "@pulsewire/client/internal";
 import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
@@ -8,7 +9,8 @@ import { HttpProblem } from "../http/http-problem.ts";
 import { isObject, OptionReader } from "../option-reader.ts";
 import { checkHeaderName } from "../unmatchable-options.ts";
 import { MemoryIdempotencyStore } from "./memory-idempotency-store.ts";
-import { hashOfRequest } from "./request-hash.ts";
+import { differsOnlyInGenerated, fieldsOf, type Payload } from "./payload-fields.ts";
+import { hashOfRequest, hashOfSender } from "./request-hash.ts";
 import { withRenewal } from "./with-renewal.ts";
 
 /** The stored state of an idempotent request. */
@@ -64,6 +66,24 @@ export interface IdempotentResult {
   readonly isReplay: boolean;
 }
 
+interface RequestHashes {
+  readonly requestHash: string;
+  readonly senderHash: string;
+}
+
+/** A request whose retries may give another payload. */
+interface Attempt extends RequestHashes {
+  readonly value: unknown;
+  rebuild(): Promise<Payload>;
+}
+
+/** A request's fingerprint, and the steps that keep its record in line with the key's. */
+interface Match {
+  readonly fingerprint: string;
+  onKeyTaken?(): Promise<void>;
+  onKeyRefused?(): Promise<void>;
+}
+
 const KEY = /^[\x21-\x7e]{1,255}$/;
 
 /** Publishes once per key. Keys cannot serve as sequence ids, because brokers drop ids that do not increase. */
@@ -101,8 +121,10 @@ export class Idempotency {
   }
 
   /** Returns what identifies a retry of the request, if it has a key. A scope replaces the caller's credentials. */
-  hashOf(request: Request): string | undefined {
-    return request.get(this.header) === undefined ? undefined : hashOfRequest(request, this.#scope === undefined);
+  hashesOf(request: Request): RequestHashes | undefined {
+    const requestHash =
+      request.get(this.header) === undefined ? undefined : hashOfRequest(request, this.#scope === undefined);
+    return requestHash === undefined ? undefined : { requestHash, senderHash: hashOfSender(request) };
   }
 
   /**
@@ -111,7 +133,6 @@ export class Idempotency {
    *
    * @param topic keys are scoped to the topic
    * @param scope from {@link scopeOf}
-   * @param requestHash from {@link hashOf}, if the same request may give another payload
    */
   async once(
     key: string,
@@ -119,18 +140,17 @@ export class Idempotency {
     payload: Uint8Array,
     publish: (messageIdentity: string) => Promise<PublishResult>,
     scope?: string,
-    requestHash?: string,
+    attempt?: Attempt,
   ): Promise<IdempotentResult> {
     if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
     const unscoped = `${topic} ${key}`;
     const name = scope === undefined ? unscoped : `${unscoped} ${scope}`;
-    const requestName = requestHash && `request ${hashOf(`${name} ${requestHash}`)}`;
-    const fingerprint = await this.#firstFingerprint(requestName, hashOf(payload));
+    const match = attempt && (await this.#matchRequest(name, topic, payload, attempt));
+    const fingerprint = match?.fingerprint ?? hashOf(payload);
     const earlier = scope === undefined ? undefined : await this.#findUnscoped(unscoped, topic, fingerprint);
     const known = earlier ?? (await this.#store.add(name, { fingerprint }, this.#leaseMs));
-    if (known !== undefined && known.fingerprint !== fingerprint && requestName !== undefined) {
-      await this.#release(requestName, topic, this.#requests);
-    }
+    if (known === undefined) await match?.onKeyTaken?.();
+    else if (known.fingerprint !== fingerprint) await match?.onKeyRefused?.();
     if (known !== undefined) return this.#replay(known, fingerprint);
     // With the fingerprint, a key that is reused after its record has gone cannot get a different message skipped.
     const id = identityOfKey("request", topic, JSON.stringify([scope, key, fingerprint]));
@@ -158,11 +178,30 @@ export class Idempotency {
    * Returns the fingerprint that this request had the first time. It has its own record, so that the record of the key
    * keeps the format that stores and older instances know, and so that a retry after a failure keeps its `context.id`.
    */
-  async #firstFingerprint(name: string | undefined, fingerprint: string): Promise<string> {
-    if (name === undefined) return fingerprint;
+  async #matchRequest(keyName: string, topic: string, bytes: Uint8Array, attempt: Attempt): Promise<Match> {
+    const { requestHash, senderHash, value } = attempt;
+    const name = `request ${hashOf(`${keyName} ${requestHash}`)}`;
     const ttlMs = Math.min(this.#ttlMs + this.#leaseMs, MAX_TIMER_MS);
-    const first = await this.#requests.add(name, { fingerprint }, ttlMs);
-    return first?.fingerprint ?? fingerprint;
+    const fingerprint = hashOf(bytes);
+    const fields = fieldsOf({ bytes, value }, requestHash);
+    // In `result`, because a store may keep only the properties that it knows.
+    const record = { fingerprint, result: { topic, messageId: [senderHash, ...fields].join(" ") } };
+    const onFailure = (error: unknown): void => this.#storeFailed(`store a request's hashes for ${topic}`, error);
+    const first = await this.#requests.add(name, record, ttlMs).catch(async (error: unknown) => {
+      if (error instanceof HttpProblem) throw error;
+      // The store's column may be too short. Without the fields, only the same sender or payload matches.
+      const known = await this.#requests.add(name, { fingerprint, result: { topic, messageId: senderHash } }, ttlMs);
+      onFailure(error);
+      return known;
+    });
+    if (first === undefined) return { fingerprint, onKeyRefused: () => this.#release(name, topic, this.#requests) };
+    const [firstSender, ...firstFields] = first.result?.messageId?.split(" ") ?? [];
+    if (first.fingerprint === fingerprint || firstSender === senderHash) return first;
+    // Lets a field that is derived from the clock change.
+    await sleep(2);
+    const rebuilt = fieldsOf(await attempt.rebuild(), requestHash);
+    if (differsOnlyInGenerated(firstSender ? firstFields : undefined, fields, rebuilt)) return first;
+    return { fingerprint, onKeyTaken: () => this.#requests.set(name, record, ttlMs).catch(onFailure) };
   }
 
   /** Finds the record of the same request from before the route had scopes. Stores can only be read through `add`. */

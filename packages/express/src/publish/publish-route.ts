@@ -114,7 +114,7 @@ class PublishRoute {
     if (typeof this.#options.topic === "function") this.#checkDefinition(target);
     const topic = topicNameOf(target);
     if (this.#verification !== undefined) await this.#verification.requireValid(request);
-    const requestHash = this.#mayBuildOtherPayload ? this.#idempotency?.hashOf(request) : undefined;
+    const hashes = this.#mayBuildOtherPayload ? this.#idempotency?.hashesOf(request) : undefined;
     const { value, source, encoded, contentType } = await this.#contentOf(request, target);
     const message = { ...(await this.#buildMessage(request, contentType)), ...(encoded && { [ENCODED]: encoded }) };
     const publish = (messageIdentity?: string): Promise<PublishResult> =>
@@ -131,7 +131,12 @@ class PublishRoute {
     if (this.#idempotency === undefined || key === undefined) return publish();
     const scope = await this.#idempotency.scopeOf(request);
     const bytes = source ?? (await this.#bytesOf(value));
-    const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope, requestHash);
+    const rebuild = async () => {
+      const again = await this.#contentOf(request, target);
+      return { value: again.value, bytes: again.source ?? (await this.#bytesOf(again.value)) };
+    };
+    const attempt = hashes && { ...hashes, value, rebuild };
+    const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope, attempt);
     if (isReplay) response.set("Idempotent-Replayed", "true");
     return result;
   }

@@ -1,20 +1,21 @@
 import { createHash } from "node:crypto";
+import type { TLSSocket } from "node:tls";
+import { inspect } from "node:util";
 import type { Request } from "express";
 import { toJsonText } from "../http/json-text.ts";
 import { knownBytes } from "./raw-body.ts";
 import { parsedBody } from "./request-body.ts";
 
-/** Headers with one of these parts in their name change between retries. Any other may say who the caller is. */
-const CHANGING_PARTS = [
-  // Tracing
-  "trace|traceid|traceparent|tracestate|spanid|parentspanid|baggage|b3|datadog|newrelic",
-  // The id, number or time of one attempt
-  "request-id|requestid|correlation-id|invocation-id|ray|cf-id|azure-ref|vercel-id",
-  "retry|attempt|date|time|timestamp|timeout|request-start",
-  // The network path
-  "via|forwarded-for|forwarded-port|ip|external-address|connection|keep-alive",
-];
-const CHANGES = new RegExp(`(^|-)(${CHANGING_PARTS.join("|")})(-|$)`);
+/** Parts of the names of headers that trace, name or count one attempt. */
+const ATTEMPT_PARTS = [
+  "trace|traceid|traceparent|tracestate|spanid|parentspanid|b3|datadog|newrelic",
+  "request-id|requestid|correlation-id|invocation-id|ray|cf-id|azure-ref|vercel-id|retry|attempt|request-start",
+].join("|");
+/** These also change between retries, but may say who the caller is, or be part of the order. */
+const OTHER_PARTS =
+  "baggage|date|time|timestamp|timeout|via|forwarded-for|forwarded-port|ip|external-address|connection|keep-alive";
+const OF_ATTEMPT = new RegExp(`(^|-)(${ATTEMPT_PARTS})(-|$)`);
+const CHANGES = new RegExp(`(^|-)(${ATTEMPT_PARTS}|${OTHER_PARTS})(-|$)`);
 
 /**
  * Hashes what a retry repeats: the method, the URL and the body. Call it before any callback can change the body.
@@ -28,6 +29,22 @@ export function hashOfRequest(request: Request, includesCaller: boolean): string
   const headers = Object.entries(request.headers).filter(([name]) => includesCaller && !CHANGES.test(name));
   const head = JSON.stringify([request.method, request.originalUrl, headers.sort(([a], [b]) => (a < b ? -1 : 1))]);
   return createHash("sha256").update(head).update(body).digest("base64url");
+}
+
+/** Hashes everything that could identify the sender. Requests with different hashes may still have the same caller. */
+export function hashOfSender(request: Request): string {
+  const { user, auth, socket } = request as {
+    user?: unknown;
+    auth?: unknown;
+    socket?: Partial<Pick<TLSSocket, "remoteAddress" | "getPeerCertificate">>;
+  };
+  // Middleware may have removed the credentials from `headers`.
+  const raw = (request.rawHeaders ?? []).flatMap((name, i, all) => (i % 2 ? [] : [[name.toLowerCase(), all[i + 1]]]));
+  const headers = [...raw, ...Object.entries(request.headers)].filter(([name = ""]) => !OF_ATTEMPT.test(name));
+  const peer = [socket?.remoteAddress, socket?.getPeerCertificate?.()?.fingerprint256, inspect([user, auth])];
+  return createHash("sha256")
+    .update(JSON.stringify([headers.map(String).sort(), peer]))
+    .digest("base64url");
 }
 
 function bodyOf(request: Request): Uint8Array | string | undefined {

@@ -1,8 +1,8 @@
-import { createHash, randomUUID } from "node:crypto";
+import { createHash, randomBytes, randomUUID } from "node:crypto";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { Schema } from "@pulsewire/client";
 import express from "express";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { z } from "zod";
 import type { IdempotencyOptions, IdempotencyRecord, IdempotencyStore, PublishOptions } from "../../src/index.ts";
 import { post, pulsarFor, serve } from "../serve.ts";
@@ -64,6 +64,99 @@ it("lets a caller with a scope renew its token between retries", async () => {
     202,
     "replay",
   ]);
+});
+
+it("tells requests apart by their query string", async () => {
+  const { send } = await serveOrders({ body: ({ query }) => ({ size: query["size"], id: randomUUID() }) });
+  const order = (size: string) => send(TEA, {}, `a?size=${size}`);
+  expect([await order("S"), await order("L"), await order("S")]).toEqual([202, 422, "replay"]);
+});
+
+/** Credentials are a user's name and a number, which changes when they are renewed. */
+const userOf = (request: express.Request, header = "Authorization") => request.get(header)?.split(" ")[0];
+const withUser = { body: (request: express.Request) => ({ user: userOf(request), id: randomUUID() }) };
+const shared = { scope: () => "shop" };
+
+it.each<[string, (user: string | undefined) => unknown]>([
+  ["nothing else", (user) => ({ user })],
+  ["an id", (user) => ({ lines: [{ user, id: randomUUID() }] })],
+  ["times", (user) => ({ user, at: new Date(), expiresAt: Date.now() + 3_600_000 })],
+  ["an id in one string", (user) => `${user}:${randomUUID()}`],
+])("refuses a second caller and replays the first if the payload has the caller and %s", async (_, build) => {
+  for (const [header, scope] of [
+    ["Authorization", shared.scope],
+    ["Cookie", () => undefined],
+    ["X-Real-Ip"],
+  ] as const) {
+    const body = (request: express.Request) => build(userOf(request, header));
+    const { send, topic } = await serveOrders({ body }, { scope, store: tableStore() });
+    const answers = [];
+    for (const caller of ["ada 1", "bob 1", "bob 1", "ada 1", "ada 2"])
+      answers.push(await send(TEA, { [header]: caller }));
+    expect(answers).toEqual([202, 422, 422, "replay", "replay"]);
+    expect(await broker.topics.get(topic).messages()).toHaveLength(1);
+  }
+});
+
+it.each<[string, (request: express.Request, value: string) => unknown]>([
+  ["address", ({ socket }, value) => Object.defineProperty(socket, "remoteAddress", { value, configurable: true })],
+  [
+    "certificate",
+    ({ socket }, value) => Object.assign(socket, { getPeerCertificate: () => ({ fingerprint256: value }) }),
+  ],
+  ["request.user", (request, id) => Object.assign(request, { user: { id } })],
+])("tells callers with the same headers apart by their %s", async (_, identify) => {
+  let user = "ada";
+  const authorize = (request: express.Request) => Boolean(identify(request, user));
+  const { send } = await serveOrders({ authorize, body: () => ({ user, id: randomUUID() }) });
+  expect([await send(), await send()]).toEqual([202, "replay"]);
+  user = "bob";
+  expect(await send()).toBe(422);
+});
+
+it("replays the same sender's retry without a second build, whatever its payload", async () => {
+  const body = vi.fn((request: express.Request) => ({ id: request.get("X-Request-Id") }));
+  const { send } = await serveOrders({ body });
+  expect([await send(TEA, { "X-Request-Id": "1" }), await send(TEA, { "X-Request-Id": "2" })]).toEqual([202, "replay"]);
+  expect(body).toHaveBeenCalledTimes(2);
+});
+
+it.each([() => randomBytes(16), () => ({ id: randomUUID(), lines: Array(500).fill(0) })])(
+  "refuses another sender if it cannot compare the fields (%#)",
+  async (body) => {
+    const { send } = await serveOrders({ body }, shared);
+    expect([await send(), await send(TEA, { Cookie: "bob" }), await send()]).toEqual([202, 422, "replay"]);
+  },
+);
+
+it("gives a released key to the next caller", async () => {
+  const store = tableStore();
+  const { send, topic } = await serveOrders(withUser, { ...shared, store });
+  const as = (Authorization: string) => send(TEA, { Authorization });
+  await as("ada");
+  for (const name of store.rows.keys()) if (name.startsWith(topic)) store.rows.delete(name);
+  expect([await as("bob"), await as("bob"), await as("ada")]).toEqual([202, "replay", 422]);
+});
+
+it("works with a store that refuses long values", async () => {
+  const table = tableStore();
+  const add: IdempotencyStore["add"] = (key, record, ttlMs) =>
+    (record.result?.messageId.length ?? 0) > 64 ? Promise.reject(new Error("too long")) : table.add(key, record, ttlMs);
+  const { send } = await serveOrders(withUser, { ...shared, store: { ...table, add } });
+  const as = (Authorization: string) => send(TEA, { Authorization });
+  expect([await as("ada"), await as("bob"), await as("ada")]).toEqual([202, 422, "replay"]);
+});
+
+it.each([
+  [withUser, "ada", "replay"],
+  [{ body: (request: express.Request) => ({ user: userOf(request) }) }, "bob", 422],
+])("reads a request's record that has only a fingerprint (%#)", async (route, Authorization, answer) => {
+  const store = tableStore();
+  const { send } = await serveOrders(route, { ...shared, store });
+  await send(TEA, { Authorization: "ada" });
+  for (const [name, { fingerprint }] of store.rows)
+    if (name.startsWith("request ")) store.rows.set(name, { fingerprint });
+  expect(await send(TEA, { Authorization })).toBe(answer);
 });
 
 it("compares the payloads of bodies that no parser has read", async () => {
