@@ -6,15 +6,19 @@ import {
   type HttpResponse,
   reasonIn,
   ServiceHosts,
+  sleep,
   tlsContextOf,
 } from "@pulsewire/client/internal";
 import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
 import {
   anySignal,
   formatJson,
+  isIssuerOutage,
   parseJson,
   readCallOptions,
   reportEach,
+  systemClock,
+  TOKEN_RETRY_MS,
   type WarningCode,
 } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "./errors.ts";
@@ -143,6 +147,7 @@ export class WebService {
         this.#hosts.onFailed(host);
         if (untried === 0 || method !== "GET") return response;
       } catch (error) {
+        if (isIssuerOutage(error)) throw error;
         if (error instanceof TimeoutError) this.#hosts.onFailed(host);
         if (signal.aborted || !(error instanceof ConnectError || error instanceof TlsError)) throw error;
         this.#hosts.onFailed(host);
@@ -169,9 +174,18 @@ export class WebService {
       const sentMs = performance.now();
       let response: HttpResponse | undefined;
       try {
-        signal.throwIfAborted();
-        response = await this.#requester.send(method, url, json, anySignal(signal, timeout.signal));
-        return response;
+        const either = anySignal(signal, timeout.signal);
+        for (;;) {
+          signal.throwIfAborted();
+          try {
+            response = await this.#requester.send(method, url, json, either);
+            return response;
+          } catch (error) {
+            // Without a token nothing was sent, so a change is safe to repeat too.
+            if (!isIssuerOutage(error) || performance.now() + 2 * TOKEN_RETRY_MS > sentMs + remainingMs) throw error;
+            await sleep(TOKEN_RETRY_MS, systemClock, signal);
+          }
+        }
       } finally {
         clearTimeout(timer);
         if (response?.status !== TOO_MANY_REQUESTS) remainingMs -= performance.now() - sentMs;

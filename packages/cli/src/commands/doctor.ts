@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { type HealthReport, PulsarClient } from "@pulsewire/client";
 import { parseSniProxy, parseSocks5Proxy, requiredPrefixOf, temporarySubscription } from "@pulsewire/client/internal";
 import { formatServiceHost, parseServiceUrl, type ServiceHost, TopicName } from "@pulsewire/protocol";
-import { anySignal, isScalable, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
+import { anySignal, isIssuerOutage, isScalable, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { codeOf, EXIT, exitCodeOf, messageOf, Stopped } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
@@ -14,6 +14,7 @@ import { lookupTopicOf } from "../same-cluster.ts";
 import { clientOptionsFor, SET_ADMIN_URL } from "../settings.ts";
 
 const CREDENTIALS = "Pass valid credentials with --token, or with --auth-plugin and --auth-params.";
+const ISSUER_ADVICE = "Try again once the issuer is back. Your credentials were not refused.";
 // Without a grant on the namespace, a missing topic looks the same as a missing grant.
 const GRANT_ADVICE =
   "Check the topic's name. If it is right, ask an administrator to grant your role produce or consume on it.";
@@ -112,6 +113,7 @@ class Checks {
     if (error?.code === "AUTHENTICATION" && error.message.includes("socks5Proxy")) {
       return this.#fail("proxy", error.message, "Set PULSAR_SOCKS5_USERNAME and PULSAR_SOCKS5_PASSWORD.", EXIT.denied);
     }
+    if (isIssuerOutage(error)) return this.#fail("authentication", messageOf(error), ISSUER_ADVICE);
     if (error?.code === "TLS" || error?.code === "CONNECT") {
       const [problem = "", hint] = error.message.split(/[;:] ((?:if |set tls|check |the port ).*)/s);
       const advice = hint === undefined ? DEFAULT_ADVICE[error.code] : adviceOf(hint);

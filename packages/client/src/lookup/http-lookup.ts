@@ -1,5 +1,5 @@
 import { schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
-import { anySignal, classicNameOf, restPathOf } from "@pulsewire/protocol/internal";
+import { anySignal, classicNameOf, isIssuerOutage, restPathOf } from "@pulsewire/protocol/internal";
 import { type BrokerAddress, formatHostPort } from "../connection/broker-address.ts";
 import { describeTarget } from "../connection/server-errors.ts";
 import {
@@ -96,6 +96,7 @@ export class HttpLookup extends BaseLookup implements LookupService {
       if (response.status === 200) return response.body;
       throw errorOf(response, call.topic);
     } catch (error) {
+      if (isIssuerOutage(error)) throw error;
       if (this.#portAdvice !== undefined && PulsarError.isPulsarError(error) && error !== call.signal?.reason) {
         error.message += `. ${this.#portAdvice}`;
       }

@@ -3,7 +3,7 @@
 // For these requests, Apache Pulsar finds the topic's owner before it checks the namespace. It then caches a missing
 // namespace as one bundle, and assigns that to a broker. Once the namespace is created with its real bundles, two brokers
 // can serve the same topic. So a safe request goes first. Its answer is not cached, because a namespace can be deleted.
-import { isNonPersistent } from "@pulsewire/protocol/internal";
+import { isIssuerOutage, isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Connection, RequestOptions } from "../connection/connection.ts";
 import { reportsOutage } from "../connection/outage.ts";
 import { PulsarError } from "../errors.ts";
@@ -73,7 +73,7 @@ async function getUnlessDropped(get: (url: URL) => Promise<HttpResponse>, url: U
     try {
       return await get(url);
     } catch (error) {
-      if (!hasCode(error, "CONNECT")) throw error;
+      if (!hasCode(error, "CONNECT") || isIssuerOutage(error)) throw error;
     }
   }
   return undefined;

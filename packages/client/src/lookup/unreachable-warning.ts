@@ -1,4 +1,4 @@
-import { type Clock, type Logger, type Timer, warnOnce } from "@pulsewire/protocol/internal";
+import { type Clock, isIssuerOutage, type Logger, type Timer, warnOnce } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 
 // Time is counted in ticks, so that an event loop blocked during start-up is not taken for a silent broker.
@@ -12,7 +12,7 @@ export class UnreachableWarning {
   readonly #logger: Logger;
   readonly #advice: string;
   #timer: Timer | undefined;
-  #failure: string | undefined;
+  #failure: PulsarError | undefined;
   #isStopped = false;
 
   constructor(clock: Clock, logger: Logger, advice: string) {
@@ -30,7 +30,7 @@ export class UnreachableWarning {
       (error: unknown) => {
         if (!PulsarError.isPulsarError(error)) return;
         // The caller gets a non-retryable error immediately.
-        if (error.retryable) this.#failure = error.message;
+        if (error.retryable) this.#failure = error;
         else this.stop();
       },
     );
@@ -48,7 +48,11 @@ export class UnreachableWarning {
       return;
     }
     this.stop();
-    const message = `cannot reach a broker at ${address} (${this.#failure ?? "no response yet"}). ${this.#advice}`;
+    if (this.#failure !== undefined && isIssuerOutage(this.#failure)) {
+      warnOnce(this.#logger, "PULSEWIRE_ISSUER_UNAVAILABLE", this.#failure.message);
+      return;
+    }
+    const message = `cannot reach a broker at ${address} (${this.#failure?.message ?? "no response yet"}). ${this.#advice}`;
     warnOnce(this.#logger, "PULSEWIRE_BROKER_UNREACHABLE", message, { address });
   }
 }

@@ -1,4 +1,12 @@
-import { Backoff, Deferred, onAbort, type Timer, untilAborted, waitFor } from "@pulsewire/protocol/internal";
+import {
+  Backoff,
+  Deferred,
+  isIssuerOutage,
+  onAbort,
+  type Timer,
+  untilAborted,
+  waitFor,
+} from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection, LinkHandler } from "../connection/connection.ts";
 import { isUnreachable } from "../connection/outage.ts";
 import type { ClientContext, SessionStateName } from "../core/client-context.ts";
@@ -431,6 +439,11 @@ export class Session {
     const { topic, kind, logger } = this.#options;
     const isBusy = error.code === "PRODUCER_BUSY" || error.code === "CONSUMER_BUSY";
     if (error.code === this.#reportedCode || (isBusy && this.#backoff.count < BUSY_ATTEMPTS)) return;
+    if (isIssuerOutage(error)) {
+      this.#reportedCode = error.code;
+      operatorLogOf(logger).failure("issuer outage", "PULSEWIRE_ISSUER_UNAVAILABLE", "cannot reconnect", error.message);
+      return;
+    }
     const what = `the ${kind} on ${topic} is refused and keeps trying to reconnect`;
     if (operatorLogOf(logger).refusal(what, error)) this.#reportedCode = error.code;
   }

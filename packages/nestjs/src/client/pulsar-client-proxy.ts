@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { Logger } from "@nestjs/common";
 import { ClientProxy, type ReadPacket, type WritePacket } from "@nestjs/microservices";
@@ -19,7 +20,9 @@ import {
   formatJson,
   formatProblem,
   isDefinition,
+  isIssuerOutage,
   partsOf,
+  TOKEN_RETRY_MS,
   topicNameOf,
 } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
@@ -145,7 +148,14 @@ export class PulsarClientProxy extends ClientProxy {
     // Nest also calls this before each event and request. Waiting there would delay their timeouts and let close()
     // overtake them.
     if (!this.#options.eagerConnect || this.#isDispatching) return client;
-    const { service } = await client.checkHealth({ topics: [], timeoutMs: this.#options.requestTimeoutMs });
+    const endMs = performance.now() + this.#options.requestTimeoutMs;
+    const check = () =>
+      client.checkHealth({ topics: [], timeoutMs: Math.max(1, Math.ceil(endMs - performance.now())) });
+    let { service } = await check();
+    while (isIssuerOutage(service.error) && performance.now() + 2 * TOKEN_RETRY_MS < endMs) {
+      await sleep(TOKEN_RETRY_MS);
+      ({ service } = await check());
+    }
     if (service.error?.code === "TIMEOUT") {
       const message = `timed out after ${Math.round(service.latencyMs)} ms connecting to the broker; check client.serviceUrl`;
       throw new TimeoutError(message, { cause: service.error });

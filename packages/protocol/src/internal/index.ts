@@ -25,6 +25,7 @@ export * from "./corked-socket.ts";
 export * from "./deferred.ts";
 export * from "./gap.ts";
 export * from "./is-promise.ts";
+export * from "./issuer-outage.ts";
 export * from "./json.ts";
 export * from "./json-text.ts";
 export * from "./linked-queue.ts";

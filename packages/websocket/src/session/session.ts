@@ -1,4 +1,4 @@
-import { Deferred, onAbort, rejected, type Timer, warnOnce } from "@pulsewire/protocol/internal";
+import { Deferred, isIssuerOutage, onAbort, rejected, type Timer, warnOnce } from "@pulsewire/protocol/internal";
 import { KEEP_ALIVE_PARAMETER, SESSION_PARAMETER } from "@pulsewire/protocol/websocket";
 import {
   AlreadyClosedError,
@@ -373,7 +373,7 @@ export class Session {
     // Leaves out the topic, so that a client's sessions share one warning.
     const reason = error?.message.replace(describeTarget(error), "");
     const advice =
-      this.#environment.platform.hasHeaders && error?.httpStatus === undefined
+      this.#environment.platform.hasHeaders && error?.httpStatus === undefined && !isIssuerOutage(error)
         ? ' To start a local broker, install @pulsewire/broker and run "npx pulsewire-broker".'
         : "";
     const message = `${reason ?? `no response from ${this.#service}`}. Still trying.${advice}`;

@@ -1,4 +1,4 @@
-import { SERVER_DENIED } from "@pulsewire/protocol/internal";
+import { isIssuerOutage, SERVER_DENIED } from "@pulsewire/protocol/internal";
 import { AuthenticationError, ConnectError, type PulsarError } from "../errors.ts";
 
 /**
@@ -10,7 +10,7 @@ export type TokenSource = string | (() => string | Promise<string>);
 /**
  * Returns the token for one request.
  *
- * @throws ConnectError if a page's function could not reach its server, and otherwise AuthenticationError
+ * @throws ConnectError if an OAuth 2.0 issuer or a page's server is unavailable, and otherwise AuthenticationError
  */
 export async function resolveToken(source: TokenSource | undefined, isPage = false): Promise<string | undefined> {
   if (source === undefined) return undefined;
@@ -18,6 +18,8 @@ export async function resolveToken(source: TokenSource | undefined, isPage = fal
   try {
     token = typeof source === "function" ? await source() : source;
   } catch (cause) {
+    if (isIssuerOutage(cause))
+      throw new ConnectError(`failed to get the token: ${(cause as Error).message}`, { cause });
     // `fetch` reports a network fault as a TypeError, and a timeout as a DOMException.
     const isUnreachable = isPage && [TypeError, DOMException, ConnectError].some((type) => cause instanceof type);
     throw new (isUnreachable ? ConnectError : AuthenticationError)("failed to get the token", { cause });

@@ -1,10 +1,11 @@
-import { reasonOf, untilAborted } from "@pulsewire/protocol/internal";
-import { AuthenticationError, TimeoutError } from "../../errors.ts";
+import { isIssuerOutage, reasonOf, untilAborted } from "@pulsewire/protocol/internal";
+import { AuthenticationError, ConnectError, TimeoutError } from "../../errors.ts";
 import type { Authentication, AuthenticationRequest } from "./authentication.ts";
 
 /**
  * Gets auth data from a possibly user-supplied provider. Rejects with AuthenticationError if it fails or returns the
- * wrong type. An abort rejects immediately, with TimeoutError or the signal's reason.
+ * wrong type, and with ConnectError if its OAuth 2.0 issuer is unavailable. An abort rejects immediately, with
+ * TimeoutError or the signal's reason.
  */
 export function requestAuthData(authentication: Authentication, request: AuthenticationRequest): Promise<Uint8Array> {
   return getCredentials(authentication, request, async () => {
@@ -44,7 +45,7 @@ async function getCredentials<T>(
     return await untilAborted(signal, get);
   } catch (cause) {
     const message = `failed to get ${methodName} credentials: ${reasonOf(cause)}`;
-    if (!signal.aborted) throw new AuthenticationError(message, { cause });
+    if (!signal.aborted) throw new (isIssuerOutage(cause) ? ConnectError : AuthenticationError)(message, { cause });
     throw cause instanceof TimeoutError ? new TimeoutError(message, { cause }) : cause;
   }
 }

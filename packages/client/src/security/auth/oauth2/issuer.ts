@@ -2,7 +2,7 @@ import { anySignal, type Clock, isRecord, MAX_TIMER_MS, parseJson } from "@pulse
 import type { OptionReader } from "../../../options/option-reader.ts";
 import { exchange, type HttpResponse, retryAfterMs } from "../../http-exchange.ts";
 import { TlsContext } from "../../tls/tls-context.ts";
-import { isUntrusted } from "../../tls/tls-failure.ts";
+import { hasCode, isUntrusted } from "../../tls/tls-failure.ts";
 import { readTlsOptions } from "../../tls/tls-options.ts";
 import type { AuthenticationRequest } from "../authentication.ts";
 import { type AccessToken, readAccessToken } from "./access-token.ts";
@@ -19,14 +19,25 @@ const MAX_BODY_BYTES = 1024 * 1024;
 const MAX_REDIRECTS = 5;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 
-/** The issuer responded, but not with what was requested. */
+/** System errors such as ECONNREFUSED and EAI_AGAIN. EPROTO is a failed TLS handshake. */
+const NETWORK_ERRORS = /^E(?!RR_|PROTO$)/;
+const OUTAGE_ADVICE = "the OAuth 2.0 issuer is unavailable, so check its status, issuerUrl and the network";
+
+/** The issuer did not respond, or not with what was requested. */
 export class IssuerError extends Error {
   /** How long it asks the client to wait. */
   readonly retryAfterMs: number;
+  readonly status: number | undefined;
+  /** Whether the same request may succeed later. */
+  readonly isIssuerOutage: boolean;
 
-  constructor(message: string, response: HttpResponse) {
-    super(message);
-    this.retryAfterMs = retryAfterMs(response);
+  constructor(message: string, response?: HttpResponse) {
+    const status = response?.status;
+    const isOutage = status === undefined || status >= 500 || status === 408 || status === 429;
+    super(isOutage ? `${message}; ${OUTAGE_ADVICE}` : message);
+    this.status = status;
+    this.isIssuerOutage = isOutage;
+    this.retryAfterMs = response === undefined ? 0 : retryAfterMs(response);
   }
 }
 
@@ -128,7 +139,7 @@ export class Issuer {
     const timeout = new AbortController();
     const abortAfter = (ms: number, what: string) =>
       clock.setTimeout(
-        () => timeout.abort(new Error(`timed out after ${ms} ms waiting for ${what} ${url.origin}`)),
+        () => timeout.abort(new IssuerError(`timed out after ${ms} ms waiting for ${what} ${url.origin}`)),
         ms,
       );
     let timer = abortAfter(connectTimeoutMs, "a connection to");
@@ -162,7 +173,9 @@ export class Issuer {
       const advice = isUntrusted(error)
         ? "; set the OAuth 2.0 option tls.ca (trustCertsFilePath) to the issuer's CA"
         : "";
-      throw new Error(`request to ${url.origin} failed: ${message || code}${advice}`);
+      throw new (hasCode(error, NETWORK_ERRORS) ? IssuerError : Error)(
+        `request to ${url.origin} failed: ${message || code}${advice}`,
+      );
     } finally {
       clock.clearTimeout(timer);
     }

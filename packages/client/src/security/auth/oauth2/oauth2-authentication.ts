@@ -60,7 +60,8 @@ export interface OAuth2AuthenticationOptions {
  * token. It is refreshed before it expires, and when a broker rejects it or requests a new one.
  *
  * The refresh is due when a tenth of the token's lifetime remains. If it fails, the token stays in use until it expires.
- * Requests to the issuer back off while they fail, and while brokers reject new tokens.
+ * Requests to the issuer back off while they fail, and while brokers reject new tokens. An issuer that is unavailable
+ * causes a retryable ConnectError, and one that refuses the credentials an AuthenticationError.
  *
  * Redirects from `https://` to `http://` are refused, and the token request follows a redirect only within the same
  * origin.

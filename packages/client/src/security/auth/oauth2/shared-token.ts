@@ -13,6 +13,8 @@ const REVOKED_AGE_MS = 30_000;
 const CHALLENGED_AGE_MS = 1000;
 const MAX_REFUSAL_DELAY_MS = 300_000;
 const MAX_FAILURE_DELAY_MS = 30_000;
+/** An issuer that is down charges no quota, so it is tried as often as an unreachable broker. */
+const MAX_OUTAGE_DELAY_MS = DEFAULT_BACKOFF.unreachableMaxMs;
 /** A wrong `Retry-After` must not stop the client for hours. */
 const MAX_RETRY_AFTER_MS = 300_000;
 /** How long a renewal may delay callers that have an unexpired token to fall back on. */
@@ -126,7 +128,9 @@ export class SharedToken {
     } catch (error) {
       if (this.#newest !== replaced) return;
       const askedMs = error instanceof IssuerError ? Math.min(error.retryAfterMs, MAX_RETRY_AFTER_MS) : 0;
-      const retryAtMs = Math.max(startedAtMs + this.#failures.next(), this.#clock.monotonicNow() + askedMs);
+      const isDown = signal.aborted || (error instanceof IssuerError && error.isIssuerOutage && error.status !== 429);
+      const backoffMs = this.#failures.next(isDown ? MAX_OUTAGE_DELAY_MS : MAX_FAILURE_DELAY_MS);
+      const retryAtMs = Math.max(startedAtMs + backoffMs, this.#clock.monotonicNow() + askedMs);
       this.#failure = signal.aborted ? { retryAtMs } : { retryAtMs, error };
     }
   }

@@ -2,6 +2,7 @@ import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import { beforeEach, describe, expect, it } from "vitest";
 import { TimeoutError } from "../../../../src/errors.ts";
 import type { AuthenticationRequest } from "../../../../src/security/auth/authentication.ts";
+import { IssuerError } from "../../../../src/security/auth/oauth2/issuer.ts";
 import { SharedToken } from "../../../../src/security/auth/oauth2/shared-token.ts";
 import { ManualClock, reactions } from "../../../util/manual-clock.ts";
 
@@ -100,6 +101,15 @@ describe("while the issuer fails", () => {
     respond = succeed;
     await get();
     expect(requests).toEqual([0, 1, 2, 4, 8, 16, 32, 62, 92]);
+  });
+
+  it("has a token within two seconds of the end of a long outage", async () => {
+    respond = () => Promise.reject(new IssuerError("down"));
+    await eachSecond(65, () => expect(get()).rejects.toThrow("down"));
+    respond = succeed;
+    await clock.advance(1000);
+    await get();
+    expect(requests.slice(-3)).toEqual([62, 64, 66]);
   });
 
   it("leaves a challenge unanswered instead of repeating the expired token", async () => {
