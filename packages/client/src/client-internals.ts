@@ -1,4 +1,4 @@
-import { systemClock } from "@pulsewire/protocol/internal";
+import { silentLogger, systemClock, warnOnce } from "@pulsewire/protocol/internal";
 import type { RefusalListener, RetriedRefusals } from "./core/retried-refusals.ts";
 import type { PulsarError } from "./errors.ts";
 import type { CheckReadinessOptions, ReadinessReport } from "./monitoring/health-report.ts";
@@ -20,8 +20,6 @@ export interface ClosingServer {
 export interface ClientInternals extends ProbedClient {
   readonly refusals: RetriedRefusals;
   readonly startCheck: StartCheck;
-  /** The resources whose state says nothing about this instance, such as a producer for a caller's reply topic. */
-  readonly unmonitored: WeakSet<object>;
   /** Leaves the client open. Resolves once the handlers have ended, and returns undefined if there are no workers. */
   closeWorkers(timeoutMs: number, server: ClosingServer): Promise<unknown> | undefined;
   /** Resolves once a broker accepts the credentials. The connection is closed again, so the process can still exit. */
@@ -33,7 +31,8 @@ export const INTERNALS: unique symbol = Symbol.for("pulsewire.client.internals")
 
 /** Returns undefined for a mock, or a client of an older release. */
 export function internalsOf(client: object): ClientInternals | undefined {
-  return (client as { readonly [INTERNALS]?: ClientInternals })[INTERNALS];
+  // Some mocks make up every property that is read.
+  return Object.getOwnPropertyDescriptor(client, INTERNALS)?.value;
 }
 
 /** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */
@@ -48,6 +47,12 @@ export function onRetriedRefusal(client: object, listener: RefusalListener): () 
 
 /** Returns a separate register for a mock, or a client of another release. */
 export function readinessOf(client: object): ReadinessRegister {
+  // Only the clients of older releases have this symbol.
+  if (Object.hasOwn(client, Symbol.for("pulsewire.retriedRefusals"))) {
+    const text =
+      "the probes miss some faults of a client from an older release; upgrade all Pulsewire packages together";
+    warnOnce(silentLogger, "PULSEWIRE_MIXED_VERSIONS", text);
+  }
   return internalsOf(client)?.readiness ?? new ReadinessRegister(systemClock);
 }
 

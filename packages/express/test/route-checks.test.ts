@@ -1,4 +1,5 @@
 import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
+import { readinessOf } from "@pulsewire/client/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import express, { type RequestHandler } from "express";
 import { expect, it, vi } from "vitest";
@@ -154,4 +155,22 @@ it("becomes ready although the topic's backlog is full, and ignores a route that
   await until(200);
   pulsar.sse({ topic: "missing" });
   expect((await probe()).status).toBe(200);
+});
+
+it("checks one route at a time, and takes its checks back from a client that stays open", async () => {
+  const { broker, tokenOf } = await startShop();
+  await using client = new PulsarClient({
+    serviceUrl: broker.serviceUrl,
+    authentication: new TokenAuthentication(tokenOf("shop")),
+  });
+  const createReader = vi.spyOn(client, "createReader").mockReturnValue(new Promise(() => {}));
+  const [pulsar, register] = [pulsarFor({ client }), readinessOf(client)];
+  for (const topic of ["orders", orders]) pulsar.sse({ topic });
+  pulsar.readiness();
+  expect(register.isUsed).toBe(false);
+  pulsar.readiness({ checkRoutes: true });
+  expect(await register.check(() => true, 20)).toMatchObject([{ code: "UNCHECKED" }]);
+  expect([register.isUsed, createReader.mock.calls.length]).toEqual([true, 1]);
+  await pulsar.close();
+  expect(await register.check(() => true)).toEqual([]);
 });

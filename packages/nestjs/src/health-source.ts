@@ -1,7 +1,7 @@
 import type { PulsarClient } from "@pulsewire/client";
 
 /** A global symbol, because a server or proxy may come from another copy of the package. */
-export const HEALTH: unique symbol = Symbol.for("pulsewire.nestjs.health");
+export const HEALTH: unique symbol = Symbol.for("pulsewire.nestjs.healthSource");
 
 /** What a server or proxy reports to `PulsarHealthIndicator`. */
 export interface HealthSource {

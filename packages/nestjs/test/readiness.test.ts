@@ -106,7 +106,10 @@ async function startCaller(options: PulsarClientProxyOptions) {
 }
 
 /** Starts a service that answers requests, and dead-letters events. */
-async function startService({ client, createTopic, grant, feeder }: ReturnType<typeof createRole>) {
+async function startService(
+  { client, createTopic, grant, feeder }: ReturnType<typeof createRole>,
+  sharesClient = false,
+) {
   const topic = await createTopic();
   await Promise.all([topic, "non-persistent://public/default/s-control"].map(grant));
   @Controller()
@@ -123,7 +126,7 @@ async function startService({ client, createTopic, grant, feeder }: ReturnType<t
   }
   const retry = { maxAttempts: 2, minDelayMs: 20, maxDelayMs: 20 };
   const server = new PulsarServer({ client, subscription: "s", retry, drainTimeoutMs: 0 });
-  const started = await start({ controllers: [Orders] }, server);
+  const started = await start({ controllers: [Orders] }, server, sharesClient && { client: server.unwrap() });
   const producer = await feeder.createProducer({ topic });
   const send = (properties = {}) => producer.send({ value: Buffer.from("1"), properties });
   const request = (replyTopic: string) => send({ "pw-kind": "req", "pw-id": "1", "pw-reply-to": replyTopic });
@@ -274,7 +277,7 @@ describe("a running caller", () => {
 describe("a service", () => {
   it("stays up if one caller's reply topic is refused or gone", async () => {
     const role = createRole();
-    const { request, ready, healthy, printed, topic, idle } = await startService(role);
+    const { request, ready, healthy, printed, topic, idle } = await startService(role, true);
     const [good, refused, gone] = [await role.createTopic(), await role.createTopic(), await role.createTopic()];
     await Promise.all([good, gone, `${topic}-s-DLQ`].map(role.grant));
     pulsar.faults.incoming("PRODUCER", { topic: gone, times: ALWAYS }).refuse("TopicNotFound");
@@ -372,4 +375,13 @@ it("stays ready with a lost partition, and serves the other partitions' keys", a
     expect(await Promise.all(replies)).toEqual(keys);
   }
   expect(printed()).toBe("");
+});
+
+it("accepts a mock that makes up every property of the client", async () => {
+  const made = (_: object, name: PropertyKey) => (name === "then" ? undefined : () => () => {});
+  const client = new Proxy({}, { get: made, has: () => true }) as PulsarClient;
+  expect(new PulsarServer({ client, subscription: "s" }).unwrap() === client).toBe(true);
+  const proxy = new PulsarClientProxy({ client });
+  expect((await proxy.connect()) === client).toBe(true);
+  await proxy.close();
 });

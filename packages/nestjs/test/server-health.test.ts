@@ -11,6 +11,8 @@ it("a service stays ready if it loses its control topic", async () => {
   const errors: unknown[] = [];
   const control = new ControlTopic(client, topic, (error) => errors.push(error));
   await control.open();
+  // The topic may be a caller's.
+  expect((await client.checkHealth()).attachments).toEqual([]);
   pulsar.faults.incoming("SUBSCRIBE", { topic, times: Number.POSITIVE_INFINITY }).refuse("AuthorizationError");
   pulsar.faults.closeConsumers(topic);
   await expect.poll(() => errors, { timeout: 20_000, interval: 10 }).toMatchObject([{ code: "AUTHORIZATION" }]);

@@ -46,7 +46,6 @@ export class ClientParts implements ClientInternals {
   readonly shutdown: ClientShutdown;
   readonly startCheck: StartCheck;
   readonly transactions: Transactions;
-  readonly unmonitored: WeakSet<object> = new WeakSet();
   connections = 0;
   readonly #options: ResolvedClientOptions;
   readonly #linkOptions: ClusterLinkOptions;

@@ -4,6 +4,7 @@ import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { withCallerStack } from "../core/caller-stack.ts";
 import type { Closable } from "../core/client-context.ts";
 import { withConsumeGrant } from "../faults/missing-grant.ts";
+import { UNMONITORED } from "../monitoring/unmonitored.ts";
 import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { withConflictingVersion } from "../schema/conflicting-version.ts";
 import { isCrashTopic } from "../topics/crash-topic-name.ts";
@@ -30,7 +31,7 @@ export class ClientResources {
   get monitored(): readonly Closable[] {
     // Workers keep handling messages while their crash topic is unavailable.
     const others = [...this.open].filter(
-      (each) => each.dismissed === undefined && !isCrashTopic(each.topic) && !this.#client.unmonitored.has(each),
+      (each) => each.dismissed === undefined && !isCrashTopic(each.topic) && !(UNMONITORED in each),
     );
     return [...others, ...this.workers];
   }

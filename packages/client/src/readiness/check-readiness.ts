@@ -39,7 +39,10 @@ export async function checkReadiness(given: CheckReadinessOptions, client: Probe
   const { readiness, resources, shutdown } = client;
   readiness.isUsed = true;
   const [found, ofParts] = await untilAborted(signal, () =>
-    Promise.all([checkCluster(client, timeoutMs), readiness.check(() => true, timeoutMs)]),
+    Promise.all([
+      checkCluster(client, timeoutMs),
+      readiness.check(({ kind }) => kind === "start" || kind === "caller", timeoutMs),
+    ]),
   );
   if (shutdown.closing.aborted) {
     const clusterError = new AlreadyClosedError("the client is closed");

@@ -16,6 +16,8 @@ const HARMLESS: readonly PulsarErrorCode[] = [
   "CONSUMER_BUSY",
   "PRODUCER_BLOCKED_QUOTA_EXCEEDED",
 ];
+/** Has the code of a busy producer, but may not end when the old instance leaves. */
+const PRODUCER_LIMIT = /reached max producers/;
 
 /** Owns some checks. Each probe chooses the parts that count for it. */
 export interface Part {
@@ -28,8 +30,8 @@ export interface Problem {
   /** An error's code, or `UNCHECKED`. */
   readonly code: string;
   readonly text: string;
-  /** Whether the broker has yet to accept or refuse. The check is then repeated even without a probe. */
-  readonly isPending?: boolean;
+  /** Whether the check is repeated even without a probe. */
+  readonly isRepeated?: boolean;
 }
 
 export interface Check {
@@ -79,7 +81,9 @@ export class ReadinessRegister {
     this.#entries.set(check, entry);
     this.#clock.clearTimeout(entry.timer);
     if (delayMs === undefined || this.#closing?.aborted) return;
-    entry.timer = inRootContext(() => this.#clock.setTimeout(() => void this.#run(check, entry), delayMs));
+    entry.timer = inRootContext(() =>
+      this.#clock.setTimeout(() => void this.#run(check, entry), delayMs, delayMs === 0),
+    );
   }
 
   /** Checks a route until it has passed once. A later refusal would make every instance unready at once. */
@@ -89,16 +93,19 @@ export class ReadinessRegister {
     const pass = (): void => void this.#entries.delete(check);
     const fail = (error: unknown): void => {
       const refusal = refusalOf(error);
-      if (refusal !== undefined && HARMLESS.includes(refusal.code)) {
+      if (refusal !== undefined && HARMLESS.includes(refusal.code) && !PRODUCER_LIMIT.test(refusal.message)) {
         pass();
         return;
       }
       const code = PulsarError.isPulsarError(error) ? (refusal ?? error).code : "ERROR";
       const isClosed = code === "ALREADY_CLOSED" || !this.#entries.has(check);
-      problem = { topic, code, text: `${topic}: ${explainFault(error)}`, isPending: !refusal && !isClosed };
+      // A caller's attempts take so long that repeating them would keep its process alive during an outage.
+      const isHttp = part.kind === "routes";
+      problem = { topic, code, text: `${topic}: ${explainFault(error)}`, isRepeated: isHttp && !isClosed };
       const what = `the instance is not ready: cannot use ${name}`;
-      const warning = part.kind === "routes" ? "PULSEWIRE_REQUEST_FAILED" : "PULSEWIRE_SEND_FAILED";
-      if (!isClosed && !log.refusal(what, refusal)) log.failure("failed route check", warning, what, error);
+      if (isClosed || log.refusal(what, refusal)) return;
+      if (isHttp) log.failure("failed route check", "PULSEWIRE_REQUEST_FAILED", what, error, { level: "warn" });
+      else log.failure("failed route check", "PULSEWIRE_SEND_FAILED", what, error);
     };
     const check: Check = { problems: () => [problem], run: () => route.open().then(pass, fail) };
     // The delay lets the program finish its setup, which may still throw.
@@ -137,8 +144,8 @@ export class ReadinessRegister {
       entry.queued = undefined;
       this.#clock.clearTimeout(entry.timer);
       if (this.#entries.has(check)) await inRootContext(() => check.run());
-      const isPending = this.#entries.has(check) && check.problems().some((problem) => problem.isPending);
-      if (isPending) this.add(entry.part, check, RETRY_MS);
+      const isRepeated = this.#entries.has(check) && check.problems().some((problem) => problem.isRepeated);
+      if (isRepeated) this.add(entry.part, check, RETRY_MS);
     });
     entry.running = entry.queued;
     return entry.queued;

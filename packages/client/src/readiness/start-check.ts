@@ -138,5 +138,5 @@ function problemsOf({ need, missing, error }: Entry): Problem[] {
   if (refusesCredentials(error))
     return [{ topic, code: "UNCHECKED", text: `nothing is checked yet: ${failureReasonOf(error)}` }];
   const reason = PulsarError.isPulsarError(error) ? `: ${failureReasonOf(error)}` : "";
-  return [{ topic, code: "UNCHECKED", text: `${topic} is not checked yet${reason}`, isPending: error !== undefined }];
+  return [{ topic, code: "UNCHECKED", text: `${topic} is not checked yet${reason}`, isRepeated: error !== undefined }];
 }

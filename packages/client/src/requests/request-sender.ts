@@ -47,7 +47,7 @@ export class RequestSender implements Part {
     this.#replies = new ReplyConsumer(attacher, replyTopic, client, options);
     this.kind = options.kind;
     this.#readiness = readinessOf(client);
-    this.#readiness.isUsed ||= options.routes.length > 0;
+    this.#readiness.isUsed ||= this.kind === "caller" || options.routes.length > 0;
     this.#readiness.add(this, { problems: () => this.#replies.problems(), run: () => this.#replies.recheck() });
     // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
     if (replyTopic.kind !== "temporary") {

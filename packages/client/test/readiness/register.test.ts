@@ -4,15 +4,15 @@ import { AuthorizationError, ConnectError, ProducerBusyError, TimeoutError } fro
 import { OperatorLog } from "../../src/faults/operator-log.ts";
 import { ReadinessRegister } from "../../src/readiness/register.ts";
 
-function addRoute(attempt: () => Promise<unknown>) {
+function addRoute(attempt: () => Promise<unknown>, kind: "caller" | "routes" = "caller") {
   const [clock, closing, open, error] = [new AsyncManualClock(), new AbortController(), vi.fn(attempt), vi.fn()];
-  const [register, part] = [new ReadinessRegister(clock, closing.signal), { kind: "caller" } as const];
+  const [register, part] = [new ReadinessRegister(clock, closing.signal), { kind }];
   register.addRoute(part, { topic: "orders", open }, new OperatorLog("a caller", { ...silentLogger, error }, clock));
   const probe = async () => (await register.check(() => true)).map(({ code }) => code);
   return { clock, closing, open, error, register, part, probe };
 }
 
-it("repeats a refused check only for a probe, and never once it has passed", async () => {
+it("repeats a caller's check only for a probe, and never once it has passed", async () => {
   const { clock, open, error, probe } = addRoute(() => Promise.reject(new AuthorizationError("denied")));
   await clock.advance(60_000);
   expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("cannot use orders"), expect.anything());
@@ -21,8 +21,11 @@ it("repeats a refused check only for a probe, and never once it has passed", asy
   expect([await probe(), await probe(), open.mock.calls.length]).toEqual([[], [], 3]);
 });
 
-it.each(["its part is removed", "the client closes"])("repeats an unanswered check until %s", async (end) => {
-  const { clock, closing, open, register, part } = addRoute(() => Promise.reject(new ConnectError("no broker")));
+it.each(["its part is removed", "the client closes"])("repeats an HTTP route's check until %s", async (end) => {
+  const { clock, closing, open, register, part } = addRoute(
+    () => Promise.reject(new ConnectError("no broker")),
+    "routes",
+  );
   await clock.advance(12_000);
   if (end === "the client closes") closing.abort();
   else register.remove(part);

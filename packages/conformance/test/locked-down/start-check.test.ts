@@ -1,9 +1,11 @@
 // @module-tag slow
+
 import { Controller, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { type ClusterDeclaration, checkRole, PulsarAdmin, producerTopics, workerTopics } from "@pulsewire/admin";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
+import { internalsOf } from "@pulsewire/client/internal";
 import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar } from "@pulsewire/express";
 import { PulsarEvent, PulsarHealthIndicator, PulsarModule } from "@pulsewire/nestjs";
@@ -97,9 +99,9 @@ it("is not ready while the broker gives no answer, and checks again by itself", 
   await admin.topics.grantPermission("orders-billing-DLQ", "billing", ["consume"]);
   const fault = broker.faults.refuseLookups({ topic: "orders-billing-DLQ", times: Number.POSITIVE_INFINITY });
   await client.createWorker({ ...billing, handler });
-  await expect
-    .poll(async () => (await client.checkReadiness()).problems.join(), WAIT)
-    .toMatch(/^\S+orders-billing-DLQ is not checked yet: /u);
+  expect((await client.checkReadiness()).problems.join()).toContain("orders-billing-DLQ is not checked yet");
+  // Another probe would start the next check.
+  await expect.poll(() => internalsOf(client)?.startCheck.problems()[0]?.text, WAIT).toContain("not checked yet: ");
   fault.remove();
   await expect.poll(named, WAIT).toEqual([[`the grant "produce" on ${NS}/orders-billing-DLQ`]]);
 }, 40_000);

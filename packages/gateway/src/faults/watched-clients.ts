@@ -1,5 +1,5 @@
 import type { CallOptions, Consumer, ConsumerOptions, ProducerOptions, ReaderOptions } from "@pulsewire/client";
-import { type OperatorLog, onRetriedRefusal } from "@pulsewire/client/internal";
+import { type OperatorLog, onRetriedRefusal, unmonitored } from "@pulsewire/client/internal";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import { ClientFaults } from "./client-faults.ts";
 
@@ -69,6 +69,8 @@ function wrap(client: GatewayClient, faults: ClientFaults): GatewayClient {
 async function watch<T>(opening: Promise<T>, kind: Kind, faults: ClientFaults, decrypts: boolean): Promise<T> {
   try {
     const opened = await opening;
+    // One page's refused dead letter must not take the application out of service.
+    if (kind === "consumer") unmonitored(opened);
     listen(opened as Attachment, kind, faults, decrypts);
     return opened;
   } catch (error) {

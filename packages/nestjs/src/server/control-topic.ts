@@ -5,6 +5,7 @@ import {
   PROPERTIES,
   retriedRefusalOf,
   temporarySubscription,
+  unmonitored,
   watchTopicRefusals,
 } from "@pulsewire/client/internal";
 import {
@@ -124,7 +125,7 @@ export class ControlTopic {
     await this.#consumer?.close();
   }
 
-  /** A service works without this topic, but a consumer that stays refused would make its client unready. */
+  /** Stops reconnecting, so that streams use a substitute instead. */
   #onRefusedLater(error: PulsarError): void {
     this.#consumer?.close().catch(() => {});
     this.#opened = undefined;
@@ -156,6 +157,8 @@ export class ControlTopic {
         },
         { signal: anySignal(signal, refused.signal) },
       );
+      // A service works without it, and the topic may be a caller's.
+      unmonitored(this.#consumer);
       this.#refusedAtMs = undefined;
       const unwatch = watchTopicRefusals(
         this.#client,

@@ -1,8 +1,13 @@
 // How to bring about each row of the probe table in docs/operations.md.
+
+import { once } from "node:events";
 import { DeadLetterError, Schema } from "@pulsewire/client";
+import { withoutDomain } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
+import { WebSocket } from "ws";
 import { pass } from "../../../src/fault-proxy/frame-hook.ts";
-import { WAIT } from "../readiness-kit.ts";
+import { serveGateway } from "../../../src/websocket/serve-gateway.ts";
+import { collectLog, WAIT } from "../readiness-kit.ts";
 import type { Instance } from "./instances.ts";
 import type { Stage } from "./stage.ts";
 
@@ -67,10 +72,11 @@ function refusedCopy(topicOf: TopicOf, error: Error): Situation {
   };
 }
 
-function heldProducer(options: Stage["producer"]): Situation {
+function heldProducer(options: Stage["producer"], maxProducers = 0): Situation {
   return {
     before: async (stage) => {
       stage.producer = options;
+      await stage.context.admin.namespaces.setMaxProducersPerTopic(stage.context.namespace, maxProducers);
       const old = await stage.other.createProducer({ ...options, topic: stage.invoices });
       return () => old.send({ value: { id: 1 } });
     },
@@ -121,8 +127,18 @@ export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situati
   },
   "at the start, the old instance holds a route's producer name or exclusive access": {
     "a named producer": heldProducer({ name: "shop" }),
+    "a named producer on a topic that allows only one": heldProducer({ name: "shop" }, 1),
     "a producer that waits for access": heldProducer({ accessMode: "WaitForExclusive" }),
     "a producer that fences": heldProducer({ accessMode: "ExclusiveWithFencing" }),
+  },
+  "at the start, a topic has reached its limit of producers": {
+    "a limit of producers": {
+      before: async ({ context: { admin, namespace }, other, invoices }) => {
+        await admin.namespaces.setMaxProducersPerTopic(namespace, 2);
+        for (const name of ["first", "second"]) await other.createProducer({ topic: invoices, name });
+      },
+      repair: ({ other }) => other.close(),
+    },
   },
   "later, the broker refuses a topic that the instance publishes to": {
     "a revoked grant to produce": revokedGrant(({ invoices }) => invoices.name),
@@ -133,6 +149,34 @@ export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situati
   "a retry or dead letter is refused": {
     "a refused retry": refusedCopy(({ retryTopic }) => retryTopic, new Error("the bank is offline")),
     "a refused dead letter": refusedCopy(({ deadLetterTopic }) => deadLetterTopic, new DeadLetterError("a bad order")),
+  },
+  "a WebSocket page's dead letter is refused": {
+    "a page's refused dead letter": {
+      later: async (stage) => {
+        const { context, client, price } = stage;
+        const { url, close } = await serveGateway({ client, logger: collectLog().logger });
+        context.onEnd(close);
+        const path = `persistent/${withoutDomain(price.name)}/page`;
+        const query = "subscriptionType=Shared&maxRedeliverCount=1&negativeAckRedeliveryDelay=10";
+        const page = new WebSocket(`${url.replace("http", "ws")}/ws/v2/consumer/${path}?${query}`);
+        context.onEnd(async () => page.terminate());
+        page.on("message", (data: Buffer) =>
+          page.send(JSON.stringify({ type: "negativeAcknowledge", messageId: JSON.parse(String(data)).messageId })),
+        );
+        await once(page, "open");
+        await send(stage, price.name);
+        await expect
+          .poll(
+            () =>
+              client
+                .statistics()
+                .map(({ of }) => Object(of).problem)
+                .join(),
+            WAIT,
+          )
+          .toContain("is stuck");
+      },
+    },
   },
   "a service's replies to a caller are refused": {
     "a refused reply": {
