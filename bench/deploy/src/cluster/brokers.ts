@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { PulsarAdmin } from "@pulsewire/admin";
 import { type BrokerHandle, type Cluster, defaultSettings, quickStart, startCluster } from "@pulsewire/apache-pulsar";
 import { until } from "../fleet/until.ts";
@@ -83,6 +84,15 @@ export class Brokers {
     await Promise.all(
       [...paths].map((path) => this.admin.request("PUT", `${path}/split`, { query: { unload: true } })),
     );
+  }
+
+  /** Suspends the only bookie. Its connections stay open, but the brokers can store nothing. */
+  async freezeBookie(durationMs: number): Promise<void> {
+    const { pid } = this.cluster.bookie;
+    if (pid === undefined) throw new Error("the bookie is not running");
+    process.kill(pid, "SIGSTOP");
+    await sleep(durationMs);
+    process.kill(pid, "SIGCONT");
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

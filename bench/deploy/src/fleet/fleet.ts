@@ -31,7 +31,7 @@ export class Fleet {
     this.#instances.push(instance);
     this.balancer.add(instance);
     await until(`${name} to be ready`, () => {
-      instance.assertNotCrashed();
+      this.assertNoneCrashed();
       return this.balancer.isReady(instance);
     });
     this.#log(`${name} is ready`);
@@ -48,10 +48,10 @@ export class Fleet {
     return exit;
   }
 
-  /** Starts each crashed instance again, on the same port, as Kubernetes does. Returns their names at once. */
-  restartCrashed(): string[] {
+  /** Restarts each worker that has killed itself, on the same port, as Kubernetes does. Returns their names at once. */
+  restartKilledWorkers(): string[] {
     return this.#instances.flatMap((crashed, index) => {
-      if (!crashed.hasCrashed) return [];
+      if (crashed.service !== "worker" || crashed.crashStatus !== "SIGKILL") return [];
       const { service, name, port } = crashed;
       this.#log(`${name} has crashed, and restarts`);
       this.balancer.remove(crashed);

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { Settings } from "../services/contract.ts";
 
 const GRACE_PERIOD_MS = 30_000;
+const LAST_LINES = 40;
 
 export type Service = "express" | "hybrid" | "worker";
 export type StopSignal = "SIGTERM" | "SIGKILL";
@@ -32,6 +33,8 @@ export class Instance {
   readonly port: number;
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #closed: Promise<unknown>;
+  readonly #lastLines: string[] = [];
+  #status: Exit["status"] = null;
 
   constructor(service: Service, { name, port, tokens, ...settings }: InstanceSettings, log: (line: string) => void) {
     this.service = service;
@@ -42,9 +45,15 @@ export class Instance {
     const own = { INSTANCE_NAME: name, PORT: String(port), PULSAR_TOKEN: tokens?.[service] };
     const env = { ...process.env, ...own, DEPLOY_SETTINGS: JSON.stringify(settings) };
     this.#child = spawn(process.execPath, [program], { env });
-    this.#closed = once(this.#child, "close");
+    // Unlike "exit", this event follows the last output.
+    this.#closed = once(this.#child, "close").then(() => {
+      this.#status = this.#child.exitCode ?? this.#child.signalCode;
+    });
     for (const input of [this.#child.stdout, this.#child.stderr]) {
-      createInterface({ input }).on("line", (line) => log(`${this.name}: ${line}`));
+      createInterface({ input }).on("line", (line) => {
+        if (this.#lastLines.push(line) > LAST_LINES) this.#lastLines.shift();
+        log(`${this.name}: ${line}`);
+      });
     }
   }
 
@@ -52,13 +61,15 @@ export class Instance {
     return this.#status === null;
   }
 
-  /** Whether the process has ended without being stopped. */
-  get hasCrashed(): boolean {
-    return !this.isRunning && !this.#child.killed;
+  /** The status of a process that has ended without being stopped, even with code 0. Otherwise null. */
+  get crashStatus(): Exit["status"] {
+    return this.#child.killed ? null : this.#status;
   }
 
   assertNotCrashed(): void {
-    if (this.hasCrashed) throw new Error(`${this.name} crashed with ${this.#status}`);
+    if (this.crashStatus === null) return;
+    const output = this.#lastLines.join("\n") || "(none)";
+    throw new Error(`${this.name} exited unexpectedly with ${this.crashStatus}. Its last output:\n${output}`);
   }
 
   /** Sends the signal, and SIGKILL after the grace period, as Kubernetes does. */
@@ -69,9 +80,5 @@ export class Instance {
     await this.#closed;
     clearTimeout(kill);
     return { instance: this.name, status: this.#status, afterMs: Math.round(performance.now() - startedAt) };
-  }
-
-  get #status(): Exit["status"] {
-    return this.#child.exitCode ?? this.#child.signalCode;
   }
 }

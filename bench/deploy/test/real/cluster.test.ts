@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { createToken } from "@pulsewire/apache-pulsar";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { Brokers, partitionOf } from "../../src/cluster/brokers.ts";
 import { type CommandResult, runCommand, summarizeItems } from "../../src/cluster/command.ts";
 import { type Impact, impactOf, waitUntilSteady } from "../../src/cluster/faults.ts";
@@ -11,7 +11,7 @@ import { waitUntilHandled } from "../../src/fleet/broker.ts";
 import { Database } from "../../src/fleet/database.ts";
 import { Fleet } from "../../src/fleet/fleet.ts";
 import type { FleetSettings, Service } from "../../src/fleet/instance.ts";
-import { Load } from "../../src/fleet/load.ts";
+import { type Call, Load } from "../../src/fleet/load.ts";
 import { failuresOf, summarizeCalls, summarizeTable } from "../../src/fleet/summary.ts";
 import { until } from "../../src/fleet/until.ts";
 import {
@@ -80,6 +80,8 @@ describe.skipIf(skipped)(`a system under load on two locked-down Apache Pulsar b
     const from = lines.length;
     onTestFailed(() => console.error(lines.slice(from).join("\n")));
   });
+
+  afterEach(() => fleet.assertNoneCrashed());
 
   afterAll(async () => {
     await load?.stop();
@@ -198,7 +200,7 @@ describe.skipIf(skipped)(`a system under load on two locked-down Apache Pulsar b
 
   it("dead-letters a message that keeps crashing its worker", async () => {
     const crashed: string[] = [];
-    const restarts = setInterval(() => crashed.push(...fleet.restartCrashed()), 50);
+    const restarts = setInterval(() => crashed.push(...fleet.restartKilledWorkers()), 50);
     try {
       await pay("crashes");
       await waitUntilAcknowledged("receipts", "mailer");
@@ -273,6 +275,23 @@ describe.skipIf(skipped)(`a system under load on two locked-down Apache Pulsar b
     expect.soft(drops, "dropped instances").toEqual([]);
   });
 
+  it("recovers from a broker kill, an unload, a split and a bookie that freezes for 20 s", async () => {
+    let frozen: Call[] = [];
+    await run(async () => {
+      const faults = [() => brokers.first.kill(), () => brokers.unloadNamespace(), () => brokers.splitBundles()];
+      for (const fault of faults) {
+        await fault();
+        await brokers.waitForRunningOwners();
+        // Apache Pulsar's subscriptions can hang if it unloads a topic with transactions that it has only just loaded.
+        await waitUntilSteady(fleet, load);
+      }
+      log("the bookie freezes");
+      frozen = await load.callsDuring(() => brokers.freezeBookie(20_000));
+    });
+    console.log(`frozen bookie: ${summarizeCalls(frozen)}`);
+    expect(failuresOf(frozen), "failed calls while the bookie was frozen").not.toEqual([]);
+  });
+
   it("loses no accepted event", async () => {
     await load.stop();
     await waitUntilHandled(brokers.admin, { partitions: PARTITIONS });
@@ -282,6 +301,5 @@ describe.skipIf(skipped)(`a system under load on two locked-down Apache Pulsar b
     await expect.poll(() => lost().slice(0, EXAMPLES), { timeout: 60_000, interval: 500 }).toEqual([]);
     console.log(audit().map(summarizeTable).join("\n"));
     for (const { table, accepted } of audit()) expect.soft(accepted, `accepted ${table}`).toBeGreaterThan(0);
-    fleet.assertNoneCrashed();
   });
 });
