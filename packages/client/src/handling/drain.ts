@@ -15,6 +15,9 @@ const MARGIN = 1.25;
 /** With this many acknowledgements withheld, the handler works, and leaving a failed message would repeat them all. */
 const MANY_WITHHELD = 100;
 
+/** How long a close retries in total. No other instance gets this one's keys or prefetched messages meanwhile. */
+const MAX_RETRYING_MS = 2000;
+
 /** The longest wait for a broker to show whether it redelivers batches whole. */
 const MAX_ASK_MS = 1000;
 
@@ -35,6 +38,7 @@ export class Drain {
   readonly #parked: Jobs[] = [];
   readonly #ranks: Map<HeldEntry, number> = new Map();
   #deadlineMs = Number.POSITIVE_INFINITY;
+  #retryDeadlineMs: number | undefined;
 
   constructor(
     plan: HandlingPlan,
@@ -127,9 +131,10 @@ export class Drain {
       return isAwaited || jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
     const spared = this.#held.withheldAcks < MANY_WITHHELD ? 1 : 0;
-    return (
-      job.attempt + spared <= this.#plan.options.retry.maxAttempts && (isAwaited || jobs.some(this.#preventsRepeats))
-    );
+    if (job.attempt + spared > this.#plan.options.retry.maxAttempts) return false;
+    if (!isAwaited && !jobs.some(this.#preventsRepeats)) return false;
+    this.#retryDeadlineMs ??= this.#clock.monotonicNow() + MAX_RETRYING_MS;
+    return job.retry.dueAtMs <= this.#retryDeadlineMs;
   };
 
   readonly #preventsRepeats = ({ entry }: Job): boolean => entry.hasProgress && this.#repeatsIfLeft(entry) === true;

@@ -168,6 +168,34 @@ describe("close()", () => {
     expect(connection.acked.slice(-2)).toEqual(["1:0", "1:1"]);
   });
 
+  it.each<Options>([{}, { ordering: "key" }, { ordering: "topic" }])(
+    "stops retrying after two seconds with %o",
+    async (options) => {
+      const retry = { mode: "inline", maxAttempts: 100, minDelayMs: 300, maxDelayMs: 300 } as const;
+      const handler: Options["handler"] = (value) => value === "bad" && fail();
+      const { worker, advance, connection } = await start([], { ...options, retry, handler });
+      connection.deliver(keyed(0, ["a", "bad"]));
+      await advance(5);
+      void worker.close();
+      await advance(1500);
+      expect(worker.state).toBe("closing");
+      await advance(500);
+      expect(worker.state).toBe("closed");
+      expect(connection.acked).not.toContain("1:0");
+    },
+  );
+
+  it("retries a message that first fails late in the close", async () => {
+    const { deliver, succeed, fail, advance, worker, calls } = await startManual({});
+    await deliver(batch(0, ["a", "b"]));
+    void worker.close();
+    await advance(5000);
+    await succeed("a");
+    await fail("b");
+    await advance(1000);
+    expect(calls).toEqual(["a/1", "b/1", "b/2"]);
+  });
+
   it("starts no call that the timeout would interrupt", async () => {
     const { deliver, succeed, advance, worker, calls } = await startManual({});
     await deliver(batch(0, ["a", "b"]));
@@ -178,7 +206,7 @@ describe("close()", () => {
     expect(calls).toEqual(["a/1"]);
   });
 
-  it.each([{ maxAttempts: 2 }, { minDelayMs: 60_000 }])(
+  it.each([{ maxAttempts: 2 }, { minDelayMs: 3000 }, { minDelayMs: 60_000 }])(
     "leaves a retry to the next instance with %o",
     async (retry) => {
       const { deliver, succeed, fail, worker } = await startManual({ retry: { mode: "inline", ...retry } });

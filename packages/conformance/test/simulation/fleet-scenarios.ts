@@ -2,10 +2,12 @@
 import { remoteClock, runOnVirtualTime } from "../../src/simulation/virtual-time.ts";
 import { scenario } from "./service.ts";
 import { resetNetwork } from "../../src/simulation/memory-network.ts";
-import { equal, ok } from "node:assert/strict";
+import { deepEqual, equal, ok } from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, Schema } from "@pulsewire/client";
+import { murmur3Hash32 } from "@pulsewire/protocol";
+import { defineTopic } from "@pulsewire/protocol/topics";
 
 const range = (length: number): string[] => Array.from({ length }, (_, index) => String(index));
 
@@ -36,6 +38,45 @@ await scenario("dead-letters the bad messages that a standby gets from a leftove
   for (const _ of range(2)) await service.start({ ...options, work });
   for (const value of range(200)) await Promise.all([service.send([value]), sleep(20_000)]);
   service.expectSaved(range(200), { deadLetters: bad });
+});
+
+await scenario("hands over the other key groups in a deploy while one key keeps failing", async (service) => {
+  let isBroken = true;
+  const work = async (value: string): Promise<void> => ok(!(isBroken && value.startsWith("0/")));
+  const handler = { ordering: "key", concurrency: 50, work } as const;
+  const savedOf = (key: string): string[] => service.saved.filter((value) => value.startsWith(`${key}/`));
+  const groupOf = (key: string): number => murmur3Hash32(key) % 8;
+  const keys = range(200);
+  const old = await service.start(handler);
+  const topic = defineTopic({
+    name: "jobs",
+    schema: Schema.string,
+    key: (value) => value.replace(/\/.*/, ""),
+    keyGroups: 8,
+  });
+  const producer = await service.client.createProducer({ topic });
+  const send = (version: string): Promise<unknown> =>
+    producer.sendMany(keys.map((key) => ({ value: `${key}/${version}` })));
+  for (const version of range(9)) await send(version);
+  await sleep(200);
+  await service.start(handler);
+  const closed = old.close();
+  await sleep(100);
+  await send("9");
+  await sleep(3000);
+  deepEqual(
+    keys.filter((key) => groupOf(key) !== groupOf("0") && savedOf(key).length !== 10),
+    [],
+  );
+  isBroken = false;
+  await closed;
+  await sleep(30_000);
+  // The failing key's group may repeat, but in order.
+  for (const key of keys)
+    deepEqual(
+      savedOf(key).slice(-10),
+      range(10).map((version) => `${key}/${version}`),
+    );
 });
 
 /** One instance's queues grow on quick jobs. The jobs then become slow, and three more instances start. */

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 
 const scenarios = fileURLToPath(new URL("./fleet-scenarios.ts", import.meta.url));
 
-it("moves work to the other instances after a rollback or a scale-up", { timeout: 120_000 }, async () => {
+it("moves work to the other instances after a deploy, a rollback or a scale-up", { timeout: 120_000 }, async () => {
   const { stderr } = await promisify(execFile)(process.execPath, ["--import", "tsx", scenarios]);
   expect(stderr).toContain("all scenarios ran");
 });

@@ -1,17 +1,26 @@
 import type { Allowance } from "../allowances.ts";
 import type { Reasons } from "../ledger.ts";
-import { CLOSE_TIMEOUT_MS, type Deployment } from "./program.ts";
+import type { Deployment } from "./program.ts";
 import { type Call, entriesOf, type Store, type Update } from "./store.ts";
 
+/** A close retries for two seconds. Timers and rounding can make a retry due slightly later than the model expects. */
+const RETRYING_MS = 1950;
+
 /** Says why a draining close may leave the update to the next instance. */
-function reasonsToLeave({ worker }: Deployment, store: Store, instance: Call["instance"], update: Update): Reasons {
+function reasonsToLeave(
+  { worker }: Deployment,
+  store: Store,
+  instance: Call["instance"],
+  update: Update,
+  closingMs: number,
+): Reasons {
   const { calls, refusedAtMs = 0, deadLetterSentAtMs = Infinity } = update;
   const own = calls.findLast((call) => call.instance === instance && call.result !== "aborted");
   const awaitsRetry = own?.result === "failed" && worker.retryMode !== "retryTopic";
   const latest = own === calls.at(-1) ? own : undefined;
   return {
     closeLeavesLastAttempt: awaitsRetry && own.attempt + 1 === worker.maxAttempts,
-    closeLeavesLateRetry: awaitsRetry && worker.retryDelayMs > CLOSE_TIMEOUT_MS,
+    closeLeavesLateRetry: awaitsRetry && closingMs + store.waitMs(own) > RETRYING_MS,
     // With a breaker, only a later success confirms a failed last attempt.
     closeLeavesUnconfirmedFailure: latest?.result === "failed" && latest.isLast,
     closeLeavesDeadLetter: latest?.result === "exhausted" && refusedAtMs >= deadLetterSentAtMs,
@@ -24,10 +33,11 @@ export function entriesLeftByClose(
   program: Deployment,
   store: Store,
   instance: Call["instance"],
+  closingMs: number,
 ): Map<string, Reasons> {
   const left = new Map<string, Reasons>();
   for (const update of store.updates) {
-    const reasons = Object.entries(reasonsToLeave(program, store, instance, update));
+    const reasons = Object.entries(reasonsToLeave(program, store, instance, update, closingMs));
     for (const [name] of reasons.filter(([, applies]) => applies) as [Allowance, true][]) {
       // The loop also visits the entries that it adds.
       const entries = new Set(entriesOf(update));

@@ -398,7 +398,7 @@ export class Store {
   checkQuiet(suspectRunsAlone: boolean): void {
     const { ordering, retryMode, type, chosenDelayMs = 0 } = this.#program.worker;
     const isActive = ({ calls, refusedAtMs = -Infinity }: Update): boolean =>
-      calls.some((call) => isRunning(call) || (call.result === "failed" && this.#waitMs(call) > -QUIET_MS)) ||
+      calls.some((call) => isRunning(call) || (call.result === "failed" && this.waitMs(call) > -QUIET_MS)) ||
       performance.now() - refusedAtMs < retryDelayMs(this.#program, Infinity) + chosenDelayMs + QUIET_MS;
     const isUnconfirmed = ({ calls }: Update): boolean =>
       calls.some(({ result, isLast, instance }) => result === "failed" && isLast && instance.isCallingHandler);
@@ -512,7 +512,7 @@ export class Store {
     const problem = `#${n} has attempt ${attempt} after attempt ${previous.attempt}`;
     if (hasMoved && !isNext) this.#needsLoss(update, "attempts", problem, () => this.#reasonsToStartOver(update));
     else this.check("attempts", isNext, problem);
-    const earlyMs = this.#waitMs(previous);
+    const earlyMs = this.waitMs(previous);
     const isOnTime = update.miscounts.passes(earlyMs <= this.#toleranceMs, {
       ...afterMove,
       failoverIgnoresDelay: retryMode === "retryTopic" && type === "Failover",
@@ -563,7 +563,7 @@ export class Store {
     return countHolders([...this.crashes, ...this.outages], update);
   }
 
-  #waitMs({ endMs, attempt, chosenDelayMs }: Call): number {
+  waitMs({ endMs, attempt, chosenDelayMs }: Call): number {
     return endMs + (chosenDelayMs ?? retryDelayMs(this.#program, attempt)) - performance.now();
   }
 

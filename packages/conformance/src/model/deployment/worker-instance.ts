@@ -244,12 +244,13 @@ export class WorkerInstance {
     const needsWholeEntries = program.worker.ordering !== "none" || !program.brokerSettings.batchIndexAckEnabled;
     const repeatsBatches = needsWholeEntries && program.producer.batching !== "off";
     const entries = this.#delivered.get(consumer);
-    for (const [entry, reasons] of repeatsBatches ? entriesLeftByClose(program, store, this) : [])
+    const closingMs = performance.now() - startMs;
+    for (const [entry, reasons] of repeatsBatches ? entriesLeftByClose(program, store, this, closingMs) : [])
       if (entries?.has(entry)) store.lost(new Set([entry]), reasons);
     const reasons: Reasons = {
       closeWhilePaused: repeatsBatches && this.worker?.isPaused,
       closeWithOpenBreaker: repeatsBatches && this.breaker.wasOpenSince(startMs),
-      closeTimesOut: performance.now() - startMs > CLOSE_TIMEOUT_MS / 2,
+      closeTimesOut: closingMs > CLOSE_TIMEOUT_MS / 2,
     };
     if (Object.values(reasons).some(Boolean)) this.#lose(consumer, reasons);
   }
