@@ -1,4 +1,5 @@
 import { type ClientOptions, PulsarClient } from "@pulsewire/client";
+import { withNestLogger } from "./logger.ts";
 import { OptionReader } from "./option-reader.ts";
 
 /** An existing client that you close yourself, or options for one that this package creates and closes. */
@@ -18,7 +19,7 @@ export function openConnection(connection: PulsarConnection): OpenConnection {
   read.finish();
   // Duck-typed because the client may come from another copy of the package.
   if ("subscribe" in connection) return { client: connection, isOwned: false };
-  return { client: new PulsarClient(connection), isOwned: true };
+  return { client: new PulsarClient(withNestLogger(connection)), isOwned: true };
 }
 
 /** Marks the options of the server and the proxy that `PulsarModule` provides. */

@@ -157,6 +157,8 @@ it.each([
   }
   await server.close();
   const count = (text: string): number => lines.filter((line) => line.includes(text)).length;
-  expect(["Error: the bank", "1 of 1 failed", "was dead-lettered", "had 5 more"].map(count)).toEqual([11, 11, 11, 3]);
+  expect(["Error: the bank", "attempt 1 of 1", "[PULSEWIRE_DEAD_LETTER]", "had 5 more"].map(count)).toEqual([
+    11, 11, 11, 3,
+  ]);
   expect(onFailed).toHaveBeenCalledTimes(16);
 });

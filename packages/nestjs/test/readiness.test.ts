@@ -319,7 +319,7 @@ describe("a service", () => {
       await role.grant(missingGrant);
       for (const check of [ready, healthy]) await expect.poll(check, WAIT).toBe("up");
     }
-    expect(printed()).toMatch(/could not be dead-lettered.*grant/u);
+    expect(printed()).toMatch(/could not dead-letter.*grant/u);
   });
 
   it("recovers if it is refused its subscription after a long pause", { tags: "long" }, async () => {

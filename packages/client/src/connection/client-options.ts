@@ -8,6 +8,7 @@ import {
   safeLogger,
   silentLogger,
 } from "@pulsewire/protocol/internal";
+import { isDefaultLogger } from "../faults/default-logger.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { type Authentication, noAuthentication } from "../security/auth/authentication.ts";
 import { readTlsOptions, type TlsOptions } from "../security/tls/tls-options.ts";
@@ -250,8 +251,8 @@ export function readServiceUrl(
 }
 
 export function readLogger(options: OptionReader): Logger {
-  const logger = options.value("logger", undefined, isLogger, "an object with debug, info, warn and error");
-  return logger === undefined ? silentLogger : safeLogger(adaptPino(logger));
+  const logger = options.value("logger", silentLogger, isLogger, "an object with debug, info, warn and error");
+  return isDefaultLogger(logger) ? logger : safeLogger(adaptPino(logger));
 }
 
 function readBackoff(options: OptionReader): BackoffOptions {

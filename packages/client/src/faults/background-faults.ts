@@ -1,5 +1,6 @@
 // Prints the failures that no call can reject with.
 import { type LogFields, type Logger, silentLogger, TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import { isDefaultLogger } from "./default-logger.ts";
 import { failureReasonOf } from "./failure-reason.ts";
 import { OperatorLog } from "./operator-log.ts";
 
@@ -36,6 +37,6 @@ export function reportIfRefused(logger: Logger, text: string, subject: string, f
 
 /** Warns of a failed renewal while the old credential or key still works. Without a logger, it does so once. */
 export function reportFailedRenewal(logger: Logger, text: string, fields: LogFields): void {
-  if (logger !== silentLogger) logger.warn(text, fields);
+  if (!isDefaultLogger(logger)) logger.warn(text, fields);
   else warnOnce(logger, "PULSEWIRE_RENEWAL_FAILED", `${text}: ${failureReasonOf(fields["error"])}`);
 }

@@ -4,11 +4,11 @@ import {
   type LogFields,
   type Logger,
   reportEach,
-  silentLogger,
   systemClock,
   type WarningCode,
 } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
+import { isDefaultLogger } from "./default-logger.ts";
 import { FailureLog } from "./failure-log.ts";
 import { explainFault, isOperatorFault } from "./operator-faults.ts";
 
@@ -55,7 +55,7 @@ export class OperatorLog {
     const reason = explainFault(error);
     if (!this.#failures.record(kind, reason)) return;
     // A client error's stack would add nothing to a process warning.
-    const isBare = typeof error === "string" || (this.#logger === silentLogger && PulsarError.isPulsarError(error));
+    const isBare = typeof error === "string" || (isDefaultLogger(this.#logger) && PulsarError.isPulsarError(error));
     const thrown = isBare ? {} : { error: printable(error, reason) };
     reportEach(this.#logger, entry.level ?? "error", code, `${what}: ${reason}`, { ...thrown, ...entry.fields });
   }

@@ -167,8 +167,8 @@ export class Settlement {
     const { reports } = this.#services;
     const { retry, deadLetter } = this.#plan.options;
     const { received, attempt, entry } = job;
-    const { reason, error, confirmation } = failure;
-    reports.onFailed(received, { attempt, maxAttempts: retry.maxAttempts, reason, error });
+    const { reason, confirmation } = failure;
+    reports.onFailed(received, failure, attempt, retry.maxAttempts);
     // An aborted transaction makes the broker redeliver.
     if (failure.isTransient) entry.expectRedelivery();
     if (isFinal(failure, attempt, retry.maxAttempts)) {

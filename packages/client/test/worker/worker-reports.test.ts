@@ -2,7 +2,8 @@ import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
 import { ConnectError } from "../../src/errors.ts";
 import { failureReasonOf, reasonProperty } from "../../src/faults/failure-reason.ts";
-import { WorkerReports } from "../../src/worker/worker-reports.ts";
+import { HandlingReports } from "../../src/handling/reports/handling-reports.ts";
+import { DeadLetterError } from "../../src/index.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { start } from "./worker-fixture.ts";
 
@@ -45,7 +46,7 @@ it("prints ten failures without a logger, and summarizes the rest on close", asy
 it("limits a logger's errors while a storm lasts, but never its warnings", async () => {
   const { clock } = new FakeConsumerBroker();
   const logger = { ...silentLogger, warn: vi.fn(), error: vi.fn() };
-  const reports = new WorkerReports("t", "s", { clock, logger }, new TypedEmitter(logger));
+  const reports = new HandlingReports({ name: "w" }, { clock, logger }, new TypedEmitter(logger));
   const count = (text: string) => logger.error.mock.calls.filter(([line]) => String(line).includes(text)).length;
   for (let second = 0; second < 180; second++) {
     reports.onSettleFailed("t", "down");
@@ -94,10 +95,28 @@ it("summarizes the failures that follow a close without leaving a timer", async 
   const consumer = await broker.subscribe({});
   await consumer.close();
   const logger = { ...silentLogger, error: vi.fn() };
-  const reports = new WorkerReports("t", "s", { clock: broker.clock, logger }, new TypedEmitter(logger));
+  const reports = new HandlingReports({ name: "w" }, { clock: broker.clock, logger }, new TypedEmitter(logger));
   reports.onStateChange(consumer, { state: "closed" });
   for (let count = 0; count < 12; count++) reports.onSettleFailed("t", new Error("closed"));
   await Promise.resolve();
   expect(logger.error.mock.lastCall?.[0]).toContain("had 2 more unsettled messages");
   expect(broker.clock.pendingTimers).toBe(0);
+});
+
+it.each([
+  ["a final failure", new DeadLetterError("bad"), ["had a non-retryable failure", "had a non-retryable failure"]],
+  ["an attempt beyond the limit", new Error("bad"), ["failed attempt 1 of 1", "failed attempt 2"]],
+])("prints no limit of attempts for %s", async (_, error, texts) => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const retry = { mode: "inline", maxAttempts: 1 } as const;
+  const { advance, stopListening } = await start(["a"], {
+    retry,
+    deadLetter: false,
+    handler: () => Promise.reject(error),
+  });
+  stopListening();
+  await advance(1500);
+  expect(emit.mock.calls.map(([text]) => text)).toEqual(
+    texts.map((text) => expect.stringContaining(`${text} for message`)),
+  );
 });

@@ -3,6 +3,7 @@
 import { type DynamicModule, type FactoryProvider, Logger, type OnApplicationShutdown } from "@nestjs/common";
 import { PulsarAdmin, type PulsarAdminOptions, type TopicDeclaration } from "@pulsewire/admin";
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
+import { withNestLogger } from "../logger.ts";
 import { DECLARED_TOPICS } from "../module/tokens.ts";
 import { declareTopics } from "../topics/topic-setup.ts";
 
@@ -58,9 +59,9 @@ export class PulsarAdminModule {
 }
 
 async function createAdmin(given: PulsarAdminModuleOptions<string | AnyDefinition>): Promise<PulsarAdmin> {
-  if (given?.topics === undefined) return new PulsarAdmin(given);
+  if (given?.topics === undefined) return new PulsarAdmin(withNestLogger(given));
   const { topics, ...options } = given;
-  const admin = new PulsarAdmin(options);
+  const admin = new PulsarAdmin(withNestLogger(options));
   try {
     // The admin client reads the definitions.
     await declareTopics(admin, topics as readonly TopicDeclaration[], new Logger(PulsarAdminModule.name));

@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { Logger } from "@nestjs/common";
 import { InvalidTransactionStatusError, type PulsarClient, type Transaction } from "@pulsewire/client";
 import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import { lastValueFrom, Observable } from "rxjs";
+import { loggerOf } from "../logger.ts";
 
 type Storage = AsyncLocalStorage<HandlerTransaction | undefined>;
 
@@ -84,7 +84,7 @@ export function publishEvent<T>(client: PulsarClient, send: (transaction?: Trans
   if (call.client === client) return call.publish(send);
   if (!warnedClients.has(client)) {
     warnedClients.add(client);
-    new Logger("PulsarClientProxy").warn(
+    loggerOf("PulsarClientProxy").warn(
       "an event from a transactional handler is published outside its transaction: give the proxy and the server the same PulsarClient (logged once)",
     );
   }

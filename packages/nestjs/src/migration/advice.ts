@@ -1,16 +1,16 @@
 // This folder recognises code that was written for Nest's Kafka, RabbitMQ and NATS transports, and names the remedy.
 // It mostly warns, because the same code can be deliberate: a star is valid in a topic name, and a value may have a `key`.
-import type { LoggerService } from "@nestjs/common";
+import type { Logger } from "@pulsewire/client";
 
 /** Topic names can come from data, so their number has no bound. */
 const MAX_WARNINGS = 100;
 
 /** Logs each warning once. */
 export class Advice {
-  readonly #logger: LoggerService;
+  readonly #logger: Pick<Logger, "warn">;
   readonly #logged: Set<string> = new Set();
 
-  constructor(logger: LoggerService) {
+  constructor(logger: Pick<Logger, "warn">) {
     this.#logger = logger;
   }
 
@@ -20,7 +20,7 @@ export class Advice {
     const line = `${subject}: ${text}`;
     if (this.#logged.has(line)) return;
     this.#logged.add(line);
-    this.#logger.warn?.(line);
+    this.#logger.warn(line);
   }
 }
 

@@ -1,14 +1,8 @@
-import {
-  type DynamicModule,
-  type InjectionToken,
-  Logger,
-  type OptionalFactoryDependency,
-  type Provider,
-  type Type,
-} from "@nestjs/common";
+import type { DynamicModule, InjectionToken, OptionalFactoryDependency, Provider, Type } from "@nestjs/common";
 import { type AnyDefinition, isRecord } from "@pulsewire/protocol/internal";
 import { areProxyOptions, type PulsarClientProxyOptions } from "../client/client-proxy-options.ts";
 import { FROM_MODULE, type PulsarConnection } from "../connection.ts";
+import { loggerOf } from "../logger.ts";
 import { OptionReader } from "../option-reader.ts";
 import type { PulsarServerOptions } from "../server/server-options.ts";
 import { DEFAULT_CONNECTION } from "./tokens.ts";
@@ -121,7 +115,7 @@ function resolveOptions(result: FactoryResult, connection: string, defaultLameDu
   if (ignored.length > 0) {
     const advice =
       "put client options in client, handler and startup options in server, and options for sending in proxy";
-    new Logger("PulsarModule").warn(`ignoring ${ignored.join(" and ")}: ${advice}`);
+    loggerOf("PulsarModule").warn(`ignoring ${ignored.join(" and ")}: ${advice}`);
   }
   return {
     client: options.client,

@@ -1,7 +1,7 @@
-import { Logger } from "@nestjs/common";
 import { type HttpAdapterHost, MetadataScanner, type ModulesContainer } from "@nestjs/core";
 import { ListenerMetadataExplorer } from "@nestjs/microservices/listener-metadata-explorer.js";
 import { systemClock } from "@pulsewire/protocol/internal";
+import { loggerOf } from "../logger.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
 import { ApplicationServers } from "./application-servers.ts";
@@ -25,7 +25,7 @@ export function warnOfIdleHandlers(server: object | null, modules: ModulesContai
     const remedy = servers.isShuttingDown || warned.has(modules) ? undefined : findRemedy();
     if (remedy === undefined) return;
     warned.add(modules);
-    new Logger("PulsarModule").warn(`the handlers get no messages in this process; to run them, ${remedy}`);
+    loggerOf("PulsarModule").warn(`the handlers get no messages in this process; to run them, ${remedy}`);
   };
   host.listen$.subscribe(() => systemClock.setTimeout(check, CHECK_AFTER_MS));
 }

@@ -1,4 +1,4 @@
-import { type DynamicModule, type FactoryProvider, Logger, type Provider } from "@nestjs/common";
+import type { DynamicModule, FactoryProvider, Provider } from "@nestjs/common";
 import { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { AsyncMicroserviceOptions } from "@nestjs/microservices";
 import type {
@@ -8,10 +8,10 @@ import type {
   TableViewOptions,
   TopicDeclaration,
 } from "@pulsewire/client";
-import { producerNeed, topicNeed, watchTopicRefusals } from "@pulsewire/client/internal";
+import { OperatorLog, producerNeed, topicNeed, watchTopicRefusals } from "@pulsewire/client/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
-import { operatorLogOf } from "../refusals.ts";
+import { loggerOf } from "../logger.ts";
 import type { PulsarServer } from "../server/pulsar-server.ts";
 import { isTemporary } from "../server/startup.ts";
 import { PulsarConnectionModule } from "./connection-module.ts";
@@ -107,7 +107,7 @@ interface Feature {
 }
 
 function printRefusals(client: PulsarClient, feature: Feature): void {
-  const log = operatorLogOf("forFeature()", new Logger(PulsarModule.name));
+  const log = new OperatorLog("forFeature()", loggerOf("PulsarModule"));
   const unwatch = watchTopicRefusals(
     client,
     (topic) => topic === feature.topic,
@@ -130,7 +130,7 @@ function provide(feature: PulsarFeature<string | TopicDefinition>, connection: s
       return created;
     } catch (error) {
       const advice = 'to start without it, send through PulsarClientProxy and give the server startup: "background"';
-      if (isTemporary(error)) new Logger(PulsarModule.name).warn(`forFeature() needs the broker; ${advice}`);
+      if (isTemporary(error)) loggerOf("PulsarModule").warn(`forFeature() needs the broker; ${advice}`);
       throw error;
     }
   };

@@ -1,6 +1,6 @@
-import { Logger } from "@nestjs/common";
 import type { ModulesContainer } from "@nestjs/core";
 import { NestMicroservice } from "@nestjs/microservices";
+import { loggerOf } from "../logger.ts";
 import { ignoredOptionsAdvice } from "../migration/options.ts";
 import { internalsOf } from "../server/server-internals.ts";
 
@@ -27,6 +27,6 @@ export function watchMicroservices(): void {
     if (internalsOf(this.serverInstance ?? {}) === undefined) return;
     modulesByServer.set(this.serverInstance ?? {}, this.container?.getModules());
     const advice = ignoredOptionsAdvice(this.microserviceConfig?.options);
-    if (advice !== undefined) new Logger("PulsarServer").warn(advice);
+    if (advice !== undefined) loggerOf("PulsarServer").warn(advice);
   };
 }

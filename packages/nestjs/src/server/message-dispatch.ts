@@ -287,7 +287,7 @@ export class MessageDispatch implements Dispatch {
     const { reports } = this.#services;
     const handle = async (handler: EventRegistration, index: number): Promise<void> => {
       const outcome = await this.#handleEvent(handler, attempt.message, delivery, payloads[index]);
-      if ("reason" in outcome) reports.onFailed(attempt.message, { attempt: attempt.number, maxAttempts, ...outcome });
+      if ("reason" in outcome) reports.onFailed(attempt.message, outcome, attempt.number, maxAttempts);
     };
     await Promise.all(handlers.map(handle));
     if (attempt.isSettled || this.#hasWarned || this.#services.aborted.aborted) return UNSETTLED;

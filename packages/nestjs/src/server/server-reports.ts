@@ -1,14 +1,8 @@
 import { EventEmitter } from "node:events";
-import type { LoggerService } from "@nestjs/common";
-import type { Consumer, ConsumerStateChange, Message, MessageId } from "@pulsewire/client";
-import {
-  type FailedAttempt,
-  FailureLog,
-  type HandlingReports,
-  publishedPlaceOf,
-  refusalOf,
-} from "@pulsewire/client/internal";
+import type { Consumer, Message, MessageId } from "@pulsewire/client";
+import { type FailureLog, HandlingReports, publishedPlaceOf, refusalOf } from "@pulsewire/client/internal";
 import { escapeControls, systemClock } from "@pulsewire/protocol/internal";
+import { loggerOf } from "../logger.ts";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
 import { explain } from "../reason-of.ts";
 
@@ -46,56 +40,37 @@ const EVENTS: readonly string[] = Object.keys({
 /** Each consumer's failure log, for Nest's exception filter, which only has the message's context. */
 export const failureLogs: WeakMap<object, FailureLog> = new WeakMap();
 
-/** Logs message outcomes and emits the server's events. */
-export class ServerReports implements HandlingReports {
-  readonly advice: Advice;
-  readonly #logger: LoggerService;
+const logger = loggerOf("PulsarServer");
+
+/** Adds the events and failures that only a NestJS server has. */
+export class ServerReports extends HandlingReports {
+  readonly advice: Advice = new Advice(logger);
   readonly #emitter: EventEmitter;
-  readonly #failures: FailureLog;
-  readonly #afterStateChange: (() => void) | undefined;
+  readonly #subscription: string | undefined;
 
   constructor(
-    logger: LoggerService,
-    name = "the server",
+    _logger?: unknown,
+    consumer?: { readonly topic: string; readonly subscription: string },
     emitter: EventEmitter = new EventEmitter(),
     afterStateChange?: () => void,
   ) {
-    this.advice = new Advice(logger);
-    this.#logger = logger;
+    const name = consumer ? `consumer "${consumer.subscription}"` : "the server";
+    // Unlike a worker, the server has no `stateChange` event, and no `error` in its `failed` event.
+    const emit = (event: "failed" | "deadLetter" | "stateChange", { error: _, ...value }: { error?: unknown }) =>
+      event === "stateChange" ? afterStateChange?.() : this.#emit(event, value);
+    super({ name, ...consumer }, { logger, clock: systemClock }, { emit });
     this.#emitter = emitter;
-    this.#afterStateChange = afterStateChange;
-    this.#failures = new FailureLog(systemClock, (text) =>
-      logger.error(escapeControls(`${name} ${text} [PULSEWIRE_FAILURE_SUMMARY]`)),
-    );
+    this.#subscription = consumer?.subscription;
   }
 
   /** Returns reports with their own log limits, so that one consumer's failures cannot hide another's. */
   forConsumer(topic: string, subscription: string, afterStateChange: () => void): ServerReports {
-    const name = `consumer "${subscription}" for ${topic}`;
-    return new ServerReports(this.#logger, name, this.#emitter, afterStateChange);
+    return new ServerReports(undefined, { topic, subscription }, this.#emitter, afterStateChange);
   }
 
   /** Prints the pending summaries. */
   flush(): void {
-    this.#failures.flush();
-  }
-
-  /** Starts to report the failures that never reach a handler. */
-  onSubscribed(consumer: Consumer<unknown>): void {
-    failureLogs.set(consumer, this.#failures);
-    consumer.on("unreadableMessage", ({ error }) =>
-      this.#log("error", "unreadable message", `a message from ${consumer.topic} could not be read`, explain(error)),
-    );
-  }
-
-  onStateChange({ topic, subscription }: Consumer<unknown>, { state, error }: ConsumerStateChange): void {
-    if (state !== "ready" && state !== "reconnecting") this.#failures.flush();
-    if (state === "failed") this.onConsumerFailed(topic, subscription, error);
-    this.#afterStateChange?.();
-  }
-
-  onTopicFailed({ subscription }: Consumer<unknown>, topic: string, error: unknown): void {
-    this.onConsumerFailed(topic, subscription, error);
+    this.failures.flush();
   }
 
   on(event: string, listener: (event: never) => void): void {
@@ -103,38 +78,33 @@ export class ServerReports implements HandlingReports {
     this.#emitter.on(event, listener as (event: unknown) => void);
   }
 
-  onFailed(message: Message<unknown>, { attempt, maxAttempts, reason }: FailedAttempt): void {
-    const text = `${describeMessage(message)}: attempt ${attempt} of ${maxAttempts} failed`;
-    this.#log("error", "failed attempt", text, reason);
-    this.#emit("failed", { ...toEvent(message, reason), attempt });
+  override onSubscribed(consumer: Consumer<unknown>): void {
+    failureLogs.set(consumer, this.failures);
+    super.onSubscribed(consumer, false);
   }
 
-  onDeadLetter(message: Message<unknown>, deadLetterTopic: string, reason: string): void {
-    this.#log("warn", "dead letter", `${describeMessage(message)} was dead-lettered to ${deadLetterTopic}`, reason);
-    this.#emit("deadLetter", { ...toEvent(message, reason), deadLetterTopic });
+  override onConsumerFailed(topic: string, error: unknown, isOneTopic?: boolean): void {
+    super.onConsumerFailed(topic, error, isOneTopic);
+    this.#emit("consumerFailed", { topic, subscription: this.#subscription, error });
   }
 
-  onDeadLetterFailed(message: Message<unknown>, error: unknown): void {
-    const text = `${describeMessage(message)} could not be dead-lettered and will be retried`;
-    this.#log("error", "unstored dead letter", text, explain(error));
+  override onExhausted(message: Message<unknown>, reason: string): void {
+    this.#emit("exhausted", { ...publishedPlaceOf(message), reason });
   }
 
-  onExhausted(message: Message<unknown>, reason: string): void {
-    this.#emit("exhausted", toEvent(message, reason));
+  onUnhandled({ topic, messageId }: Message<unknown>, reason: string): void {
+    const text = `did not handle message ${messageId.toString()}`;
+    this.log("warn", "PULSEWIRE_UNHANDLED_MESSAGE", "unhandled message", text, reason, { topic });
   }
 
-  onUnhandled(message: Message<unknown>, reason: string): void {
-    this.#log("warn", "unhandled message", describeMessage(message), reason);
+  onSwallowedError({ topic, messageId }: Message<unknown>, explanation: string, error: unknown): void {
+    const text = `got message ${messageId.toString()}, which failed but is acknowledged, because ${explanation}`;
+    this.log("warn", "PULSEWIRE_HANDLER_FAILED", "acknowledged failure", text, explain(error), { topic });
   }
 
-  onSwallowedError(message: Message<unknown>, explanation: string, error: unknown): void {
-    const text = `${describeMessage(message)} failed but is acknowledged, because ${explanation}`;
-    this.#log("warn", "acknowledged failure", text, explain(error));
-  }
-
-  onUnsettled(message: Message<unknown>): void {
+  onUnsettled({ topic, messageId }: Message<unknown>): void {
     const advice = "a handler with ackMode manual returned without settling the message and must settle it later";
-    this.#logger.warn?.(`${describeMessage(message)}: ${advice} (logged once)`);
+    logger.warn(`${topic} ${messageId.toString()}: ${advice} (logged once)`);
   }
 
   /** Unless the broker has refused the reply, the caller is gone or will time out. */
@@ -143,66 +113,41 @@ export class ServerReports implements HandlingReports {
     const refusal = refusalOf(error);
     // A reply topic is deleted once its caller has gone.
     if (refusal === undefined || refusal.code === "TOPIC_NOT_FOUND")
-      this.#logger.debug?.(escapeControls(`${text}: ${explain(error)}`));
-    else this.#log("error", "refused reply attempt", text, `${explain(refusal)} [PULSEWIRE_REFUSED]`);
+      logger.debug(escapeControls(`${text}: ${explain(error)}`));
+    else this.log("error", "PULSEWIRE_REFUSED", "refused reply attempt", text, explain(refusal));
   }
 
   onInvalidReply(error: unknown): void {
-    this.#log("error", "encoding failure", "failed to encode a reply", explain(error));
+    this.log("error", "PULSEWIRE_HANDLER_FAILED", "encoding failure", "failed to encode a reply", explain(error));
   }
 
   onEndHookFailed(error: unknown): void {
-    this.#log("error", "hook error", "onProcessingEndHook threw", explain(error));
+    this.log("error", "PULSEWIRE_CALLBACK_FAILED", "hook error", "failed in onProcessingEndHook", explain(error));
   }
 
   /** Reports a step of the start that is about to be repeated. */
   onStartDelayed(text: string, error: unknown): void {
-    this.#log("warn", "failed start attempt", text, explain(error));
+    this.log("warn", "PULSEWIRE_START_DELAYED", "failed start attempt", text, explain(error));
   }
 
   onCallerSilent(replyTopic: string): void {
     const action = "skipping its requests that have expired by this machine's clock";
-    this.#logger.warn?.(`the caller at ${JSON.stringify(replyTopic)} did not report its time; ${action}`);
+    logger.warn(`the caller at ${JSON.stringify(replyTopic)} did not report its time; ${action}`);
   }
 
   onCancellationUnavailable(topic: string, error: unknown): void {
     const advice =
       "check the brokers' enableNonPersistentTopics, create it as a partitioned topic and grant access to it, or some abandoned reply streams never end";
-    this.#logger.warn?.(`the control topic ${topic} is unavailable; ${advice}: ${explain(error)}`);
-  }
-
-  onSettleFailed(topic: string, error: unknown): void {
-    const text = `a message from ${topic} could not be settled and will be redelivered`;
-    this.#log("error", "unsettled message", text, explain(error));
-  }
-
-  onWarning(topic: string, code: string, text: string): void {
-    this.#logger.warn?.(`consumer for ${topic} ${text} [${code}]`);
-  }
-
-  onConsumerFailed(topic: string, subscription: string, error: unknown): void {
-    this.#log("error", "lost topic", `consumer for ${topic} can get no more messages`, explain(error));
-    this.#emit("consumerFailed", { topic, subscription, error });
-  }
-
-  #log(level: "warn" | "error", kind: string, text: string, reason: string): void {
-    if (this.#failures.record(kind, reason)) this.#logger[level]?.(escapeControls(`${text}: ${reason}`));
+    logger.warn(`the control topic ${topic} is unavailable; ${advice}: ${explain(error)}`);
   }
 
   /** Errors thrown by listeners are only logged. */
-  #emit<K extends keyof PulsarServerEvents>(event: K, value: PulsarServerEvents[K]): void {
+  #emit(event: keyof PulsarServerEvents, value: object): void {
     try {
       this.#emitter.emit(event, value);
     } catch (error) {
-      this.#log("error", "listener error", `listener for "${event}" threw`, explain(error));
+      const text = `failed in a listener for "${event}"`;
+      this.log("error", "PULSEWIRE_CALLBACK_FAILED", "listener error", text, explain(error));
     }
   }
-}
-
-function toEvent(message: Message<unknown>, reason: string): PulsarMessageEvent {
-  return { ...publishedPlaceOf(message), reason };
-}
-
-function describeMessage({ topic, messageId }: Message<unknown>): string {
-  return `${topic} ${messageId.toString()}`;
 }

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { Logger } from "@nestjs/common";
+import { loggerOf } from "../logger.ts";
 import { type OutgoingMessage, outgoing } from "../outgoing.ts";
 
 /** How long handlers wait for the initialization to begin, and for `onApplicationBootstrap`. */
@@ -20,7 +20,6 @@ type Phase = "pending" | "initializing" | "bootstrapping" | "failed" | "open";
  * which usually follows `startAllMicroservices()`, but which a program need not call at all.
  */
 export class StartGate {
-  readonly #logger: Logger = new Logger("PulsarServer");
   readonly #consumers: Set<Gated> = new Set();
   /** Consumers that a running hook depends on. */
   readonly #released: Set<Gated> = new Set();
@@ -100,7 +99,7 @@ export class StartGate {
 
   #release(consumer: Gated, { topic }: OutgoingMessage): void {
     if (this.isOpen || this.#released.has(consumer)) return;
-    this.#logger.warn(`starting the handlers for ${topic} early, because a start hook sent them a message`);
+    loggerOf("PulsarServer").warn(`starting the handlers for ${topic} early, because a start hook sent them a message`);
     this.#released.add(consumer);
     consumer.setGated(false);
   }
@@ -115,7 +114,7 @@ export class StartGate {
   #openAfterGrace(reason: string, advice: string = ""): void {
     this.#after(GRACE_MS, () => {
       if (this.#consumers.size > 0) {
-        this.#logger.warn(`starting the handlers after ${GRACE_MS} ms, although ${reason}${advice}`);
+        loggerOf("PulsarServer").warn(`starting the handlers after ${GRACE_MS} ms, although ${reason}${advice}`);
       }
       this.#enter("open");
     });

@@ -1,6 +1,7 @@
 import { BrokerError, type BrokerOptions, EmbeddedBroker, type WaitUntilHandledOptions } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
 import { monotonicNow } from "@pulsewire/protocol/internal";
+import { withNestLogger } from "../logger.ts";
 import { TestCaller } from "./test-caller.ts";
 
 /** Covers the first default retry, and fits in Mocha's default timeout of two seconds. */
@@ -18,7 +19,7 @@ export class RunningPulsar {
 
   private constructor(broker: EmbeddedBroker) {
     this.broker = broker;
-    this.client = new PulsarClient({ serviceUrl: broker.serviceUrl });
+    this.client = new PulsarClient(withNestLogger({ serviceUrl: broker.serviceUrl }));
     this.caller = new TestCaller({ client: this.client });
   }
 

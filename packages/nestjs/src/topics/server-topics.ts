@@ -59,7 +59,7 @@ export function declaringStep(
   };
   return async (plans, signal) => {
     warnOfPatterns(plans, logger);
-    const warn = (error: unknown): void => reports.onStartDelayed("topics not declared yet", error);
+    const warn = (error: unknown): void => reports.onStartDelayed("has not declared its topics yet", error);
     await repeat(() => declare(plans, signal), startup.retriesStart, warn, signal);
   };
 }

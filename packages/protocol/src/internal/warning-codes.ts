@@ -29,7 +29,7 @@ interface Warnings {
   PULSEWIRE_DELAY_IGNORED: 'Only Shared and Key_Shared subscriptions of persistent topics delay messages. Readers, event streams and `ordering: "topic"` get them at once.';
   PULSEWIRE_DISCONNECTED: "A topic has been unavailable for 5 s. If the broker is up, check the credentials and permissions. The client's `logger` gets each attempt's error.";
   PULSEWIRE_HISTORY_CHANGED: "A non-durable subscription found [another history](receiving.md#another-history), so it may repeat or skip messages.";
-  PULSEWIRE_LISTENER_ERROR: "A consumer's `listener` threw. The `listenerError` event reports each failure.";
+  PULSEWIRE_LISTENER_ERROR: "A consumer's `messageListener` threw. The `listenerError` event reports each failure.";
   PULSEWIRE_RECONNECTED: "A topic is available again after `PULSEWIRE_DISCONNECTED`.";
   PULSEWIRE_SUBSCRIPTION_MOVED: "A [durable subscription](receiving.md#durable-subscriptions) that starts at `Latest` has moved to another cluster. If it was missing there, it has skipped messages.";
   PULSEWIRE_SUBSCRIPTION_NAME: "The name is [unsafe on a scalable topic](scalable-topics.md#names). Unless the subscription is Shared, it stops when a segment splits. Drain it with a Shared consumer, and use another name.";
@@ -38,9 +38,11 @@ interface Warnings {
   // Workers and NestJS handlers
   PULSEWIRE_CIRCUIT_CLOSED: "The [circuit breaker](circuit-breaker.md) has closed, and the handler runs normally again.";
   PULSEWIRE_CIRCUIT_OPEN: "Many messages failed in a row, so the handler waits. Check the services that it calls.";
-  PULSEWIRE_HANDLER_FAILED: "A handler failed, or a message is invalid. The `failed` event reports each failed attempt.";
+  PULSEWIRE_HANDLER_FAILED: "A handler failed, or a message or reply is invalid. The `failed` event reports each failed attempt.";
   PULSEWIRE_MIXED_KEY_GROUPS: "The named producer has other `keyGroups`, so keys can run out of order. Give [all publishers the same number](../key-groups.md#switch-an-existing-topic).";
   PULSEWIRE_MIXED_KEYS: 'A batch has several keys, which breaks their order across instances. Set `batchingType: "KeyBased"` on the producer.';
+  PULSEWIRE_START_DELAYED: "A NestJS server could not yet subscribe or declare its topics, and [keeps trying](nestjs.md#starting-without-a-broker).";
+  PULSEWIRE_UNHANDLED_MESSAGE: "No NestJS handler could take a message. The server's `unhandled` option decides what happens to it.";
   PULSEWIRE_WORKER_ERROR: "Something failed outside the handler. For example, a topic is lost, or a message could not be read, settled or dead-lettered.";
   // Retries and dead letters
   PULSEWIRE_DEAD_LETTER: "A message was moved to the dead letter topic. Fix the cause, then [replay it](../incident.md#3-replay-the-dead-letters).";

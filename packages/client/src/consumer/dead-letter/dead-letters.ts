@@ -5,12 +5,12 @@ import {
   parentTopicOf,
   RETRY_SUFFIX,
   retryTopicOf,
-  silentLogger,
   warnOnce,
   withoutSegment,
 } from "@pulsewire/protocol/internal";
 import { InvalidMessageError, MemoryBufferIsFullError, PulsarError } from "../../errors.ts";
 import { operatorLogOf } from "../../faults/background-faults.ts";
+import { isDefaultLogger } from "../../faults/default-logger.ts";
 import { listenerFailures, reasonProperty } from "../../faults/failure-reason.ts";
 import type { Message } from "../../message.ts";
 import { asStored, PUBLICATION_PROPERTY } from "../../message-identity.ts";
@@ -299,7 +299,7 @@ export class DeadLetters<T> {
     const { subscription } = this.#partition.options;
     const code = "PULSEWIRE_DEAD_LETTER";
     const text = `subscription "${subscription}" moved a message to the dead letter topic ${this.#deadLetterTopic} after it reached maxRedeliverCount (${this.#maxRedeliverCount})`;
-    if (logger === silentLogger) warnOnce(logger, code, text);
+    if (isDefaultLogger(logger)) warnOnce(logger, code, text);
     else logger.warn(text, { code, topic, subscription, messageId: messageId.toString() });
   }
 

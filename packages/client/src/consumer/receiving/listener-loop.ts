@@ -1,5 +1,6 @@
 import { AsyncLocalStorage, type AsyncResource } from "node:async_hooks";
-import { Deferred, type Logger, silentLogger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import { Deferred, type Logger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import { isDefaultLogger } from "../../faults/default-logger.ts";
 import { failureReasonOf, listenerFailures } from "../../faults/failure-reason.ts";
 import { isKeyGroup } from "../../key-groups.ts";
 import type { Message } from "../../message.ts";
@@ -189,7 +190,7 @@ export class ListenerLoop<T> {
     const { subscription } = this.#consumer;
     const code = "PULSEWIRE_LISTENER_ERROR";
     const text = `the listener of subscription "${subscription}" on ${topic} threw: ${reason}`;
-    if (this.#logger === silentLogger)
+    if (isDefaultLogger(this.#logger))
       warnOnce(this.#logger, code, `${text} (see the listenerError event for repeats)`);
     else this.#logger.error(text, { code, topic, subscription, messageId: messageId.toString(), error });
   }

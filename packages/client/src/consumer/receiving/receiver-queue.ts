@@ -1,6 +1,7 @@
 import { type CommandMessage, encodeCommand, MessageId, type MessageIdData } from "@pulsewire/protocol";
-import { reasonOf, silentLogger } from "@pulsewire/protocol/internal";
+import { reasonOf } from "@pulsewire/protocol/internal";
 import { operatorLogOf } from "../../faults/background-faults.ts";
+import { isDefaultLogger } from "../../faults/default-logger.ts";
 import { messageReceived, type ReceivedDiagnostics } from "../../monitoring/channels.ts";
 import type { BatchIndexCheck } from "../acknowledgement/batch-index-check.ts";
 import type { Deliveries } from "../acknowledgement/deliveries.ts";
@@ -363,7 +364,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     const isAcknowledged = validationError !== undefined;
     context.logger.warn("failed to read a message", { topic: source.topic, error: error.message, isAcknowledged });
     // A worker prints this itself.
-    if (context.logger === silentLogger && !isAcknowledged && this.#partition.taker === undefined) {
+    if (isDefaultLogger(context.logger) && !isAcknowledged && this.#partition.taker === undefined) {
       operatorLogOf(context.logger).refusal(`failed to read a message from ${source.topic}`, error);
     }
     const messageId = new MessageId(ledger, entry, source.partitionIndex);

@@ -37,7 +37,7 @@ export class HandlingState {
     consumer.on("stateChange", ({ error }) => this.#update(error));
     consumer.on("endOfTopic", () => this.#update());
     consumer.on("topicFailed", ({ topic, error }) => {
-      if (this.current !== "failed" || this.#reported === "failed") reports.onTopicFailed(consumer, topic, error);
+      if (this.current !== "failed" || this.#reported === "failed") reports.onConsumerFailed(topic, error, true);
       this.#update(error);
     });
     // The state changed while subscribing. The report waits until the application has added its listeners.

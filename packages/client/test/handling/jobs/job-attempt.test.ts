@@ -6,8 +6,8 @@ import { createConsumer } from "../../../src/create/create-consumer.ts";
 import { DONE, type Outcome, UNSETTLED } from "../../../src/handling/calls/outcome.ts";
 import type { Attempt } from "../../../src/handling/dispatch.ts";
 import { Processor } from "../../../src/handling/processor.ts";
+import { HandlingReports } from "../../../src/handling/reports/handling-reports.ts";
 import { planWorker } from "../../../src/worker/worker-options.ts";
-import { WorkerReports } from "../../../src/worker/worker-reports.ts";
 import { FakeConsumerBroker } from "../../consumer/consumer-fixture.ts";
 import { type Entry, single } from "../../consumer/entries.ts";
 import { nth, outcome } from "../../test-kit.ts";
@@ -24,7 +24,7 @@ async function start(options: Options, entries: Entry[], result: Outcome | Promi
     clock,
     client: {} as never,
     rate: undefined,
-    reports: new WorkerReports("t", "s", { clock, logger: { ...silentLogger } }, new TypedEmitter(silentLogger)),
+    reports: new HandlingReports({ name: "w" }, { clock, logger: { ...silentLogger } }, new TypedEmitter(silentLogger)),
     createDispatch: () => ({
       screen: () => undefined,
       call([attempt]) {

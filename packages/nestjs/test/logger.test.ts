@@ -1,0 +1,143 @@
+import { type DynamicModule, Logger } from "@nestjs/common";
+import { NestFactory } from "@nestjs/core";
+import { PulsarAdmin } from "@pulsewire/admin";
+import { EmbeddedBroker } from "@pulsewire/broker";
+import { type ClientOptions, DeadLetterError, type PulsarClient } from "@pulsewire/client";
+import { firstValueFrom } from "rxjs";
+import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, type TestContext, vi } from "vitest";
+import { PulsarAdminModule } from "../src/admin/index.ts";
+import { getPulsarClientToken, PulsarModule, PulsarServer } from "../src/index.ts";
+import { createProxy, createServer, listen } from "./support.ts";
+
+const broker = await EmbeddedBroker.start();
+const { serviceUrl } = broker;
+const lines: string[] = [];
+const record = (level: string) => (text: unknown) => void lines.push(`${level} ${String(text)}`);
+const logger = { debug: record("debug"), log: record("log"), warn: record("warn"), error: record("error") };
+const emitWarning = vi.spyOn(process, "emitWarning").mockReturnValue();
+
+beforeEach(() => Logger.overrideLogger(logger));
+afterEach(() => {
+  lines.length = 0;
+  emitWarning.mockClear();
+});
+afterAll(() => broker.close());
+
+async function start(module: DynamicModule) {
+  const app = await NestFactory.createApplicationContext(
+    { module: class App {}, imports: [module] },
+    { abortOnError: false },
+  );
+  onTestFinished(() => app.close());
+  lines.length = 0;
+  return app;
+}
+
+async function moduleClient(client: ClientOptions = { serviceUrl }): Promise<PulsarClient> {
+  return (await start(PulsarModule.forRoot({ client }))).get(getPulsarClientToken());
+}
+
+/** Each field causes one warning in a process. */
+async function sendUnknownField(client: PulsarClient, field: string): Promise<void> {
+  const producer = await client.createProducer({ topic: "fields" });
+  await producer.send({ value: Buffer.from("a"), [field]: 1 });
+}
+
+const clients = {
+  module: () => moduleClient(),
+  server: async (test: TestContext) =>
+    createServer(test, { client: { serviceUrl } }, "t", () => 1).unwrap<PulsarClient>(),
+  async proxy(test: TestContext) {
+    const proxy = createProxy(test, { client: { serviceUrl } });
+    await proxy.connect();
+    return proxy.unwrap<PulsarClient>();
+  },
+};
+
+it.for(["module", "server", "proxy"] as const)(
+  "gives Nest and the process the warnings of the %s's client",
+  async (part, test) => {
+    await sendUnknownField(await clients[part](test), part);
+    expect(lines).toEqual([expect.stringMatching(`^warn .*"${part}".* \\[PULSEWIRE_UNKNOWN_FIELD\\]$`)]);
+    expect(emitWarning.mock.calls).toMatchObject([[expect.any(String), { code: "PULSEWIRE_UNKNOWN_FIELD" }]]);
+  },
+);
+
+it.for([{}, { topics: [] }])("gives Nest and the process the warnings of an admin client with %j", async (more) => {
+  const admin = (await start(PulsarAdminModule.forRoot({ serviceUrl: broker.webServiceUrl, ...more }))).get(
+    PulsarAdmin,
+  );
+  const topic = crypto.randomUUID();
+  for (const partitions of [1, 2]) await admin.declareTopics([{ topic, partitions }]);
+  expect(lines).toEqual([expect.stringContaining("[PULSEWIRE_PARTITIONS_ADDED]")]);
+  expect(emitWarning).toHaveBeenCalledOnce();
+});
+
+it("emits the process warning when Nest's logger is off", async () => {
+  Logger.overrideLogger(false);
+  await sendUnknownField(await moduleClient(), "off");
+  expect(emitWarning).toHaveBeenCalledOnce();
+});
+
+it("prints only to the user's logger if there is one", async () => {
+  const own = { debug() {}, info() {}, warn: vi.fn(), error() {} };
+  await sendUnknownField(await moduleClient({ serviceUrl, logger: own }), "own");
+  expect([own.warn.mock.calls.length, emitWarning.mock.calls, lines]).toEqual([1, [], []]);
+});
+
+it("reads client options from the getters of a frozen object", async () => {
+  class Settings {
+    readonly logger = undefined;
+    readonly #url = serviceUrl;
+    get serviceUrl(): string {
+      return this.#url;
+    }
+  }
+  await sendUnknownField(await moduleClient(Object.freeze(new Settings())), "getter");
+  expect(lines).toHaveLength(1);
+});
+
+it("prints nothing about a quick reconnect", async () => {
+  const producer = await (await moduleClient()).createProducer({ topic: "unloaded" });
+  const states: string[] = [];
+  producer.on("stateChange", ({ state }) => states.push(state));
+  await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl });
+  await admin.topics.unload("unloaded");
+  await expect.poll(() => states).toEqual(["reconnecting", "ready"]);
+  expect(lines).toEqual([]);
+});
+
+it("prints a listener's repeated error once, like a client without a logger", async () => {
+  const client = await moduleClient();
+  const messageListener = vi.fn(() => Promise.reject(new Error("declined")));
+  await client.subscribe({ topic: "repeats", subscription: "s", messageListener });
+  const producer = await client.createProducer({ topic: "repeats" });
+  for (const value of "abc") await producer.send({ value: Buffer.from(value) });
+  await expect.poll(() => messageListener.mock.calls.length).toBe(3);
+  expect(lines).toEqual([expect.stringContaining("[PULSEWIRE_LISTENER_ERROR]")]);
+});
+
+it("reports a handler's final failure with codes, and without a count of attempts", async (test) => {
+  const server = new PulsarServer({
+    client: { serviceUrl },
+    subscription: "s",
+    subscriptionInitialPosition: "Earliest",
+  });
+  onTestFinished(() => server.close());
+  server.addHandler("final", () => Promise.reject(new DeadLetterError("no card")), true);
+  const failed = vi.fn();
+  server.on("failed", failed);
+  await listen(server);
+  await firstValueFrom(createProxy(test, { client: { serviceUrl } }).emit("final", {}));
+  await expect
+    .poll(() => lines)
+    .toEqual([
+      expect.stringMatching(
+        /^error consumer "s" on \S+final had a non-retryable failure .*no card \[PULSEWIRE_HANDLER_FAILED\]$/u,
+      ),
+      expect.stringMatching(/^warn .*final-s-DLQ: no card \[PULSEWIRE_DEAD_LETTER\]$/u),
+    ]);
+  const topic = "persistent://public/default/final";
+  expect(failed.mock.calls).toStrictEqual([[{ topic, messageId: expect.anything(), reason: "no card", attempt: 1 }]]);
+  expect(emitWarning).not.toHaveBeenCalled();
+});
