@@ -10,6 +10,8 @@ export function loggerOf(context: `Pulsar${string}`): Logger {
   return { debug: print("debug"), info: print("log"), warn: print("warn"), error: print("error") };
 }
 
+export const serverLogger: Logger = loggerOf("PulsarServer");
+
 // All clients share it, and so its limits on repeats.
 const clientLogger = copyWarningsTo(loggerOf("PulsarClient"));
 

@@ -1,9 +1,9 @@
 // A separate entry point, so that @pulsewire/admin is an optional peer.
 
-import { type DynamicModule, type FactoryProvider, Logger, type OnApplicationShutdown } from "@nestjs/common";
+import type { DynamicModule, FactoryProvider, OnApplicationShutdown } from "@nestjs/common";
 import { PulsarAdmin, type PulsarAdminOptions, type TopicDeclaration } from "@pulsewire/admin";
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
-import { withNestLogger } from "../logger.ts";
+import { loggerOf, withNestLogger } from "../logger.ts";
 import { DECLARED_TOPICS } from "../module/tokens.ts";
 import { declareTopics } from "../topics/topic-setup.ts";
 
@@ -64,7 +64,7 @@ async function createAdmin(given: PulsarAdminModuleOptions<string | AnyDefinitio
   const admin = new PulsarAdmin(withNestLogger(options));
   try {
     // The admin client reads the definitions.
-    await declareTopics(admin, topics as readonly TopicDeclaration[], new Logger(PulsarAdminModule.name));
+    await declareTopics(admin, topics as readonly TopicDeclaration[], loggerOf("PulsarAdminModule"));
     return admin;
   } catch (error) {
     // Nest runs no shutdown hook after a failed start.

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { Logger } from "@nestjs/common";
 import { ClientProxy, type ReadPacket, type WritePacket } from "@nestjs/microservices";
 import { type MessageId, type PulsarClient, PulsarError, TimeoutError } from "@pulsewire/client";
 import {
@@ -11,7 +10,7 @@ import {
   isReserved,
   type MarkedMessage,
   missingReplyOf,
-  type OperatorLog,
+  OperatorLog,
   RequestSender,
   refusalOf,
 } from "@pulsewire/client/internal";
@@ -31,13 +30,13 @@ import { isFromModule, openConnection } from "../connection.ts";
 import { publishEvent, trackEvents } from "../context/handler-transaction.ts";
 import { checkDefinition } from "../definitions.ts";
 import { HEALTH, type HealthSource } from "../health-source.ts";
+import { loggerOf } from "../logger.ts";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
 import { nestedOptionProblems } from "../migration/options.ts";
 import { senderPatternAdvice } from "../migration/patterns.ts";
 import { recordAdvice } from "../migration/records.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { announce, announceRequest } from "../outgoing.ts";
-import { operatorLogOf } from "../refusals.ts";
 import { DeclaringClient } from "../topics/client-topics.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import {
@@ -88,11 +87,11 @@ interface Open {
  */
 export class PulsarClientProxy extends ClientProxy {
   readonly #options: ResolvedProxyOptions;
-  readonly #logger: Logger = new Logger(PulsarClientProxy.name);
+  readonly #logger = loggerOf("PulsarClientProxy");
   readonly #advice: Advice = new Advice(this.#logger);
   readonly #listeners: Set<(failure: PulsarSendError) => void> = new Set();
   /** Replaced when the proxy reopens, because a closed log no longer limits repeats. */
-  #log: OperatorLog = operatorLogOf("the proxy", this.#logger);
+  #log: OperatorLog = new OperatorLog("the proxy", this.#logger);
   #open: Open | undefined;
   #closing: Promise<void> | undefined;
   #isDispatching = false;
@@ -480,7 +479,7 @@ export class PulsarClientProxy extends ClientProxy {
     const { client, isOwned } = openConnection(options.client);
     const declaring =
       options.declareTopics && new DeclaringClient(client, options.declareTopics, options, this.#logger);
-    if (this.#closing !== undefined) this.#log = operatorLogOf("the proxy", this.#logger);
+    if (this.#closing !== undefined) this.#log = new OperatorLog("the proxy", this.#logger);
     const log = this.#log;
     const sender = new RequestSender({
       ...options,

@@ -7,10 +7,10 @@ const MAX_WARNINGS = 100;
 
 /** Logs each warning once. */
 export class Advice {
-  readonly #logger: Pick<Logger, "warn">;
+  readonly #logger: Logger;
   readonly #logged: Set<string> = new Set();
 
-  constructor(logger: Pick<Logger, "warn">) {
+  constructor(logger: Logger) {
     this.#logger = logger;
   }
 

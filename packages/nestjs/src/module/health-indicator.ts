@@ -1,16 +1,9 @@
-import { Logger } from "@nestjs/common";
 import { type ModuleRef, ModulesContainer } from "@nestjs/core";
 import type { PulsarClient } from "@pulsewire/client";
-import {
-  clusterErrorOf,
-  explainFault,
-  type OperatorLog,
-  readinessOf,
-  refusesCredentials,
-} from "@pulsewire/client/internal";
+import { clusterErrorOf, explainFault, OperatorLog, readinessOf, refusesCredentials } from "@pulsewire/client/internal";
 import { type HealthSource, healthOf } from "../health-source.ts";
+import { loggerOf } from "../logger.ts";
 import { messageOf } from "../reason-of.ts";
-import { operatorLogOf } from "../refusals.ts";
 import type { PulsarConsumerState } from "../server/managed-consumer.ts";
 import { internalsOf } from "../server/server-internals.ts";
 import type { ApplicationServers } from "./application-servers.ts";
@@ -36,7 +29,7 @@ export type PulsarHealthResult = Record<string, { status: "up" | "down"; problem
 export class PulsarHealthIndicator {
   readonly #modules: ModuleRef;
   readonly #servers: ApplicationServers;
-  readonly #log: OperatorLog = operatorLogOf("the readiness check", new Logger("PulsarHealthIndicator"));
+  readonly #log: OperatorLog = new OperatorLog("the readiness check", loggerOf("PulsarHealthIndicator"));
   #hasReadinessProbe = false;
 
   constructor(modules: ModuleRef, servers: ApplicationServers) {

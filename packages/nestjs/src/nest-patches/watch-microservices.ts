@@ -1,6 +1,6 @@
 import type { ModulesContainer } from "@nestjs/core";
 import { NestMicroservice } from "@nestjs/microservices";
-import { loggerOf } from "../logger.ts";
+import { serverLogger } from "../logger.ts";
 import { ignoredOptionsAdvice } from "../migration/options.ts";
 import { internalsOf } from "../server/server-internals.ts";
 
@@ -27,6 +27,6 @@ export function watchMicroservices(): void {
     if (internalsOf(this.serverInstance ?? {}) === undefined) return;
     modulesByServer.set(this.serverInstance ?? {}, this.container?.getModules());
     const advice = ignoredOptionsAdvice(this.microserviceConfig?.options);
-    if (advice !== undefined) loggerOf("PulsarServer").warn(advice);
+    if (advice !== undefined) serverLogger.warn(advice);
   };
 }

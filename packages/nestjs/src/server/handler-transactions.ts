@@ -5,7 +5,7 @@ import { isScalable, MAX_TIMER_MS, untilAborted } from "@pulsewire/protocol/inte
 import { HandlerTransaction } from "../context/handler-transaction.ts";
 import type { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import type { PulsarContext, Settlement } from "../context/pulsar-context.ts";
-import { loggerOf } from "../logger.ts";
+import { serverLogger } from "../logger.ts";
 import { TransactionFailure } from "./outcome.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
 
@@ -72,7 +72,7 @@ export class HandlerTransactions {
   #warnIfBatched(members: readonly PulsarContext[]): void {
     if (this.#hasWarned || members.every((member) => member.getMessage().messageId.batchSize <= 1)) return;
     this.#hasWarned = true;
-    loggerOf("PulsarServer").warn(
+    serverLogger.warn(
       `a transactional handler for ${this.#plan.topic} received a batched message, which Apache Pulsar can commit twice: set batchingEnabled: false on the topic's producers (logged once)`,
     );
   }

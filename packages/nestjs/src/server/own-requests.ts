@@ -1,7 +1,7 @@
-import type { LoggerService } from "@nestjs/common";
 import type { Message } from "@pulsewire/client";
 import { callerIdOf, PROPERTIES } from "@pulsewire/client/internal";
 import { monotonicNow, systemClock, type Timer } from "@pulsewire/protocol/internal";
+import { serverLogger } from "../logger.ts";
 import { type OpenRequest, openRequests } from "../outgoing.ts";
 import { reasonOf } from "../reason-of.ts";
 import type { ManagedConsumer } from "./managed-consumer.ts";
@@ -34,7 +34,6 @@ export class OwnRequests {
   /** The application's providers. A request is the application's own if one of them or a handler has sent it. */
   providers: ReadonlySet<unknown> = new Set();
   readonly #consumers: readonly ManagedConsumer[];
-  readonly #logger: LoggerService;
   readonly #drainTimeoutMs: number;
   readonly #cycles: RequestCycles;
   readonly #pending: Set<Request> = new Set();
@@ -45,10 +44,9 @@ export class OwnRequests {
   #timer: Timer | undefined;
   #isAnswering = false;
 
-  constructor(consumers: readonly ManagedConsumer[], logger: LoggerService, drainTimeoutMs: number) {
+  constructor(consumers: readonly ManagedConsumer[], drainTimeoutMs: number) {
     this.#consumers = consumers;
-    this.#logger = logger;
-    this.#cycles = new RequestCycles(logger);
+    this.#cycles = new RequestCycles();
     this.#drainTimeoutMs = drainTimeoutMs;
   }
 
@@ -134,7 +132,7 @@ export class OwnRequests {
     this.#standIns.set(replaced, { consumer, leaving, usedAtMs: monotonicNow() });
     consumer.open().catch((error: unknown) => {
       if (leaving.signal.aborted) return;
-      this.#logger.warn?.(`cannot answer this application's own request during the shutdown: ${reasonOf(error)}`);
+      serverLogger.warn(`cannot answer this application's own request during the shutdown: ${reasonOf(error)}`);
     });
   }
 

@@ -1,4 +1,3 @@
-import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import type { Metric, MetricSource } from "@pulsewire/client";
 import {
@@ -120,14 +119,14 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     };
     Object.defineProperty(this, INTERNALS, { value: internals });
     this.#options = resolveServerOptions(options);
-    this.#startup = new Startup(this.#options.startup, this.logger);
-    this.#shutdown = new ServerShutdown(this.#consumers, this.logger, this.#options.drainTimeoutMs);
+    this.#startup = new Startup(this.#options.startup);
+    this.#shutdown = new ServerShutdown(this.#consumers, this.#options.drainTimeoutMs);
     this.#handlerDefaults = options;
     this.transportId = this.#options.transportId;
-    this.#reports = new ServerReports(new Logger(PulsarServer.name));
+    this.#reports = new ServerReports();
     const { declareTopics } = this.#options;
     if (declareTopics !== undefined) {
-      this.#setupSteps.push(declaringStep(declareTopics, this.#options, this.#startup, this.logger, this.#reports));
+      this.#setupSteps.push(declaringStep(declareTopics, this.#options, this.#startup, this.#reports));
     }
     this.#connection = openConnection(options.client);
     const { client } = this.#connection;

@@ -1,5 +1,5 @@
-import type { LoggerService } from "@nestjs/common";
 import { monotonicNow } from "@pulsewire/protocol/internal";
+import { serverLogger } from "../logger.ts";
 import type { OpenRequest } from "../outgoing.ts";
 import type { ManagedConsumer } from "./managed-consumer.ts";
 
@@ -13,14 +13,9 @@ interface Wait {
 
 /** Explains the timeouts of a handler whose calls all wait for itself, directly or through the server's other handlers. */
 export class RequestCycles {
-  readonly #logger: LoggerService;
   readonly #waits: Set<Wait> = new Set();
   /** The first timeout frees a slot, but the other pending requests have waited for the same reason. */
   readonly #lastBlocked: WeakMap<ManagedConsumer, { readonly atMs: number; readonly reason: string }> = new WeakMap();
-
-  constructor(logger: LoggerService) {
-    this.#logger = logger;
-  }
 
   /** Call in the async context of the sender. @param from undefined unless a handler sends the request */
   add(request: OpenRequest, from: ManagedConsumer | undefined, to: ManagedConsumer): void {
@@ -40,7 +35,7 @@ export class RequestCycles {
     if (topic === undefined) return undefined;
     const reason = `all slots of the handler for ${topic} (concurrency: ${limit}) were waiting for requests that need the same handler; call its method directly, or raise concurrency`;
     // A caller in another process only sees its own timeout.
-    if (last === undefined) this.#logger.warn?.(`a request timed out: ${reason} (logged once)`);
+    if (last === undefined) serverLogger.warn(`a request timed out: ${reason} (logged once)`);
     this.#lastBlocked.set(consumer, { atMs: monotonicNow(), reason });
     return reason;
   }

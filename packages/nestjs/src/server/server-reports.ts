@@ -2,7 +2,7 @@ import { EventEmitter } from "node:events";
 import type { Consumer, Message, MessageId } from "@pulsewire/client";
 import { type FailureLog, HandlingReports, publishedPlaceOf, refusalOf } from "@pulsewire/client/internal";
 import { escapeControls, systemClock } from "@pulsewire/protocol/internal";
-import { loggerOf } from "../logger.ts";
+import { serverLogger as logger } from "../logger.ts";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
 import { explain } from "../reason-of.ts";
 
@@ -40,8 +40,6 @@ const EVENTS: readonly string[] = Object.keys({
 /** Each consumer's failure log, for Nest's exception filter, which only has the message's context. */
 export const failureLogs: WeakMap<object, FailureLog> = new WeakMap();
 
-const logger = loggerOf("PulsarServer");
-
 /** Adds the events and failures that only a NestJS server has. */
 export class ServerReports extends HandlingReports {
   readonly advice: Advice = new Advice(logger);
@@ -49,7 +47,6 @@ export class ServerReports extends HandlingReports {
   readonly #subscription: string | undefined;
 
   constructor(
-    _logger?: unknown,
     consumer?: { readonly topic: string; readonly subscription: string },
     emitter: EventEmitter = new EventEmitter(),
     afterStateChange?: () => void,
@@ -65,7 +62,7 @@ export class ServerReports extends HandlingReports {
 
   /** Returns reports with their own log limits, so that one consumer's failures cannot hide another's. */
   forConsumer(topic: string, subscription: string, afterStateChange: () => void): ServerReports {
-    return new ServerReports(undefined, { topic, subscription }, this.#emitter, afterStateChange);
+    return new ServerReports({ topic, subscription }, this.#emitter, afterStateChange);
   }
 
   /** Prints the pending summaries. */

@@ -1,7 +1,7 @@
 import { setMaxListeners } from "node:events";
-import type { LoggerService } from "@nestjs/common";
 import { StoppingError } from "@pulsewire/client/internal";
 import { monotonicNow, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
+import { serverLogger } from "../logger.ts";
 import type { ManagedConsumer } from "./managed-consumer.ts";
 import { OwnRequests } from "./own-requests.ts";
 import type { ClosingApplication } from "./server-internals.ts";
@@ -13,16 +13,14 @@ const MIN_CLOSE_MS = 1000;
 export class ServerShutdown {
   readonly ownRequests: OwnRequests;
   readonly #consumers: readonly ManagedConsumer[];
-  readonly #logger: LoggerService;
   readonly #timeoutMs: number;
   readonly #aborted: AbortController = new AbortController();
   #drained: Promise<void> | undefined;
   #leftMs: number;
 
-  constructor(consumers: readonly ManagedConsumer[], logger: LoggerService, timeoutMs: number) {
-    this.ownRequests = new OwnRequests(consumers, logger, timeoutMs);
+  constructor(consumers: readonly ManagedConsumer[], timeoutMs: number) {
+    this.ownRequests = new OwnRequests(consumers, timeoutMs);
     this.#consumers = consumers;
-    this.#logger = logger;
     this.#timeoutMs = timeoutMs;
     this.#leftMs = timeoutMs;
     // Each pending commit adds a listener.
@@ -50,7 +48,7 @@ export class ServerShutdown {
     // A long poll may be waiting for a shutdown hook, which must still run within Docker's 10 seconds.
     const httpMs = this.#timeoutMs / 2;
     if (!(await waitForHttp(httpMs))) {
-      this.#logger.warn?.(`timed out after ${httpMs} ms waiting for HTTP requests; running the shutdown hooks`);
+      serverLogger.warn(`timed out after ${httpMs} ms waiting for HTTP requests; running the shutdown hooks`);
     }
     await this.#waitForHandlers(this.ownRequests.release());
   }
@@ -82,9 +80,7 @@ export class ServerShutdown {
     const hasEnded = await resolvesWithin(ended, this.#leftMs, systemClock, true);
     this.#leftMs = Math.max(0, deadlineMs - monotonicNow());
     if (hasEnded) return;
-    this.#logger.warn?.(
-      `timed out after ${this.#timeoutMs} ms waiting for handlers; their messages will be redelivered`,
-    );
+    serverLogger.warn(`timed out after ${this.#timeoutMs} ms waiting for handlers; their messages will be redelivered`);
     const reason = new StoppingError("the application is shutting down");
     this.#aborted.abort(reason);
     void this.ownRequests.close();

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { loggerOf } from "../logger.ts";
+import { serverLogger } from "../logger.ts";
 import { type OutgoingMessage, outgoing } from "../outgoing.ts";
 
 /** How long handlers wait for the initialization to begin, and for `onApplicationBootstrap`. */
@@ -99,7 +99,7 @@ export class StartGate {
 
   #release(consumer: Gated, { topic }: OutgoingMessage): void {
     if (this.isOpen || this.#released.has(consumer)) return;
-    loggerOf("PulsarServer").warn(`starting the handlers for ${topic} early, because a start hook sent them a message`);
+    serverLogger.warn(`starting the handlers for ${topic} early, because a start hook sent them a message`);
     this.#released.add(consumer);
     consumer.setGated(false);
   }
@@ -114,7 +114,7 @@ export class StartGate {
   #openAfterGrace(reason: string, advice: string = ""): void {
     this.#after(GRACE_MS, () => {
       if (this.#consumers.size > 0) {
-        loggerOf("PulsarServer").warn(`starting the handlers after ${GRACE_MS} ms, although ${reason}${advice}`);
+        serverLogger.warn(`starting the handlers after ${GRACE_MS} ms, although ${reason}${advice}`);
       }
       this.#enter("open");
     });

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { LoggerService } from "@nestjs/common";
 import { PulsarError } from "@pulsewire/client";
 import { isTransient } from "@pulsewire/client/internal";
 import { resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
+import { serverLogger } from "../logger.ts";
 import type { ResolvedServerOptions } from "./server-options.ts";
 
 /** Long enough for a healthy broker, so that a wrong token or topic usually still fails the start. */
@@ -12,19 +12,17 @@ const RETRY_PAUSE_MS = 1000;
 /** Applies the `startup` option: how long `listen()` waits, and which errors are retried. */
 export class Startup {
   readonly #mode: ResolvedServerOptions["startup"];
-  readonly #logger: LoggerService;
   #isInBackground = false;
 
-  constructor(mode: ResolvedServerOptions["startup"], logger: LoggerService) {
+  constructor(mode: ResolvedServerOptions["startup"]) {
     this.#mode = mode;
-    this.#logger = logger;
   }
 
   /** Waits for the start. Resolves with false if it continues in the background. */
   async waitFor(started: Promise<void>, stopping: AbortSignal): Promise<boolean> {
     if (this.#mode !== "background") {
       await started.catch((error: unknown) => {
-        if (isTemporary(error)) this.#logger.warn?.('to start while the broker is down, set startup: "background"');
+        if (isTemporary(error)) serverLogger.warn('to start while the broker is down, set startup: "background"');
         throw error;
       });
       return true;
@@ -33,7 +31,7 @@ export class Startup {
     // A start that has failed may still be closing the server.
     if (stopping.aborted) await started;
     this.#isInBackground = true;
-    this.#logger.warn?.(`not subscribed after ${FOREGROUND_MS} ms; continuing in the background`);
+    serverLogger.warn(`not subscribed after ${FOREGROUND_MS} ms; continuing in the background`);
     return false;
   }
 

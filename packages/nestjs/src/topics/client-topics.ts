@@ -1,5 +1,10 @@
-import type { LoggerService } from "@nestjs/common";
-import { AlreadyClosedError, type CallOptions, type PulsarClient, type TopicDeclaration } from "@pulsewire/client";
+import {
+  AlreadyClosedError,
+  type CallOptions,
+  type Logger,
+  type PulsarClient,
+  type TopicDeclaration,
+} from "@pulsewire/client";
 import { type Attacher, callerNeeds } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import { type ResolvedProxyOptions, replyTopicOf } from "../client/client-proxy-options.ts";
@@ -22,7 +27,7 @@ export class DeclaringClient {
   readonly #closing: AbortController = new AbortController();
   #declared: Promise<void> | undefined;
 
-  constructor(client: PulsarClient, { admin }: PulsarTopicSetup, options: ResolvedProxyOptions, logger: LoggerService) {
+  constructor(client: PulsarClient, { admin }: PulsarTopicSetup, options: ResolvedProxyOptions, logger: Logger) {
     // The topics in `checkRoutes` belong to other services, which choose their partitions.
     const topics = clientTopicsOf({ ...options, routes: [] });
     this.#declare = () => declareTopics(admin, topics, logger, this.#closing.signal);

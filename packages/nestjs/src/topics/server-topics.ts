@@ -1,6 +1,6 @@
-import type { LoggerService } from "@nestjs/common";
-import { PulsarError, type TopicDeclaration } from "@pulsewire/client";
+import { type Logger, PulsarError, type TopicDeclaration } from "@pulsewire/client";
 import { handlingNeeds, isTopicNeed, type Need } from "@pulsewire/client/internal";
+import { serverLogger } from "../logger.ts";
 import { controlTopicDeclaration } from "../server/control-topic.ts";
 import { handlingPlanOf } from "../server/handling-plan.ts";
 import type { ConsumerPlan } from "../server/plan-consumers.ts";
@@ -32,7 +32,7 @@ function controlTopicsOf(plans: readonly ConsumerPlan[], options: ResolvedServer
 }
 
 /** Warns of the dead letter topics that cannot be listed. */
-export function warnOfPatterns(plans: readonly ConsumerPlan[], logger: Pick<LoggerService, "warn">): void {
+export function warnOfPatterns(plans: readonly ConsumerPlan[], logger: Pick<Logger, "warn">): void {
   for (const { topic, options } of plans) {
     if (typeof topic === "string" || options.deadLetter === false || options.deadLetter.topic !== undefined) continue;
     logger.warn(`cannot declare the dead letter topics of the pattern ${topic}; set deadLetter.topic`);
@@ -44,21 +44,22 @@ export function declaringStep(
   { admin }: PulsarTopicSetup,
   options: ResolvedServerOptions,
   startup: Startup,
-  logger: LoggerService,
   reports: ServerReports,
 ): SetupStep {
   const declare: SetupStep = async (plans, signal) => {
-    await declareTopics(admin, handlerNeeds(plans, options).filter(isTopicNeed), logger, signal);
+    await declareTopics(admin, handlerNeeds(plans, options).filter(isTopicNeed), serverLogger, signal);
     for (const control of controlTopicsOf(plans, options)) {
-      await declareTopics(admin, [control], logger, signal).catch((error: unknown) => {
+      await declareTopics(admin, [control], serverLogger, signal).catch((error: unknown) => {
         // Running instances may have auto-created it without partitions. It works that way until they all stop.
         if (!PulsarError.isPulsarError(error) || error.code !== "INVALID_CONFIGURATION") throw error;
-        logger.warn(`${control.topic} is not partitioned, so the broker will not keep it; choose a new controlTopic`);
+        serverLogger.warn(
+          `${control.topic} is not partitioned, so the broker will not keep it; choose a new controlTopic`,
+        );
       });
     }
   };
   return async (plans, signal) => {
-    warnOfPatterns(plans, logger);
+    warnOfPatterns(plans, serverLogger);
     const warn = (error: unknown): void => reports.onStartDelayed("has not declared its topics yet", error);
     await repeat(() => declare(plans, signal), startup.retriesStart, warn, signal);
   };

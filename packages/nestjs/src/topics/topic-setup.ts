@@ -1,7 +1,6 @@
 // Declares topics through an admin client that the user passes in, so that @pulsewire/admin stays an optional peer.
 
-import type { LoggerService } from "@nestjs/common";
-import type { TopicDeclaration } from "@pulsewire/client";
+import type { Logger, TopicDeclaration } from "@pulsewire/client";
 import { type AnyDefinition, isRecord, topicNameOf } from "@pulsewire/protocol/internal";
 import { checkDefinition } from "../definitions.ts";
 import { isString, type OptionReader } from "../option-reader.ts";
@@ -43,12 +42,12 @@ export function readTopicSetup(options: OptionReader, namespace: string): Pulsar
 export async function declareTopics(
   admin: PulsarTopicSetup["admin"],
   topics: readonly TopicDeclaration[],
-  logger: LoggerService,
+  logger: Logger,
   signal?: AbortSignal,
 ): Promise<void> {
   await admin.declareTopics(topics.map(withoutGrants), {
     signal,
-    onChange: ({ description }) => logger.log(description),
+    onChange: ({ description }) => logger.info(description),
   });
 }
 

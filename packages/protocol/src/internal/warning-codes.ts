@@ -57,7 +57,7 @@ interface Warnings {
   PULSEWIRE_CALLBACK_RESULT: "A callback such as `authorize` returned an invalid value. Return one that the warning names.";
   PULSEWIRE_CALLBACK_TIMEOUT: "A callback timed out. Fix it, or raise `callbackTimeoutMs`.";
   PULSEWIRE_NEVER_MATCHES: "An option has a value that can never match, such as a pattern in place of an exact name.";
-  PULSEWIRE_REQUEST_FAILED: "A route could not serve a request or lost an accepted message, or a stream was closed at the memory limit.";
+  PULSEWIRE_REQUEST_FAILED: "A route failed its readiness check, could not serve a request or lost an accepted message, or a stream was closed at the memory limit.";
   PULSEWIRE_ROUNDED_INTEGER: '`express.json()` may have rounded an integer beyond 2^53. Use `express.raw({ type: "json" })` and `losslessJson()`.';
   PULSEWIRE_SEVERAL_SIGNATURES: "A request is signed with several secrets of `hmac()`. If you detect replays by their signature, keep only the newest `secret`.";
   PULSEWIRE_SHUTDOWN_FAILED: "The graceful shutdown failed for the printed reason.";

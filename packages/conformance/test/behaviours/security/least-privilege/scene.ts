@@ -67,7 +67,7 @@ export class Scene {
 
   /** Ignores the failures that a test's own handler causes. */
   fail(text: string): void {
-    if (!text.endsWith("unusable")) this.failure.reject(new Error(text));
+    if (!/unusable( \[\w+\])?$/u.test(text)) this.failure.reject(new Error(text));
   }
 
   topic(name: string, domain = "persistent"): string {
