@@ -1,10 +1,10 @@
 import { Logger } from "@nestjs/common";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
-import { RunningCall, StreamControl } from "@pulsewire/client/internal";
+import { OperatorLog, RunningCall, StreamControl } from "@pulsewire/client/internal";
 import { AsyncManualClock } from "@pulsewire/protocol/internal";
 import { afterAll, beforeAll, expect, it, type TestContext, vi } from "vitest";
-import { operatorLogOf } from "../src/refusals.ts";
+import { loggerOf } from "../src/logger.ts";
 import { ControlTopic } from "../src/server/control-topic.ts";
 import { StreamWatchdog } from "../src/server/stream-watchdog.ts";
 
@@ -23,8 +23,8 @@ async function startStream(test: TestContext, ageMs: number, requestTimeoutMs?: 
   const call = Object.assign(new RunningCall(0), { startedAtMs: clock.monotonicNow() - ageMs });
   const request = { "pw-id": "id", ...(requestTimeoutMs && { "pw-timeout": String(requestTimeoutMs) }) };
   new StreamWatchdog(control, call, request, clock).onReply();
-  const logger = new Logger();
-  const reports = { log: operatorLogOf("the proxy", logger), warn: (text: string) => logger.warn(text) };
+  const logger = loggerOf("PulsarClientProxy");
+  const reports = { log: new OperatorLog("the proxy", logger), warn: (text: string) => logger.warn(text) };
   return { clock, control, call, caller: new StreamControl(client, reports, clock) };
 }
 

@@ -7,8 +7,9 @@ const spyOnProcess = () => vi.spyOn(process, "emitWarning").mockImplementation((
 
 test("emits one process warning per message without a logger", () => {
   const emitWarning = spyOnProcess();
-  for (const message of ["a", "a", "b\u001b[2J"]) warnOnce(safeLogger(silentLogger), "PULSEWIRE_TEST", message);
-  const options = { type: "PulsewireWarning", code: "PULSEWIRE_TEST" };
+  for (const message of ["a", "a", "b\u001b[2J"])
+    warnOnce(safeLogger(silentLogger), "PULSEWIRE_UNKNOWN_FIELD", message);
+  const options = { type: "PulsewireWarning", code: "PULSEWIRE_UNKNOWN_FIELD" };
   expect(emitWarning.mock.calls).toEqual([
     ["a", options],
     ["b\\x1b[2J", options],
@@ -18,15 +19,15 @@ test("emits one process warning per message without a logger", () => {
 test("a logger gets the warning instead of the process", () => {
   const emitWarning = spyOnProcess();
   const logger = { ...silentLogger, warn: vi.fn() };
-  for (const topic of ["t", "u"]) warnOnce(logger, "PULSEWIRE_TEST", "a", { topic });
-  expect(logger.warn.mock.calls).toEqual([["a", { code: "PULSEWIRE_TEST", topic: "t" }]]);
+  for (const topic of ["t", "u"]) warnOnce(logger, "PULSEWIRE_UNKNOWN_FIELD", "a", { topic });
+  expect(logger.warn.mock.calls).toEqual([["a", { code: "PULSEWIRE_UNKNOWN_FIELD", topic: "t" }]]);
   expect(emitWarning).not.toHaveBeenCalled();
 });
 
 test("limits the warnings of one code without hiding other codes", () => {
   const logger = { ...silentLogger, warn: vi.fn() };
-  for (let index = 0; index < 100; index++) warnOnce(logger, "PULSEWIRE_TEST", `field ${index}`);
-  warnOnce(logger, "PULSEWIRE_OTHER", "other");
+  for (let index = 0; index < 100; index++) warnOnce(logger, "PULSEWIRE_UNKNOWN_FIELD", `field ${index}`);
+  warnOnce(logger, "PULSEWIRE_REFUSED", "other");
   expect(logger.warn).toHaveBeenCalledTimes(21);
 });
 
@@ -34,9 +35,9 @@ test("writes to the console in a browser", () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   vi.stubGlobal("process", undefined);
   try {
-    warnOnce(silentLogger, "PULSEWIRE_TEST", "in a browser");
+    warnOnce(silentLogger, "PULSEWIRE_UNKNOWN_FIELD", "in a browser");
   } finally {
     vi.unstubAllGlobals();
   }
-  expect(warn.mock.calls).toEqual([["[PULSEWIRE_TEST] PulsewireWarning: in a browser"]]);
+  expect(warn.mock.calls).toEqual([["[PULSEWIRE_UNKNOWN_FIELD] PulsewireWarning: in a browser"]]);
 });
