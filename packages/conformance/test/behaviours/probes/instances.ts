@@ -45,7 +45,7 @@ const startExpress: Start = async (stage, client) => {
     .post("/invoices", express.json(), pulsar.publish({ topic: stage.invoices, producerName: stage.producer.name }))
     .use("/pull", express.json(), pulsar.pull({ allow: [{ topic: stage.orders, subscription: "s" }] }))
     .listen(0, "127.0.0.1");
-  stage.context.onEnd(() => pulsar.close(1).then(() => server.close().closeAllConnections()));
+  stage.context.onEnd(() => pulsar.close({ timeoutMs: 1 }).then(() => server.close().closeAllConnections()));
   startCaller(stage, client);
   await once(server, "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -31,7 +31,14 @@ export async function createStage(context: BehaviourContext<OwnBroker>) {
   const { logger } = collectLog();
   const authentication = new TokenAuthentication(() => credentials.token);
   return {
-    ...{ orders, invoices, price, quotes, replyTopic, retryTopic, deadLetterTopic, controlTopic },
+    orders,
+    invoices,
+    price,
+    quotes,
+    replyTopic,
+    retryTopic,
+    deadLetterTopic,
+    controlTopic,
     context,
     network,
     credentials,
