@@ -5,7 +5,8 @@ import { type FleetSettings, Instance, type Service } from "../fleet/instance.ts
 
 /** Much shorter than the balancer's period, because one successful probe would let a rolling update continue. */
 const PROBE_PERIOD_MS = 100;
-const REASON_TIMEOUT_MS = 30_000;
+/** Includes the start of the process, which is slow while several start beside the load. */
+const REASON_TIMEOUT_MS = 90_000;
 const AFTER_REASON_MS = 5000;
 
 export interface Trial {

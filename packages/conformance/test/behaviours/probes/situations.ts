@@ -135,6 +135,8 @@ export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situati
     "a limit of producers": {
       before: async ({ context: { admin, namespace }, other, invoices }) => {
         await admin.namespaces.setMaxProducersPerTopic(namespace, 2);
+        // On Apache Pulsar, a topic that is already loaded may not have the policy yet.
+        await admin.topics.unload(invoices.name);
         for (const name of ["first", "second"]) await other.createProducer({ topic: invoices, name });
       },
       repair: ({ other }) => other.close(),
