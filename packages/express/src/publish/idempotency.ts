@@ -72,8 +72,7 @@ interface RequestHashes {
 }
 
 /** A request whose retries may give another payload. */
-interface Attempt extends RequestHashes {
-  readonly value: unknown;
+interface Attempt extends RequestHashes, Payload {
   rebuild(): Promise<Payload>;
 }
 
@@ -145,7 +144,7 @@ export class Idempotency {
     if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
     const unscoped = `${topic} ${key}`;
     const name = scope === undefined ? unscoped : `${unscoped} ${scope}`;
-    const match = attempt && (await this.#matchRequest(name, topic, payload, attempt));
+    const match = attempt && (await this.#matchRequest(name, topic, attempt));
     const fingerprint = match?.fingerprint ?? hashOf(payload);
     const earlier = scope === undefined ? undefined : await this.#findUnscoped(unscoped, topic, fingerprint);
     const known = earlier ?? (await this.#store.add(name, { fingerprint }, this.#leaseMs));
@@ -178,12 +177,12 @@ export class Idempotency {
    * Returns the fingerprint that this request had the first time. It has its own record, so that the record of the key
    * keeps the format that stores and older instances know, and so that a retry after a failure keeps its `context.id`.
    */
-  async #matchRequest(keyName: string, topic: string, bytes: Uint8Array, attempt: Attempt): Promise<Match> {
-    const { requestHash, senderHash, value } = attempt;
+  async #matchRequest(keyName: string, topic: string, attempt: Attempt): Promise<Match> {
+    const { requestHash, senderHash, bytes } = attempt;
     const name = `request ${hashOf(`${keyName} ${requestHash}`)}`;
     const ttlMs = Math.min(this.#ttlMs + this.#leaseMs, MAX_TIMER_MS);
     const fingerprint = hashOf(bytes);
-    const fields = fieldsOf({ bytes, value }, requestHash);
+    const fields = fieldsOf(attempt, requestHash);
     // In `result`, because a store may keep only the properties that it knows.
     const record = { fingerprint, result: { topic, messageId: [senderHash, ...fields].join(" ") } };
     const onFailure = (error: unknown): void => this.#storeFailed(`store a request's hashes for ${topic}`, error);
@@ -200,7 +199,9 @@ export class Idempotency {
     // Lets a field that is derived from the clock change.
     await sleep(2);
     const rebuilt = fieldsOf(await attempt.rebuild(), requestHash);
-    if (differsOnlyInGenerated(firstSender ? firstFields : undefined, fields, rebuilt)) return first;
+    // A record of an earlier release has no fields. Without a scope, its name shows that the credentials are the same.
+    const isSameCaller = !firstSender && this.#scope === undefined;
+    if (differsOnlyInGenerated(isSameCaller ? fields : firstFields, fields, rebuilt)) return first;
     return { fingerprint, onKeyTaken: () => this.#requests.set(name, record, ttlMs).catch(onFailure) };
   }
 

@@ -1,10 +1,17 @@
 // Tells a retry whose payload has a new id or time from another caller's order, without storing either payload.
+import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { parseJson } from "@pulsewire/protocol/internal";
+import type { MessageOptions } from "../broker/publisher.ts";
+import { describesAttempt } from "./request-hash.ts";
 
 /** Limits the size of a record. */
-const MAX_FIELDS = 500;
-const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
+const MAX_HASHES = 1000;
+const UUID_OR_TIME = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{4}-\d\d-\d\dT[\d:.]+Z?|1\d{12}(?!\w)/gi;
+/** A longer random string may be a ciphertext or a token that holds the caller. */
+const MAX_ID_LENGTH = 36;
+/** Marks a hash that must match, even if it changes with each build. */
+const EXACT = "=";
 const NOW = "now";
 const NOW_WITHIN_MS = 10_000;
 
@@ -12,52 +19,53 @@ export interface Payload {
   readonly bytes: Uint8Array;
   /** The value before encoding. */
   readonly value: unknown;
+  readonly message: MessageOptions;
 }
 
 /**
- * Returns a short hash of each field's path and value, or none if there are too many.
+ * Returns short hashes of a message's structure and fields, with its key and properties, or none if there are too many.
  *
  * @param salt keeps a reader of the store from guessing the values
  */
 export function fieldsOf(payload: Payload, salt: string): string[] {
-  const fields: [path: string, value: unknown][] = [["", decode(payload)]];
+  const { key, properties = {} } = payload.message;
+  const ofOrder = new Map(Object.entries(properties).filter(([name]) => !describesAttempt(name)));
+  const fields: [string, unknown][] = Object.entries({ payload: decode(payload), key, properties: ofOrder });
+  const hash = (text: string) => createHash("sha256").update(`${salt}${text}`).digest("base64url").slice(0, 8);
   const hashes: string[] = [];
   for (const [path, value] of fields) {
-    const add = (text: string) =>
-      hashes.push(createHash("sha256").update(`${salt}${path} ${text}`).digest("base64url").slice(0, 8));
-    if (isNow(value)) hashes.push(NOW);
-    else if (typeof value !== "object" || value === null || value instanceof Date || value instanceof Uint8Array) {
-      const text = value instanceof Uint8Array ? Buffer.from(value).toString("latin1") : String(value);
-      add(text);
-      // The rest of a generated string may name the caller.
-      if (text.search(UUID) >= 0) add(text.replace(UUID, ""));
+    if (isNow(value)) hashes.push(NOW, hash(path));
+    else if (value instanceof Uint8Array) hashes.push(EXACT + hash(`${path} ${Buffer.from(value).toString("hex")}`));
+    else if (typeof value === "string") {
+      // Word by word, because part of a generated id may name the caller.
+      const rest = value.replace(UUID_OR_TIME, " ");
+      const words = [value, ...(value.match(UUID_OR_TIME) ?? [])];
+      if (rest.length > MAX_ID_LENGTH) hashes.push(EXACT + hash(`${path} ${rest}`));
+      else words.push(...rest.split(/[\s\p{P}\p{S}]/u).filter(Boolean));
+      for (const word of new Set(words)) hashes.push(hash(`${path} ${word}`));
+    } else if (typeof value !== "object" || value === null || value instanceof Date) {
+      hashes.push(hash(`${path} ${String(value?.valueOf())}`));
     } else {
-      const entries = value instanceof Map ? [...value] : Object.entries(value);
-      if (fields.length + entries.length > MAX_FIELDS) return [];
-      add("{}");
-      for (const [name, child] of entries) fields.push([`${path}/${name}`, child]);
+      for (const [name, child] of value instanceof Map ? value : Object.entries(value))
+        fields.push([`${path}/${name}`, child]);
     }
+    if (Math.max(fields.length, hashes.length) > MAX_HASHES) return [];
   }
-  return hashes;
+  const paths = fields.map(([path]) => path.replace(UUID_OR_TIME, "")).sort();
+  return [EXACT + hash(paths.join()), ...hashes];
 }
 
-/**
- * Whether a payload differs from the first only in generated fields: the time, and those that change when it is rebuilt.
- *
- * @param first undefined in a record of an earlier release, where any generated field may explain the difference
- */
-export function differsOnlyInGenerated(first: string[] | undefined, fields: string[], rebuilt: string[]): boolean {
-  const stable = fields.filter((field) => field !== NOW && rebuilt.includes(field));
-  if (stable.length === fields.length) return false;
-  if (first === undefined) return true;
-  return stable.length > 0 && first.length === fields.length && stable.every((field) => first.includes(field));
+/** Whether a message differs from the first only in generated fields: the time, and those that change when it is rebuilt. */
+export function differsOnlyInGenerated(first: string[], fields: string[], rebuilt: string[]): boolean {
+  const stable = fields.filter((field) => field.startsWith(EXACT) || (field !== NOW && rebuilt.includes(field)));
+  return stable.length < fields.length && stable.every((field) => first.includes(field));
 }
 
 function decode({ bytes, value }: Payload): unknown {
   try {
     return parseJson(new TextDecoder().decode(bytes), "unsafe");
   } catch {
-    return value;
+    return value instanceof Uint8Array && isUtf8(value) ? Buffer.from(value).toString() : value;
   }
 }
 

@@ -25,7 +25,7 @@ import { type BuildMessage, messageBuilder } from "./message-builder.ts";
 import { encodeValue, toPayload } from "./payload.ts";
 import { type PublishOptions, type ResolvedPublishOptions, resolvePublishOptions } from "./publish-options.ts";
 import { knownBytes, rawBody } from "./raw-body.ts";
-import { parsedBody } from "./request-body.ts";
+import { copyOfBody, parsedBody } from "./request-body.ts";
 import { validated } from "./validation.ts";
 import { Verification } from "./verification.ts";
 
@@ -115,6 +115,8 @@ class PublishRoute {
     const topic = topicNameOf(target);
     if (this.#verification !== undefined) await this.#verification.requireValid(request);
     const hashes = this.#mayBuildOtherPayload ? this.#idempotency?.hashesOf(request) : undefined;
+    // A callback may change the body, and the value to publish may be that same object.
+    const unchanged = hashes && copyOfBody(request.body);
     const { value, source, encoded, contentType } = await this.#contentOf(request, target);
     const message = { ...(await this.#buildMessage(request, contentType)), ...(encoded && { [ENCODED]: encoded }) };
     const publish = (messageIdentity?: string): Promise<PublishResult> =>
@@ -132,10 +134,17 @@ class PublishRoute {
     const scope = await this.#idempotency.scopeOf(request);
     const bytes = source ?? (await this.#bytesOf(value));
     const rebuild = async () => {
-      const again = await this.#contentOf(request, target);
-      return { value: again.value, bytes: again.source ?? (await this.#bytesOf(again.value)) };
+      const { body } = request;
+      request.body = unchanged;
+      try {
+        const { value, source } = await this.#contentOf(request, target);
+        const message = await this.#buildMessage(request, contentType);
+        return { value, message, bytes: source ?? (await this.#bytesOf(value)) };
+      } finally {
+        request.body = body;
+      }
     };
-    const attempt = hashes && { ...hashes, value, rebuild };
+    const attempt = hashes && { ...hashes, value, message, bytes, rebuild };
     const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope, attempt);
     if (isReplay) response.set("Idempotent-Replayed", "true");
     return result;

@@ -47,6 +47,11 @@ export function hashOfSender(request: Request): string {
     .digest("base64url");
 }
 
+/** Whether a message property traces or counts one attempt, like `traceparent` or `correlationId`. */
+export function describesAttempt(property: string): boolean {
+  return property === "baggage" || OF_ATTEMPT.test(property.replace(/_|(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase());
+}
+
 function bodyOf(request: Request): Uint8Array | string | undefined {
   const bytes = knownBytes(request);
   if (bytes !== undefined) return bytes;

@@ -75,6 +75,7 @@ it("tells requests apart by their query string", async () => {
 /** Credentials are a user's name and a number, which changes when they are renewed. */
 const userOf = (request: express.Request, header = "Authorization") => request.get(header)?.split(" ")[0];
 const withUser = { body: (request: express.Request) => ({ user: userOf(request), id: randomUUID() }) };
+const [ADA, BOB] = [randomUUID(), randomUUID()];
 const shared = { scope: () => "shop" };
 
 it.each<[string, (user: string | undefined) => unknown]>([
@@ -82,6 +83,11 @@ it.each<[string, (user: string | undefined) => unknown]>([
   ["an id", (user) => ({ lines: [{ user, id: randomUUID() }] })],
   ["times", (user) => ({ user, at: new Date(), expiresAt: Date.now() + 3_600_000 })],
   ["an id in one string", (user) => `${user}:${randomUUID()}`],
+  ["the time in one string", (user) => ({ id: `${user}${Date.now()}` })],
+  ["a random word in one string", (user) => ({ id: `order_${user}_${randomBytes(8).toString("hex")}` })],
+  ["an id, both as UUIDs", (user) => ({ id: `${user === "ada" ? ADA : BOB}/${randomUUID()}` })],
+  ["a time that only the second has", (user) => ({ id: randomUUID(), at: user === "ada" ? null : new Date() })],
+  ["a field that only the first has", (user) => ({ id: randomUUID(), ...(user === "ada" && { user }) })],
 ])("refuses a second caller and replays the first if the payload has the caller and %s", async (_, build) => {
   for (const [header, scope] of [
     ["Authorization", shared.scope],
@@ -121,13 +127,42 @@ it("replays the same sender's retry without a second build, whatever its payload
   expect(body).toHaveBeenCalledTimes(2);
 });
 
-it.each([() => randomBytes(16), () => ({ id: randomUUID(), lines: Array(500).fill(0) })])(
-  "refuses another sender if it cannot compare the fields (%#)",
-  async (body) => {
-    const { send } = await serveOrders({ body }, shared);
-    expect([await send(), await send(TEA, { Cookie: "bob" }), await send()]).toEqual([202, 422, "replay"]);
-  },
-);
+it.each<Partial<PublishOptions>>([
+  { key: (request) => request.get("X-User") },
+  { properties: (request) => ({ user: `${request.get("X-User")}`, correlationId: `${request.get("traceparent")}` }) },
+  { propagate: ["X-User", "traceparent", "baggage"] },
+])("refuses a second caller who is only in the message's key or properties (%#)", async (route) => {
+  const { send } = await serveOrders({ ...withId, ...route }, shared);
+  const as = (user: string, n: string) => send(TEA, { "X-User": user, Cookie: n, traceparent: n, baggage: n });
+  expect([await as("ada", "1"), await as("bob", "2"), await as("ada", "3")]).toEqual([202, 422, "replay"]);
+});
+
+it("never gives body() a request body that it has already changed", async () => {
+  const store = tableStore();
+  const body = (request: express.Request) => {
+    request.body.lines[0].price *= userOf(request) === "ada" ? 100 : 90;
+    request.body.id ??= randomUUID();
+    return request.body;
+  };
+  const { send, topic } = await serveOrders({ body, schema: Schema.json() }, { ...shared, store });
+  const as = (Authorization: string) => send('{"lines":[{"price":2}]}', { Authorization });
+  expect.soft([await as("ada 1"), await as("bob 1"), await as("ada 2")]).toEqual([202, 422, "replay"]);
+  for (const name of store.rows.keys()) if (name.startsWith(topic)) store.rows.delete(name);
+  await as("ada 3");
+  const stored = await broker.topics.get(topic).messages();
+  expect(stored.map(({ payload }) => JSON.parse(Buffer.from(payload ?? []).toString()).lines[0].price)).toEqual([
+    200, 200,
+  ]);
+});
+
+it.each([
+  () => randomBytes(16),
+  () => ({ encrypted: randomBytes(31).toString("base64") }),
+  () => ({ id: randomUUID(), lines: Array(1000).fill(0) }),
+])("refuses another sender if it cannot compare the fields (%#)", async (body) => {
+  const { send } = await serveOrders({ body }, shared);
+  expect([await send(), await send(TEA, { Cookie: "bob" }), await send()]).toEqual([202, 422, "replay"]);
+});
 
 it("gives a released key to the next caller", async () => {
   const store = tableStore();
@@ -148,11 +183,12 @@ it("works with a store that refuses long values", async () => {
 });
 
 it.each([
-  [withUser, "ada", "replay"],
-  [{ body: (request: express.Request) => ({ user: userOf(request) }) }, "bob", 422],
-])("reads a request's record that has only a fingerprint (%#)", async (route, Authorization, answer) => {
+  [withUser, {}, "ada", "replay"],
+  [withUser, shared, "bob", 422],
+  [{ body: (request: express.Request) => ({ user: userOf(request) }) }, shared, "bob", 422],
+])("reads a request's record that has only a fingerprint (%#)", async (route, options, Authorization, answer) => {
   const store = tableStore();
-  const { send } = await serveOrders(route, { ...shared, store });
+  const { send } = await serveOrders(route, { ...options, store });
   await send(TEA, { Authorization: "ada" });
   for (const [name, { fingerprint }] of store.rows)
     if (name.startsWith("request ")) store.rows.set(name, { fingerprint });
