@@ -21,6 +21,7 @@ import {
   type PulsarErrorContext,
   TimeoutError,
 } from "../errors.ts";
+import { silentIssuerOf } from "../security/auth/issuer-waits.ts";
 import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.ts";
 import { describeWrongProtocol, toConnectFailure } from "./connect-failure.ts";
 import type {
@@ -136,9 +137,9 @@ export class BinaryConnection implements Connection {
   open(): Promise<void> {
     const { clock, connectionTimeoutMs } = this.#options;
     this.#openTimer = clock.setTimeout(() => {
-      this.close(
-        new TimeoutError(`timed out after ${connectionTimeoutMs} ms waiting for ${this.#waitingFor} ${this.#target()}`),
-      );
+      const message = `timed out after ${connectionTimeoutMs} ms waiting for ${this.#waitingFor} ${this.#target()}`;
+      const cause = this.#state.kind === "handshaking" && silentIssuerOf(this.#options.authentication);
+      this.close(cause ? new TimeoutError(`${message}; ${cause.message}`, { cause }) : new TimeoutError(message));
     }, connectionTimeoutMs);
     void this.#dial();
     return this.#opened.promise;

@@ -54,6 +54,7 @@ export class ClusterLink implements TopicConnector {
       clock,
       logger,
       `${target.portAdvice ?? "Check serviceUrl"}. ${START_BROKER}`,
+      authentication,
     );
     this.#brokerWarning = new UnreachableWarning(clock, logger, CHECK_ADVERTISED);
     const serviceUrl = formatServiceUrl(target);

@@ -1,3 +1,4 @@
+import { isIssuerOutage } from "@pulsewire/protocol/internal";
 import { PulsarError, type PulsarErrorCode } from "../errors.ts";
 import { isEncryptionRefusal } from "./encryption-refusal.ts";
 import { failureReasonOf } from "./failure-reason.ts";
@@ -25,9 +26,12 @@ export function isOperatorFault(error: unknown): error is PulsarError {
   return PulsarError.isPulsarError(error) && (error.code in REMEDIES || isEncryptionRefusal(error));
 }
 
-/** Whether an error means that no new connection can work with the client's credentials or certificates. */
+/** Whether an error means that no new connection can work with the client's credentials or certificates, or without a token. */
 export function refusesCredentials(error: unknown): error is PulsarError {
-  return PulsarError.isPulsarError(error) && (error.code === "AUTHENTICATION" || error.code === "TLS");
+  return (
+    PulsarError.isPulsarError(error) &&
+    (error.code === "AUTHENTICATION" || error.code === "TLS" || isIssuerOutage(error))
+  );
 }
 
 /** Describes any thrown value for an operator, with the remedy if one is known. Never throws. */

@@ -1,5 +1,7 @@
 import { type Clock, isIssuerOutage, type Logger, type Timer, warnOnce } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
+import type { Authentication } from "../security/auth/authentication.ts";
+import { silentIssuerOf } from "../security/auth/issuer-waits.ts";
 
 // Time is counted in ticks, so that an event loop blocked during start-up is not taken for a silent broker.
 const TICK_MS = 500;
@@ -11,14 +13,16 @@ export class UnreachableWarning {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #advice: string;
+  readonly #authentication: Authentication | undefined;
   #timer: Timer | undefined;
   #failure: PulsarError | undefined;
   #isStopped = false;
 
-  constructor(clock: Clock, logger: Logger, advice: string) {
+  constructor(clock: Clock, logger: Logger, advice: string, authentication?: Authentication) {
     this.#clock = clock;
     this.#logger = logger;
     this.#advice = advice;
+    this.#authentication = authentication;
   }
 
   /** Observes an attempt to reach the address, and returns it. */
@@ -48,8 +52,9 @@ export class UnreachableWarning {
       return;
     }
     this.stop();
-    if (this.#failure !== undefined && isIssuerOutage(this.#failure)) {
-      warnOnce(this.#logger, "PULSEWIRE_ISSUER_UNAVAILABLE", this.#failure.message);
+    const failure = this.#failure ?? (this.#authentication && silentIssuerOf(this.#authentication));
+    if (failure !== undefined && isIssuerOutage(failure)) {
+      warnOnce(this.#logger, "PULSEWIRE_ISSUER_UNAVAILABLE", failure.message);
       return;
     }
     const message = `cannot reach a broker at ${address} (${this.#failure?.message ?? "no response yet"}). ${this.#advice}`;

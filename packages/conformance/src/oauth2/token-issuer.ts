@@ -8,8 +8,8 @@ export interface TokenIssuerOptions {
   readonly clientSecret: string;
   /** Creates a token. The issuer reports `lifeMs` as `expires_in`. */
   readonly createToken: () => { readonly token: string; readonly lifeMs: number };
-  /** Returns a status to fail a request with, or "reset" to drop its connection. */
-  readonly fault?: ((method: string | undefined) => number | "reset" | undefined) | undefined;
+  /** Returns a status to fail a request with, "reset" to drop its connection, or "hang" to ignore it. */
+  readonly fault?: ((method: string | undefined) => number | "reset" | "hang" | undefined) | undefined;
   /** Enables HTTPS. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
 }
@@ -30,6 +30,7 @@ export async function startTokenIssuer(options: TokenIssuerOptions): Promise<Tok
   const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const send = (status: number, body: object): void => void response.writeHead(status).end(JSON.stringify(body));
     const fault = options.fault?.(request.method);
+    if (fault === "hang") return;
     if (fault !== undefined) return fault === "reset" ? void response.destroy() : send(fault, {});
     if (request.url === "/.well-known/openid-configuration") {
       send(200, { issuer: url, token_endpoint: `${url}/token` });

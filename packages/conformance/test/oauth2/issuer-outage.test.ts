@@ -1,13 +1,18 @@
 // @module-tag slow
+
 import { execFile } from "node:child_process";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { OAuth2Authentication, PulsarClient } from "@pulsewire/client";
+import { createPulsar } from "@pulsewire/express";
 import { PulsarClientProxy } from "@pulsewire/nestjs";
 import { silentLogger, systemClock } from "@pulsewire/protocol/internal";
 import { PulsarWebSocketClient } from "@pulsewire/websocket";
+import express from "express";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { startTokenIssuer, type TokenIssuerOptions } from "../../src/oauth2/token-issuer.ts";
 
@@ -84,26 +89,47 @@ it("retries a WebSocket client's token function", async (test) => {
   });
 });
 
-it("prints an outage during the start and during a reconnect, and then recovers", async (test) => {
+it("keeps a new Express instance out of service until it has a token", async (test) => {
   let isDown = true;
-  let skippedMs = 0;
-  const { options } = await issuerWith(test, () => (isDown ? 503 : undefined));
-  const clock = { ...systemClock, monotonicNow: () => systemClock.monotonicNow() + skippedMs };
-  const authentication = new OAuth2Authentication(options, { clock });
-  const printed: unknown[] = [];
-  const print: typeof silentLogger.warn = (message, { code } = {}) => {
-    if (code === undefined) return;
-    printed.push([code, message]);
-    isDown = false;
-  };
-  const logger = { ...silentLogger, warn: print, error: print };
-  await using client = new PulsarClient({ serviceUrl: broker.serviceUrl, authentication, logger });
-  const producer = await client.createProducer({ topic: broker.topic() });
-  [isDown, skippedMs] = [true, 5000];
-  broker.faults.dropConnections();
-  await producer.send({ value: Buffer.from("x") });
-  expect(printed).toEqual(Array(2).fill(["PULSEWIRE_ISSUER_UNAVAILABLE", ADVICE]));
+  const { authentication } = await issuerWith(test, () => (isDown ? 503 : undefined));
+  await using client = new PulsarClient({ serviceUrl: broker.serviceUrl, authentication });
+  await using server = express().get("/", createPulsar({ client }).readiness()).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const probe = async () => (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)).status;
+  await expect.poll(probe, { timeout: 10_000 }).toBe(503);
+  isDown = false;
+  await expect.poll(probe, { timeout: 10_000 }).toBe(200);
 });
+
+it.for([503, "hang"] as const)(
+  "prints a %s during the start and a reconnect, and recovers",
+  { timeout: 60_000 },
+  async (fault, test) => {
+    let isDown = true;
+    let skippedMs = 0;
+    const { options } = await issuerWith(test, () => (isDown ? fault : undefined));
+    const clock = { ...systemClock, monotonicNow: () => systemClock.monotonicNow() + skippedMs };
+    const authentication = new OAuth2Authentication(options, { clock });
+    const printed: unknown[] = [];
+    const print: typeof silentLogger.warn = (message, { code } = {}) => {
+      if (code === undefined) return;
+      printed.push([code, message]);
+      isDown = false;
+    };
+    const logger = { ...silentLogger, warn: print, error: print };
+    await using client = new PulsarClient({
+      serviceUrl: broker.serviceUrl,
+      authentication,
+      logger,
+      connectionTimeoutMs: 5000,
+    });
+    const producer = await client.createProducer({ topic: broker.topic() });
+    [isDown, skippedMs] = [true, 5000];
+    broker.faults.dropConnections();
+    await producer.send({ value: Buffer.from("x") });
+    expect(printed).toEqual(Array(2).fill(["PULSEWIRE_ISSUER_UNAVAILABLE", expect.stringContaining("issuerUrl")]));
+  },
+);
 
 it("blames neither the broker nor the credentials in pulsewire doctor", async (test) => {
   const { issuer } = await issuerWith(test, () => 503);

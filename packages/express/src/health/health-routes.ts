@@ -1,5 +1,6 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
 import { retriedRefusalOf } from "@pulsewire/client/internal";
+import { isIssuerOutage } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
@@ -105,7 +106,7 @@ async function clusterErrorOf(
     await cluster.run();
     // An old connection can outlive the credentials that opened it.
     const refusals = waiting.map(([topic]) => retriedRefusalOf(client, topic));
-    return cluster.error ?? refusals.find((refusal) => refusal?.code === "AUTHENTICATION");
+    return cluster.error ?? refusals.find((refusal) => refusal?.code === "AUTHENTICATION" || isIssuerOutage(refusal));
   }
   // An instance that has not needed a broker yet is ready without one, but not with credentials that are refused.
   return availability.connections > 0 ? undefined : cluster.refusal();

@@ -2,6 +2,7 @@ import { type Clock, systemClock, waitFor } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../../options/option-reader.ts";
 import type { TlsOptions } from "../../tls/tls-options.ts";
 import type { Authentication, AuthenticationRequest } from "../authentication.ts";
+import { trackIssuerWait } from "../issuer-waits.ts";
 import type { AccessToken } from "./access-token.ts";
 import { type ClientCredentials, readKeyFile } from "./client-credentials.ts";
 import { AUTH_METHODS, Issuer } from "./issuer.ts";
@@ -93,11 +94,11 @@ export class OAuth2Authentication implements Authentication {
   }
 
   async getAuthData(request: AuthenticationRequest): Promise<Uint8Array> {
-    return Buffer.from(await this.#token.get(request), "utf8");
+    return Buffer.from(await trackIssuerWait(this, this.#token.get(request)), "utf8");
   }
 
   async getHttpHeaders(request: AuthenticationRequest): Promise<Readonly<Record<string, string>>> {
-    return { Authorization: `Bearer ${await this.#token.get(request)}` };
+    return { Authorization: `Bearer ${await trackIssuerWait(this, this.#token.get(request))}` };
   }
 
   onRefused(request: AuthenticationRequest): void {
