@@ -44,7 +44,7 @@ export function fieldsOf(payload: Payload, salt: string): string[] {
       else words.push(...rest.split(/[\s\p{P}\p{S}]/u).filter(Boolean));
       for (const word of new Set(words)) hashes.push(hash(`${path} ${word}`));
     } else if (typeof value !== "object" || value === null || value instanceof Date) {
-      hashes.push(hash(`${path} ${String(value?.valueOf())}`));
+      hashes.push(hash(`${path} ${value instanceof Date ? value.getTime() : String(value)}`));
     } else {
       for (const [name, child] of value instanceof Map ? value : Object.entries(value))
         fields.push([`${path}/${name}`, child]);

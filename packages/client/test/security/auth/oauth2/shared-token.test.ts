@@ -4,6 +4,7 @@ import { TimeoutError } from "../../../../src/errors.ts";
 import type { AuthenticationRequest } from "../../../../src/security/auth/authentication.ts";
 import { IssuerError } from "../../../../src/security/auth/oauth2/issuer.ts";
 import { SharedToken } from "../../../../src/security/auth/oauth2/shared-token.ts";
+import type { HttpResponse } from "../../../../src/security/http-exchange.ts";
 import { ManualClock, reactions } from "../../../util/manual-clock.ts";
 
 let clock: ManualClock;
@@ -110,6 +111,12 @@ describe("while the issuer fails", () => {
     await clock.advance(1000);
     await get();
     expect(requests.slice(-3)).toEqual([62, 64, 66]);
+  });
+
+  it("keeps the long backoff while the issuer answers 429", async () => {
+    respond = () => Promise.reject(new IssuerError("busy", { status: 429, headers: {} } as HttpResponse));
+    await eachSecond(65, () => expect(get()).rejects.toThrow("busy"));
+    expect(requests.slice(-3)).toEqual([16, 32, 62]);
   });
 
   it("leaves a challenge unanswered instead of repeating the expired token", async () => {
