@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
+import { reasonOf } from "@pulsewire/protocol/internal";
 import { parse as parseProperties } from "dot-properties";
-import { CommandError, EXIT, messageOf } from "./errors.ts";
+import { CommandError, EXIT } from "./errors.ts";
 import { decodeTextFile } from "./text-file.ts";
 
 /** The settings of a file, or environment variables. */
@@ -12,7 +13,7 @@ export function readClientConf(file: string): Values {
   try {
     conf = withoutBlanks(parseProperties(decodeTextFile(readFileSync(file))) as Values);
   } catch (error) {
-    throw new CommandError(`cannot read the configuration file: ${messageOf(error)}`, EXIT.usage);
+    throw new CommandError(`cannot read the configuration file: ${reasonOf(error)}`, EXIT.usage);
   }
   // Otherwise the wrong file would silently mean localhost.
   if (

@@ -6,10 +6,9 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ClusterDeclaration } from "@pulsewire/admin";
 import { type ClusterNeeds, readCluster } from "@pulsewire/admin/internal";
-import { isRecord, untilAborted } from "@pulsewire/protocol/internal";
-import { CommandError, codeOf, EXIT, messageOf } from "./errors.ts";
+import { encodingOf, isRecord, reasonOf, systemClock, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
+import { CommandError, codeOf, EXIT } from "./errors.ts";
 import { escapeControls } from "./terminal/escape.ts";
-import { encodingOf } from "./text-file.ts";
 
 const TIMEOUT_MS = 60_000;
 
@@ -28,22 +27,19 @@ export async function loadClusterFile(file: string, signal: AbortSignal): Promis
   const invalid = (problem: string): CommandError => new CommandError(`cannot load ${file}: ${problem}`, EXIT.usage);
   const bytes = await readFile(file, { signal }).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw invalid(codeOf(error) === "ENOENT" ? "it does not exist" : messageOf(error));
+    throw invalid(codeOf(error) === "ENOENT" ? "it does not exist" : reasonOf(error));
   });
   if (encodingOf(bytes) !== "utf-8") throw invalid("it is saved as UTF-16; save it as UTF-8");
   forbidStarts(file);
   const restore = divertOutput();
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`it is still loading after ${TIMEOUT_MS} ms`)), TIMEOUT_MS);
-  });
+  const onTimeout = (): Error => new Error(`it is still loading after ${TIMEOUT_MS} ms`);
+  const deadline = { signal, timeoutMs: TIMEOUT_MS, onTimeout, clock: systemClock, keepsProcess: true };
   try {
-    return await untilAborted(signal, () => Promise.race([importCluster(file).then(readCluster), late]));
+    return await withDeadline(deadline, (either) => untilAborted(either, () => importCluster(file).then(readCluster)));
   } catch (error) {
     signal.throwIfAborted();
-    throw invalid(needsCompiler(error, file) ? `${messageOf(error)}. ${COMPILE}` : messageOf(error));
+    throw invalid(needsCompiler(error, file) ? `${reasonOf(error)}. ${COMPILE}` : reasonOf(error));
   } finally {
-    clearTimeout(timer);
     restore();
   }
 }
@@ -81,7 +77,7 @@ function divertOutput(): () => void {
 
 function needsCompiler(error: unknown, file: string): boolean {
   const codes = ["ERR_UNKNOWN_FILE_EXTENSION", "ERR_UNSUPPORTED_DIR_IMPORT", "ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX"];
-  const isRelativeImport = codeOf(error) === "ERR_MODULE_NOT_FOUND" && /find module/.test(messageOf(error));
+  const isRelativeImport = codeOf(error) === "ERR_MODULE_NOT_FOUND" && /find module/.test(reasonOf(error));
   return (
     /\.[cm]?tsx?$/.test(file) &&
     (error instanceof SyntaxError || isRelativeImport || codes.includes(codeOf(error) ?? ""))

@@ -1,8 +1,8 @@
 import { constants } from "node:os";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { type Logger, PulsarClient } from "@pulsewire/client";
-import { anySignal, silentLogger } from "@pulsewire/protocol/internal";
-import { CommandError, EXIT, messageOf, Stopped } from "./errors.ts";
+import { anySignal, reasonOf, silentLogger } from "@pulsewire/protocol/internal";
+import { CommandError, EXIT, Stopped } from "./errors.ts";
 import { type Comparison, compareClusters, lookupTopicOf, type Target } from "./same-cluster.ts";
 import {
   clientOptionsFor,
@@ -175,7 +175,7 @@ export class Context {
     // The client would retry until the timeout, which suits a service better than a person.
     if (code === "PULSEWIRE_BROKER_UNREACHABLE" && /ECONNREFUSED|ENOTFOUND/.test(message)) {
       this.#controller.abort(new CommandError(message, EXIT.unreachable));
-    } else this.terminal.note(`warning: ${message}${error === undefined ? "" : `: ${messageOf(error)}`}`);
+    } else this.terminal.note(`warning: ${message}${error === undefined ? "" : `: ${reasonOf(error)}`}`);
   };
 
   readonly #logger: Logger = { ...silentLogger, warn: this.#warn, error: this.#warn };

@@ -34,10 +34,6 @@ export function codeOf(error: unknown): string | undefined {
   return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : undefined;
 }
 
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
-
 export function exitCodeOf(error: unknown): number {
   return error instanceof CommandError ? error.exitCode : (EXIT_BY_CODE[codeOf(error) ?? ""] ?? EXIT.failed);
 }

@@ -1,5 +1,6 @@
+import { reasonOf } from "@pulsewire/protocol/internal";
 import { CommanderError } from "commander";
-import { CommandError, codeOf, EXIT, exitCodeOf, messageOf, Stopped } from "./errors.ts";
+import { CommandError, codeOf, EXIT, exitCodeOf, Stopped } from "./errors.ts";
 import { createProgram } from "./program.ts";
 import { escapeControls, escapeLines } from "./terminal/escape.ts";
 
@@ -38,6 +39,6 @@ function describe(error: unknown): string {
   // For an unexpected error, Apache Pulsar wraps the message in a Java stack trace.
   const cause = /\nMessage: (.*)\n\nStacktrace:/.exec(reason ?? "")?.[1] ?? reason;
   // Other errors have a reason too, such as that for an invalid topic name.
-  const message = cause && status !== undefined ? `${cause} (HTTP ${status})` : messageOf(error);
+  const message = cause && status !== undefined ? `${cause} (HTTP ${status})` : reasonOf(error);
   return `${escapeControls(message)}${needsDoctor ? '\nRun "pulsewire doctor" to check the connection.' : ""}`;
 }

@@ -1,8 +1,8 @@
 // Looks at a durable subscription before a command subscribes to it. The broker does not report what a SUBSCRIBE created.
 import type { SubscriptionInitialPosition } from "@pulsewire/client";
-import { isNonPersistent } from "@pulsewire/protocol/internal";
+import { isNonPersistent, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "./context.ts";
-import { codeOf, messageOf } from "./errors.ts";
+import { codeOf } from "./errors.ts";
 import { askAdmin } from "./messages/optional-admin.ts";
 import { existingPartitions, fullName, unlessMissing } from "./messages/receiving.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn } from "./topic-stats.ts";
@@ -41,6 +41,6 @@ export async function checkSubscription(
     // Any other topic was just found, so a 404 for it comes from a proxy or from the wrong server.
     if (codeOf(error) === "NOT_FOUND" && isNonPersistent(topic)) return newTopic;
     const note = `If ${subscription} did not exist, it was created on ${cluster}, ${start}`;
-    return { backlog: "unknown", creations: [`${note}; cannot check: ${messageOf(error)}`] };
+    return { backlog: "unknown", creations: [`${note}; cannot check: ${reasonOf(error)}`] };
   }
 }

@@ -1,5 +1,7 @@
 import { OptionReader as ClientOptionReader } from "@pulsewire/client/internal";
-import { isText, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
+import { isFunction, isTexts, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
+
+export { isFunction, isTexts };
 
 type Name<Options> = keyof Options & string;
 
@@ -43,14 +45,6 @@ export class OptionReader<Options> extends ClientOptionReader {
   }
 }
 
-export function isFunction(value: unknown): boolean {
-  return typeof value === "function";
-}
-
 export function isObject(value: unknown): boolean {
   return typeof value === "object" && value !== null;
-}
-
-export function isTexts(value: unknown): boolean {
-  return Array.isArray(value) && value.every(isText);
 }

@@ -1,5 +1,5 @@
 import { OptionReader as ClientOptionReader } from "@pulsewire/client/internal";
-import { isRecord, MAX_TIMER_MS, type OptionProblem } from "@pulsewire/protocol/internal";
+import { isRecord, isString, MAX_TIMER_MS, type OptionProblem } from "@pulsewire/protocol/internal";
 import { unknownTransportOption } from "./migration/options.ts";
 import { DEFAULT_NAMESPACE } from "./wire/topic-of-pattern.ts";
 
@@ -31,8 +31,4 @@ export class OptionReader extends ClientOptionReader {
       this.reject(name, "omitted (use a schema instead)");
     }
   }
-}
-
-export function isString(value: unknown): value is string {
-  return typeof value === "string";
 }

@@ -1,7 +1,7 @@
 // Rejects what a broker would misread. It ignores an unknown field, reads a missing one as 0 or false, truncates a
 // fraction, and takes an unknown constant for "not set".
 import { InvalidConfigurationError } from "@pulsewire/client";
-import { unknownOption } from "@pulsewire/protocol/internal";
+import { isRecord, unknownOption } from "@pulsewire/protocol/internal";
 import { checkField } from "../numbers.ts";
 import { checkInteger, invalidArgument } from "../paths.ts";
 import type { BacklogQuota, Policies } from "../policies.ts";
@@ -17,7 +17,7 @@ export function valueTypeOf(policy: Policy): ValueType {
 /** True for a rate without any limit. The broker stores it, but enforces the namespace's rate or its own default. */
 export function isEmptyRate(policy: Policy, value: unknown): boolean {
   const type = valueTypeOf(policy);
-  if (!type.isRate || type.kind !== "object" || !isObject(value)) return false;
+  if (!type.isRate || type.kind !== "object" || !isRecord(value)) return false;
   return !Object.entries(type.fields).some(([name, field]) => "unlimited" in field && Number(value[name]) > 0);
 }
 
@@ -25,7 +25,7 @@ export function isEmptyRate(policy: Policy, value: unknown): boolean {
 export function checkPolicy(policy: Policy, value: unknown): unknown {
   const type = valueTypeOf(policy);
   if (type.kind !== "object") return checkScalar(type.label, type, value);
-  if (!isObject(value))
+  if (!isRecord(value))
     throw invalidArgument(policy.name, value, `an object with ${Object.keys(type.fields).join(", ")}`);
   if (policy.quotaType === undefined) return checkFields(type.fields, value);
   const { limitSize, limitTime } = value as Partial<BacklogQuota>;
@@ -51,7 +51,7 @@ export function checkPolicy(policy: Policy, value: unknown): unknown {
 
 /** Checks the policies of a new namespace, and returns them as they are sent. */
 export function checkPolicies(policies: Policies): Policies {
-  if (!isObject(policies)) throw invalidArgument("policies", policies, "an object");
+  if (!isRecord(policies)) throw invalidArgument("policies", policies, "an object");
   const checked: Record<string, unknown> = { ...policies };
   for (const [name, value] of Object.entries(policies)) {
     if (value === undefined || value === null) continue;
@@ -72,14 +72,14 @@ export function quotaPolicy(type: unknown = "destination_storage"): Policy {
 }
 
 function mapValues(name: string, values: unknown, policyOf: (key: string) => Policy): Fields {
-  if (!isObject(values)) throw invalidArgument(name, values, "an object");
+  if (!isRecord(values)) throw invalidArgument(name, values, "an object");
   const entries = Object.entries(values).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries.map(([key, value]) => [key, checkPolicy(policyOf(key), withoutZeroPeriod(value))]));
 }
 
 /** Pulsar reports a period of 0 for a rate that was set without one, so a copy of a namespace's policies can have it. */
 function withoutZeroPeriod(value: unknown): unknown {
-  return isObject(value) && value["ratePeriodInSecond"] === 0 ? { ...value, ratePeriodInSecond: undefined } : value;
+  return isRecord(value) && value["ratePeriodInSecond"] === 0 ? { ...value, ratePeriodInSecond: undefined } : value;
 }
 
 /** Other unknown names pass, because Pulsar has more policies than the table. */
@@ -147,8 +147,4 @@ function checkScalar(name: string, type: ScalarType, value: unknown): unknown {
         return value;
       return checkInteger(name, value as number, type.bits);
   }
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

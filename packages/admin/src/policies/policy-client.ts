@@ -6,7 +6,7 @@ import { PulsarAdminError } from "../errors.ts";
 import { invalidArgument, namespacePath, parseAnyTopic, topicPath } from "../paths.ts";
 import type { BacklogQuotaMap } from "../policies.ts";
 import type { WebService } from "../web-service.ts";
-import { checkPolicy, isEmptyRate, valueTypeOf } from "./check.ts";
+import { checkPolicy, valueTypeOf } from "./check.ts";
 import type { Level, Policy, PolicyRoute } from "./table.ts";
 
 const READ_BACK_TIMEOUT_MS = 10_000;
@@ -27,14 +27,6 @@ export class PolicyClient {
     const { quotaType } = policy;
     if (quotaType !== undefined) return (await this.getQuotas(target, call, query))[quotaType];
     return await this.#request(policy, target, (path) => this.service.policy(`${path}${query}`, call));
-  }
-
-  /** @deprecated Use `policyInEffect`, which also reads global policies. */
-  async getApplied(policy: Policy, topic: string, call: CallOptions): Promise<unknown> {
-    const applied = await this.get(policy, topic, call, policy.quotaType === undefined ? "?applied=true" : "");
-    if ((applied !== undefined && !isEmptyRate(policy, applied)) || policy.namespace === undefined) return applied;
-    const namespace = parseAnyTopic(topic).namespace.toString();
-    return (await new PolicyClient(this.service, "namespace").get(policy, namespace, call)) ?? applied;
   }
 
   async getQuotas(target: string, call: CallOptions, query = ""): Promise<BacklogQuotaMap> {

@@ -3,13 +3,12 @@ import { type CallOptions, PulsarError, type SchemaInfo } from "@pulsewire/clien
 import {
   adapterOf,
   fromServerError,
-  hasAvroDefinition,
   isSameSchema,
   parseWriterDefinition,
   registerSchema,
 } from "@pulsewire/client/internal";
 import { ServerError, schemaVersionFromBytes, schemaVersionToBytes, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { findIncompatibility, reasonOf } from "@pulsewire/protocol/internal";
+import { findIncompatibility, hasAvroDefinition, reasonOf } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
 import { PulsarAdminError } from "../errors.ts";
 import { unlessMissing } from "../requests.ts";

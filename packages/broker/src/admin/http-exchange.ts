@@ -28,12 +28,6 @@ export interface HttpResponse {
   readonly body?: string | Uint8Array;
 }
 
-export type JsonObject = { readonly [key: string]: JsonValue };
-
-export function isObject(value: JsonValue | undefined): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 export const NO_CONTENT: HttpResponse = { status: 204 };
 
 /** Pulsar's response for an unset value. */

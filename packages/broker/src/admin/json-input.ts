@@ -1,9 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { ProtocolError } from "@pulsewire/protocol";
 import { ServerFailure } from "../server-failure.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
-import { isObject, type JsonObject } from "./http-exchange.ts";
 
 /**
  * A value in a request body. Converts types as Jackson does for Pulsar, and tracks what was read so that the rest can be
@@ -101,7 +100,7 @@ export class JsonInput {
 
   /** Marks the parts that equal `defaults` as read. Clients send them unasked, and they change nothing. */
   skipDefaults(defaults: JsonValue): void {
-    if (isObject(defaults) && isObject(this.value)) {
+    if (isJsonObject(defaults) && isJsonObject(this.value)) {
       for (const [name, value] of Object.entries(defaults)) this.field(name).skipDefaults(value);
     } else if (isDeepStrictEqual(this.value, defaults)) this.#isRead = true;
   }
@@ -122,7 +121,7 @@ export class JsonInput {
 
   #object(): JsonObject {
     const value = this.value ?? {};
-    if (!isObject(value)) throw this.#invalid("a JSON object");
+    if (!isJsonObject(value)) throw this.#invalid("a JSON object");
     return value;
   }
 

@@ -1,7 +1,7 @@
 import { packKeyValue, parseDefinitionJson, type SchemaInfo, unpackKeyValue } from "@pulsewire/protocol";
-import type { JsonValue } from "../storage/storage.ts";
+import { unlessThrown } from "@pulsewire/protocol/internal";
+import { isJsonObject, type JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
-import { isObject } from "./http-exchange.ts";
 
 /**
  * Formats a key-value schema as `{"key": ..., "value": ...}`. Primitive types have an empty string as their definition.
@@ -14,7 +14,7 @@ export function keyValueDataToText({ schemaData }: SchemaInfo): string {
 /** Inverse of `keyValueDataToText`. @throws ServerFailure 422 if the input is malformed */
 export function keyValueTextToData(text: string): Uint8Array {
   const parsed = parse(text);
-  if (!isObject(parsed)) throw httpError(422, "A key-value schema must be a JSON object with key and value");
+  if (!isJsonObject(parsed)) throw httpError(422, "A key-value schema must be a JSON object with key and value");
   return packKeyValue({ key: bytesOf(parsed["key"]), value: bytesOf(parsed["value"]) });
 }
 
@@ -30,9 +30,5 @@ function bytesOf(definition: JsonValue | undefined): Uint8Array {
 }
 
 function parse(text: string): JsonValue | undefined {
-  try {
-    return parseDefinitionJson(text) as JsonValue;
-  } catch {
-    return undefined;
-  }
+  return unlessThrown(() => parseDefinitionJson(text) as JsonValue);
 }

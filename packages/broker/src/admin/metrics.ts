@@ -1,8 +1,8 @@
 import type { BrokerCore } from "../core/broker-core.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../storage/storage.ts";
 import type { Topic } from "../topic/topic.ts";
 import { PULSAR_VERSION } from "../versions.ts";
-import { type HttpResponse, isObject, type JsonObject } from "./http-exchange.ts";
+import type { HttpResponse } from "./http-exchange.ts";
 import { PrometheusText } from "./prometheus-text.ts";
 import type { Route } from "./router.ts";
 
@@ -103,7 +103,7 @@ function addTopic(text: PrometheusText, topic: Topic, labels: Labels): void {
   text.add("pulsar_consumers_count", labels, consumers);
   text.add("pulsar_msg_backlog", labels, backlog);
   for (const [subscription, own] of Object.entries(subscriptionStats(stats))) {
-    if (!isObject(own)) continue;
+    if (!isJsonObject(own)) continue;
     for (const [metric, stat] of SUBSCRIPTION_METRICS)
       text.add(metric, { ...labels, subscription }, numberOf(own[stat]));
   }
@@ -111,7 +111,7 @@ function addTopic(text: PrometheusText, topic: Topic, labels: Labels): void {
 
 function subscriptionStats(stats: JsonObject): JsonObject {
   const subscriptions = stats["subscriptions"];
-  return isObject(subscriptions) ? subscriptions : {};
+  return isJsonObject(subscriptions) ? subscriptions : {};
 }
 
 function numberOf(value: JsonValue | undefined): number {

@@ -1,8 +1,7 @@
 import { type NamespaceName, TopicName } from "@pulsewire/protocol";
 import { bundleBoundaries, DEFAULT_BUNDLES } from "../catalog/bundles.ts";
 import type { Policies } from "../catalog/policies.ts";
-import type { JsonValue } from "../storage/storage.ts";
-import { isObject, type JsonObject } from "./http-exchange.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../storage/storage.ts";
 import type { JsonInput } from "./json-input.ts";
 import { policyToJson } from "./policy-fields.ts";
 import {
@@ -76,7 +75,8 @@ export function policiesFromDocument(document: JsonInput, namespace: NamespaceNa
   }
   for (const type of QUOTA_TYPES) {
     const quota = document.field("backlog_quota_map").ifValid((quotas) => quotas.field(type));
-    if (quota !== undefined && isObject(quota.value)) policies = withQuota(policies, type, readQuota(quota, namespace));
+    if (quota !== undefined && isJsonObject(quota.value))
+      policies = withQuota(policies, type, readQuota(quota, namespace));
   }
   return policies;
 }

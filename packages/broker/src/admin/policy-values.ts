@@ -2,9 +2,8 @@ import type { NamespaceName } from "@pulsewire/protocol";
 import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "../catalog/partition-limit.ts";
 import type { BacklogQuota, BacklogQuotaType, Policies } from "../catalog/policies.ts";
 import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/compatibility-strategy.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
-import type { JsonObject } from "./http-exchange.ts";
 import type { JsonInput } from "./json-input.ts";
 
 /** Parses a policy from a request. @throws ServerFailure 400 or 412 */

@@ -1,6 +1,6 @@
 import type { Position } from "../position/position.ts";
+import { isJsonObject, type JsonObject } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
-import { isObject, type JsonObject } from "./http-exchange.ts";
 import type { JsonInput } from "./json-input.ts";
 
 export type NamedPosition = Position | "earliest" | "latest";
@@ -11,7 +11,7 @@ export function messageIdToJson({ ledgerId, entryId }: Position, partitionIndex 
 
 /** Parses a message id, `"earliest"` or `"latest"`. A missing field is -1. @throws ServerFailure 400 */
 export function positionFromJson(body: JsonInput): NamedPosition {
-  if (!isObject(body.value)) {
+  if (!isJsonObject(body.value)) {
     const name = body.string();
     if (name === "earliest" || name === "latest") return name;
     throw httpError(400, 'The body must be "earliest", "latest", or an object with a ledgerId and an entryId');

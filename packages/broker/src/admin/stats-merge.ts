@@ -1,5 +1,4 @@
-import type { JsonValue } from "../storage/storage.ts";
-import { isObject, type JsonObject } from "./http-exchange.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../storage/storage.ts";
 
 /** Limits, timestamps and averages cannot be summed, so the maximum is used. */
 const NOT_SUMMED = /Timestamp|TimeStamp|Limit$|LimitSize|LimitTime|oldest|averageMsgSize/;
@@ -26,7 +25,7 @@ function mergeObjects(a: JsonObject, b: JsonObject): JsonObject {
 
 function mergeValues(key: string, a: JsonValue | undefined, b: JsonValue): JsonValue {
   if (Array.isArray(b)) return mergeMembers(Array.isArray(a) ? a : [], b as readonly JsonValue[]);
-  if (isObject(b)) return mergeObjects(isObject(a) ? a : {}, b);
+  if (isJsonObject(b)) return mergeObjects(isJsonObject(a) ? a : {}, b);
   if (typeof b === "number" && NOT_MERGED.test(key)) return 0;
   if (a === undefined) return b;
   if (typeof a === "boolean" && typeof b === "boolean") return a || b;
@@ -43,7 +42,7 @@ function mergeMembers(a: readonly JsonValue[], b: readonly JsonValue[]): JsonVal
   const merged = [...a];
   for (const [index, member] of b.entries()) {
     const present = merged[index];
-    if (isObject(member)) merged[index] = mergeObjects(isObject(present) ? present : {}, numbersOf(member));
+    if (isJsonObject(member)) merged[index] = mergeObjects(isJsonObject(present) ? present : {}, numbersOf(member));
   }
   return merged;
 }

@@ -1,8 +1,9 @@
 import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "../catalog/partition-limit.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
+import { isJsonObject } from "../storage/storage.ts";
 import type { AdminRequest } from "./admin-request.ts";
 import { httpError } from "./http-errors.ts";
-import { type HttpResponse, isObject, json, NO_CONTENT } from "./http-exchange.ts";
+import { type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import type { JsonInput } from "./json-input.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
@@ -35,8 +36,8 @@ function create({ catalog, topics }: BrokerCore, request: AdminRequest): HttpRes
   const topic = topicOf(request);
   const { body } = request;
   body.skipDefaults({ deleted: false });
-  const partitions = countOf(isObject(body.value) ? body.field("partitions") : body);
-  const hasProperties = isObject(body.value) && isObject(body.value["properties"]);
+  const partitions = countOf(isJsonObject(body.value) ? body.field("partitions") : body);
+  const hasProperties = isJsonObject(body.value) && isJsonObject(body.value["properties"]);
   const properties = hasProperties ? body.field("properties").properties() : undefined;
   const wasInferred = topics.inferred?.release(topic) === true;
   if (catalog.partitions(topic) !== undefined && !wasInferred) throw httpError(409, "This topic already exists");

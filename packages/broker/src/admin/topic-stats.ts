@@ -1,12 +1,12 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../storage/storage.ts";
 import type { StatsOptions } from "../subscription/subscription.ts";
 import { EMPTY_TOPIC_STATS } from "../topic/topic-stats.ts";
 import type { AdminRequest } from "./admin-request.ts";
 import { brokerName } from "./brokers.ts";
 import { httpError } from "./http-errors.ts";
-import { type HttpResponse, isObject, type JsonObject, json } from "./http-exchange.ts";
+import { type HttpResponse, json } from "./http-exchange.ts";
 import type { Route } from "./router.ts";
 import { mergeTopicStats } from "./stats-merge.ts";
 import { topicRoute } from "./topic-routes.ts";
@@ -73,9 +73,9 @@ function applyExclusions(request: AdminRequest, stats: JsonObject): JsonObject {
   const overrides: Record<string, JsonValue> = {};
   if (request.flag("excludePublishers")) overrides["publishers"] = [];
   const subscriptions = stats["subscriptions"];
-  if (request.flag("excludeConsumers") && isObject(subscriptions)) {
+  if (request.flag("excludeConsumers") && isJsonObject(subscriptions)) {
     overrides["subscriptions"] = Object.fromEntries(
-      Object.entries(subscriptions).map(([name, own]) => [name, isObject(own) ? { ...own, consumers: [] } : own]),
+      Object.entries(subscriptions).map(([name, own]) => [name, isJsonObject(own) ? { ...own, consumers: [] } : own]),
     );
   }
   return { ...stats, ...overrides };

@@ -1,8 +1,9 @@
 import type { BrokerCore } from "../core/broker-core.ts";
+import { isJsonObject } from "../storage/storage.ts";
 import { isPersistent, type PersistentTopic } from "../topic/persistent-topic.ts";
 import type { AdminRequest } from "./admin-request.ts";
 import { httpError, subscriptionNotFound } from "./http-errors.ts";
-import { type HttpResponse, isObject, json, NO_CONTENT } from "./http-exchange.ts";
+import { type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { positionFromJson } from "./position-json.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
@@ -42,7 +43,7 @@ function create(core: BrokerCore, request: AdminRequest): HttpResponse {
   }
   const { body } = request;
   const position = body.isNull ? "latest" : positionFromJson(body);
-  const properties = isObject(body.value) ? body.field("properties").properties() : {};
+  const properties = isJsonObject(body.value) ? body.field("properties").properties() : {};
   const topics = topicsToSubscribe(core, request);
   const missing = topics.filter((topic) => !topic.subscriptions.has(subscription));
   // Like Pulsar, add the subscription to any partitions that lack it.

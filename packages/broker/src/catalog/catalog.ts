@@ -2,7 +2,7 @@ import { NamespaceName, ServerError, type TopicName } from "@pulsewire/protocol"
 import { PARTITION_SUFFIX } from "@pulsewire/protocol/internal";
 import type { BrokerContext } from "../core/broker-context.ts";
 import { ServerFailure } from "../server-failure.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import type { Topic } from "../topic/topic.ts";
 import { TRANSACTION_COORDINATOR_TOPIC } from "../transaction/transaction-coordinator.ts";
 import { metadataPaths as paths, readObject, topicsWithDocument } from "./metadata-paths.ts";
@@ -232,9 +232,7 @@ export class Catalog {
     this.#metadata.put(document.path, { ...document.content, properties: { ...properties } });
   }
 
-  #topicDocument(
-    topic: TopicName,
-  ): { readonly path: string; readonly content: { readonly [key: string]: JsonValue } } | undefined {
+  #topicDocument(topic: TopicName): { readonly path: string; readonly content: JsonObject } | undefined {
     for (const path of [paths.partitionedTopic(topic), paths.topic(topic)]) {
       const content = readObject(this.#metadata, path);
       if (content !== undefined) return { path, content };

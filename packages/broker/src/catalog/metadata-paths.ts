@@ -1,6 +1,6 @@
 import type { NamespaceName, TopicName } from "@pulsewire/protocol";
 import { TopicName as TopicNames } from "@pulsewire/protocol";
-import type { JsonValue, MetadataStore } from "../storage/storage.ts";
+import { isJsonObject, type JsonObject, type MetadataStore } from "../storage/storage.ts";
 
 /** Paths in the metadata store. Topic names are percent-encoded to keep paths unambiguous. */
 export const metadataPaths = {
@@ -32,11 +32,7 @@ export function topicsWithDocument(
   return topics;
 }
 
-export function readObject(metadata: MetadataStore, path: string): { readonly [key: string]: JsonValue } | undefined {
+export function readObject(metadata: MetadataStore, path: string): JsonObject | undefined {
   const value = metadata.get(path);
   return isJsonObject(value) ? value : undefined;
-}
-
-function isJsonObject(value: JsonValue | undefined): value is { readonly [key: string]: JsonValue } {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

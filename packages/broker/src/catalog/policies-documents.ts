@@ -1,5 +1,5 @@
 import type { Logger } from "@pulsewire/protocol/internal";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import { warnIgnored } from "../util/warn-ignored.ts";
 import type { Policies } from "./policies.ts";
 
@@ -8,7 +8,7 @@ export function policiesToJson(policies: Policies): JsonValue {
 }
 
 /** Inverse of {@link policiesToJson}. */
-export function policiesFromJson(document: { readonly [key: string]: JsonValue } | undefined): Policies {
+export function policiesFromJson(document: JsonObject | undefined): Policies {
   return Object.freeze({ ...document }) as Policies;
 }
 

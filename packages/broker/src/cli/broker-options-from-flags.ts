@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { type Logger, parseJson, UsageError } from "@pulsewire/protocol/internal";
+import { type Logger, parseIntegerFlag, parseJson, UsageError } from "@pulsewire/protocol/internal";
 import type { TokenAuthenticationOptions } from "../auth/authentication-options.ts";
 import { DEFAULT_BROKER_CONFIG } from "../options/broker-config.ts";
 import type { BrokerOptions, BrokerTlsOptions } from "../options/broker-options.ts";
@@ -47,13 +47,7 @@ function port(
 ): number {
   const text = flags[name];
   if (text === undefined) return defaultValue;
-  return integer(`--${name}`, text, 0, 65_535);
-}
-
-function integer(flag: string, text: string, min: number, max: number): number {
-  const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= min && value <= max) return value;
-  throw new UsageError(`${flag} must be an integer from ${min} to ${max}, got ${JSON.stringify(text)}`);
+  return parseIntegerFlag(`--${name}`, text, 0, 65_535);
 }
 
 function bytes(flag: string, text: string): number {
@@ -118,7 +112,7 @@ function settings(flags: FlagValues): BrokerOptions["config"] {
   const config: Record<string, unknown> = {};
   if (flags.partitions !== undefined) {
     config["allowAutoTopicCreationType"] = "partitioned";
-    config["defaultNumPartitions"] = integer("--partitions", flags.partitions, 1, 10_000);
+    config["defaultNumPartitions"] = parseIntegerFlag("--partitions", flags.partitions, 1, 10_000);
   }
   for (const text of flags.set ?? []) {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];

@@ -1,32 +1,5 @@
 import { parseArgs } from "node:util";
-import { nearestName, reasonOf, UsageError } from "@pulsewire/protocol/internal";
-
-export interface FlagValues {
-  readonly port?: string | undefined;
-  readonly "web-service-port"?: string | undefined;
-  readonly host?: string | undefined;
-  readonly "advertised-address"?: string | undefined;
-  readonly "data-dir"?: string | undefined;
-  readonly "no-fsync"?: boolean | undefined;
-  readonly "max-memory"?: string | undefined;
-  readonly "tls-cert"?: string | undefined;
-  readonly "tls-key"?: string | undefined;
-  readonly "tls-ca"?: string | undefined;
-  readonly "tls-port"?: string | undefined;
-  readonly "tls-web-service-port"?: string | undefined;
-  readonly "tls-require-client-certificate"?: boolean | undefined;
-  readonly "token-secret"?: string | undefined;
-  readonly "token-public-key"?: string | undefined;
-  readonly superuser?: readonly string[] | undefined;
-  readonly "proxy-role"?: readonly string[] | undefined;
-  readonly partitions?: string | undefined;
-  readonly set?: readonly string[] | undefined;
-  readonly "crypto-public-key"?: readonly string[] | undefined;
-  readonly "crypto-private-key"?: readonly string[] | undefined;
-  readonly "log-level"?: string | undefined;
-  readonly help?: boolean | undefined;
-  readonly version?: boolean | undefined;
-}
+import { nearestName, type ParsedFlags, reasonOf, UsageError } from "@pulsewire/protocol/internal";
 
 const FLAGS = {
   port: { type: "string" },
@@ -54,6 +27,8 @@ const FLAGS = {
   help: { type: "boolean", short: "h" },
   version: { type: "boolean", short: "v" },
 } as const;
+
+export type FlagValues = ParsedFlags<typeof FLAGS>;
 
 /** @throws UsageError for an unknown flag or a missing value */
 export function readFlags(args: readonly string[]): FlagValues {

@@ -5,8 +5,8 @@ import { BrokerHandle, type RestartOptions } from "../core/broker-handle.ts";
 import type { BrokerRuntime } from "../core/broker-runtime.ts";
 import { startRuntime } from "../core/locked-down.ts";
 import { BrokerError } from "../errors.ts";
-import { parseTopic } from "../faults/fault-options.ts";
 import type { BrokerOptions } from "../options/broker-options.ts";
+import { parseTopic } from "../options/parse-names.ts";
 import { moveTopic } from "./move-topic.ts";
 
 /** Options for {@link EmbeddedCluster.start}. All brokers listen on ephemeral ports. */

@@ -2,20 +2,14 @@ import { type CommandLookupTopic, type CommandLookupTopicResponse, LookupType } 
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { existingTopics } from "../core/existing-topics.ts";
+import { parseTopic } from "../options/parse-names.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import { type CommandFault, type IncomingFault, incomingFault, outgoingFault } from "./command-fault.ts";
 import { matchesTopic } from "./command-subject.ts";
 import type { IncomingCommand, OutgoingCommand } from "./command-types.ts";
 import type { FaultHandle } from "./fault-handle.ts";
 import type { FaultInjector } from "./fault-injector.ts";
-import {
-  checkCount,
-  checkDelay,
-  type FaultOptions,
-  matcherOf,
-  parseTopic,
-  type ServerErrorName,
-} from "./fault-options.ts";
+import { checkCount, checkDelay, type FaultOptions, matcherOf, type ServerErrorName } from "./fault-options.ts";
 
 /** Options for lookup faults. */
 export interface LookupFaultOptions<Topic = string> {

@@ -1,4 +1,5 @@
 import { TopicName } from "@pulsewire/protocol";
+import { unlessThrown } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import type { Topic } from "../topic/topic.ts";
@@ -29,7 +30,8 @@ export function subjectOf(
   const fields: SubjectFields = typeof body === "object" && body !== null ? body : {};
   if (typeof fields.topic === "string") {
     return {
-      topic: parseTopic(fields.topic),
+      // Leave it to the handler to reject an invalid name.
+      topic: unlessThrown(() => TopicName.parse(String(fields.topic))),
       producerName: text(fields.producerName),
       subscription: text(fields.subscription),
       consumerName: text(fields.consumerName),
@@ -80,15 +82,6 @@ function isAttached(
   id: unknown,
 ): boolean {
   return owner.id === connection.id && ownId === id;
-}
-
-function parseTopic(name: string): TopicName | undefined {
-  try {
-    return TopicName.parse(name);
-  } catch {
-    // Leave it to the handler to reject an invalid name.
-    return undefined;
-  }
 }
 
 function text(value: unknown): string | undefined {

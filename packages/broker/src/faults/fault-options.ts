@@ -1,7 +1,8 @@
-import { type CommandBodies, type CommandType, ServerError, TopicName } from "@pulsewire/protocol";
-import { type AnyDefinition, nearestName, reasonOf, topicNameOf } from "@pulsewire/protocol/internal";
+import { type CommandBodies, type CommandType, ServerError } from "@pulsewire/protocol";
+import { type AnyDefinition, nearestName } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
+import { parseTopic } from "../options/parse-names.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import { matchesTopic, subjectOf } from "./command-subject.ts";
 
@@ -76,15 +77,6 @@ export function matcherOf<T extends CommandType>(
     }
     return where === undefined || where(body as CommandBodies[T]);
   };
-}
-
-/** @throws BrokerError INVALID_OPTIONS */
-export function parseTopic(topic: string | AnyDefinition): TopicName {
-  try {
-    return TopicName.parse(topicNameOf(topic));
-  } catch (cause) {
-    throw new BrokerError("INVALID_OPTIONS", reasonOf(cause), { cause });
-  }
 }
 
 function unknownName(what: string, given: string, known: readonly string[]): BrokerError {

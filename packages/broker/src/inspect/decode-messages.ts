@@ -9,6 +9,7 @@ import {
   type TopicName,
   toBigInt,
 } from "@pulsewire/protocol";
+import { asBuffer } from "@pulsewire/protocol/internal";
 import { decompressEntry } from "../storage/decompress-entry.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { InspectedMessage } from "./inspected-message.ts";
@@ -93,8 +94,4 @@ function keyBytesOf({ partitionKey, partitionKeyB64Encoded, nullPartitionKey }: 
 /** Some clients send 0 for an unset timestamp. */
 function isGiven(time: number | bigint | undefined): time is number | bigint {
   return time !== undefined && BigInt(time) !== 0n;
-}
-
-function asBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -1,6 +1,7 @@
-import { NamespaceName, TopicName } from "@pulsewire/protocol";
-import { type AnyDefinition, reasonOf, topicNameOf } from "@pulsewire/protocol/internal";
+import { NamespaceName } from "@pulsewire/protocol";
+import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
+import { parseOption, parseTopic } from "../options/parse-names.ts";
 import { type InspectedCore, TopicView } from "./inspect-topic.ts";
 import type { InspectedTopic } from "./inspected-topic.ts";
 import { type WaitOptions, waitUntil } from "./wait-until.ts";
@@ -18,13 +19,13 @@ export interface InspectedTopics {
 
 export function inspectTopics(core: InspectedCore): InspectedTopics {
   const find = (topic: string | AnyDefinition): InspectedTopic | undefined => {
-    const name = parse(topic);
+    const name = parseTopic(topic);
     const exists = core.topics.has(name) || core.catalog.partitions(name) !== undefined;
     return exists ? new TopicView(core, name) : undefined;
   };
   return {
     list: (namespace = "public/default") => {
-      const name = parsed(() => NamespaceName.parse(namespace));
+      const name = parseOption(() => NamespaceName.parse(namespace));
       if (core.catalog.hasNamespace(name)) return core.topics.list(name, "ALL");
       throw new BrokerError("NOT_FOUND", `namespace ${namespace} does not exist`);
     },
@@ -32,25 +33,13 @@ export function inspectTopics(core: InspectedCore): InspectedTopics {
     get: (topic) => {
       const found = find(topic);
       if (found !== undefined) return found;
-      throw new BrokerError("NOT_FOUND", `topic ${parse(topic).toString()} does not exist`);
+      throw new BrokerError("NOT_FOUND", `topic ${parseTopic(topic).toString()} does not exist`);
     },
     waitFor: (topic, options) =>
       waitUntil(
         () => find(topic),
-        () => `topic ${parse(topic).toString()}`,
+        () => `topic ${parseTopic(topic).toString()}`,
         options,
       ),
   };
-}
-
-function parse(topic: string | AnyDefinition): TopicName {
-  return parsed(() => TopicName.parse(topicNameOf(topic)));
-}
-
-function parsed<T>(parseIt: () => T): T {
-  try {
-    return parseIt();
-  } catch (cause) {
-    throw new BrokerError("INVALID_OPTIONS", reasonOf(cause), { cause });
-  }
 }

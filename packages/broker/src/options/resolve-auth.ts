@@ -1,3 +1,4 @@
+import { isTexts } from "@pulsewire/protocol/internal";
 import type { AuthenticationOptions, TokenAuthenticationOptions } from "../auth/authentication-options.ts";
 import type { AuthorizationOptions } from "../auth/authorization-options.ts";
 import type { OptionReader } from "./option-reader.ts";
@@ -24,8 +25,8 @@ export function readAuthentication(
 
 export function readAuthorization(options: OptionReader | undefined): AuthorizationOptions | undefined {
   if (options === undefined) return undefined;
-  const superUserRoles = options.value("superUserRoles", [], isRoleList, "an array of non-empty strings");
-  const proxyRoles = options.value("proxyRoles", [], isRoleList, "an array of non-empty strings");
+  const superUserRoles = options.value("superUserRoles", [], isTexts, "an array of non-empty strings");
+  const proxyRoles = options.value("proxyRoles", [], isTexts, "an array of non-empty strings");
   const allowWildcardsMatching = options.boolean("allowWildcardsMatching", false);
   options.finish();
   return { superUserRoles, proxyRoles, allowWildcardsMatching };
@@ -61,8 +62,4 @@ function readBasic(basic: OptionReader | undefined): AuthenticationOptions["basi
 // The credential is `user:password`.
 function isUserName(name: string): boolean {
   return name !== "" && !name.includes(":");
-}
-
-function isRoleList(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((role) => typeof role === "string" && role !== "");
 }

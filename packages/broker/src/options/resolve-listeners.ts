@@ -1,5 +1,5 @@
 import { parseServiceUrl } from "@pulsewire/protocol";
-import { isRecord } from "@pulsewire/protocol/internal";
+import { isRecord, unlessThrown } from "@pulsewire/protocol/internal";
 import type { AdvertisedListener } from "./broker-options.ts";
 import type { OptionReader } from "./option-reader.ts";
 
@@ -25,14 +25,7 @@ export function readAdvertisedListeners(options: OptionReader): Readonly<Record<
 }
 
 function readUrl(listener: OptionReader, name: string, scheme: "pulsar" | "pulsar+ssl"): string | undefined {
-  const isUrl = (value: unknown): value is string => typeof value === "string" && schemeOf(value) === scheme;
+  const isUrl = (value: unknown): value is string =>
+    typeof value === "string" && unlessThrown(() => parseServiceUrl(value).scheme) === scheme;
   return listener.value(name, undefined, isUrl, `${scheme}://host:port`);
-}
-
-function schemeOf(url: string): string | undefined {
-  try {
-    return parseServiceUrl(url).scheme;
-  } catch {
-    return undefined;
-  }
 }

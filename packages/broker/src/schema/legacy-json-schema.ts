@@ -1,4 +1,5 @@
 import { parseDefinitionJson } from "@pulsewire/protocol";
+import { isRecord, unlessThrown } from "@pulsewire/protocol/internal";
 
 type Test = (value: unknown) => boolean;
 type Keywords = Readonly<Record<string, Test>>;
@@ -9,7 +10,7 @@ const flag: Test = (value) => Number.isInteger(value) || (text(value) && /^(true
 const number: Test = (value) => text(value) && typeof value !== "boolean" && !Number.isNaN(Number(value));
 const count: Test = (value) => number(value) && Math.abs(Number(value)) < 2 ** 31;
 const schemas: Test = (value) => Array.isArray(value) && value.every(isJsonSchema);
-const schemasByName: Test = (value) => isObject(value) && Object.values(value).every(isJsonSchema);
+const schemasByName: Test = (value) => isRecord(value) && Object.values(value).every(isJsonSchema);
 const schemaOrBoolean: Test = (value) => typeof value === "boolean" || isJsonSchema(value);
 
 const ANY: Keywords = {
@@ -23,7 +24,7 @@ const ANY: Keywords = {
   readonly: flag,
   disallow: schemas,
   extends: schemas,
-  links: (value) => Array.isArray(value) && value.every(isObject),
+  links: (value) => Array.isArray(value) && value.every(isRecord),
 };
 const ENUMERABLE: Keywords = { ...ANY, enum: (value) => Array.isArray(value) && value.every(text) };
 const SCALAR: Keywords = { ...ENUMERABLE, format: (value) => typeof value === "string" || Number.isInteger(value) };
@@ -59,7 +60,7 @@ const KEYWORDS_BY_TYPE: ReadonlyMap<unknown, Keywords> = new Map(
       properties: schemasByName,
       patternProperties: schemasByName,
       additionalProperties: schemaOrBoolean,
-      dependencies: isObject,
+      dependencies: isRecord,
     },
   }),
 );
@@ -69,27 +70,18 @@ const KEYWORDS_BY_TYPE: ReadonlyMap<unknown, Keywords> = new Map(
  * is not one that Pulsar can read, such as a later draft with a list in `required`.
  */
 export function legacyJsonSchemaId(schemaData: Uint8Array): { readonly id: string | undefined } | undefined {
-  let json: unknown;
-  try {
-    json = parseDefinitionJson(Buffer.from(schemaData).toString("utf8"));
-  } catch {
-    return undefined;
-  }
-  if (!isJsonSchema(json)) return undefined;
+  const json = unlessThrown(() => parseDefinitionJson(Buffer.from(schemaData).toString("utf8")));
+  if (json === undefined || !isJsonSchema(json)) return undefined;
   const { id } = Object(json);
   return { id: typeof id === "string" ? id : undefined };
 }
 
 function isJsonSchema(json: unknown): boolean {
   // Java treats null as an empty schema.
-  if (!isObject(json)) return json === null;
+  if (!isRecord(json)) return json === null;
   const keywords = KEYWORDS_BY_TYPE.get(json["type"]);
   if (keywords === undefined) return false;
   return Object.entries(json).every(
     ([name, value]) => value === null || !Object.hasOwn(keywords, name) || keywords[name]?.(value),
   );
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,8 +1,5 @@
 import { parseDefinitionJson } from "@pulsewire/protocol";
-import { StepBudget } from "@pulsewire/protocol/internal";
-
-/** A protobuf message's length-delimited fields, by field number. */
-type Fields = ReadonlyMap<number, readonly Buffer[]>;
+import { type DescriptorFields, descriptorFieldsOf, StepBudget } from "@pulsewire/protocol/internal";
 
 const FILE = 1;
 const FILE_NAME = 1;
@@ -14,8 +11,6 @@ const MESSAGE_NESTED = 3;
 
 /** Matching the package against the name takes quadratic time. */
 const MAX_NAME_LENGTH = 1000;
-/** Each field allocates a Buffer, so it costs more than a step in other checks. */
-const STEPS_PER_FIELD = 4;
 const NONE: readonly Buffer[] = [];
 
 /**
@@ -31,9 +26,9 @@ export function protobufRootMessage(schemaData: Uint8Array): string {
   const rootMessage = textOf(json, "rootMessageTypeName");
   if (rootMessage.length > MAX_NAME_LENGTH) throw new Error("rootMessageTypeName is too long");
   const budget = new StepBudget();
-  const files = new Map<string, Fields>();
-  for (const bytes of fieldsOf(Buffer.from(setText, "base64"), budget).get(FILE) ?? NONE) {
-    const file = fieldsOf(bytes, budget);
+  const files = new Map<string, DescriptorFields>();
+  for (const bytes of descriptorFieldsOf(Buffer.from(setText, "base64"), budget).get(FILE) ?? NONE) {
+    const file = descriptorFieldsOf(bytes, budget);
     files.set(text(file, FILE_NAME), file);
   }
   const file = requireFile(files, rootFile);
@@ -45,7 +40,7 @@ export function protobufRootMessage(schemaData: Uint8Array): string {
   let messages = file.get(FILE_MESSAGE) ?? NONE;
   for (const name of path) {
     const message = messages
-      .map((bytes) => fieldsOf(bytes, budget))
+      .map((bytes) => descriptorFieldsOf(bytes, budget))
       .find((fields) => text(fields, MESSAGE_NAME) === name);
     if (message === undefined) throw new Error(`'${rootFile}' has no message '${path.join(".")}'`);
     messages = message.get(MESSAGE_NESTED) ?? NONE;
@@ -54,14 +49,14 @@ export function protobufRootMessage(schemaData: Uint8Array): string {
 }
 
 /** Returns the file after checking that it and its transitive dependencies are present. */
-function requireFile(files: ReadonlyMap<string, Fields>, root: string): Fields {
+function requireFile(files: ReadonlyMap<string, DescriptorFields>, root: string): DescriptorFields {
   const seen = new Set([root]);
   for (const name of seen) {
     const file = files.get(name);
     if (file === undefined) throw new Error(`'${root}' can't resolve dependency '${name}'`);
     for (const dependency of file.get(FILE_DEPENDENCY) ?? NONE) seen.add(dependency.toString("utf8"));
   }
-  return files.get(root) as Fields;
+  return files.get(root) as DescriptorFields;
 }
 
 function textOf(json: unknown, key: string): string {
@@ -70,41 +65,6 @@ function textOf(json: unknown, key: string): string {
   return value;
 }
 
-function text(fields: Fields, number: number): string {
+function text(fields: DescriptorFields, number: number): string {
   return fields.get(number)?.at(-1)?.toString("utf8") ?? "";
-}
-
-function fieldsOf(bytes: Buffer, budget: StepBudget): Fields {
-  const fields = new Map<number, Buffer[]>();
-  let at = 0;
-  const varint = (): number => {
-    let value = 0;
-    for (let scale = 1; scale < 2 ** 70; scale *= 128) {
-      const byte = bytes[at++];
-      if (byte === undefined) break;
-      value += (byte & 0x7f) * scale;
-      if (byte < 0x80) return value;
-    }
-    throw new Error("malformed FileDescriptorSet");
-  };
-  while (at < bytes.length) {
-    const tag = varint();
-    const wireType = tag % 8;
-    if (wireType === 0) varint();
-    else if (wireType === 1) at += 8;
-    else if (wireType === 5) at += 4;
-    else if (wireType === 2) {
-      budget.spend(STEPS_PER_FIELD);
-      const end = varint() + at;
-      if (end > bytes.length) throw new Error("malformed FileDescriptorSet");
-      const number = Math.floor(tag / 8);
-      const part = bytes.subarray(at, end);
-      const known = fields.get(number);
-      if (known === undefined) fields.set(number, [part]);
-      else known.push(part);
-      at = end;
-    } else throw new Error("malformed FileDescriptorSet");
-  }
-  if (at > bytes.length) throw new Error("malformed FileDescriptorSet");
-  return fields;
 }

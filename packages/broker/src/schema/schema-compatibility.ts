@@ -1,11 +1,11 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { type AvroSchema, AvroSchemaError, findIncompatibility } from "@pulsewire/protocol/internal";
+import { type AvroSchema, AvroSchemaError, findIncompatibility, hasAvroDefinition } from "@pulsewire/protocol/internal";
 import { avroText } from "./avro/avro-text.ts";
 import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
 import { legacyJsonSchemaId } from "./legacy-json-schema.ts";
 import { incompatible } from "./schema-failure.ts";
-import { hasAvroDefinition, schemaText } from "./schema-text.ts";
+import { schemaText } from "./schema-text.ts";
 import { keyValueOf, rootMessageOf } from "./validate-schema-data.ts";
 
 /**

@@ -1,5 +1,12 @@
 import { type SchemaInfo, ServerError } from "@pulsewire/protocol";
-import { AvroSchemaError, avroIdentity, findInvalidDefault, formatJson } from "@pulsewire/protocol/internal";
+import {
+  AvroSchemaError,
+  avroIdentity,
+  findInvalidDefault,
+  formatJson,
+  hasAvroDefinition,
+  isSameDefinition,
+} from "@pulsewire/protocol/internal";
 import type { BrokerContext } from "../core/broker-context.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { unpooledCopy } from "../storage/owned-bytes.ts";
@@ -8,7 +15,7 @@ import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
 import { checkCompatible } from "./schema-compatibility.ts";
 import { deleteSchemas, putSchema, readSchemas, type StoredSchema, schemaIdOf } from "./schema-documents.ts";
 import { incompatible } from "./schema-failure.ts";
-import { hasAvroDefinition, isSameDefinition, schemaText } from "./schema-text.ts";
+import { schemaText } from "./schema-text.ts";
 import { validateSchemaData } from "./validate-schema-data.ts";
 
 type SchemaRegistryCore = Pick<BrokerContext, "storage" | "clock">;

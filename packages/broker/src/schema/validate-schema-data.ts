@@ -1,10 +1,10 @@
 import { type SchemaInfo, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { AvroSchemaError, reasonOf } from "@pulsewire/protocol/internal";
+import { AvroSchemaError, hasAvroDefinition, reasonOf } from "@pulsewire/protocol/internal";
 import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import { legacyJsonSchemaId } from "./legacy-json-schema.ts";
 import { protobufRootMessage } from "./protobuf-native.ts";
 import { invalidSchemaData } from "./schema-failure.ts";
-import { hasAvroDefinition, schemaText } from "./schema-text.ts";
+import { schemaText } from "./schema-text.ts";
 
 /** A parser error may quote the whole definition. */
 const MAX_REASON_LENGTH = 300;

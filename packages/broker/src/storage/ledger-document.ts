@@ -1,6 +1,6 @@
 import { BrokerError } from "../errors.ts";
 import type { ChainLedger } from "./ledger-chain.ts";
-import type { JsonValue } from "./storage.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "./storage.ts";
 
 /** A ledger's persisted metadata. If `entries` is undefined, the count comes from the ledger store. */
 export interface StoredLedger {
@@ -56,10 +56,8 @@ export function fromLedgerDocument(name: string, document: JsonValue): StoredLed
   };
 }
 
-function recordOf(value: JsonValue): { readonly [key: string]: JsonValue } | undefined {
-  return typeof value === "object" && value !== null && !Array.isArray(value)
-    ? (value as { readonly [key: string]: JsonValue })
-    : undefined;
+function recordOf(value: JsonValue): JsonObject | undefined {
+  return isJsonObject(value) ? value : undefined;
 }
 
 function numberOf(value: JsonValue | undefined): number | undefined {

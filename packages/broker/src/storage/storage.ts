@@ -1,4 +1,11 @@
-export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
+import { isRecord } from "@pulsewire/protocol/internal";
+
+export type JsonValue = null | boolean | number | string | readonly JsonValue[] | JsonObject;
+export type JsonObject = { readonly [key: string]: JsonValue };
+
+export function isJsonObject(value: JsonValue | undefined): value is JsonObject {
+  return isRecord(value);
+}
 
 /**
  * Stores small documents by path (`/a/b/c`): tenants, policies, topics, ledger lists, cursors and schemas. Reads and

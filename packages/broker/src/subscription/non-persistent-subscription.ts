@@ -2,7 +2,7 @@ import { type CommandAck, type MessageIdData, ServerError } from "@pulsewire/pro
 import { EARLIEST, type Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Entry } from "../storage/entry.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import type { SubscribeRequest, SubscriptionType, Topic } from "../topic/topic.ts";
 import { Consumer, type ConsumerOwner } from "./consumer/consumer.ts";
 import { consumerStatsJson } from "./consumer/consumer-stats.ts";
@@ -197,7 +197,7 @@ export class NonPersistentSubscription implements ConsumerOwner {
 
   endTransaction(): void {}
 
-  stats(): { readonly [key: string]: JsonValue } {
+  stats(): JsonObject {
     const now = this.#core.clock.now();
     const consumers = this.#consumers.map((each) => consumerStatsJson(each, now, this.#selector?.rangesOf(each)));
     const sum = (key: string): number => consumers.reduce((total, stats) => total + Number(stats[key] ?? 0), 0);
@@ -215,7 +215,7 @@ export class NonPersistentSubscription implements ConsumerOwner {
     };
   }
 
-  internalStats(): { readonly [key: string]: JsonValue } {
+  internalStats(): JsonObject {
     return {
       waitingReadOp: false,
       pendingReadOps: 0,

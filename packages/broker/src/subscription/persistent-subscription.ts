@@ -1,7 +1,7 @@
 import { type CommandAck, type MessageIdData, ServerError } from "@pulsewire/protocol";
 import { comparePositions, LATEST, type Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import type { ReadableTopic, SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
 import type { TxnId } from "../transaction/txn-id.ts";
 import { type AcknowledgementTarget, applyAck, applyTransactionAck, txnOf } from "./acknowledgement.ts";
@@ -323,11 +323,11 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     this.pendingAcks.forget(txn);
   }
 
-  stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {
+  stats(options: StatsOptions = {}): JsonObject {
     return persistentStats(this, options);
   }
 
-  internalStats(): { readonly [key: string]: JsonValue } {
+  internalStats(): JsonObject {
     return persistentInternalStats(this);
   }
 

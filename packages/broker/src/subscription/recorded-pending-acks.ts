@@ -3,6 +3,7 @@ import type { Position } from "../position/position.ts";
 import type { JsonValue, MetadataStore } from "../storage/storage.ts";
 import { PendingAcks, type PendingAcksOwner } from "../transaction/pending-acks.ts";
 import { formatTxnId, type TxnId } from "../transaction/txn-id.ts";
+import { int64Of, listOf } from "./cursor/cursor-document.ts";
 
 type Words = readonly (number | bigint)[];
 
@@ -81,7 +82,7 @@ export class RecordedPendingAcks extends PendingAcks {
 
   #apply(item: JsonValue | undefined): void {
     if (typeof item !== "object" || item === null || !("mostBits" in item)) return;
-    const txn = { mostBits: toNumber(item["mostBits"]), leastBits: toNumber(item["leastBits"]) };
+    const txn = { mostBits: int64Of(item["mostBits"]), leastBits: int64Of(item["leastBits"]) };
     for (const each of listOf(item["individual"])) {
       const { position, words, batchSize } = recordFromJson(each);
       this.individual(txn, position, words, batchSize);
@@ -112,16 +113,5 @@ function recordToJson({ position, words, batchSize }: PendingRecord): JsonValue 
 function recordFromJson(json: JsonValue): PendingRecord {
   const [ledgerId, entryId, batchSize, words] = listOf(json);
   const position = { ledgerId: Number(ledgerId), entryId: Number(entryId) };
-  return { position, words: listOf(words).map(toNumber), batchSize: Number(batchSize) };
-}
-
-function listOf(json: JsonValue | undefined): readonly JsonValue[] {
-  return Array.isArray(json) ? json : [];
-}
-
-/** Parses a 64-bit integer into its canonical form: a number if safe, otherwise a bigint. */
-function toNumber(json: JsonValue | undefined): number | bigint {
-  const value = BigInt(typeof json === "string" ? json : 0);
-  const number = Number(value);
-  return Number.isSafeInteger(number) ? number : value;
+  return { position, words: listOf(words).map(int64Of), batchSize: Number(batchSize) };
 }

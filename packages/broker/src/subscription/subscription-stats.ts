@@ -1,11 +1,9 @@
 import { comparePositions, formatPosition } from "../position/position.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import { consumerStatsJson } from "./consumer/consumer-stats.ts";
 import type { PersistentSubscription } from "./persistent-subscription.ts";
 import { publishTimeOf } from "./publish-time.ts";
 import type { StatsOptions } from "./subscription.ts";
-
-type JsonObject = { readonly [key: string]: JsonValue };
 
 /** Defaults for SubscriptionStats. Pulsar's clients treat missing numbers as 0, but other clients do not. */
 export const EMPTY_SUBSCRIPTION_STATS: JsonObject = {

@@ -1,7 +1,7 @@
 import type { CommandAck, CommandConsumerStatsResponse, MessageIdData } from "@pulsewire/protocol";
 import type { Position } from "../position/position.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import type { SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
 import type { TxnId } from "../transaction/txn-id.ts";
 import type { DeliveryTotals } from "./delivery-totals.ts";
@@ -78,7 +78,7 @@ export interface Subscription {
   /** Ends a transaction for this subscription: applies or releases its acknowledgements. */
   endTransaction(txn: TxnId, action: "commit" | "abort"): void;
   /** Returns this subscription's entry in `subscriptions` of the topic's stats. */
-  stats(options?: StatsOptions): { readonly [key: string]: JsonValue };
+  stats(options?: StatsOptions): JsonObject;
   /** Returns this subscription's entry in `cursors` of the topic's internal stats. */
-  internalStats(): { readonly [key: string]: JsonValue };
+  internalStats(): JsonObject;
 }

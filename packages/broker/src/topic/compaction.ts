@@ -5,7 +5,7 @@ import { comparePositions, type Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Entry, EntryReader } from "../storage/entry.ts";
 import type { ManagedLedger } from "../storage/managed-ledger.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import { CompactedLedger, withPosition } from "./compacted-ledger.ts";
 import { compactEntry, LatestByKey } from "./compaction-keys.ts";
@@ -99,7 +99,7 @@ export class Compaction implements EntryReader {
   }
 
   /** Returns the `compaction` section of the topic's stats. */
-  stats(): { readonly [key: string]: JsonValue } {
+  stats(): JsonObject {
     return {
       lastCompactionRemovedEventCount: this.#removedEvents,
       lastCompactionSucceedTimestamp: this.#succeededAtMs,
@@ -222,6 +222,6 @@ function nextPosition({ ledgerId, entryId }: Position): Position {
 
 function isPosition(value: JsonValue | undefined): value is JsonValue & Position {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
-  const { ledgerId, entryId } = value as { readonly [key: string]: JsonValue };
+  const { ledgerId, entryId } = value as JsonObject;
   return typeof ledgerId === "number" && typeof entryId === "number";
 }

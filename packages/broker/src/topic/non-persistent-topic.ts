@@ -5,7 +5,7 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import type { Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { Entry } from "../storage/entry.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscription/delivery-totals.ts";
 import { dispatchEntry, NonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
 import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
@@ -150,7 +150,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
     this.attachedProducers.onPoliciesChanged();
   }
 
-  stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {
+  stats(options: StatsOptions = {}): JsonObject {
     const { core, attachedProducers: producers, subscriptions } = this;
     const sent = sumDeliveryTotals(subscriptions.values(), this.#pastTotals);
     const common = commonTopicStats({ core, producers, subscriptions, sent }, options);
@@ -165,7 +165,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
     };
   }
 
-  internalStats(): { readonly [key: string]: JsonValue } {
+  internalStats(): JsonObject {
     const cursors: Record<string, JsonValue> = {};
     for (const [name, subscription] of this.subscriptions) cursors[name] = subscription.internalStats();
     return {

@@ -1,6 +1,6 @@
 import { formatPosition } from "../position/position.ts";
 import type { ManagedLedger } from "../storage/managed-ledger.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { BacklogQuotas } from "./backlog-quota.ts";
@@ -9,8 +9,6 @@ import type { Deduplication } from "./deduplication.ts";
 import type { TopicPublisher } from "./topic-publisher.ts";
 import { EMPTY_TOPIC_STATS, earliest, sum } from "./topic-stats.ts";
 import { urlEncoded } from "./url-encoded.ts";
-
-type JsonObject = { readonly [key: string]: JsonValue };
 
 export interface StatsParts {
   readonly ledger: ManagedLedger;

@@ -5,7 +5,7 @@ import { comparePositions, type Position } from "../position/position.ts";
 import type { ServerFailure } from "../server-failure.ts";
 import type { EntryReader } from "../storage/entry.ts";
 import { ManagedLedger } from "../storage/managed-ledger.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
 import { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { TxnId } from "../transaction/txn-id.ts";
@@ -230,13 +230,13 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
     this.#applyDeduplication();
   }
 
-  stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {
+  stats(options: StatsOptions = {}): JsonObject {
     const { core, attachedProducers: producers, subscriptions, topicSubscriptions } = this;
     const common = commonTopicStats({ core, producers, subscriptions, sent: topicSubscriptions.sent }, options);
     return persistentTopicStats(common, this.#statsParts());
   }
 
-  internalStats(): { readonly [key: string]: JsonValue } {
+  internalStats(): JsonObject {
     return persistentInternalStats(this.#statsParts(), this.subscriptions, this.#state !== "open");
   }
 

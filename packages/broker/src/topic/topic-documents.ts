@@ -1,5 +1,5 @@
 import type { TopicName } from "@pulsewire/protocol";
-import type { JsonValue, MetadataStore } from "../storage/storage.ts";
+import { isJsonObject, type JsonObject, type JsonValue, type MetadataStore } from "../storage/storage.ts";
 
 /** The metadata documents of a persistent topic. */
 export type TopicDocumentKind =
@@ -27,11 +27,9 @@ export class TopicDocuments {
   }
 
   /** Returns undefined unless the document is an object. */
-  getObject(kind: TopicDocumentKind): { readonly [key: string]: JsonValue } | undefined {
+  getObject(kind: TopicDocumentKind): JsonObject | undefined {
     const value = this.get(kind);
-    return typeof value === "object" && value !== null && !Array.isArray(value)
-      ? (value as { readonly [key: string]: JsonValue })
-      : undefined;
+    return isJsonObject(value) ? value : undefined;
   }
 
   /** No-op after deletion, so that late writes cannot affect a new topic with the same name. */

@@ -1,7 +1,7 @@
 import type { CommandSend } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import { producerFenced } from "./broker-exceptions.ts";
 import { MessageRate } from "./message-rate.ts";
 import type { AccessMode, AttachedProducer, ProducerRequest, Topic } from "./topic.ts";
@@ -150,7 +150,7 @@ export class TopicProducer implements AttachedProducer {
   }
 
   /** Returns this producer's entry in `publishers` of the topic's stats. */
-  stats(): { readonly [key: string]: JsonValue } {
+  stats(): JsonObject {
     return {
       accessMode: this.accessMode,
       msgRateIn: this.rate.messageRate,

@@ -1,11 +1,9 @@
 import type { BrokerCore } from "../core/broker-core.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import type { DeliveryTotals } from "../subscription/delivery-totals.ts";
 import type { StatsOptions, Subscription } from "../subscription/subscription.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 import type { TopicProducers } from "./topic-producers.ts";
-
-type JsonObject = { readonly [key: string]: JsonValue };
 
 /** Defaults for Pulsar's TopicStats. */
 export const EMPTY_TOPIC_STATS: JsonObject = {

@@ -4,7 +4,7 @@ import type { ClientConnection } from "../server/client-connection.ts";
 import type { ServerFailure } from "../server-failure.ts";
 import type { EntryReader } from "../storage/entry.ts";
 import type { ManagedLedger } from "../storage/managed-ledger.ts";
-import type { JsonValue } from "../storage/storage.ts";
+import type { JsonObject } from "../storage/storage.ts";
 import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 
@@ -130,9 +130,9 @@ export interface Topic {
   /** Called when namespace or topic policies change. */
   onPoliciesChanged(): void;
   /** Returns the body of `GET .../stats`. */
-  stats(options?: StatsOptions): { readonly [key: string]: JsonValue };
+  stats(options?: StatsOptions): JsonObject;
   /** Returns a simplified body for `GET .../internalStats`. */
-  internalStats(): { readonly [key: string]: JsonValue };
+  internalStats(): JsonObject;
 }
 
 /** The part of a persistent topic that its subscriptions use. */

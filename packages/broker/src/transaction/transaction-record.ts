@@ -1,5 +1,5 @@
 import { readObject } from "../catalog/metadata-paths.ts";
-import type { JsonValue, MetadataStore } from "../storage/storage.ts";
+import type { JsonObject, JsonValue, MetadataStore } from "../storage/storage.ts";
 
 /** As reported by `GET /admin/v3/transactions/transactionMetadata/...`. */
 export type TransactionStatus = "OPEN" | "COMMITTING" | "COMMITTED" | "ABORTING" | "ABORTED" | "TIME_OUT";
@@ -65,11 +65,11 @@ export function putIdLimit(metadata: MetadataStore, idLimit: number): void {
   metadata.put(COORDINATOR_PATH, { idLimit });
 }
 
-function fromDocument(leastBits: number, document: { readonly [key: string]: JsonValue }): TransactionRecord {
+function fromDocument(leastBits: number, document: JsonObject): TransactionRecord {
   const { status, openTimestamp, timeoutMs, owner, partitions, subscriptions } = document;
   const members = list(subscriptions).flatMap((value): TransactionSubscription[] => {
     if (typeof value !== "object" || value === null || Array.isArray(value)) return [];
-    const { topic, subscription } = value as { readonly [key: string]: JsonValue };
+    const { topic, subscription } = value as JsonObject;
     return typeof topic === "string" && typeof subscription === "string" ? [{ topic, subscription }] : [];
   });
   return {

@@ -1,5 +1,6 @@
 import { passCredentials, type SessionRequest, type UpgradeRejection, WebSocketGateway } from "@pulsewire/gateway";
 import { TopicName } from "@pulsewire/protocol";
+import { unlessThrown } from "@pulsewire/protocol/internal";
 import { endpointTopicName } from "@pulsewire/protocol/websocket";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { BrokerWebSocketOptions } from "../options/broker-options.ts";
@@ -34,16 +35,8 @@ async function authorize(
     return UNAUTHENTICATED;
   }
   if (endpoint?.kind !== "producer" && endpoint?.kind !== "reader") return undefined;
-  const topic = readTopic(endpointTopicName(endpoint));
+  // The gateway rejects an invalid name later.
+  const topic = unlessThrown(() => TopicName.parse(endpointTopicName(endpoint)));
   const action = endpoint.kind === "producer" ? "produce" : "consume";
   return topic === undefined || authorization.mayUse(role, topic, action) ? undefined : UNAUTHORIZED;
-}
-
-/** Returns undefined for an invalid name, which the gateway rejects later. */
-function readTopic(name: string): TopicName | undefined {
-  try {
-    return TopicName.parse(name);
-  } catch {
-    return undefined;
-  }
 }

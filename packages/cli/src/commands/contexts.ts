@@ -3,10 +3,10 @@ import { isAbsolute, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { PulsarClient } from "@pulsewire/client";
-import { formatJson, parseJson } from "@pulsewire/protocol/internal";
+import { formatJson, parseJson, reasonOf } from "@pulsewire/protocol/internal";
 import { readClientConf, type Values, withoutBlanks } from "../client-conf.ts";
 import type { Context } from "../context.ts";
-import { CommandError, EXIT, messageOf } from "../errors.ts";
+import { CommandError, EXIT } from "../errors.ts";
 import { NamedContexts } from "../named-contexts.ts";
 import { clientOptionsFor, credentialsWarning, optionsFor, overridingVariable, resolveSettings } from "../settings.ts";
 import { aligned } from "../terminal/text.ts";
@@ -65,7 +65,7 @@ export async function list({ terminal }: Context): Promise<void> {
     try {
       conf = withoutSecrets(contexts.load(name));
     } catch (error) {
-      terminal.note(`warning: ${messageOf(error)}`);
+      terminal.note(`warning: ${reasonOf(error)}`);
     }
     const adminUrl = conf["webServiceUrl"] ?? conf["serviceUrl"];
     return { name, selected: name === selected, serviceUrl: conf["brokerServiceUrl"], adminUrl };

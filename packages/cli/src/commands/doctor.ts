@@ -5,9 +5,16 @@ import { connect } from "node:net";
 import { type HealthReport, PulsarClient } from "@pulsewire/client";
 import { parseSniProxy, parseSocks5Proxy, requiredPrefixOf, temporarySubscription } from "@pulsewire/client/internal";
 import { formatServiceHost, parseServiceUrl, type ServiceHost, TopicName } from "@pulsewire/protocol";
-import { anySignal, isIssuerOutage, isScalable, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
+import {
+  anySignal,
+  isIssuerOutage,
+  isScalable,
+  reasonOf,
+  silentLogger,
+  untilAborted,
+} from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { codeOf, EXIT, exitCodeOf, messageOf, Stopped } from "../errors.ts";
+import { codeOf, EXIT, exitCodeOf, Stopped } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
 import { checkDeletion } from "../policies/deletion-check.ts";
 import { lookupTopicOf } from "../same-cluster.ts";
@@ -113,7 +120,7 @@ class Checks {
     if (error?.code === "AUTHENTICATION" && error.message.includes("socks5Proxy")) {
       return this.#fail("proxy", error.message, "Set PULSAR_SOCKS5_USERNAME and PULSAR_SOCKS5_PASSWORD.", EXIT.denied);
     }
-    if (isIssuerOutage(error)) return this.#fail("authentication", messageOf(error), ISSUER_ADVICE);
+    if (isIssuerOutage(error)) return this.#fail("authentication", reasonOf(error), ISSUER_ADVICE);
     if (error?.code === "TLS" || error?.code === "CONNECT") {
       const [problem = "", hint] = error.message.split(/[;:] ((?:if |set tls|check |the port ).*)/s);
       const advice = hint === undefined ? DEFAULT_ADVICE[error.code] : adviceOf(hint);
@@ -178,7 +185,7 @@ class Checks {
     const { produce, consume, missing, errors } = await probePermissions(client, partitions, signal);
     signal.throwIfAborted();
     const failure = errors.find((error) => exitCodeOf(error) === EXIT.unreachable);
-    if (failure !== undefined) return this.#fail("permission", messageOf(failure), "Read the broker's log.");
+    if (failure !== undefined) return this.#fail("permission", reasonOf(failure), "Read the broker's log.");
     // Some brokers report a missing partition before they check the permission.
     if (missing.length === partitions.length) {
       return this.#print("warn", "permission", `may look up ${topic}, but its partitions do not exist`, MISSING_ADVICE);
@@ -206,7 +213,7 @@ class Checks {
       await this.#context.confirmUrl("adminUrl");
     } catch (error) {
       this.#context.signal.throwIfAborted();
-      await this.#print("warn", "admin API", messageOf(error), "Administration and dead-letters need it.");
+      await this.#print("warn", "admin API", reasonOf(error), "Administration and dead-letters need it.");
       return false;
     }
     const { settings } = this.#context;
@@ -218,7 +225,7 @@ class Checks {
       this.#context.signal.throwIfAborted();
       const code = codeOf(error);
       if (code !== "NOT_FOUND" && code !== "AUTHORIZATION") {
-        const problem = settings.adminUrl === undefined ? "its URL is not set" : messageOf(error);
+        const problem = settings.adminUrl === undefined ? "its URL is not set" : reasonOf(error);
         await this.#print("warn", "admin API", problem, code === "AUTHENTICATION" ? CREDENTIALS : advice);
         return false;
       }

@@ -1,9 +1,9 @@
 import { addAbortSignal } from "node:stream";
 import { Schema, type SendManyError } from "@pulsewire/client";
-import { anySignal, isNonPersistent } from "@pulsewire/protocol/internal";
+import { anySignal, isNonPersistent, reasonOf } from "@pulsewire/protocol/internal";
 import type { Properties } from "../arguments.ts";
 import type { Context } from "../context.ts";
-import { CommandError, EXIT, exitCodeOf, messageOf } from "../errors.ts";
+import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
 import { createCodec, RAW } from "../messages/codec.ts";
 import { CR, isBlank, linesOf } from "../messages/lines.ts";
 import { isPrintedMessage, type Outgoing, Parser, startsAsPrinted } from "../messages/parser.ts";
@@ -74,7 +74,7 @@ export async function produce(context: Context, topic: string, values: readonly 
     const onFailed = ({ results, cause }: SendManyError): void => {
       stored += results.filter(({ status }) => status === "fulfilled").length;
       const at = lines[results.findIndex(({ status }) => status === "rejected")]?.at;
-      failed.abort(new CommandError(`${place(at)}: ${messageOf(cause)}`, exitCodeOf(cause)));
+      failed.abort(new CommandError(`${place(at)}: ${reasonOf(cause)}`, exitCodeOf(cause)));
     };
     const sending = producer.sendMany(lines.map(({ message }) => message));
     pending.push(sending.then(onStored, onFailed));
@@ -120,12 +120,12 @@ export async function produce(context: Context, topic: string, values: readonly 
       }
     }
   } catch (error) {
-    failure = signal.aborted ? signal.reason : new CommandError(`${place()}: ${messageOf(error)}`, EXIT.usage);
+    failure = signal.aborted ? signal.reason : new CommandError(`${place()}: ${reasonOf(error)}`, EXIT.usage);
   }
   await Promise.all(pending);
   failure = failed.signal.reason ?? failure;
   if (failure !== undefined) {
-    throw new CommandError(`${messageOf(failure)} (${counted(stored, "message")} stored)`, exitCodeOf(failure));
+    throw new CommandError(`${reasonOf(failure)} (${counted(stored, "message")} stored)`, exitCodeOf(failure));
   }
   await context.reportChange(
     { topic: producer.topic, stored },
@@ -137,7 +137,7 @@ async function readPayload({ signal }: Context, file: string, values: readonly s
   if (values.length > 0) throw new CommandError("pass either values or --file", EXIT.usage);
   return await readInput(file, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw new CommandError(`--file ${file}: ${messageOf(error)}`, EXIT.usage);
+    throw new CommandError(`--file ${file}: ${reasonOf(error)}`, EXIT.usage);
   });
 }
 

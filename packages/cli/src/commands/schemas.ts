@@ -1,8 +1,8 @@
 import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
-import { isScalable, parseAvroSchema } from "@pulsewire/protocol/internal";
+import { isScalable, parseAvroSchema, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import type { DiscardFlags } from "../discard.ts";
-import { CommandError, codeOf, EXIT, messageOf } from "../errors.ts";
+import { CommandError, codeOf, EXIT } from "../errors.ts";
 import { storedEntries } from "../holdings.ts";
 import { atMost, describeLoss, entries, type Loss, UNKNOWN } from "../loss.ts";
 import { isPrimitive } from "../messages/codec.ts";
@@ -64,7 +64,7 @@ export async function create(
   const topic = ownerOf(name);
   const versions = await readSchemas(context, file, flags.type).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw new CommandError(`invalid schema: ${messageOf(error)}`, EXIT.usage);
+    throw new CommandError(`invalid schema: ${reasonOf(error)}`, EXIT.usage);
   });
   for (const info of versions) await requireUsableSchema(context, info);
   for (const info of versions) {

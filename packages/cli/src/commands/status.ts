@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { CommandError, exitCodeOf, messageOf } from "../errors.ts";
+import { CommandError, exitCodeOf } from "../errors.ts";
 import { replicationBacklogs } from "../holdings.ts";
 import { collect, type Snapshot } from "../status/collect.ts";
 import { isStuck } from "../status/diagnose.ts";
@@ -61,7 +62,7 @@ export async function status(context: Context, given: string | undefined, flags:
       } catch (error) {
         // A broker may well restart during an incident.
         signal.throwIfAborted();
-        [problem, isFresh] = [`cannot refresh, so the figures are out of date: ${messageOf(error)}`, false];
+        [problem, isFresh] = [`cannot refresh, so the figures are out of date: ${reasonOf(error)}`, false];
       }
     }
   });
@@ -78,5 +79,5 @@ function failureOf({ failures }: Snapshot): CommandError | undefined {
   const [first] = failures;
   if (first === undefined) return undefined;
   const others = failures.size === 1 ? "" : ` and ${counted(failures.size - 1, "other")}`;
-  return new CommandError(`the status leaves out ${first[0]}${others}: ${messageOf(first[1])}`, exitCodeOf(first[1]));
+  return new CommandError(`the status leaves out ${first[0]}${others}: ${reasonOf(first[1])}`, exitCodeOf(first[1]));
 }

@@ -1,4 +1,4 @@
-import { encodingOf } from "../text-file.ts";
+import { encodingOf } from "@pulsewire/protocol/internal";
 import type { Warn } from "./warnings.ts";
 
 type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>;

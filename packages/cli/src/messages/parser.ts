@@ -1,8 +1,7 @@
 import type { ProducerMessage } from "@pulsewire/client";
 import { storedIdentityOf } from "@pulsewire/client/internal";
-import { domainOf, formatJson, isRecord, memberText } from "@pulsewire/protocol/internal";
+import { domainOf, formatJson, isRecord, memberText, reasonOf, unlessThrown } from "@pulsewire/protocol/internal";
 import { type Properties, parseTime } from "../arguments.ts";
-import { messageOf } from "../errors.ts";
 import { textOf } from "../terminal/text.ts";
 import { textPaths } from "./avro-json.ts";
 import { fromBase64 } from "./base64.ts";
@@ -22,7 +21,7 @@ const PRINTED_START = /^\{"messageId":"[^"]+","topic":"([^"]*)/;
 export function isPrintedMessage(line: Buffer): boolean {
   if (startsAsPrinted(line)) return true;
   // A program in between may have added spaces or sorted the fields.
-  const fields = line.includes('"messageId"') ? attempt(() => parseLine(line.toString())) : undefined;
+  const fields = line.includes('"messageId"') ? unlessThrown(() => parseLine(line.toString())) : undefined;
   if (!isRecord(fields) || !Object.keys(fields).every((name) => FIELDS.has(name))) return false;
   return "messageId" in fields && "publishTime" in fields && domainOf(String(fields["topic"])) !== undefined;
 }
@@ -135,7 +134,7 @@ export class Parser {
     }
     if (bytes !== undefined) {
       const readsTheSame = (reader: Codec | undefined): boolean =>
-        attempt(() => formatJson(reader?.decode(bytes, key))) === formatJson(value);
+        unlessThrown(() => formatJson(reader?.decode(bytes, key))) === formatJson(value);
       // The original bytes only apply if the value was not edited, and means the same in this schema.
       if (readsTheSame(codec)) return { value: bytes };
       if (readsTheSame(writer)) {
@@ -166,7 +165,7 @@ function mismatchOf(payload: Buffer, codec: Codec, warn = IGNORE): string | unde
     if (info.type === "JSON" || (info.type === "STRING" && String(value).includes("\ufffd"))) utf8(payload);
     return undefined;
   } catch (error) {
-    return `not a payload of the topic's ${info.type} schema: ${messageOf(error)}`;
+    return `not a payload of the topic's ${info.type} schema: ${reasonOf(error)}`;
   }
 }
 
@@ -174,20 +173,11 @@ function mismatchOf(payload: Buffer, codec: Codec, warn = IGNORE): string | unde
 function versionlessRecordOf({ messageId, schema, value }: Fields, codec: Codec, warn: Warn): Encoded | undefined {
   if (codec === RAW || messageId === undefined || schema !== undefined || typeof value !== "string") return undefined;
   const bytes = Buffer.from(value);
-  const record = attempt(() => codec.decode(bytes, undefined));
+  const record = unlessThrown(() => codec.decode(bytes, undefined));
   if (typeof record !== "object" || record === null) return undefined;
   // Decoding JSON does not check it against the definition.
   if (codec.schema.info?.type === "JSON") codec.encode(record, { warn });
   return { value: bytes };
-}
-
-/** Returns undefined instead of throwing, where a later step reports what is wrong. */
-function attempt<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch {
-    return undefined;
-  }
 }
 
 function bytesOf(fields: Fields, name: string): Buffer | undefined {

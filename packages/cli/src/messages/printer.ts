@@ -2,8 +2,7 @@ import { fstatSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import type { Message, SchemaInfo } from "@pulsewire/client";
 import { schemaVersionFromBytes } from "@pulsewire/protocol";
-import { formatJson } from "@pulsewire/protocol/internal";
-import { messageOf } from "../errors.ts";
+import { formatJson, reasonOf } from "@pulsewire/protocol/internal";
 import type { Terminal } from "../terminal/terminal.ts";
 import { counted, textOf } from "../terminal/text.ts";
 import { type Codec, encodesTo, RAW } from "./codec.ts";
@@ -114,7 +113,7 @@ export class Printer {
     } catch (error) {
       if (!this.#warned.has(codec)) {
         this.#warned.add(codec);
-        this.#terminal.note(`warning: cannot decode message ${message.messageId.toString()}: ${messageOf(error)}`);
+        this.#terminal.note(`warning: cannot decode message ${message.messageId.toString()}: ${reasonOf(error)}`);
       }
       return codec === RAW ? RAW.decode(message.data, undefined) : undefined;
     }

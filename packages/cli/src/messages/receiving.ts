@@ -1,8 +1,8 @@
 import { type Message, MessageId } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
-import { isScalable } from "@pulsewire/protocol/internal";
+import { isScalable, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { CommandError, EXIT, exitCodeOf, messageOf } from "../errors.ts";
+import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
 
 const MAX_GROUP_MESSAGES = 1000;
 const MAX_GROUP_BYTES = 1024 * 1024;
@@ -56,7 +56,7 @@ export function parseId(text: string): MessageId {
   try {
     return MessageId.parse(text);
   } catch (error) {
-    throw new CommandError(messageOf(error), EXIT.usage);
+    throw new CommandError(reasonOf(error), EXIT.usage);
   }
 }
 

@@ -1,7 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
-import { isScalable, parentTopicOf } from "@pulsewire/protocol/internal";
+import { isScalable, parentTopicOf, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { CommandError, EXIT, exitCodeOf, messageOf } from "../errors.ts";
+import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
 import { COMPACTION } from "../holdings.ts";
 import { existingPartitions, fullName, unlessMissing } from "./receiving.ts";
 
@@ -18,7 +18,7 @@ export async function requireRetained(context: Connections, topic: string): Prom
   for (const partition of await existingPartitions(context, topic)) {
     const retains = await isRetaining(context, partition).catch((error: unknown) => {
       if (exitCodeOf(error) !== EXIT.denied) throw error;
-      const problem = `cannot check that ${fullName(topic)} retains the messages: ${messageOf(error)}`;
+      const problem = `cannot check that ${fullName(topic)} retains the messages: ${reasonOf(error)}`;
       throw new CommandError(`${problem}; use a role that may read its stats and policies, ${OR_FORCE}`, EXIT.denied);
     });
     if (retains) continue;

@@ -1,9 +1,9 @@
 // A broker stores a topic's first schema without checking it fully. It parses that schema strictly whenever a producer
 // connects, and refuses the producer if that fails.
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { type AvroField, findInvalidDefault, findUnfitDefault } from "@pulsewire/protocol/internal";
+import { type AvroField, findInvalidDefault, findUnfitDefault, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { CommandError, EXIT, messageOf } from "../errors.ts";
+import { CommandError, EXIT } from "../errors.ts";
 import { unless } from "../requests.ts";
 import { parseDefinition } from "./codec.ts";
 
@@ -41,7 +41,7 @@ function inspectDefaults(info: SchemaInfo): Record<"unfit" | "laterBranch", Avro
     return { unfit: findUnfitDefault(schema), laterBranch: findInvalidDefault(schema) };
   } catch (error) {
     if (error instanceof RangeError) throw invalid("a default contains itself, or is too complex to check");
-    throw invalid(`the definition inside the ${info.type} schema is not valid Avro: ${messageOf(error)}`);
+    throw invalid(`the definition inside the ${info.type} schema is not valid Avro: ${reasonOf(error)}`);
   }
 }
 

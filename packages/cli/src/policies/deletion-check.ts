@@ -3,8 +3,15 @@ import type { PulsarAdmin } from "@pulsewire/admin";
 import { mapLimited, policyClientOf, policyInEffect, type Setting, unlessMissing } from "@pulsewire/admin/internal";
 import type { CallOptions } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
-import { DEAD_LETTER_SUFFIX, isScalable, parentTopicOf, RETRY_SUFFIX, withDomain } from "@pulsewire/protocol/internal";
-import { codeOf, EXIT, exitCodeOf, messageOf } from "../errors.ts";
+import {
+  DEAD_LETTER_SUFFIX,
+  isScalable,
+  parentTopicOf,
+  RETRY_SUFFIX,
+  reasonOf,
+  withDomain,
+} from "@pulsewire/protocol/internal";
+import { codeOf, EXIT, exitCodeOf } from "../errors.ts";
 import { type BrokerConfiguration, DELETING_POLICIES, type DeletingPolicy, deletesWork } from "./deleting-policies.ts";
 import { parseTarget, type Target } from "./target.ts";
 import { formatValue } from "./value-text.ts";
@@ -130,7 +137,7 @@ function warningsOf(deleting: DeletingPolicy, settings: readonly TargetSetting[]
 
 function describeFailure(error: unknown, namespace: string): Finding {
   if (codeOf(error) === "NOT_FOUND") return { status: "skip", detail: `cannot find the policies of ${namespace}` };
-  if (exitCodeOf(error) !== EXIT.denied) return { status: "warn", detail: `cannot be read: ${messageOf(error)}` };
+  if (exitCodeOf(error) !== EXIT.denied) return { status: "warn", detail: `cannot be read: ${reasonOf(error)}` };
   return {
     status: "skip",
     detail: `this role may not read the policies of ${namespace}`,

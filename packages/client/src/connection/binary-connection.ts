@@ -8,6 +8,7 @@ import {
   type FeatureFlags,
   FrameDecoder,
   type FrameView,
+  formatServiceHost,
   type Int64,
   ServerError,
 } from "@pulsewire/protocol";
@@ -22,7 +23,7 @@ import {
   TimeoutError,
 } from "../errors.ts";
 import { silentIssuerOf } from "../security/auth/issuer-waits.ts";
-import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.ts";
+import { type BrokerAddress, isProxied } from "./broker-address.ts";
 import { describeWrongProtocol, toConnectFailure } from "./connect-failure.ts";
 import type {
   BrokerUrls,
@@ -93,7 +94,7 @@ export class BinaryConnection implements Connection {
   constructor(id: number, address: BrokerAddress, options: ConnectionOptions) {
     const { clock } = options;
     this.id = id;
-    this.remote = formatHostPort(address.logical);
+    this.remote = formatServiceHost(address.logical);
     this.#address = address;
     this.#options = options;
     // The lookup that returned a proxied address has confirmed the scheme.
@@ -544,7 +545,7 @@ export class BinaryConnection implements Connection {
   }
 
   #target(): string {
-    const socket = formatHostPort(this.#address.physical);
+    const socket = formatServiceHost(this.#address.physical);
     return `${this.remote === socket ? socket : `${this.remote} via ${socket}`}${this.#options.via ?? ""}`;
   }
 

@@ -1,3 +1,5 @@
+import { formatServiceHost } from "@pulsewire/protocol";
+
 export interface HostPort {
   readonly host: string;
   readonly port: number;
@@ -11,12 +13,7 @@ export interface BrokerAddress {
   readonly physical: HostPort;
 }
 
-/** `host:port`, with brackets around an IPv6 address. */
-export function formatHostPort({ host, port }: HostPort): string {
-  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
 /** Whether the broker is behind a proxy, in which case CONNECT must set `proxy_to_broker_url`. */
 export function isProxied(address: BrokerAddress): boolean {
-  return formatHostPort(address.logical) !== formatHostPort(address.physical);
+  return formatServiceHost(address.logical) !== formatServiceHost(address.physical);
 }

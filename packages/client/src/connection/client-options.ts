@@ -1,6 +1,8 @@
 import {
   type BackoffOptions,
   DEFAULT_BACKOFF,
+  isFunction,
+  isString,
   type Logger,
   MAX_TIMER_MS,
   type Resolved,
@@ -215,7 +217,7 @@ function readTarget(
   defaults: Pick<ServiceTarget, "tls" | "authentication">,
 ): ServiceTarget {
   if (!options.has("serviceUrlProvider")) return readServiceUrl(options, defaults, SERVICE_URL_FORMAT);
-  const given = options.value("serviceUrl", undefined, isText, "omitted when serviceUrlProvider is set");
+  const given = options.value("serviceUrl", undefined, isString, "omitted when serviceUrlProvider is set");
   if (given !== undefined) options.problem("serviceUrl", given, "omitted when serviceUrlProvider is set");
   return provider === undefined ? { ...PLACEHOLDER_URL, ...defaults } : toServiceTarget(provider.current, defaults);
 }
@@ -227,7 +229,7 @@ export function readServiceUrl(
   format: string,
 ): ServiceTarget {
   const placeholder = { ...PLACEHOLDER_URL, ...defaults };
-  const serviceUrl = options.required("serviceUrl", undefined, isText, format);
+  const serviceUrl = options.required("serviceUrl", undefined, isString, format);
   if (serviceUrl === undefined) return placeholder;
   try {
     const target = toServiceTarget({ serviceUrl }, defaults);
@@ -268,18 +270,10 @@ function readBackoff(options: OptionReader): BackoffOptions {
     min: initialMs,
     max: maxMs,
   });
-  const policy = backoff.value("policy", undefined, isBackoffPolicy, "a function");
+  const policy = backoff.value("policy", undefined, isFunction<BackoffOptions["policy"]>, "a function");
   const maxReconnects = backoff.integer("maxReconnects", { default: 0, min: 0 });
   backoff.finish();
   return { initialMs, maxMs, unreachableMaxMs, policy, maxReconnects };
-}
-
-function isBackoffPolicy(value: unknown): value is NonNullable<BackoffOptions["policy"]> {
-  return typeof value === "function";
-}
-
-function isText(value: unknown): value is string {
-  return typeof value === "string";
 }
 
 function isDescription(value: unknown): value is string {

@@ -1,11 +1,11 @@
-import { encodeCommand, type FeatureFlags } from "@pulsewire/protocol";
-import { anySignal, type Timer } from "@pulsewire/protocol/internal";
+import { encodeCommand, type FeatureFlags, formatServiceHost } from "@pulsewire/protocol";
+import { type Timer, withDeadline } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../errors.ts";
 import { reportFailedRenewal } from "../faults/background-faults.ts";
 import type { AuthenticationRequest } from "../security/auth/authentication.ts";
 import { notifyRejected, requestAuthData } from "../security/auth/request-credentials.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "../util/client-version.ts";
-import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.ts";
+import { type BrokerAddress, isProxied } from "./broker-address.ts";
 import type { Connection, ConnectionOptions } from "./connection.ts";
 
 // Brokers send this challenge to restart authentication, regardless of the method.
@@ -49,7 +49,7 @@ export class ConnectionCredentials {
       authMethodName: authentication.methodName,
       authData,
       protocolVersion: PROTOCOL_VERSION,
-      proxyToBrokerUrl: isProxied(this.#address) ? formatHostPort(this.#address.logical) : undefined,
+      proxyToBrokerUrl: isProxied(this.#address) ? formatServiceHost(this.#address.logical) : undefined,
       featureFlags: CLIENT_FEATURES,
     });
   }
@@ -85,20 +85,15 @@ export class ConnectionCredentials {
 
   async #refresh(challenge: Uint8Array | undefined, connection: Connection, epoch: number): Promise<void> {
     const { connectionTimeoutMs: timeoutMs, clock, logger } = this.#options;
-    const abort = new AbortController();
-    const deadline = clock.setTimeout(
-      () => abort.abort(new TimeoutError(`timed out after ${timeoutMs} ms`)),
-      timeoutMs,
-    );
+    const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms`);
+    const deadline = { signal: this.#closed, timeoutMs, onTimeout, clock };
     try {
-      const frame = await this.encodeResponse(challenge, anySignal(this.#closed, abort.signal));
+      const frame = await withDeadline(deadline, (signal) => this.encodeResponse(challenge, signal));
       if (epoch === this.#epoch) connection.write(frame);
     } catch (error) {
       if (epoch !== this.#epoch) return;
       reportFailedRenewal(logger, "failed to refresh credentials, retrying", { error });
       this.#retryTimer = clock.setTimeout(() => this.refresh(challenge, connection), RETRY_MS);
-    } finally {
-      clock.clearTimeout(deadline);
     }
   }
 

@@ -1,9 +1,10 @@
+import { formatServiceHost } from "@pulsewire/protocol";
 import { type Random, type Timer, untilAborted } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import { RateLimiter } from "../util/rate-limiter.ts";
 import { sleep } from "../util/sleep.ts";
 import { BinaryConnection } from "./binary-connection.ts";
-import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
+import type { BrokerAddress } from "./broker-address.ts";
 import type { Connection, ConnectionOptions } from "./connection.ts";
 
 export interface ConnectionPoolOptions extends ConnectionOptions {
@@ -55,7 +56,7 @@ export class ConnectionPool {
     const { connectionsPerBroker, random } = this.#options;
     // Not round-robin: producer creation follows a fixed pattern, so some connections would only get lookups.
     const index = Math.floor(random() * connectionsPerBroker);
-    const key = `${formatHostPort(address.logical)} ${formatHostPort(address.physical)} ${index}`;
+    const key = `${formatServiceHost(address.logical)} ${formatServiceHost(address.physical)} ${index}`;
     let slot = this.#slots.get(key);
     if (slot?.connection.isRetired === true) {
       this.#retired.add(slot.connection);

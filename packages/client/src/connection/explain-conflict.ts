@@ -1,4 +1,4 @@
-import { findIncompatibility, parseAvroSchema } from "@pulsewire/protocol/internal";
+import { findIncompatibility, parseAvroSchema, unlessThrown } from "@pulsewire/protocol/internal";
 
 const DEFINITIONS = /Unable to read schema: \n|\nusing schema:\n/;
 
@@ -17,11 +17,7 @@ export function strategyOf(text: string): string | undefined {
 }
 
 function findConflict(writer: string, reader: string): string | undefined {
-  try {
-    return findIncompatibility(parseAvroSchema(writer), parseAvroSchema(leadingJson(reader)));
-  } catch {
-    return undefined;
-  }
+  return unlessThrown(() => findIncompatibility(parseAvroSchema(writer), parseAvroSchema(leadingJson(reader))));
 }
 
 /** Removes the text that follows a JSON object, array or string. */

@@ -1,9 +1,10 @@
 import { once } from "node:events";
 import type { Socket } from "node:net";
+import { formatServiceHost } from "@pulsewire/protocol";
 import { reasonOf, untilAborted } from "@pulsewire/protocol/internal";
 import { AuthenticationError } from "../errors.ts";
 import { net, socks } from "../util/on-demand.cjs";
-import { formatHostPort, type HostPort } from "./broker-address.ts";
+import type { HostPort } from "./broker-address.ts";
 import { describeCause } from "./connect-failure.ts";
 import { type ProxyOptions, parseSniProxy, parseSocks5Proxy } from "./proxy-options.ts";
 
@@ -29,7 +30,7 @@ export function proxyRouteOf(options: ProxyOptions | undefined, traffic: "binary
   const sni = traffic === "binary" ? parseSniProxy(options.proxyServiceUrl) : undefined;
   const first = socks5 ?? sni;
   if (first === undefined) return undefined;
-  const names = [socks5 && `SOCKS5 proxy ${formatHostPort(socks5)}`, sni && `SNI proxy ${formatHostPort(sni)}`];
+  const names = [socks5 && `SOCKS5 proxy ${formatServiceHost(socks5)}`, sni && `SNI proxy ${formatServiceHost(sni)}`];
   return {
     via: ` via ${names.filter((name) => name !== undefined).join(" and ")}`,
     isSni: sni !== undefined,
@@ -72,7 +73,7 @@ async function openTunnel(socket: Socket, proxy: HostPort, server: HostPort, opt
     if (!/authentication/i.test(reason)) throw new Error(reason);
     const problem = userId === "" ? "requires" : "rejected";
     throw new AuthenticationError(
-      `SOCKS5 proxy ${formatHostPort(proxy)} ${problem} socks5ProxyUsername and socks5ProxyPassword`,
+      `SOCKS5 proxy ${formatServiceHost(proxy)} ${problem} socks5ProxyUsername and socks5ProxyPassword`,
     );
   }
 }

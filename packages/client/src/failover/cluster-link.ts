@@ -1,5 +1,5 @@
-import { formatServiceUrl } from "@pulsewire/protocol";
-import { type BrokerAddress, formatHostPort, isProxied } from "../connection/broker-address.ts";
+import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
+import { type BrokerAddress, isProxied } from "../connection/broker-address.ts";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import { ConnectionPool, type ConnectionPoolOptions } from "../connection/connection-pool.ts";
 import type { Dialer } from "../connection/dialer.ts";
@@ -85,7 +85,7 @@ export class ClusterLink implements TopicConnector {
           : await this.lookup.lookup(topic, { signal });
       this.#isProxied = isProxied(address);
     }
-    return this.#brokerWarning.watch(formatHostPort(address.logical), this.#pool.get(address, signal));
+    return this.#brokerWarning.watch(formatServiceHost(address.logical), this.#pool.get(address, signal));
   }
 
   /** Returns a pooled connection to a host of a binary service URL, for requests that any broker can serve. */
@@ -113,7 +113,7 @@ export class ClusterLink implements TopicConnector {
     lookupStart.publish(diagnostics);
     try {
       const address = await this.lookup.lookup(topic, { signal });
-      diagnostics.broker = formatHostPort(address.logical);
+      diagnostics.broker = formatServiceHost(address.logical);
       return address;
     } catch (error) {
       diagnostics.error = error;

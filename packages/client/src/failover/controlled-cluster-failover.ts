@@ -1,4 +1,11 @@
-import { anySignal, type Clock, MAX_TIMER_MS, parseJson, systemClock } from "@pulsewire/protocol/internal";
+import {
+  type Clock,
+  isFunction,
+  MAX_TIMER_MS,
+  parseJson,
+  systemClock,
+  withDeadline,
+} from "@pulsewire/protocol/internal";
 import { proxyRouteOf } from "../connection/proxy-route.ts";
 import { isServiceInfo, type ServiceInfo } from "../connection/service-target.ts";
 import type { ServiceUrlClient, ServiceUrlProvider } from "../connection/service-url-provider.ts";
@@ -70,7 +77,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
     this.#tls = readTlsOptions(reader.nested("urlProviderTls"));
     const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
     const readDefault = (answer: unknown): ServiceInfo => readJavaAnswer(answer, this.#client?.tls);
-    this.#readAnswer = reader.value("readAnswer", readDefault, isFunction, "a function");
+    this.#readAnswer = reader.value("readAnswer", readDefault, isFunction<typeof readDefault>, "a function");
     this.#hasJavaFormat = this.#readAnswer === readDefault;
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
@@ -111,11 +118,6 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
   }
 
   async #fetch(signal: AbortSignal): Promise<string> {
-    const abort = new AbortController();
-    const timer = this.#clock.setTimeout(
-      () => abort.abort(new Error(`timed out after ${REQUEST_TIMEOUT_MS} ms waiting for the controller`)),
-      REQUEST_TIMEOUT_MS,
-    );
     this.#requester ??= new HttpRequester({
       authentication: {
         ...noAuthentication,
@@ -125,14 +127,12 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
       route: proxyRouteOf(this.#client?.proxy, "http"),
     });
     const requester = this.#requester;
-    const either = anySignal(signal, abort.signal);
-    try {
+    const onTimeout = (): Error => new Error(`timed out after ${REQUEST_TIMEOUT_MS} ms waiting for the controller`);
+    return withDeadline({ signal, timeoutMs: REQUEST_TIMEOUT_MS, onTimeout, clock: this.#clock }, async (either) => {
       const { status, body } = await followRedirects(this.#url, MAX_REDIRECTS, (url) => requester.get(url, either));
       if (status !== 200) throw new Error(`HTTP ${status}`);
       return body;
-    } finally {
-      this.#clock.clearTimeout(timer);
-    }
+    });
   }
 }
 
@@ -157,8 +157,4 @@ function isSameService(a: ServiceInfo, b: ServiceInfo): boolean {
 
 function isHttpUrl(value: unknown): value is string {
   return typeof value === "string" && URL.canParse(value) && /^https?:$/.test(new URL(value).protocol);
-}
-
-function isFunction(value: unknown): value is (answer: unknown) => ServiceInfo {
-  return typeof value === "function";
 }

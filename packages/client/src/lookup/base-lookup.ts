@@ -1,6 +1,6 @@
-import { TopicName } from "@pulsewire/protocol";
+import { formatServiceHost, TopicName } from "@pulsewire/protocol";
 import { anySignal, Backoff, type Clock, classicNameOf, type Random, withDeadline } from "@pulsewire/protocol/internal";
-import { formatHostPort, type HostPort } from "../connection/broker-address.ts";
+import type { HostPort } from "../connection/broker-address.ts";
 import type { ResolvedClientOptions } from "../connection/client-options.ts";
 import {
   PulsarError,
@@ -169,7 +169,7 @@ export abstract class BaseLookup {
 
   protected timeout({ topic, host }: LookupCall): PulsarError {
     return new TimeoutError(
-      `timed out after ${this.options.lookupTimeoutMs} ms waiting for the lookup at ${formatHostPort(host)}`,
+      `timed out after ${this.options.lookupTimeoutMs} ms waiting for the lookup at ${formatServiceHost(host)}`,
       { topic },
     );
   }

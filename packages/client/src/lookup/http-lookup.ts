@@ -1,6 +1,6 @@
-import { schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
-import { anySignal, classicNameOf, isIssuerOutage, restPathOf } from "@pulsewire/protocol/internal";
-import { type BrokerAddress, formatHostPort } from "../connection/broker-address.ts";
+import { formatServiceHost, schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
+import { classicNameOf, isIssuerOutage, restPathOf, withDeadline } from "@pulsewire/protocol/internal";
+import type { BrokerAddress } from "../connection/broker-address.ts";
 import { describeTarget } from "../connection/server-errors.ts";
 import {
   AuthenticationError,
@@ -83,15 +83,15 @@ export class HttpLookup extends BaseLookup implements LookupService {
   /** Queries the service host, follows redirects and returns the response body. */
   async #request(call: LookupCall, path: string, query: Readonly<Record<string, string>>): Promise<string> {
     const { clock, usesTls, maxLookupRedirects, hosts } = this.options;
-    const abort = new AbortController();
-    const timer = clock.setTimeout(() => abort.abort(this.timeout(call)), this.remainingMs(call));
-    const signal = call.signal === undefined ? abort.signal : anySignal(abort.signal, call.signal);
-    const url = new URL(`${usesTls ? "https" : "http"}://${formatHostPort(call.host)}/${path}`);
+    const deadline = { signal: call.signal, timeoutMs: this.remainingMs(call), onTimeout: () => this.timeout(call) };
+    const url = new URL(`${usesTls ? "https" : "http"}://${formatServiceHost(call.host)}/${path}`);
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     try {
-      const send = (to: URL): Promise<HttpResponse> => this.#requester.get(to, signal);
-      const follow = (): Promise<HttpResponse> => followRedirects(url, maxLookupRedirects, send, call.topic);
-      const response = await guardHttpRequest("GET", url, send, follow, hosts.count > 1);
+      const response = await withDeadline({ ...deadline, clock }, (signal) => {
+        const send = (to: URL): Promise<HttpResponse> => this.#requester.get(to, signal);
+        const follow = (): Promise<HttpResponse> => followRedirects(url, maxLookupRedirects, send, call.topic);
+        return guardHttpRequest("GET", url, send, follow, hosts.count > 1);
+      });
       if (response.status === 200 || response.body.startsWith('{"reason"')) this.#portAdvice = undefined;
       if (response.status === 200) return response.body;
       throw errorOf(response, call.topic);
@@ -101,8 +101,6 @@ export class HttpLookup extends BaseLookup implements LookupService {
         error.message += `. ${this.#portAdvice}`;
       }
       throw error;
-    } finally {
-      clock.clearTimeout(timer);
     }
   }
 }
@@ -112,7 +110,7 @@ function parse(body: string, { topic, host }: LookupCall): unknown {
     return JSON.parse(body);
   } catch (cause) {
     throw new LookupError(
-      `the response from ${formatHostPort(host)} is not valid JSON; check that it is a broker's web port`,
+      `the response from ${formatServiceHost(host)} is not valid JSON; check that it is a broker's web port`,
       { topic, cause },
     );
   }

@@ -1,5 +1,6 @@
+import { formatServiceHost } from "@pulsewire/protocol";
 import { type Clock, type Logger, warnOnce } from "@pulsewire/protocol/internal";
-import { formatHostPort, type HostPort } from "../connection/broker-address.ts";
+import type { HostPort } from "../connection/broker-address.ts";
 import { isUnreachable, reportsOutage } from "../connection/outage.ts";
 import type { PulsarError } from "../errors.ts";
 
@@ -25,7 +26,7 @@ export class OutageWarning {
     this.#sinceMs ??= now;
     if (now - this.#sinceMs < WARN_AFTER_MS) return;
     this.stop();
-    const address = formatHostPort(host);
+    const address = formatServiceHost(host);
     const message = `cannot reach a broker at ${address} (${error.serverMessage}). ${ADVICE}`;
     warnOnce(this.#logger, "PULSEWIRE_BROKER_UNREACHABLE", message, { address });
   }

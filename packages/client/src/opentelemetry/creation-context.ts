@@ -7,6 +7,7 @@ import {
   type TextMapGetter,
   trace,
 } from "@opentelemetry/api";
+import { isContainer } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { messageAttributes } from "./messaging-attributes.ts";
@@ -20,7 +21,7 @@ const getter: TextMapGetter<Properties> = {
 
 /** Extracts the creation span context from message properties, if present. */
 export function creationSpanOf(properties: Properties | undefined): SpanContext | undefined {
-  if (!isObject(properties)) return undefined;
+  if (!isContainer(properties)) return undefined;
   const creation = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, properties, getter));
   return creation !== undefined && trace.isSpanContextValid(creation) ? creation : undefined;
 }
@@ -33,7 +34,7 @@ export function withContextOf(message: Message<unknown>, base: Context): Context
 /** Injects a context into a copy of the message. Returns the original if there is nothing to inject. */
 export function injectContext<T>(message: ProducerMessage<T>, context: Context): ProducerMessage<T> {
   // Leave invalid properties for the producer to reject.
-  if (message.properties !== undefined && !isObject(message.properties)) return message;
+  if (message.properties !== undefined && !isContainer(message.properties)) return message;
   const carried: Record<string, string> = {};
   propagation.inject(context, carried);
   if (Object.keys(carried).length === 0) return message;
@@ -46,8 +47,4 @@ export function linksTo(messages: readonly Message<unknown>[]): Link[] {
     const creation = creationSpanOf(message.properties);
     return creation === undefined ? [] : [{ context: creation, attributes: messageAttributes(message) }];
   });
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === "object" && value !== null;
 }

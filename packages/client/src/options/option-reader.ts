@@ -1,4 +1,10 @@
-import { BaseOptionReader, isRecord, type NumberRule, type OptionProblem } from "@pulsewire/protocol/internal";
+import {
+  BaseOptionReader,
+  isContainer,
+  isRecord,
+  type NumberRule,
+  type OptionProblem,
+} from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { hintedUnknownOption } from "./option-hints.ts";
 
@@ -24,6 +30,11 @@ export class OptionReader extends BaseOptionReader {
     const value = this.integer(name, rule);
     if (!this.has(name)) this.problem(name, undefined, `an integer of at least ${rule.min}`);
     return value;
+  }
+
+  interceptors<T>(): T[] {
+    const isList = (value: unknown): value is readonly T[] => Array.isArray(value) && value.every(isContainer);
+    return [...this.value("interceptors", [], isList, "an array of interceptors")];
   }
 
   /** Returns a frozen copy of a string record, empty by default. */

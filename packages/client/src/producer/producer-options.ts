@@ -1,6 +1,12 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import { COMPRESSION_TYPES, type CompressionType, toInt64 } from "@pulsewire/protocol";
-import { type DefinitionParts, isScalable, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
+import {
+  type DefinitionParts,
+  isFunction,
+  isScalable,
+  MAX_TIMER_MS,
+  type Resolved,
+} from "@pulsewire/protocol/internal";
 import { OptionReader } from "../options/option-reader.ts";
 import { readSchemaOption } from "../schema/is-schema.ts";
 import { Schema } from "../schema/schema.ts";
@@ -248,7 +254,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     sendTimeoutMs: reader.integer("sendTimeoutMs", { default: 30_000, min: 0, max: MAX_TIMER_MS }),
     batchingEnabled: reader.boolean("batchingEnabled", true),
     batchingType: reader.oneOf("batchingType", BATCHING_TYPES, "Default"),
-    batcher: reader.value("batcher", undefined, isBatcher<T>, "a function"),
+    batcher: reader.value("batcher", undefined, isFunction<MessageBatcher<T>>, "a function"),
     batchingMaxMessages: reader.integer("batchingMaxMessages", { default: batchSize, min: 1 }),
     batchingMaxBytes: reader.integer("batchingMaxBytes", { default: 131_072, min: 1 }),
     batchingMaxPublishDelayMs: reader.integer("batchingMaxPublishDelayMs", {
@@ -272,7 +278,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     initialSequenceId: initialSequenceId === undefined ? undefined : toInt64(initialSequenceId),
     properties: reader.properties("properties"),
     accessMode: reader.oneOf("accessMode", ACCESS_MODES, "Shared"),
-    interceptors: [...reader.value("interceptors", [], isInterceptors<T>, "an array of interceptors")],
+    interceptors: reader.interceptors<ProducerInterceptor<T>>(),
     initialSubscriptionName: reader.text("initialSubscriptionName"),
     ...readRouting<T>(reader),
     batchingPartitionSwitchFrequencyByPublishDelay: reader.integer("batchingPartitionSwitchFrequencyByPublishDelay", {
@@ -306,8 +312,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
 function readRouting<T>(
   reader: OptionReader,
 ): Pick<ResolvedProducerOptions<T>, "messageRoutingMode" | "messageRouter" | "hashingScheme"> {
-  const isRouter = (value: unknown): value is MessageRouter<T> => typeof value === "function";
-  const messageRouter = reader.value("messageRouter", undefined, isRouter, "a function");
+  const messageRouter = reader.value("messageRouter", undefined, isFunction<MessageRouter<T>>, "a function");
   const byDefault = messageRouter === undefined ? "RoundRobinPartition" : "CustomPartition";
   const messageRoutingMode = reader.oneOf("messageRoutingMode", ROUTING_MODES, byDefault);
   if (messageRoutingMode === "CustomPartition" && !reader.has("messageRouter")) {
@@ -336,14 +341,6 @@ function readLevel(reader: OptionReader, type: CompressionType): number | undefi
 function isSequenceId(value: unknown): value is bigint | number {
   if (typeof value === "bigint") return value >= -1n && value <= INT64_MAX;
   return Number.isSafeInteger(value) && (value as number) >= -1;
-}
-
-function isBatcher<T>(value: unknown): value is MessageBatcher<T> {
-  return typeof value === "function";
-}
-
-function isInterceptors<T>(value: unknown): value is readonly ProducerInterceptor<T>[] {
-  return Array.isArray(value) && value.every((item) => typeof item === "object" && item !== null);
 }
 
 /** Reports the producer options that cannot work on a scalable topic. */

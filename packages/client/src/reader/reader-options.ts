@@ -1,5 +1,4 @@
-import type { Listener, Random, Resolved } from "@pulsewire/protocol/internal";
-import { isScalable } from "@pulsewire/protocol/internal";
+import { isFunction, isScalable, type Listener, type Random, type Resolved } from "@pulsewire/protocol/internal";
 import { type MessageLimits, readMessageLimits } from "../consumer/options/message-limits.ts";
 import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
@@ -173,8 +172,8 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     autoUpdatePartitions: read.boolean("autoUpdatePartitions", true),
     autoUpdatePartitionsIntervalMs: read.integer("autoUpdatePartitionsIntervalMs", { default: 60_000, min: 1 }),
     schema: readSchema(read),
-    readerListener: read.value("readerListener", undefined, isListener<ReaderListener<T>>, "a function"),
-    skipListener: read.value("skipListener", undefined, isListener<Listener<SkippedEntry>>, "a function"),
+    readerListener: read.value("readerListener", undefined, isFunction<ReaderListener<T>>, "a function"),
+    skipListener: read.value("skipListener", undefined, isFunction<Listener<SkippedEntry>>, "a function"),
     readCompacted: read.boolean("readCompacted", false),
     keyHashRanges: read
       .value("keyHashRanges", undefined, areHashRanges, RANGES_RULE)
@@ -190,10 +189,6 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
   checkScalableReader(read, resolved);
   read.finish();
   return Object.freeze(resolved);
-}
-
-function isListener<T>(value: unknown): value is T {
-  return typeof value === "function";
 }
 
 function readSubscriptionName(read: OptionReader, random: Random): string {

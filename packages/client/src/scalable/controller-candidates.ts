@@ -1,5 +1,6 @@
-import { parseServiceUrl, type ServiceUrl } from "@pulsewire/protocol";
-import { type BrokerAddress, formatHostPort, type HostPort, isProxied } from "../connection/broker-address.ts";
+import { formatServiceHost, parseServiceUrl, type ServiceUrl } from "@pulsewire/protocol";
+import { unlessThrown } from "@pulsewire/protocol/internal";
+import { type BrokerAddress, type HostPort, isProxied } from "../connection/broker-address.ts";
 import type { BrokerUrls } from "../connection/connection.ts";
 
 /**
@@ -20,15 +21,11 @@ export function controllerCandidates(announced: BrokerUrls, found: BrokerAddress
   const candidates = isProxied(found)
     ? [...plain, ...secure, ...samePort]
     : [...(service.usesTls ? secure : plain), ...sameHost, ...(service.usesTls ? samePort : []), ...listed];
-  const unique = new Map(candidates.map((address) => [formatHostPort(address), address]));
-  unique.delete(formatHostPort(found.logical));
+  const unique = new Map(candidates.map((address) => [formatServiceHost(address), address]));
+  unique.delete(formatServiceHost(found.logical));
   return [...unique.values()];
 }
 
 function hostsOf(url: string | undefined): readonly HostPort[] {
-  try {
-    return parseServiceUrl(url ?? "").hosts;
-  } catch {
-    return [];
-  }
+  return unlessThrown(() => parseServiceUrl(url ?? "").hosts) ?? [];
 }

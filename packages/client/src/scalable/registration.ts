@@ -1,11 +1,11 @@
 import {
+  formatServiceHost,
   parseServiceUrl,
   type ScalableAssignedSegment,
   type ScalableConsumerAssignment,
   ScalableConsumerType,
 } from "@pulsewire/protocol";
 import { waitFor } from "@pulsewire/protocol/internal";
-import { formatHostPort } from "../connection/broker-address.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { PulsarError, TimeoutError } from "../errors.ts";
@@ -49,7 +49,7 @@ export class Registration extends Watch {
     if (tried !== undefined && serviceUrl !== undefined) {
       const [found] = await Promise.all([lookup.lookup(topic, { signal }), this.#layouts.refresh()]);
       for (const candidate of controllerCandidates(this.#layouts.controller, found, parseServiceUrl(serviceUrl()))) {
-        const address = formatHostPort(candidate);
+        const address = formatServiceHost(candidate);
         if (tried.has(address)) continue;
         tried.add(address);
         // The service URL decides whether the connection uses TLS, whatever the hint.

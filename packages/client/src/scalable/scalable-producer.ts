@@ -1,5 +1,5 @@
 import type { Int64, MessageId } from "@pulsewire/protocol";
-import { Deferred, onAbort, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, onAbort, resolvesWithin, untilAborted } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidMessageError, NotConnectedError, type PulsarError, TimeoutError } from "../errors.ts";
 import { FlowControl } from "../producer/flow-control.ts";
@@ -375,13 +375,7 @@ export class ScalableProducer<T> implements SendTarget {
     const { clock } = this.#context;
     // The broker seals a segment before it publishes the layout.
     if (this.#layout !== this.#watch.layout) changed.resolve();
-    const onTimeout = (): void => {
-      this.#watch.refresh().catch(() => {});
-      changed.resolve();
-    };
-    const timer = clock.setTimeout(onTimeout, LAYOUT_WAIT_MS, true);
-    await changed.promise;
-    clock.clearTimeout(timer);
+    if (!(await resolvesWithin(changed.promise, LAYOUT_WAIT_MS, clock, true))) this.#watch.refresh().catch(() => {});
     while (this.#layout !== this.#watch.layout) {
       const { layout } = this.#watch;
       const isActive = (producer: PartitionProducer<T>): boolean =>

@@ -1,7 +1,6 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { avroIdentity } from "@pulsewire/protocol/internal";
+import { avroIdentity, hasAvroDefinition, isSameDefinition } from "@pulsewire/protocol/internal";
 import { parseWriterDefinition } from "./avro/avro-info.ts";
-import { isSameDefinition } from "./schema-adapter.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
 
 /** Whether a topic has a version that the broker takes for the same schema. */
@@ -10,10 +9,6 @@ export async function isRegistered(info: SchemaInfo, target: SchemaTarget): Prom
   if (latest === undefined) return false;
   for await (const registered of versionsFrom(latest, target)) if (isSameSchema(info, registered)) return true;
   return false;
-}
-
-export function hasAvroDefinition({ type }: SchemaInfo): boolean {
-  return type === "AVRO" || type === "JSON" || type === "PROTOBUF";
 }
 
 /** Brokers compare Avro definitions by their meaning, and others byte for byte. */

@@ -5,10 +5,11 @@ import {
   type SchemaInfo,
   unpackKeyValueSchema,
 } from "@pulsewire/protocol";
+import { isSameDefinition } from "@pulsewire/protocol/internal";
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import { bytes } from "./primitive/text-schemas.ts";
 import type { InfoWithFallback } from "./schema-adapter.ts";
-import { adapterOf, alignWith, type Fit, isSameDefinition, matches, withAdapter } from "./schema-adapter.ts";
+import { adapterOf, alignWith, type Fit, matches, withAdapter } from "./schema-adapter.ts";
 
 /** The schema that the Java client registers for a raw key or value. */
 const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");

@@ -1,11 +1,18 @@
 // The broker compares Avro definitions, which describe a validator only roughly. The client can compare their shapes.
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { isSegment, parentTopicOf, partitionOf, silentLogger, warnOnce } from "@pulsewire/protocol/internal";
+import {
+  isSameDefinition,
+  isSegment,
+  parentTopicOf,
+  partitionOf,
+  silentLogger,
+  warnOnce,
+} from "@pulsewire/protocol/internal";
 import { strategyOf } from "../connection/explain-conflict.ts";
 import { describeTarget } from "../connection/server-errors.ts";
 import { IncompatibleSchemaError, type PulsarError } from "../errors.ts";
 import type { TopicSchema } from "../lookup/lookup-service.ts";
-import { adapterOf, type Check, isSameDefinition } from "./schema-adapter.ts";
+import { adapterOf, type Check } from "./schema-adapter.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
 
 const OLDER_VERSION_REMEDY =

@@ -1,8 +1,9 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
+import { isSameDefinition } from "@pulsewire/protocol/internal";
 import { hasCode } from "../util/has-code.ts";
 import { autoConsume } from "./auto/auto-consume.ts";
 import { warnIfUnreadable } from "./recheck-schema.ts";
-import { adapterOf, type InfoWithFallback, isSameDefinition } from "./schema-adapter.ts";
+import { adapterOf, type InfoWithFallback } from "./schema-adapter.ts";
 import { firstForm, otherForms } from "./schema-forms.ts";
 import { findVersion, type SchemaTarget } from "./topic-versions.ts";
 

@@ -1,4 +1,5 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
+import { isSameDefinition } from "@pulsewire/protocol/internal";
 
 export interface InfoWithFallback extends SchemaInfo {
   /** The definition that earlier releases registered for the same payloads. */
@@ -70,10 +71,6 @@ export function withAdapter<I extends SchemaInfo>(info: I, adapter: SchemaAdapte
 
 export function adapterOf(info: SchemaInfo | undefined): SchemaAdapter | undefined {
   return info && Reflect.get(info, ADAPTER);
-}
-
-export function isSameDefinition(one: SchemaInfo, other: SchemaInfo): boolean {
-  return one.type === other.type && Buffer.compare(one.schemaData, other.schemaData) === 0;
 }
 
 export function matches(info: SchemaInfo, registered: SchemaInfo, likeness: Likeness): boolean {

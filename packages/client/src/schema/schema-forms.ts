@@ -1,16 +1,10 @@
 // Chooses what to declare for a schema that is derived from a validator.
 import type { SchemaInfo } from "@pulsewire/protocol";
+import { isSameDefinition } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../errors.ts";
 import type { TopicSchema } from "../lookup/lookup-service.ts";
 import { recheck, warnOfMismatch } from "./recheck-schema.ts";
-import {
-  adapterOf,
-  alignWith,
-  type InfoWithFallback,
-  isSameDefinition,
-  type Likeness,
-  matches,
-} from "./schema-adapter.ts";
+import { adapterOf, alignWith, type InfoWithFallback, type Likeness, matches } from "./schema-adapter.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, printAs, reasonOf, type Timer } from "@pulsewire/protocol/internal";
+import { type Clock, type Logger, printAs, reasonOf, resolvesWithin, type Timer } from "@pulsewire/protocol/internal";
 import { withCallerStack } from "../core/caller-stack.ts";
 import {
   InvalidTransactionStatusError,
@@ -320,14 +320,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
 
   /** Resolves with false if sends or acknowledgements are still in flight after this time. */
   #operationsSettle(timeoutMs: number): Promise<boolean> {
-    const { clock } = this.#options;
-    return new Promise((resolve) => {
-      const timer = clock.setTimeout(() => resolve(false), timeoutMs);
-      void this.#operations.settled().then(() => {
-        clock.clearTimeout(timer);
-        resolve(true);
-      });
-    });
+    return resolvesWithin(this.#operations.settled(), timeoutMs, this.#options.clock);
   }
 
   #dropUnsent(error: PulsarError, resends: boolean): void {

@@ -1,4 +1,5 @@
 import {
+  isFunction,
   isNonPersistent,
   isRecord,
   isScalable,
@@ -164,7 +165,7 @@ export function planWorker<T>(settings: WorkerSettings<T>): WorkerPlan {
   const isDurable = !readsNonPersistent && given?.consumer?.subscriptionMode !== "NonDurable";
   checkProtections(read, options, { isPattern: selection.kind === "pattern", isDurable });
   const batch = readBatch(read, options);
-  const handler = read.required("handler", () => {}, isHandler, "a function");
+  const handler = read.required("handler", () => {}, isFunction<WorkerPlan["handler"]>, "a function");
   const allowNull = read.boolean("allowNull", false);
   const maxMessagesPerSecond = readRateLimit(read);
   const schema = readSchema(read);
@@ -201,8 +202,4 @@ function defaultDeadLetterTopic(selection: TopicSelection, subscription: string)
   const [first = ""] = namesOf(selection);
   // A non-persistent topic would drop the dead letters.
   return sharedDeadLetterTopicOf(isNonPersistent(first) ? withDomain("persistent", first) : first, subscription);
-}
-
-function isHandler(value: unknown): value is WorkerPlan["handler"] {
-  return typeof value === "function";
 }

@@ -1,6 +1,5 @@
-import { parseServiceUrl } from "@pulsewire/protocol";
+import { formatServiceHost, parseServiceUrl } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
-import { formatHostPort } from "../../src/connection/broker-address.ts";
 import { controllerCandidates } from "../../src/scalable/controller-candidates.ts";
 
 const announced = { brokerServiceUrl: "pulsar://c:6650", brokerServiceUrlTls: undefined };
@@ -13,7 +12,7 @@ it.each([
 ])("lists where the controller may be with %s", (_, serviceUrl, port, expected) => {
   const logical = { host: "a", port };
   const candidates = controllerCandidates(announced, { logical, physical: logical }, parseServiceUrl(serviceUrl));
-  expect(candidates.map(formatHostPort)).toEqual(expected);
+  expect(candidates.map(formatServiceHost)).toEqual(expected);
 });
 
 it.each([
@@ -22,12 +21,12 @@ it.each([
 ])("lists only the controller's host behind a proxy that reaches brokers on port %i", (port, expected) => {
   const found = { logical: { host: "a", port }, physical: { host: "p", port: 6651 } };
   const candidates = controllerCandidates(announced, found, parseServiceUrl("pulsar+ssl://p:6651,q:6651"));
-  expect(candidates.map(formatHostPort)).toEqual(expected);
+  expect(candidates.map(formatServiceHost)).toEqual(expected);
 });
 
 it("lists the service URL's hosts if the controller has no plain-text address", () => {
   const logical = { host: "a", port: 6651 };
   const none = { brokerServiceUrl: undefined, brokerServiceUrlTls: undefined };
   const candidates = controllerCandidates(none, { logical, physical: logical }, parseServiceUrl("pulsar+ssl://a,b"));
-  expect(candidates.map(formatHostPort)).toEqual(["b:6651"]);
+  expect(candidates.map(formatServiceHost)).toEqual(["b:6651"]);
 });

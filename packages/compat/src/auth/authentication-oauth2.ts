@@ -1,6 +1,6 @@
 import { rootCertificates } from "node:tls";
 import { OAuth2Authentication, type OAuth2AuthenticationOptions } from "@pulsewire/client";
-import { parseJson } from "@pulsewire/protocol/internal";
+import { parseJson, unlessThrown } from "@pulsewire/protocol/internal";
 import { text } from "../config-values.ts";
 import { Handles } from "../handles.ts";
 import { configurationError } from "../result-error.ts";
@@ -58,11 +58,7 @@ export function withTrustedCa(authentication: AuthenticationOauth2, caFile: stri
 }
 
 function parse(params: string): Oauth2Params | undefined {
-  try {
-    return parseJson(params) as Oauth2Params;
-  } catch {
-    return undefined;
-  }
+  return unlessThrown(() => parseJson(params) as Oauth2Params);
 }
 
 function toOptions(params: Oauth2Params | undefined): OAuth2AuthenticationOptions {

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { markLongPoll } from "@pulsewire/client/internal";
-import { anySignal } from "@pulsewire/protocol/internal";
+import { anySignal, unlessThrown } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { RouteTopic } from "../broker/route-topic.ts";
 import type { RouteChecks } from "../health/route-checks.ts";
@@ -98,7 +98,7 @@ class PullRoute {
   }
 
   async #pull(request: Request, response: Response): Promise<void> {
-    const subscription = this.#subscriptions.get(decoded(request.path.slice(1)));
+    const subscription = this.#subscriptions.get(unlessThrown(() => decodeURIComponent(request.path.slice(1))) ?? "");
     if (subscription === undefined) throw new HttpProblem(404, "SUBSCRIPTION_NOT_FOUND", "Subscription not found.");
     await this.#authorize(request, subscription);
     const { ackDeadlineMs, maxWaitMs } = this.#options;
@@ -201,12 +201,4 @@ function numberOf(given: unknown, name: string, { fallback, from, to }: NumberRa
   const value = typeof given === "string" && /^\d{1,9}$/.test(given) ? Number(given) : Number.NaN;
   if (value >= from && value <= to) return value;
   throw new HttpProblem(400, "INVALID_PARAMETER", `${name} must be an integer from ${from} to ${to}.`);
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return "";
-  }
 }

@@ -1,3 +1,4 @@
+import { resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 import { shuttingDown } from "../http/problem-of.ts";
 
 /** A long-lived resource, such as a stream, pull route or gateway. No method throws or rejects. */
@@ -40,17 +41,9 @@ export class Lifecycle {
 
   /** Waits for a server's last work and, until the timeout, for that of other servers, which need the same client. */
   async drain(work: Promise<unknown>, timeoutMs: number): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
-    const expired = new Promise((resolve) => {
-      timer = setTimeout(resolve, timeoutMs);
-    });
     this.#drains.push(work);
-    try {
-      await work;
-      await Promise.race([Promise.allSettled(this.#drains), expired]);
-    } finally {
-      clearTimeout(timer);
-    }
+    const others = work.then(() => Promise.allSettled(this.#drains));
+    await Promise.all([work, resolvesWithin(others, timeoutMs, systemClock, true)]);
   }
 
   /** Rejects new requests and closes all resources. In-flight requests continue. Idempotent. */

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { normalizePem, UsageError } from "@pulsewire/protocol/internal";
+import { normalizePem, type ParsedFlags, parseIntegerFlag, reasonOf, UsageError } from "@pulsewire/protocol/internal";
 
 const FLAGS = {
   "service-url": { type: "string" },
@@ -24,9 +24,7 @@ const FLAGS = {
   version: { type: "boolean", short: "v" },
 } as const;
 
-export type FlagValues = { readonly [K in keyof typeof FLAGS]?: FlagValue<(typeof FLAGS)[K]> | undefined };
-
-type FlagValue<F> = F extends { type: "boolean" } ? boolean : F extends { multiple: true } ? string[] : string;
+export type FlagValues = ParsedFlags<typeof FLAGS>;
 
 type TextFlag = Exclude<keyof typeof FLAGS, "help" | "version" | "statistics" | "allow-topic" | `crypto-${string}`>;
 
@@ -35,7 +33,7 @@ export function readFlags(args: readonly string[]): FlagValues {
   try {
     return parseArgs({ args: [...args], options: FLAGS, strict: true, allowPositionals: false }).values;
   } catch (cause) {
-    const message = cause instanceof Error ? cause.message : String(cause);
+    const message = reasonOf(cause);
     // Only the first sentence of Node's message applies here.
     throw new UsageError(message.split(/\. |\n/, 1)[0] ?? message, { cause });
   }
@@ -44,10 +42,7 @@ export function readFlags(args: readonly string[]): FlagValues {
 /** @throws UsageError if the value is not an integer in range */
 export function integerFlag(flags: FlagValues, name: TextFlag, min: number, max: number): number | undefined {
   const text = flags[name];
-  if (text === undefined) return undefined;
-  const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= min && value <= max) return value;
-  throw new UsageError(`--${name} must be an integer from ${min} to ${max}, got ${JSON.stringify(text)}`);
+  return text === undefined ? undefined : parseIntegerFlag(`--${name}`, text, min, max);
 }
 
 /** Reads the PEM file named by a flag, or the PEM given in its place. @throws UsageError */

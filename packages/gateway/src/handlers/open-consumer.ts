@@ -16,37 +16,11 @@ import type { OpenHandlerOptions } from "./open-handler.ts";
 export async function openConsumer(
   names: SessionNames,
   { client, faults, query, memory, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
+  { isMultiTopic }: { readonly isMultiTopic: boolean } = { isMultiTopic: false },
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
   const settings = { ...toSettings(parameters, names), cryptoKeyReader };
-  const consumer = await client.subscribe({ ...settings, ...memory.limits, topic: names.topics[0] ?? "" }, { signal });
-  return new ConsumerHandler({
-    ...toDelivery(parameters),
-    consumer,
-    reportsNull: query.get("reportNull") === "true",
-    account: memory.account,
-    forceClose,
-    faults,
-    isMultiTopic: false,
-  });
-}
-
-/** Like {@link openConsumer}, for a topic list or pattern. */
-export async function openMultiTopicConsumer(
-  names: SessionNames,
-  { client, faults, query, memory, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
-): Promise<ConsumerHandler> {
-  const parameters = parseConsumerParameters(query);
-  const settings = { ...toSettings(parameters, names), cryptoKeyReader };
-  if (query.has("topics") === query.has("topicsPattern")) {
-    throw new RefusedError({ status: 400, reason: "exactly one of topics and topicsPattern must be set" });
-  }
-  const { topics, pattern } = names;
-  if (pattern === undefined && topics.length === 0) {
-    throw new ProtocolError("INVALID_WEBSOCKET_URL", "topic names must not be empty");
-  }
-  for (const topic of topics) requireClassic(topic);
-  const selected = pattern === undefined ? { topics } : untrustedPattern(pattern);
+  const selected = isMultiTopic ? selectTopics(names, query) : { topic: names.topics[0] ?? "" };
   const consumer = await client.subscribe({ ...settings, ...memory.limits, ...selected }, { signal });
   return new ConsumerHandler({
     ...toDelivery(parameters),
@@ -55,9 +29,20 @@ export async function openMultiTopicConsumer(
     account: memory.account,
     forceClose,
     faults,
-    isMultiTopic: true,
-    hasPattern: pattern !== undefined,
+    isMultiTopic,
+    hasPattern: names.pattern !== undefined,
   });
+}
+
+function selectTopics({ topics, pattern }: SessionNames, query: URLSearchParams) {
+  if (query.has("topics") === query.has("topicsPattern")) {
+    throw new RefusedError({ status: 400, reason: "exactly one of topics and topicsPattern must be set" });
+  }
+  if (pattern === undefined && topics.length === 0) {
+    throw new ProtocolError("INVALID_WEBSOCKET_URL", "topic names must not be empty");
+  }
+  for (const topic of topics) requireClassic(topic);
+  return pattern === undefined ? { topics } : untrustedPattern(pattern);
 }
 
 function toSettings(given: ConsumerParameters, names: SessionNames): ConsumerSettings {

@@ -5,7 +5,7 @@ import type { ClientFaults } from "../faults/client-faults.ts";
 import type { SessionMemory } from "../peer/session-memory.ts";
 import type { ReaderFeeds } from "../readers/reader-feeds.ts";
 import type { AllowedTopics } from "../topics/allowed-topics.ts";
-import { openConsumer, openMultiTopicConsumer } from "./open-consumer.ts";
+import { openConsumer } from "./open-consumer.ts";
 import { openProducer } from "./open-producer.ts";
 import { openReader } from "./open-reader.ts";
 import type { SessionHandler } from "./session-handler.ts";
@@ -39,7 +39,7 @@ export function openHandler(
     case "consumer":
       return openConsumer(names, options);
     case "multi-topic-consumer":
-      return openMultiTopicConsumer(names, options);
+      return openConsumer(names, options, { isMultiTopic: true });
     case "reader":
       return openReader(topic, options);
   }

@@ -3,6 +3,7 @@ import { adaptPino, OperatorLog, schemaOfDefinition } from "@pulsewire/client/in
 import {
   BaseOptionReader,
   isDefinition,
+  isFunction,
   isText,
   MAX_TIMER_MS,
   type OptionProblem,
@@ -38,7 +39,7 @@ export function resolveGatewayOptions(given: GatewayOptions): ResolvedGatewayOpt
       : options.integer(name, { default: fallback, min, max: MAX_TIMER_MS });
   const resolved: Omit<ResolvedGatewayOptions, "allowTopics" | "operatorLog"> = {
     client: options.required("client", given.client, isClient, "a PulsarClient or a function that returns one"),
-    authorize: options.value("authorize", undefined, isAuthorize, "a function"),
+    authorize: options.value("authorize", undefined, isFunction<Option<"authorize">>, "a function"),
     cryptoKeyReader: options.value(
       "cryptoKeyReader",
       undefined,
@@ -84,10 +85,6 @@ function isSize(value: unknown): value is number {
 
 function isClient(value: unknown): value is Option<"client"> {
   return typeof value === "function" || (typeof value === "object" && value !== null);
-}
-
-function isAuthorize(value: unknown): value is Option<"authorize"> {
-  return typeof value === "function";
 }
 
 function isKeyReader(value: unknown): value is Option<"cryptoKeyReader"> {

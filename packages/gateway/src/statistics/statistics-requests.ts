@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { unlessThrown } from "@pulsewire/protocol/internal";
 import { readCredentials } from "../clients/credentials.ts";
 import type { ResolvedGatewayOptions } from "../options/resolve-gateway-options.ts";
 import { requireAuthorized } from "../upgrade/callbacks.ts";
@@ -59,9 +60,5 @@ function respond(response: ServerResponse, status: number, body: object): void {
 }
 
 function decode(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return unlessThrown(() => decodeURIComponent(text)) ?? text;
 }

@@ -6,6 +6,7 @@ import {
   parentTopicOf,
   partsOf,
   topicNameOf,
+  unlessThrown,
   withoutPartitionSuffix,
 } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
@@ -76,11 +77,7 @@ function listedNameOf(topic: string): string {
 
 /** Returns undefined for an invalid name, and for a scalable topic or segment. */
 function fullNameOf(topic: string): string | undefined {
-  try {
-    return TopicName.parse(topic).toString();
-  } catch {
-    return undefined;
-  }
+  return unlessThrown(() => TopicName.parse(topic).toString());
 }
 
 function denied(reason: string): RefusedError {

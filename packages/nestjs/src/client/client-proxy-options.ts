@@ -9,10 +9,17 @@ import {
   temporaryReplyTopic,
   withProducerDefaults,
 } from "@pulsewire/client/internal";
-import { type AnyDefinition, isDefinition, isRecord, type Resolved, topicNameOf } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  isDefinition,
+  isRecord,
+  isString,
+  type Resolved,
+  topicNameOf,
+} from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { checkDefinition } from "../definitions.ts";
-import { isString, OptionReader } from "../option-reader.ts";
+import { OptionReader } from "../option-reader.ts";
 import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 

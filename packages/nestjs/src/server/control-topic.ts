@@ -11,12 +11,13 @@ import {
 import {
   anySignal,
   isNonPersistent,
+  isString,
   monotonicNow,
   systemClock,
   withDomain,
   withoutDomain,
 } from "@pulsewire/protocol/internal";
-import { isString, type OptionReader } from "../option-reader.ts";
+import type { OptionReader } from "../option-reader.ts";
 import { topicOfPattern, WITHOUT_DOMAIN } from "../wire/topic-of-pattern.ts";
 
 type Listener = (message: Message<unknown>) => void;

@@ -8,10 +8,11 @@ import {
   type DefinitionParts,
   invalidOption,
   isDeadLetterOrRetryTopic,
+  isString,
   scopedProblem,
 } from "@pulsewire/protocol/internal";
 import { isFromModule } from "../connection.ts";
-import { isString, OptionReader } from "../option-reader.ts";
+import { OptionReader } from "../option-reader.ts";
 import { matchesPattern } from "../wire/topics-pattern.ts";
 import { checkTransactional } from "./check-transactional.ts";
 import { checkTopicLists, definitionOf } from "./handler-definitions.ts";

@@ -1,9 +1,9 @@
 // Declares topics through an admin client that the user passes in, so that @pulsewire/admin stays an optional peer.
 
 import type { Logger, TopicDeclaration } from "@pulsewire/client";
-import { type AnyDefinition, isRecord, topicNameOf } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, isRecord, isString, topicNameOf } from "@pulsewire/protocol/internal";
 import { checkDefinition } from "../definitions.ts";
-import { isString, type OptionReader } from "../option-reader.ts";
+import type { OptionReader } from "../option-reader.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 
 /** Creates missing topics and subscriptions at start. */

@@ -1,5 +1,5 @@
 import { formatProblem, invalidOption, unknownOption } from "../internal/option-problems.ts";
-import { isRecord, isText } from "../internal/option-reader.ts";
+import { isRecord, isText } from "../internal/type-guards.ts";
 import type { Schema } from "../schema-info/schema.ts";
 import type { ValidatingEncode } from "../validation/json-codec.ts";
 import { type InputOf, isValidator, type OutputOf, type StandardValidator } from "../validation/standard-schema.ts";

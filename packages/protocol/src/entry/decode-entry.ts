@@ -1,8 +1,8 @@
 import { readPayloadPart, verifyChecksum } from "../frame/payload-part.ts";
 import type { BrokerEntryMetadata, MessageMetadata } from "../gen/pulsar-api.js";
+import { asBuffer } from "../internal/as-buffer.ts";
 import { decodeBrokerEntryMetadata } from "../metadata/broker-entry-metadata.ts";
 import { decodeMessageMetadata } from "../metadata/message-metadata-decoder.ts";
-import { asBuffer } from "../protobuf/proto-reader.ts";
 
 /** A wire entry: a single message, batch, chunk or marker. */
 export interface Entry {

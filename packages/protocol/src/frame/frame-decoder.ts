@@ -1,5 +1,5 @@
 import { ProtocolError } from "../errors.ts";
-import { asBuffer } from "../protobuf/proto-reader.ts";
+import { asBuffer } from "../internal/as-buffer.ts";
 import { copyBytes, readUint32 } from "../protobuf/raw-bytes.ts";
 import { DEFAULT_MAX_MESSAGE_SIZE_BYTES, FRAME_OVERHEAD_BYTES } from "./limits.ts";
 

@@ -55,3 +55,15 @@ export function waitForSignal(): Promise<void> {
     }
   });
 }
+
+/** @throws UsageError if the text is not an integer in range */
+export function parseIntegerFlag(flag: string, text: string, min: number, max: number): number {
+  const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
+  if (value >= min && value <= max) return value;
+  throw new UsageError(`${flag} must be an integer from ${min} to ${max}, got ${JSON.stringify(text)}`);
+}
+
+/** The values that `parseArgs` returns for a table of flags. */
+export type ParsedFlags<Flags> = { readonly [K in keyof Flags]?: FlagValue<Flags[K]> | undefined };
+
+type FlagValue<F> = F extends { type: "boolean" } ? boolean : F extends { multiple: true } ? readonly string[] : string;

@@ -1,4 +1,5 @@
 import { invalidOption, type OptionProblem, unknownOption } from "./option-problems.ts";
+import { isRecord, isText } from "./type-guards.ts";
 
 /** Options with defaults applied. The keys in `Optional` have no default and may still be undefined. */
 export type Resolved<Options, Optional extends keyof Options = never> = {
@@ -149,12 +150,4 @@ export abstract class BaseOptionReader {
     this.#read.add(name);
     return this.#options[name];
   }
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-export function isText(value: unknown): value is string {
-  return typeof value === "string" && value !== "";
 }

@@ -27,10 +27,7 @@ export function normalizePem(value: string | Uint8Array): string | undefined {
 
 /** Decodes a file as UTF-8, or as UTF-16 if it has that byte order mark, as Windows PowerShell writes it. */
 export function decodeConfigText(value: string | Uint8Array): string {
-  if (typeof value === "string") return value;
-  const isBigEndian = value[0] === 0xfe && value[1] === 0xff;
-  const isLittleEndian = value[0] === 0xff && value[1] === 0xfe;
-  return new TextDecoder(isBigEndian ? "utf-16be" : isLittleEndian ? "utf-16le" : "utf-8").decode(value);
+  return typeof value === "string" ? value : new TextDecoder(encodingOf(value)).decode(value);
 }
 
 /** Decodes text from base64 or base64url, which may be wrapped or quoted. Returns undefined if it is neither. */
@@ -42,4 +39,10 @@ export function decodeBase64Text(text: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Returns the encoding that a byte order mark announces. Windows PowerShell writes UTF-16. */
+export function encodingOf(start: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
+  if (start[0] === 0xff && start[1] === 0xfe) return "utf-16le";
+  return start[0] === 0xfe && start[1] === 0xff ? "utf-16be" : "utf-8";
 }

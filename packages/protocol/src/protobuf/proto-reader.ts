@@ -1,6 +1,7 @@
 import { ProtocolError } from "../errors.ts";
 import type { Int64 } from "../int64/int64.ts";
 import { readVarint64, varintCursor } from "../int64/varint.ts";
+import { asBuffer } from "../internal/as-buffer.ts";
 
 const EMPTY: Buffer = Buffer.alloc(0);
 
@@ -180,11 +181,6 @@ function readText(buffer: Buffer, start: number, end: number): string {
     text += String.fromCharCode(byte);
   }
   return text;
-}
-
-/** Returns a Buffer view without copying. */
-export function asBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
 export function missingField(message: string, field: string, offset: number): ProtocolError {

@@ -1,6 +1,6 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
-import { isRecord } from "../internal/option-reader.ts";
+import { isRecord } from "../internal/type-guards.ts";
 import { type JsonObject, parseJsonObject, scalarText, textMap } from "./json-fields.ts";
 
 /** How a message was encrypted, for sessions with `cryptoFailureAction=CONSUME`. */

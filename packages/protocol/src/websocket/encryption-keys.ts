@@ -1,6 +1,6 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
-import { isRecord } from "../internal/option-reader.ts";
+import { isRecord } from "../internal/type-guards.ts";
 import { parseJsonObject, scalarText, textMap } from "./json-fields.ts";
 
 /** A data key that the client has encrypted for one recipient. */

@@ -1,4 +1,4 @@
-import { isRecord } from "../internal/option-reader.ts";
+import { isRecord } from "../internal/type-guards.ts";
 import { endOfJsonString, parseBoundedJson } from "../limits/bounded-json.ts";
 
 export type JsonObject = Readonly<Record<string, unknown>>;

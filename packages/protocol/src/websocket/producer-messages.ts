@@ -1,6 +1,6 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
-import { isRecord } from "../internal/option-reader.ts";
+import { isRecord } from "../internal/type-guards.ts";
 import { formatSendResult, readSendResult, WEBSOCKET_ERRORS, type WebSocketErrorCode } from "./error-code.ts";
 import { type JsonObject, parseJsonObject, quoteNumbers, scalarText, textMap } from "./json-fields.ts";
 import { parseTimestamp } from "./timestamp.ts";

@@ -1,5 +1,5 @@
+import { fullName } from "../topic/full-name.ts";
 import { deadLetterTopicOf } from "../topic/naming.ts";
-import { TopicName } from "../topic/topic-name.ts";
 import { endpointTopicName, parseTopicSelection, type WebSocketEndpoint } from "./endpoint-path.ts";
 
 /** The topics and subscriptions that a WebSocket session uses. Topics have full names, with any partition suffix. */
@@ -49,13 +49,4 @@ export function parseSessionNames(
       hasDeadLetters && chosen === null ? topics.map((topic) => deadLetterTopicOf(topic, subscription)) : [],
     initialSubscriptionName: hasDeadLetters ? (query.get("initialSubscriptionName") ?? undefined) : undefined,
   };
-}
-
-function fullName(topic: string): string {
-  try {
-    return TopicName.parse(topic).toString();
-  } catch {
-    // Opening the session rejects it, after authentication.
-    return topic;
-  }
 }

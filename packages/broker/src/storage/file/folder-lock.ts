@@ -1,5 +1,6 @@
 import fs from "node:fs";
 import path from "node:path";
+import { unlessThrown } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../../errors.ts";
 
 /** An exclusive lock on a directory, across processes and across copies of this package in one process. */
@@ -120,11 +121,7 @@ function startOf(pid: number): string | undefined {
 }
 
 function readText(file: string): string | undefined {
-  try {
-    return fs.readFileSync(file, "latin1");
-  } catch {
-    return undefined;
-  }
+  return unlessThrown(() => fs.readFileSync(file, "latin1"));
 }
 
 function foldersOfThisProcess(): Set<string> {

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { isContainer, unlessThrown } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../../errors.ts";
 import type { LogFiles } from "./log-files.ts";
 import { FORMAT_VERSION } from "./record-format.ts";
@@ -59,10 +60,6 @@ export function writeManifest(files: LogFiles, folder: string, { firstSegment, s
 }
 
 function parse(text: string): Record<string, unknown> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = unlessThrown<unknown>(() => JSON.parse(text));
+  return isContainer(value) ? value : undefined;
 }

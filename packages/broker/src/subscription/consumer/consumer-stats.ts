@@ -1,4 +1,4 @@
-import type { JsonValue } from "../../storage/storage.ts";
+import type { JsonObject } from "../../storage/storage.ts";
 import type { Consumer } from "./consumer.ts";
 
 /** Returns a consumer's stats in Pulsar's ConsumerStats format. */
@@ -6,7 +6,7 @@ export function consumerStatsJson(
   consumer: Consumer,
   nowMs: number,
   keyHashRanges: readonly (readonly [number, number])[] | undefined,
-): { readonly [key: string]: JsonValue } {
+): JsonObject {
   const { connection } = consumer;
   return {
     ...(connection.role === undefined ? {} : { appId: connection.role }),

@@ -42,7 +42,7 @@ export function fromCursorJson(json: JsonValue | undefined): CursorDocument | un
   const batches = new PositionMap<AckSet>();
   for (const batch of listOf(json["batches"])) {
     const [ledgerId, entryId, size, words] = listOf(batch);
-    const set = AckSet.fromWords(listOf(words).map(wordOf), Number(size));
+    const set = AckSet.fromWords(listOf(words).map(int64Of), Number(size));
     batches.set(Number(ledgerId), Number(entryId), set);
   }
   const properties: Record<string, string> = {};
@@ -65,12 +65,13 @@ function fromPair(json: JsonValue | undefined): Position | undefined {
   return typeof ledgerId === "number" && typeof entryId === "number" ? { ledgerId, entryId } : undefined;
 }
 
-function listOf(json: JsonValue | undefined): readonly JsonValue[] {
+export function listOf(json: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(json) ? json : [];
 }
 
 /** Parses a 64-bit word into its canonical form: a number if safe, otherwise a bigint. */
-function wordOf(json: JsonValue): number | bigint {
+/** Parses a 64-bit integer into its canonical form: a number if safe, otherwise a bigint. */
+export function int64Of(json: JsonValue | undefined): number | bigint {
   const word = BigInt(typeof json === "string" ? json : 0);
   return word >= -9007199254740991n && word <= 9007199254740991n ? Number(word) : word;
 }

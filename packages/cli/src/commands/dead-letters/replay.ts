@@ -1,5 +1,6 @@
+import { reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../../context.ts";
-import { CommandError, EXIT, exitCodeOf, messageOf } from "../../errors.ts";
+import { CommandError, EXIT, exitCodeOf } from "../../errors.ts";
 import { counted } from "../../terminal/text.ts";
 import type { DeadLetter } from "./failure.ts";
 import { Filter, type FilterFlags } from "./filter.ts";
@@ -28,7 +29,7 @@ export async function replay(context: Context, name: string | undefined, flags: 
     await run.finish(topics);
   } catch (error) {
     const rest = `the rest stay in ${name ?? "the dead letter topics"}`;
-    throw new CommandError(`${messageOf(error)} (${progress()} on ${context.cluster}; ${rest})`, exitCodeOf(error));
+    throw new CommandError(`${reasonOf(error)} (${progress()} on ${context.cluster}; ${rest})`, exitCodeOf(error));
   }
   for (const { topic, subscription = REPLAY_SUBSCRIPTION, count } of results) {
     const what = `${counted(count, "message")} from subscription "${subscription}" of ${topic}`;
@@ -105,7 +106,7 @@ class Replay {
       await claimed.settle(stored);
     } catch (error) {
       const problem = `published ${counted(stored.length, "message")} that another replay may publish again`;
-      throw new CommandError(`${problem}: ${messageOf(error)}`, exitCodeOf(error));
+      throw new CommandError(`${problem}: ${reasonOf(error)}`, exitCodeOf(error));
     }
     this.replayed += stored.length;
   }
@@ -127,7 +128,7 @@ class Replay {
       // One bad origin must not hold up the rest, but a broker that is down would time out for each group.
       if (exitCodeOf(result.reason) === EXIT.unreachable) this.#outage ??= { error: result.reason };
       else if (!signal.aborted && ++this.#failed <= MAX_REPORTED_FAILURES) {
-        terminal.note(`cannot replay ${messageId.toString()}: ${messageOf(result.reason)}`);
+        terminal.note(`cannot replay ${messageId.toString()}: ${reasonOf(result.reason)}`);
       }
       return false;
     });

@@ -1,7 +1,8 @@
 import { type SubscriptionStats, topicPath } from "@pulsewire/admin";
 import { MessageId } from "@pulsewire/client";
+import { reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../../context.ts";
-import { CommandError, messageOf } from "../../errors.ts";
+import { CommandError } from "../../errors.ts";
 import type { Cursor } from "../../messages/cursor.ts";
 import { unlessMissing } from "../../messages/receiving.ts";
 import type { DeadLetter } from "./failure.ts";
@@ -71,7 +72,7 @@ export class ReplayedParts {
         throw new Error("too many batches are partly replayed");
       if (!this.#isWritable) await this.#save(this.#parts);
     } catch (error) {
-      const problem = `cannot record the replay of part of a batch: ${messageOf(error)}`;
+      const problem = `cannot record the replay of part of a batch: ${reasonOf(error)}`;
       throw new CommandError(`${problem}; replay whole batches, without filters or --count`);
     }
   }

@@ -1,8 +1,8 @@
 // Commands that only look at subscriptions.
 import { describePartitions } from "@pulsewire/admin/internal";
 import { MessageId } from "@pulsewire/protocol";
+import { reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../../context.ts";
-import { messageOf } from "../../errors.ts";
 import { type Cursor, partitionsWithout } from "../../partitions.ts";
 import { aligned, type Row, table } from "../../terminal/text.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn, type TopicState } from "../../topic-stats.ts";
@@ -101,7 +101,7 @@ async function firstUnacknowledged(
   signal.throwIfAborted();
   // The statistics are still useful to a role that may not read messages, or when storage is down.
   const failure = results.find((result) => result.status === "rejected");
-  if (failure) terminal.note(`warning: cannot read the oldest unacknowledged message: ${messageOf(failure.reason)}`);
+  if (failure) terminal.note(`warning: cannot read the oldest unacknowledged message: ${reasonOf(failure.reason)}`);
   return results.flatMap((result) => (result.status === "fulfilled" ? result.value : []));
 }
 

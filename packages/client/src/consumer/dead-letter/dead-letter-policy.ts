@@ -1,3 +1,4 @@
+import { isRecord } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../../options/option-reader.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 
@@ -92,18 +93,14 @@ export function readDeadLetterPolicy(read: OptionReader, name: string): DeadLett
     retryLetterTopic: nested.text("retryLetterTopic"),
     useLegacyTopics: nested.boolean("useLegacyTopics", false),
     initialSubscriptionName: nested.text("initialSubscriptionName"),
-    deadLetterProducer: nested.value("deadLetterProducer", undefined, isOptions, "an object"),
-    retryLetterProducer: nested.value("retryLetterProducer", undefined, isOptions, "an object"),
+    deadLetterProducer: nested.value("deadLetterProducer", undefined, isRecord, "an object"),
+    retryLetterProducer: nested.value("retryLetterProducer", undefined, isRecord, "an object"),
   };
   if (policy.useLegacyTopics && !read.boolean("retryEnable", false)) {
     nested.problem("useLegacyTopics", true, "false unless retryEnable is set");
   }
   nested.finish();
   return Object.freeze(policy);
-}
-
-function isOptions(value: unknown): value is DeadLetterProducerOptions {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** @deprecated Use {@link DeadLetterProducerOptions}. */

@@ -1,5 +1,4 @@
-import type { Random, Resolved } from "@pulsewire/protocol/internal";
-import { isScalable } from "@pulsewire/protocol/internal";
+import { isFunction, isScalable, type Random, type Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../options/option-reader.ts";
 import { readSchemaOption } from "../../schema/is-schema.ts";
 import { Schema } from "../../schema/schema.ts";
@@ -109,10 +108,10 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     ackTimeoutRedeliveryBackoff: readRedeliveryBackoff(read, "ackTimeoutRedeliveryBackoff"),
     deadLetterPolicy: readDeadLetterPolicy(read, "deadLetterPolicy") ?? withDefault,
     retryEnable,
-    messageListener: read.value("messageListener", undefined, isListener<T>, "a function"),
+    messageListener: read.value("messageListener", undefined, isFunction<MessageListener<T>>, "a function"),
     listenerConcurrency: read.integer("listenerConcurrency", { default: 1, min: 1 }),
     batchReceivePolicy: readBatchReceivePolicy(read, "batchReceivePolicy"),
-    interceptors: [...read.value("interceptors", [], isInterceptors<T>, "an array of interceptors")],
+    interceptors: read.interceptors<ConsumerInterceptor<T>>(),
     startPaused: read.boolean("startPaused", false),
     properties: read.properties("properties"),
     subscriptionProperties: read.properties("subscriptionProperties"),
@@ -141,14 +140,6 @@ export function readSchema<T>(read: OptionReader): Schema<T> {
 /** Returns a short random name, as the Java client does. */
 export function randomName(random: Random, length: number = NAME_LENGTH): string {
   return Array.from({ length }, () => String.fromCharCode(97 + Math.floor(random() * 26))).join("");
-}
-
-function isListener<T>(value: unknown): value is MessageListener<T> {
-  return typeof value === "function";
-}
-
-function isInterceptors<T>(value: unknown): value is readonly ConsumerInterceptor<T>[] {
-  return Array.isArray(value) && value.every((item) => typeof item === "object" && item !== null);
 }
 
 function checkCombinations<T>(read: OptionReader, options: ResolvedConsumerOptions<T>): void {

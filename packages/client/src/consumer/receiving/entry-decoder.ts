@@ -14,6 +14,7 @@ import {
   type MessageMetadata,
   maxDecodedBytes,
 } from "@pulsewire/protocol";
+import { asBuffer } from "@pulsewire/protocol/internal";
 import { expectedSizeOf } from "../../compression/expected-size.ts";
 import { largePayloads } from "../../compression/off-thread.ts";
 import { ResumableDecompression } from "../../compression/resumable-decompression.ts";
@@ -147,7 +148,7 @@ export class EntryDecoder<T> {
           return undefined;
         }
         if (whole.error !== undefined) throw whole.error;
-        entry = { ...entry, payload: toBuffer(whole.payload) };
+        entry = { ...entry, payload: asBuffer(whole.payload) };
       }
       if (frame.large === undefined && type !== "NONE" && this.#isLarge(entry)) {
         frame.large = { whole };
@@ -276,7 +277,7 @@ export class EntryDecoder<T> {
       redeliveryCount: collected?.redeliveryCount ?? message.redeliveryCount ?? 0,
       metadata,
       brokerEntryMetadata: entry.brokerEntryMetadata,
-      payload: toBuffer(large?.payload ?? decompressPayload(codec, entry.payload, size, maxSize)),
+      payload: asBuffer(large?.payload ?? decompressPayload(codec, entry.payload, size, maxSize)),
       writer: source.writers?.ofEntry(metadata),
       chunks,
       batchAcks: undefined,
@@ -317,8 +318,4 @@ export class EntryDecoder<T> {
     }
     return messages;
   }
-}
-
-function toBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

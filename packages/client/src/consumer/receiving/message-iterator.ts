@@ -1,6 +1,6 @@
 import { anySignal } from "@pulsewire/protocol/internal";
-import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { hasCode } from "../../util/has-code.ts";
 import { type DiagnosedConsumer, isReceiveObserved, receiveWithDiagnostics } from "../diagnostics.ts";
 import { ignoreRejection } from "../promises.ts";
 import type { MessageQueue } from "./async-queue.ts";
@@ -55,12 +55,8 @@ export class MessageIterator<T> implements AsyncIterableIterator<Message<T>> {
       return { done: false, value: message };
     } catch (error) {
       this.#isDone = true;
-      if (!signal.aborted && !isClosed(error)) throw error;
+      if (!signal.aborted && !hasCode(error, "ALREADY_CLOSED")) throw error;
       return { done: true, value: undefined };
     }
   }
-}
-
-function isClosed(error: unknown): boolean {
-  return PulsarError.isPulsarError(error) && error.code === "ALREADY_CLOSED";
 }

@@ -4,6 +4,7 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { InvalidConfigurationError, PulsarError, TimeoutError } from "../../errors.ts";
 import { INT64_MAX } from "../../producer/sequence-ids.ts";
+import { hasCode } from "../../util/has-code.ts";
 import { util } from "../../util/on-demand.cjs";
 import { sleep } from "../../util/sleep.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
@@ -116,7 +117,7 @@ export class Seeker<T> {
         // A reader resubscribes at the target id, so a cancelled seek needs no retry.
         if (hasMoved && position.kind === "id" && !this.#partition.isDurable) cancel?.throwIfAborted();
         // The outcome is unknown, but seeking is idempotent.
-        if (isConnectionLoss(error) && clock.monotonicNow() < deadline) continue;
+        if (hasCode(error, "NOT_CONNECTED") && clock.monotonicNow() < deadline) continue;
         if (isBrokerError(error) && clock.monotonicNow() + delayMs < deadline) {
           await sleep(delayMs, clock, signal);
           // Retry if the topic was unloaded. The broker may report that after the error.
@@ -160,10 +161,6 @@ export class Seeker<T> {
 /** False for a local timeout or close. */
 function isBrokerError(error: unknown): boolean {
   return PulsarError.isPulsarError(error) && error.code !== "TIMEOUT" && error.code !== "ALREADY_CLOSED";
-}
-
-function isConnectionLoss(error: unknown): boolean {
-  return PulsarError.isPulsarError(error) && error.code === "NOT_CONNECTED";
 }
 
 /**

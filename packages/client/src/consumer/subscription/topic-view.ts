@@ -7,6 +7,7 @@ import {
   type MessageMetadata,
   SubType,
 } from "@pulsewire/protocol";
+import { unlessThrown } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { TimeoutError } from "../../errors.ts";
 import { autoConsume } from "../../schema/auto/auto-consume.ts";
@@ -109,11 +110,7 @@ export function toCursor({ lastMessageId, consumerMarkDeletePosition }: CommandG
 
 /** Returns undefined for a malformed entry, which is the entry decoder's to report. */
 export function metadataOf(buffer: Uint8Array, from: number, to: number): MessageMetadata | undefined {
-  try {
-    return decodeEntry(buffer, from, to).metadata;
-  } catch {
-    return undefined;
-  }
+  return unlessThrown(() => decodeEntry(buffer, from, to).metadata);
 }
 
 function toEntryId({ ledgerId, entryId }: MessageIdData): MessageId {

@@ -1,4 +1,4 @@
-import { isScalable, type Listener, type Random } from "@pulsewire/protocol/internal";
+import { isFunction, isScalable, type Listener, type Random } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError, type OptionProblem } from "../../errors.ts";
 import { OptionReader } from "../../options/option-reader.ts";
 import { parseTopic } from "../../topics/topic-partitions.ts";
@@ -41,7 +41,12 @@ export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random:
     ...options,
   };
   const own = new OptionReader("table view options", { unreadableMessageListener }, { prefix: "", problems });
-  const listener = own.value("unreadableMessageListener", undefined, isListener, "a function");
+  const listener = own.value(
+    "unreadableMessageListener",
+    undefined,
+    isFunction<Listener<UnreadableTableMessage>>,
+    "a function",
+  );
   for (const name of Object.keys(FIXED_OPTIONS)) {
     if (given[name] !== undefined)
       own.problem(name, given[name], "omitted because a table view always reads the whole topic");
@@ -70,8 +75,4 @@ function collect<R>(problems: OptionProblem[], resolve: () => R): R | undefined 
     problems.push(...error.problems);
     return undefined;
   }
-}
-
-function isListener(value: unknown): value is Listener<UnreadableTableMessage> {
-  return typeof value === "function";
 }

@@ -1,5 +1,5 @@
 import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
-import type { AvroSchema } from "@pulsewire/protocol/internal";
+import { type AvroSchema, asBuffer } from "@pulsewire/protocol/internal";
 import type { Schema } from "../schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
@@ -84,7 +84,7 @@ function createDecoder<T>(
   const decode = (data: Uint8Array): T => {
     try {
       scan(data);
-      return type.fromBuffer(toBuffer(data)) as T;
+      return type.fromBuffer(asBuffer(data)) as T;
     } catch (error) {
       throw explainStackOverflow(error);
     }
@@ -108,8 +108,4 @@ function skippingPrefix<T>(decode: (data: Uint8Array) => T, offset: number): (da
       }
     }
   };
-}
-
-function toBuffer(data: Uint8Array): Buffer {
-  return Buffer.isBuffer(data) ? data : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
 }

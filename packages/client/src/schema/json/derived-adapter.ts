@@ -1,5 +1,5 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import type { AvroSchema } from "@pulsewire/protocol/internal";
+import { type AvroSchema, unlessThrown } from "@pulsewire/protocol/internal";
 import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
 import type { Check, Fit, InfoWithFallback, Likeness, Refusal, SchemaAdapter } from "../schema-adapter.ts";
 import { describeDoubt, describeUnreadable, describeUnwritable } from "../shape/describe-conflict.ts";
@@ -77,7 +77,7 @@ export class DerivedAdapter implements SchemaAdapter {
         const reconciled = () => reconcileTypes(parseWriterDefinition(this.#aligned(avro)), avro, check);
         // The broker always accepts the second form, but it does not show new fields to other clients.
         return [reconciled, () => avro].flatMap(
-          (form) => unlessUnusable(() => withShape(formatDefinition(form()), this.#shape)) ?? [],
+          (form) => unlessThrown(() => withShape(formatDefinition(form()), this.#shape)) ?? [],
         );
       };
       return { forms, doubt: doubt ? describeDoubt(doubt) : undefined };
@@ -107,18 +107,10 @@ export function withShape(info: SchemaInfo, shape: Shape): SchemaInfo {
 
 function compare<R>(registered: SchemaInfo, use: (registered: Registered) => R): R | undefined {
   if (registered.type !== "JSON") return undefined;
-  return unlessUnusable(() => {
+  // The topic's definition may not be Avro, or be too complex to compare. The broker's refusal then stands.
+  return unlessThrown(() => {
     const avro = parseWriterDefinition(registered);
     const stored = takeShape(avro);
     return use({ avro, shape: stored ?? shapeOfAvro(avro), isExact: stored !== undefined });
   });
-}
-
-/** The topic's definition may not be Avro, or be too complex to compare. The broker's refusal then stands. */
-function unlessUnusable<R>(use: () => R): R | undefined {
-  try {
-    return use();
-  } catch {
-    return undefined;
-  }
 }

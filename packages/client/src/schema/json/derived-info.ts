@@ -1,8 +1,8 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import type { StandardValidator, WhenMissing } from "@pulsewire/protocol/internal";
+import { isSameDefinition, type StandardValidator, type WhenMissing } from "@pulsewire/protocol/internal";
 import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
 import type { InfoWithFallback } from "../schema-adapter.ts";
-import { isSameDefinition, withAdapter } from "../schema-adapter.ts";
+import { withAdapter } from "../schema-adapter.ts";
 import type { Shape } from "../shape/shape.ts";
 import { shapeOfAvro } from "../shape/shape-of-avro.ts";
 import { shapeOfValidator } from "../shape/shape-of-validator.ts";

@@ -1,10 +1,8 @@
 import { parseDefinitionJson, type SchemaInfo } from "@pulsewire/protocol";
+import { asBuffer, type DescriptorFields, descriptorFieldsOf } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { ProtobufNativeOptions } from "./protobuf-schema.ts";
-
-/** Only length-delimited fields, since no other kind can contain a name. */
-type Fields = readonly { readonly number: number; readonly bytes: Uint8Array }[];
 
 // Field numbers from google/protobuf/descriptor.proto.
 const FILE = 1;
@@ -52,8 +50,8 @@ function fileOf(messageType: string, fileDescriptorSet: Uint8Array): string {
   const invalid = (option: string, given: string, expected: string): InvalidConfigurationError =>
     new InvalidConfigurationError("Protobuf schema", [{ option, given, expected }]);
   try {
-    for (const file of partsOf(fieldsOf(fileDescriptorSet), FILE)) {
-      const fields = fieldsOf(file);
+    for (const file of partsOf(descriptorFieldsOf(asBuffer(fileDescriptorSet)), FILE)) {
+      const fields = descriptorFieldsOf(file);
       const packageName = nameIn(fields, FILE_PACKAGE);
       const messages = messagesOf(fields, FILE_MESSAGES, packageName === "" ? "" : `${packageName}.`);
       if (messages.includes(messageType)) return nameIn(fields, NAME);
@@ -64,58 +62,19 @@ function fileOf(messageType: string, fileDescriptorSet: Uint8Array): string {
   throw invalid("messageType", JSON.stringify(messageType), "the full name of a message in the fileDescriptorSet");
 }
 
-function messagesOf(fields: Fields, number: number, prefix: string): string[] {
+function messagesOf(fields: DescriptorFields, number: number, prefix: string): string[] {
   return partsOf(fields, number).flatMap((bytes) => {
-    const message = fieldsOf(bytes);
+    const message = descriptorFieldsOf(bytes);
     const name = `${prefix}${nameIn(message, NAME)}`;
     return [name, ...messagesOf(message, MESSAGE_NESTED, `${name}.`)];
   });
 }
 
-function partsOf(fields: Fields, number: number): Uint8Array[] {
-  return fields.filter((field) => field.number === number).map(({ bytes }) => bytes);
+function partsOf(fields: DescriptorFields, number: number): readonly Buffer[] {
+  return fields.get(number) ?? [];
 }
 
-function nameIn(fields: Fields, number: number): string {
+function nameIn(fields: DescriptorFields, number: number): string {
   const [name] = partsOf(fields, number);
   return name === undefined ? "" : textOf(name);
-}
-
-/** @throws RangeError for a malformed message */
-function fieldsOf(message: Uint8Array): Fields {
-  const fields: { number: number; bytes: Uint8Array }[] = [];
-  let at = 0;
-  const varint = (): number => {
-    let value = 0;
-    for (let scale = 1; scale < 2 ** 70; scale *= 128) {
-      const byte = message[at++] ?? Number.NaN;
-      value += (byte & 0x7f) * scale;
-      if (byte < 0x80) return value;
-    }
-    throw new RangeError("unterminated varint");
-  };
-  while (at < message.length) {
-    const tag = varint();
-    switch (tag % 8) {
-      case 0:
-        varint();
-        break;
-      case 1:
-        at += 8;
-        break;
-      case 5:
-        at += 4;
-        break;
-      case 2: {
-        const end = varint() + at;
-        fields.push({ number: Math.floor(tag / 8), bytes: message.subarray(at, end) });
-        at = end;
-        break;
-      }
-      default:
-        throw new RangeError("unknown wire type");
-    }
-  }
-  if (at !== message.length) throw new RangeError("truncated field");
-  return fields;
 }

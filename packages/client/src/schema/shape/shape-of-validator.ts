@@ -1,4 +1,4 @@
-import type { StandardValidator, WhenMissing } from "@pulsewire/protocol/internal";
+import { type StandardValidator, unlessThrown, type WhenMissing } from "@pulsewire/protocol/internal";
 import { describeLeniently } from "../json/describe-validator.ts";
 import { PairMap } from "./pair-map.ts";
 import { ANY, type Container, containersIn, distinctScalars, type Field, hasSameFields, type Shape } from "./shape.ts";
@@ -23,11 +23,7 @@ export function shapeOfValidator(validator: StandardValidator, whenMissing: When
 
 /** A library may describe only its output, and Zod 4.4 fails on the prefault of a bigint. */
 function inputOf(validator: StandardValidator): Shape | undefined {
-  try {
-    return shapeOfJsonSchema(describeLeniently(validator, "input"));
-  } catch {
-    return undefined;
-  }
+  return unlessThrown(() => shapeOfJsonSchema(describeLeniently(validator, "input")));
 }
 
 /** A validator accepts its own output. So its input also describes an output that the library cannot, as of a transform. */

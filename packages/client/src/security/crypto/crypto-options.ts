@@ -1,13 +1,13 @@
+import { isTexts } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../../options/option-reader.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { DataKeys } from "./data-keys.ts";
 import type { ConsumerCryptoFailureAction } from "./entry-decryption.ts";
 import type { ProducerEncryptionOptions } from "./message-encryption.ts";
-import { isKeyNames } from "./message-encryption.ts";
 
 /** Requires the keys and the key reader together. With only one, messages would silently be sent in plaintext. */
 export function readProducerEncryption(read: OptionReader): ProducerEncryptionOptions {
-  const encryptionKeys = [...new Set(read.value("encryptionKeys", [], isKeyNames, "an array of key names"))];
+  const encryptionKeys = [...new Set(read.value("encryptionKeys", [], isTexts, "an array of key names"))];
   const cryptoKeyReader = readCryptoKeyReader(read);
   if (encryptionKeys.length > 0 && !read.has("cryptoKeyReader")) {
     read.problem("cryptoKeyReader", undefined, "set together with encryptionKeys");

@@ -4,6 +4,7 @@ import {
   type EncryptionKeys,
   type MessageMetadata,
 } from "@pulsewire/protocol";
+import { asBuffer } from "@pulsewire/protocol/internal";
 
 /** A data key encrypted for one recipient. */
 export interface EncryptedDataKey {
@@ -69,7 +70,7 @@ export function encryptionContextOf(metadata: MessageMetadata): EncryptionContex
   if (encryptionKeys === undefined || encryptionKeys.length === 0) return undefined;
   return {
     keys: new Map(encryptionKeys.map((key) => [key.key, toDataKey(key)])),
-    param: toBuffer(encryptionParam ?? new Uint8Array(0)),
+    param: asBuffer(encryptionParam ?? new Uint8Array(0)),
     algorithm: encryptionAlgo,
     compressionType: COMPRESSION_TYPES[compression ?? 0],
     uncompressedMessageSize: uncompressedSize ?? 0,
@@ -79,9 +80,5 @@ export function encryptionContextOf(metadata: MessageMetadata): EncryptionContex
 }
 
 function toDataKey({ value, metadata = [] }: EncryptionKeys): EncryptedDataKey {
-  return { value: toBuffer(value), metadata: Object.fromEntries(metadata.map((text) => [text.key, text.value])) };
-}
-
-function toBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  return { value: asBuffer(value), metadata: Object.fromEntries(metadata.map((text) => [text.key, text.value])) };
 }

@@ -1,6 +1,5 @@
 import { type BatchPayload, type CommandSend, encodeSendFrame, type MessageMetadata } from "@pulsewire/protocol";
-import type { Logger, Timer } from "@pulsewire/protocol/internal";
-import { reasonOf } from "@pulsewire/protocol/internal";
+import { isTexts, type Logger, reasonOf, type Timer } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, CryptoError, InvalidConfigurationError } from "../../errors.ts";
 import { reportFailedRenewal } from "../../faults/background-faults.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
@@ -93,7 +92,7 @@ export class MessageEncryption implements FrameEncryption {
    * @throws CryptoError, InvalidConfigurationError, AlreadyClosedError
    */
   async setKeyNames(keyNames: readonly string[]): Promise<void> {
-    if (!isKeyNames(keyNames) || keyNames.length === 0) {
+    if (!isTexts(keyNames) || keyNames.length === 0) {
       const given = Array.isArray(keyNames) ? `an array of length ${keyNames.length}` : typeof keyNames;
       const problem = { option: "encryptionKeys", given, expected: "a non-empty array of key names" };
       throw new InvalidConfigurationError("encryption keys", [problem]);
@@ -151,8 +150,4 @@ export class MessageEncryption implements FrameEncryption {
     });
     this.#renewIn(RENEWAL_RETRY_MS);
   }
-}
-
-export function isKeyNames(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((name) => typeof name === "string" && name !== "");
 }
