@@ -76,7 +76,6 @@ function requestOf(session: Session, body: CommandProducer, slot: ProducerSlot):
     accessMode: accessModeOf(body),
     topicEpoch: body.topicEpoch,
     isEncrypted: body.encrypted ?? false,
-    isTransactional: body.txnEnabled ?? false,
     metadata: propertiesOf(body.metadata),
     schema: schemaOf(body.schema),
     initialSubscriptionName: body.initialSubscriptionName === "" ? undefined : body.initialSubscriptionName,

@@ -19,11 +19,6 @@ export class EntryIndex {
     this.#index = Math.max(typeof kept === "number" ? kept : -1, stored === undefined ? -1 : Number(stored));
   }
 
-  /** The last message's index, or -1 if there is none. */
-  get lastIndex(): number {
-    return this.#index;
-  }
-
   /** Advances the index and encodes the next entry's metadata. */
   next(timestampMs: number, numMessages: number): Buffer {
     this.#index += Math.max(numMessages, 1);

@@ -20,11 +20,6 @@ export class ExclusiveAccess {
     this.#epoch = typeof epoch === "number" ? epoch : undefined;
   }
 
-  /** The producer with exclusive access. */
-  get holder(): TopicProducer | undefined {
-    return this.#holder;
-  }
-
   /** In queue order. */
   get waiting(): readonly TopicProducer[] {
     return [...this.#waiting];

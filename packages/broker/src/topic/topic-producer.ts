@@ -29,7 +29,6 @@ export class TopicProducer implements AttachedProducer {
   readonly connection: ClientConnection;
   readonly producerId: number | bigint;
   readonly producerName: string;
-  readonly isUserProvidedName: boolean;
   readonly isEncrypted: boolean;
   readonly epoch: number | bigint;
   readonly accessMode: AccessMode;
@@ -40,7 +39,6 @@ export class TopicProducer implements AttachedProducer {
   readonly chunkRate: MessageRate;
   topicEpoch: number | undefined;
   lastSequenceId: number | bigint = -1;
-  droppedMessages = 0;
   /** The first message that failed to be stored. Cleared when it is resent. */
   failedSequenceId: number | bigint | undefined;
   readonly #host: ProducerHost;
@@ -57,7 +55,6 @@ export class TopicProducer implements AttachedProducer {
     this.connection = request.connection;
     this.producerId = request.producerId;
     this.producerName = producerName;
-    this.isUserProvidedName = request.isUserProvidedName;
     this.isEncrypted = request.isEncrypted;
     this.epoch = request.epoch;
     this.accessMode = request.accessMode;

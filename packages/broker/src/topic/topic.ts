@@ -25,7 +25,6 @@ export interface ProducerRequest {
   readonly accessMode: AccessMode;
   readonly topicEpoch: number | bigint | undefined;
   readonly isEncrypted: boolean;
-  readonly isTransactional: boolean;
   readonly metadata: Readonly<Record<string, string>>;
   readonly schema: SchemaInfo | undefined;
   readonly initialSubscriptionName: string | undefined;

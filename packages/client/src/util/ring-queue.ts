@@ -26,13 +26,6 @@ export class RingQueue<T> {
     this.#length += 1;
   }
 
-  unshift(value: T): void {
-    if (this.#length > this.#mask) this.#grow();
-    this.#head = (this.#head - 1) & this.#mask;
-    this.#slots[this.#head] = value;
-    this.#length += 1;
-  }
-
   shift(): T | undefined {
     if (this.#length === 0) return undefined;
     const value = this.#slots[this.#head];

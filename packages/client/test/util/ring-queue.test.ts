@@ -2,12 +2,10 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { RingQueue } from "../../src/util/ring-queue.ts";
 
-type Step =
-  | { readonly kind: "push" | "unshift" | "remove" | "takeIf"; readonly value: number }
-  | { readonly kind: "shift" };
+type Step = { readonly kind: "push" | "remove" | "takeIf"; readonly value: number } | { readonly kind: "shift" };
 
 const step: fc.Arbitrary<Step> = fc.oneof(
-  fc.record({ kind: fc.constantFrom("push", "push", "push", "unshift", "remove", "takeIf"), value: fc.nat(20) }),
+  fc.record({ kind: fc.constantFrom("push", "push", "push", "remove", "takeIf"), value: fc.nat(20) }),
   fc.constant({ kind: "shift" } as const),
 );
 
@@ -20,9 +18,6 @@ it("behaves like an array", () => {
         if (action.kind === "push") {
           queue.push(action.value);
           model.push(action.value);
-        } else if (action.kind === "unshift") {
-          queue.unshift(action.value);
-          model.unshift(action.value);
         } else if (action.kind === "remove") {
           const index = model.indexOf(action.value);
           expect(queue.remove(action.value)).toBe(index >= 0);
