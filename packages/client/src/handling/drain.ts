@@ -15,8 +15,8 @@ const MARGIN = 1.25;
 /** With this many acknowledgements withheld, the handler works, and leaving a failed message would repeat them all. */
 const MANY_WITHHELD = 100;
 
-/** How long a close retries in total. No other instance gets this one's keys or prefetched messages meanwhile. */
-const MAX_RETRYING_MS = 2000;
+/** How long an ordered close waits idly for retries, in total. No other instance gets its keys or partitions meanwhile. */
+const MAX_IDLE_MS = 2000;
 
 /** The longest wait for a broker to show whether it redelivers batches whole. */
 const MAX_ASK_MS = 1000;
@@ -38,7 +38,8 @@ export class Drain {
   readonly #parked: Jobs[] = [];
   readonly #ranks: Map<HeldEntry, number> = new Map();
   #deadlineMs = Number.POSITIVE_INFINITY;
-  #retryDeadlineMs: number | undefined;
+  #idleMs = 0;
+  #idleUntilMs = 0;
 
   constructor(
     plan: HandlingPlan,
@@ -54,11 +55,6 @@ export class Drain {
     this.#times = times;
     this.#calls = calls;
     this.#batches = new PartialBatches(clock, advance);
-  }
-
-  /** Whether a broker's answer may still make more calls necessary. */
-  get isUndecided(): boolean {
-    return this.#batches.isAsking && this.hasTime();
   }
 
   /** Sets the deadline, unless it is already earlier. */
@@ -131,11 +127,25 @@ export class Drain {
       return isAwaited || jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
     // The shutdown itself may be why the handler fails, so the last attempt is left to the next instance.
     const spared = this.#held.withheldAcks < MANY_WITHHELD ? 1 : 0;
-    if (job.attempt + spared > this.#plan.options.retry.maxAttempts) return false;
-    if (!isAwaited && !jobs.some(this.#preventsRepeats)) return false;
-    this.#retryDeadlineMs ??= this.#clock.monotonicNow() + MAX_RETRYING_MS;
-    return job.retry.dueAtMs <= this.#retryDeadlineMs;
+    return (
+      job.attempt + spared <= this.#plan.options.retry.maxAttempts && (isAwaited || jobs.some(this.#preventsRepeats))
+    );
   };
+
+  /** Whether to stay open for a retry or an answer. Call it only when nothing runs, because the wait is counted. */
+  keepsWaiting(): boolean {
+    const delayed = this.#held.jobs.filter((job) => job.state === "delayed" && this.needs(job));
+    // `needs` may have asked a broker, whose answer can make more calls necessary.
+    if (this.#batches.isAsking && this.hasTime()) return true;
+    if (delayed.length === 0 || this.#plan.options.ordering === "none") return delayed.length > 0;
+    const dueAtMs = delayed.reduce(
+      (first, { retry }) => Math.min(first, retry?.dueAtMs ?? 0),
+      Number.POSITIVE_INFINITY,
+    );
+    this.#idleMs += Math.max(0, dueAtMs - Math.max(this.#idleUntilMs, this.#clock.monotonicNow()));
+    this.#idleUntilMs = Math.max(this.#idleUntilMs, dueAtMs);
+    return this.#idleMs <= MAX_IDLE_MS;
+  }
 
   readonly #preventsRepeats = ({ entry }: Job): boolean => entry.hasProgress && this.#repeatsIfLeft(entry) === true;
 

@@ -298,9 +298,9 @@ export class Scheduler implements MessageTaker {
   }
 
   #endIfDrained(drain: Drain): void {
-    const { ready, calls, held, limits } = this.#workload;
+    const { ready, calls, limits } = this.#workload;
     if (ready.length > 0 || this.#flow.isSettling || calls.some(({ isAwaited }) => isAwaited)) return;
-    if (held.jobs.some((job) => job.state === "delayed" && drain.needs(job)) || drain.isUndecided) return;
+    if (drain.keepsWaiting()) return;
     this.#rules.onPhase("drained");
     if (this.#flow.isSettling) return;
     this.#pacing.stop();

@@ -168,7 +168,7 @@ describe("close()", () => {
     expect(connection.acked.slice(-2)).toEqual(["1:0", "1:1"]);
   });
 
-  it.each<Options>([{}, { ordering: "key" }, { ordering: "topic" }])(
+  it.each<Options>([{ ordering: "key" }, { ordering: "topic" }])(
     "stops retrying after two seconds with %o",
     async (options) => {
       const retry = { mode: "inline", maxAttempts: 100, minDelayMs: 300, maxDelayMs: 300 } as const;
@@ -185,15 +185,21 @@ describe("close()", () => {
     },
   );
 
-  it("retries a message that first fails late in the close", async () => {
-    const { deliver, succeed, fail, advance, worker, calls } = await startManual({});
-    await deliver(batch(0, ["a", "b"]));
-    void worker.close();
-    await advance(5000);
+  it.each([
+    ["does not count the time of calls against its wait for retries", "topic", 500],
+    ["waits longer than two seconds for retries without ordering", "none", 3000],
+  ] as const)("%s", async (_, ordering, minDelayMs) => {
+    const retry = { mode: "inline", minDelayMs, maxDelayMs: minDelayMs } as const;
+    const { deliver, succeed, fail, advance, worker, calls } = await startManual({ ordering, retry });
+    await deliver(batch(0, ["a", "b", "c"]));
+    void worker.close({ timeoutMs: 60_000 });
     await succeed("a");
-    await fail("b");
-    await advance(1000);
-    expect(calls).toEqual(["a/1", "b/1", "b/2"]);
+    for (const value of ["b", "c"]) {
+      await fail(value);
+      await advance(4000);
+      await succeed(value);
+    }
+    expect(calls).toEqual(["a/1", "b/1", "b/2", "c/1", "c/2"]);
   });
 
   it("starts no call that the timeout would interrupt", async () => {
@@ -206,7 +212,7 @@ describe("close()", () => {
     expect(calls).toEqual(["a/1"]);
   });
 
-  it.each([{ maxAttempts: 2 }, { minDelayMs: 3000 }, { minDelayMs: 60_000 }])(
+  it.each([{ maxAttempts: 2 }, { minDelayMs: 60_000 }])(
     "leaves a retry to the next instance with %o",
     async (retry) => {
       const { deliver, succeed, fail, worker } = await startManual({ retry: { mode: "inline", ...retry } });
