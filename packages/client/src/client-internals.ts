@@ -31,8 +31,9 @@ export const INTERNALS: unique symbol = Symbol.for("pulsewire.client.internals")
 
 /** Returns undefined for a mock, or a client of an older release. */
 export function internalsOf(client: object): ClientInternals | undefined {
-  // Some mocks make up every property that is read.
-  return Object.getOwnPropertyDescriptor(client, INTERNALS)?.value;
+  const internals = (client as { readonly [INTERNALS]?: ClientInternals })[INTERNALS];
+  // Some mocks make up every property that is read, but never a number.
+  return typeof internals?.connections === "number" ? internals : undefined;
 }
 
 /** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */

@@ -294,7 +294,7 @@ export class PulsarClient {
    * AlreadyClosedError or the signal's reason.
    *
    * A broker that answers with a metadata error, ServiceNotReady or HTTP 5xx is unhealthy. A refused retry or dead letter
-   * fails the check only once the application uses {@link checkReadiness} or `checkRoutes`.
+   * fails the check only once the application uses {@link checkReadiness}, `checkRoutes` or `createCaller()`.
    */
   async checkHealth(given?: CheckHealthOptions): Promise<HealthReport> {
     const options = callOptions("checkHealth()", given, this.#context.logger);

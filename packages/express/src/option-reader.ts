@@ -1,8 +1,6 @@
 import { OptionReader as ClientOptionReader } from "@pulsewire/client/internal";
 import { isFunction, isTexts, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 
-export { isFunction, isTexts };
-
 type Name<Options> = keyof Options & string;
 
 /** Validates options and throws an InvalidConfigurationError that lists every problem. */

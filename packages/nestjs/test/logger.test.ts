@@ -1,12 +1,15 @@
+import { EventEmitter } from "node:events";
 import { type DynamicModule, Logger } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { type ClientOptions, DeadLetterError, type PulsarClient } from "@pulsewire/client";
+import { readinessOf } from "@pulsewire/client/internal";
 import { firstValueFrom } from "rxjs";
 import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, type TestContext, vi } from "vitest";
 import { PulsarAdminModule } from "../src/admin/index.ts";
 import { getPulsarClientToken, PulsarModule, PulsarServer } from "../src/index.ts";
+import { ServerReports } from "../src/server/server-reports.ts";
 import { createProxy, createServer, listen } from "./support.ts";
 
 const broker = await EmbeddedBroker.start();
@@ -115,6 +118,29 @@ it("prints a listener's repeated error once, like a client without a logger", as
   for (const value of "abc") await producer.send({ value: Buffer.from(value) });
   await expect.poll(() => messageListener.mock.calls.length).toBe(3);
   expect(lines).toEqual([expect.stringContaining("[PULSEWIRE_LISTENER_ERROR]")]);
+});
+
+it("prints a client's errors as errors", async () => {
+  const client = await moduleClient();
+  client.on("connected", () => JSON.parse("{"));
+  await client.checkReadiness({ timeoutMs: 20_000 });
+  expect(lines).toContainEqual(expect.stringMatching(/^error .*PULSEWIRE_CALLBACK_FAILED/u));
+});
+
+it("warns of a client from an older release", () => {
+  readinessOf({ [Symbol.for("pulsewire.retriedRefusals")]: {} });
+  expect(emitWarning.mock.calls).toMatchObject([[expect.any(String), { code: "PULSEWIRE_MIXED_VERSIONS" }]]);
+});
+
+it("prints unreadable messages with a limit, also on the new consumer after a pause", async () => {
+  const reports = new ServerReports().forConsumer("orders", "s", () => {});
+  const consumer = new EventEmitter();
+  reports.onStateChange(consumer as never, { state: "closed" });
+  reports.onSubscribed(consumer as never);
+  for (let count = 0; count < 30; count++)
+    await Promise.resolve(consumer.emit("unreadableMessage", { error: "corrupt" }));
+  expect(lines).toHaveLength(10);
+  reports.flush();
 });
 
 it("reports a handler's final failure with codes, and without a count of attempts", async (test) => {

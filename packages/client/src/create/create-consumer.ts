@@ -1,4 +1,4 @@
-import { isScalable, warnOfDeadLetterRetention } from "@pulsewire/protocol/internal";
+import { fullName, isScalable, warnOfDeadLetterRetention } from "@pulsewire/protocol/internal";
 import type { BaseConsumer } from "../consumer/base-consumer.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
@@ -23,7 +23,6 @@ import type { Closable } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
 import { ScalableConsumer } from "../scalable/scalable-consumer.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
-import { fullName } from "../topics/full-name.ts";
 import { findPartitions, parseTopic } from "../topics/topic-partitions.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
 

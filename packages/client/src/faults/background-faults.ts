@@ -37,6 +37,6 @@ export function reportIfRefused(logger: Logger, text: string, subject: string, f
 
 /** Warns of a failed renewal while the old credential or key still works. Without a logger, it does so once. */
 export function reportFailedRenewal(logger: Logger, text: string, fields: LogFields): void {
-  if (!isDefaultLogger(logger)) logger.warn(text, fields);
+  if (!isDefaultLogger(logger)) logger.warn(text, { ...fields, code: "PULSEWIRE_RENEWAL_FAILED" });
   else warnOnce(logger, "PULSEWIRE_RENEWAL_FAILED", `${text}: ${failureReasonOf(fields["error"])}`);
 }

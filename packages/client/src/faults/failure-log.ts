@@ -59,6 +59,10 @@ export class FailureLog {
     return false;
   }
 
+  reopen(): void {
+    this.#isClosed = false;
+  }
+
   /** Stops delaying summaries. A send that a forced close has abandoned can still fail afterwards. */
   close(): void {
     this.#isClosed = true;

@@ -1,8 +1,14 @@
 // Builds the entries of a part's list. The commands and the start check read the same lists.
-import { type AnyDefinition, isDefinition, isNonPersistent, isScalable, partsOf } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  fullName,
+  isDefinition,
+  isNonPersistent,
+  isScalable,
+  partsOf,
+} from "@pulsewire/protocol/internal";
 import { schemaOfDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";
-import { fullName } from "../topics/full-name.ts";
 import type {
   GrantAction,
   NamespaceDeclaration,

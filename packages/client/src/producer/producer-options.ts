@@ -358,3 +358,11 @@ function checkScalableProducer<T>(read: OptionReader, options: ResolvedProducerO
     read.reject("accessMode", '"Shared", "Exclusive" or "ExclusiveWithFencing" on a scalable topic');
   }
 }
+
+/** Whether such a producer keeps out the same producer of another instance. */
+export function isExclusive({ name, accessMode = "Shared" }: Pick<ProducerOptions, "name" | "accessMode">): boolean {
+  return name !== undefined || accessMode !== "Shared";
+}
+
+/** For a readiness check's producer, which must not disturb or wait for the instance that is being replaced. */
+export const NOT_EXCLUSIVE: Pick<ProducerOptions, "name" | "accessMode"> = { name: undefined, accessMode: "Shared" };

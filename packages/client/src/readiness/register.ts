@@ -1,5 +1,5 @@
 import { type Clock, resolvesWithin, type Timer } from "@pulsewire/protocol/internal";
-import { PulsarError, type PulsarErrorCode } from "../errors.ts";
+import { PulsarError } from "../errors.ts";
 import { explainFault } from "../faults/operator-faults.ts";
 import type { OperatorLog } from "../faults/operator-log.ts";
 import { refusalOf } from "../faults/refusal-of.ts";
@@ -10,14 +10,7 @@ const PROBE_WAIT_MS = 500;
 const RETRY_MS = 5000;
 
 /** The broker gives these answers only after it has accepted the role, and they are no fault of a new instance. */
-const HARMLESS: readonly PulsarErrorCode[] = [
-  "PRODUCER_BUSY",
-  "PRODUCER_FENCED",
-  "CONSUMER_BUSY",
-  "PRODUCER_BLOCKED_QUOTA_EXCEEDED",
-];
-/** Has the code of a busy producer, but may not end when the old instance leaves. */
-const PRODUCER_LIMIT = /reached max producers/;
+const HARMLESS = ["PRODUCER_BUSY", "PRODUCER_FENCED", "CONSUMER_BUSY", "PRODUCER_BLOCKED_QUOTA_EXCEEDED"];
 
 /** Owns some checks. Each probe chooses the parts that count for it. */
 export interface Part {
@@ -89,21 +82,20 @@ export class ReadinessRegister {
   /** Checks a route until it has passed once. A later refusal would make every instance unready at once. */
   addRoute(part: Part, route: Route, log: OperatorLog): void {
     const { topic, name = topic } = route;
+    const isHttp = part.kind === "routes";
     let problem: Problem = { topic, code: "UNCHECKED", text: `${topic}: not checked yet` };
     const pass = (): void => void this.#entries.delete(check);
     const fail = (error: unknown): void => {
       const refusal = refusalOf(error);
-      if (refusal !== undefined && HARMLESS.includes(refusal.code) && !PRODUCER_LIMIT.test(refusal.message)) {
-        pass();
-        return;
-      }
       const code = PulsarError.isPulsarError(error) ? (refusal ?? error).code : "ERROR";
       const isClosed = code === "ALREADY_CLOSED" || !this.#entries.has(check);
       // A caller's attempts take so long that repeating them would keep its process alive during an outage.
-      const isHttp = part.kind === "routes";
       problem = { topic, code, text: `${topic}: ${explainFault(error)}`, isRepeated: isHttp && !isClosed };
-      const what = `the instance is not ready: cannot use ${name}`;
-      if (isClosed || log.refusal(what, refusal)) return;
+      // A limit of producers may outlast the old instance. Released Express programs still roll out at that limit.
+      const isHarmless = HARMLESS.includes(code) && !refusal?.message.includes("max producers");
+      if (isHarmless || (isHttp && code === "PRODUCER_BUSY")) pass();
+      const what = `${this.#entries.has(check) ? "the instance is not ready: " : ""}cannot use ${name}`;
+      if (isHarmless || isClosed || log.refusal(what, refusal)) return;
       if (isHttp) log.failure("failed route check", "PULSEWIRE_REQUEST_FAILED", what, error, { level: "warn" });
       else log.failure("failed route check", "PULSEWIRE_SEND_FAILED", what, error);
     };

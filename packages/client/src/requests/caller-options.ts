@@ -1,10 +1,9 @@
-import { isDefinition, isRecord, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
+import { fullName, isDefinition, isRecord, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import type { RequestDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarClient } from "../client.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import type { ProducerOptions } from "../producer/producer-options.ts";
-import { fullName } from "../topics/full-name.ts";
 import { withProducerDefaults } from "./producer-defaults.ts";
 import type { Destination } from "./producers.ts";
 import { DEFAULT_REPLY_SUBSCRIPTION, temporaryReplyTopic } from "./reply-topic.ts";

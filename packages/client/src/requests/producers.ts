@@ -8,9 +8,8 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import { AlreadyClosedError } from "../errors.ts";
-import { isExclusive, tryWithoutExclusion } from "../producer/exclusive-producer.ts";
 import type { Producer } from "../producer/producer.ts";
-import { OPENS_PARTLY, type ProducerOptions } from "../producer/producer-options.ts";
+import { isExclusive, NOT_EXCLUSIVE, OPENS_PARTLY, type ProducerOptions } from "../producer/producer-options.ts";
 import { inRootContext } from "../util/root-context.ts";
 
 /** The part of a client that attaches producers and consumers. */
@@ -94,7 +93,7 @@ export class Producers {
     const settings = { ...this.#settingsOf(to.topic, to.definition), topic: to.topic, [OPENS_PARTLY]: true };
     if (!isExclusive(settings)) return this.use(to, () => {});
     const { signal } = this.#closing;
-    await tryWithoutExclusion((access) => this.#client.createProducer({ ...settings, ...access }, { signal }));
+    await (await this.#client.createProducer({ ...settings, ...NOT_EXCLUSIVE }, { signal })).close();
   }
 
   /** Whether {@link use} can start without waiting. */

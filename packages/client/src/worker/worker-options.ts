@@ -1,4 +1,5 @@
 import {
+  fullName,
   isFunction,
   isNonPersistent,
   isRecord,
@@ -32,7 +33,6 @@ import type { ProtectionOptions } from "../handling/plan/protection-options.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { applyDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";
-import { fullName } from "../topics/full-name.ts";
 import { checkScalableName, parseTopic } from "../topics/topic-partitions.ts";
 import type { WorkerBatchContext, WorkerContext } from "./worker.ts";
 

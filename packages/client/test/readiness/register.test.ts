@@ -1,8 +1,11 @@
 import { AsyncManualClock, Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
+import { PulsarClient } from "../../src/client.ts";
+import { readinessOf } from "../../src/client-internals.ts";
 import { AuthorizationError, ConnectError, ProducerBusyError, TimeoutError } from "../../src/errors.ts";
 import { OperatorLog } from "../../src/faults/operator-log.ts";
 import { ReadinessRegister } from "../../src/readiness/register.ts";
+import { createCaller } from "../../src/requests/caller.ts";
 
 function addRoute(attempt: () => Promise<unknown>, kind: "caller" | "routes" = "caller") {
   const [clock, closing, open, error] = [new AsyncManualClock(), new AbortController(), vi.fn(attempt), vi.fn()];
@@ -53,4 +56,20 @@ it("answers probes during a slow check, and runs that check only once", async ()
 it("neither runs nor reports the checks of a part that does not count", async () => {
   const { register, open } = addRoute(() => Promise.reject(new AuthorizationError("denied")));
   expect([await register.check(({ kind }) => kind === "routes"), open.mock.calls]).toEqual([[], []]);
+});
+
+it.each([
+  ["caller", ["PRODUCER_BUSY"]],
+  ["routes", []],
+] as const)("prints a limit of producers, and gives a part of the kind %s the problems %j", async (kind, codes) => {
+  const { error, probe } = addRoute(() => Promise.reject(new ProducerBusyError("reached max producers limit")), kind);
+  expect([await probe(), error.mock.calls.length]).toEqual([codes, 1]);
+});
+
+it("finds a client's register through a forwarding wrapper, and marks it as used for a caller", async () => {
+  await using client = new PulsarClient({ serviceUrl: "pulsar://127.0.0.1:1" });
+  const register = readinessOf(new Proxy({}, { get: (_, name) => Reflect.get(client, name) }));
+  expect(register.isUsed).toBe(false);
+  await createCaller({ client }).close();
+  expect(register.isUsed).toBe(true);
 });

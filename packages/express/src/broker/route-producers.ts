@@ -1,5 +1,5 @@
 import type { Producer, ProducerOptions, ProducerState } from "@pulsewire/client";
-import { tryWithoutExclusion } from "@pulsewire/client/internal";
+import { NOT_EXCLUSIVE } from "@pulsewire/client/internal";
 import { topicNameOf } from "@pulsewire/protocol/internal";
 import { tooMany, unavailable } from "../http/problem-of.ts";
 import type { Availability } from "./availability.ts";
@@ -65,11 +65,10 @@ export class RouteProducers<T = Uint8Array> {
   }
 
   /** Opens and closes a producer that is not pooled, and cannot keep another instance's producer out. */
-  tryOut(topic: RouteTopic): Promise<void> {
-    return tryWithoutExclusion((access) => {
-      const options = { ...this.#options.producer, topic, ...access };
-      return this.#availability.attach((signal) => this.#create(options, signal), undefined, topicNameOf(topic));
-    });
+  async tryOut(topic: RouteTopic): Promise<void> {
+    const options = { ...this.#options.producer, topic, ...NOT_EXCLUSIVE };
+    const create = (signal: AbortSignal): Promise<Producer<T>> => this.#create(options, signal);
+    await (await this.#availability.attach(create, undefined, topicNameOf(topic))).close();
   }
 
   /** Waits for the producers that are being created. Never rejects. */

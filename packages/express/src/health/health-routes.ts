@@ -1,13 +1,13 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
 import { retriedRefusalOf } from "@pulsewire/client/internal";
-import { isIssuerOutage } from "@pulsewire/protocol/internal";
+import { isFunction, isIssuerOutage } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
 import { unavailable } from "../http/problem-of.ts";
-import { isFunction, OptionReader } from "../option-reader.ts";
+import { OptionReader } from "../option-reader.ts";
 import type { Lifecycle, LifecyclePhase } from "../shutdown/lifecycle.ts";
 import type { RouteChecks } from "./route-checks.ts";
 

@@ -1,11 +1,12 @@
 import type { Schema } from "@pulsewire/client";
 import type { Resolved } from "@pulsewire/protocol/internal";
+import { isFunction } from "@pulsewire/protocol/internal";
 import type { Request, Response } from "express";
 import { readTopicRules } from "../broker/chosen-topic.ts";
 import type { PublishResult } from "../broker/publisher.ts";
 import { isTopic, type RouteTopic } from "../broker/route-topic.ts";
 import type { Decision } from "../http/authorization.ts";
-import { isFunction, isObject, OptionReader } from "../option-reader.ts";
+import { isObject, OptionReader } from "../option-reader.ts";
 import type { IdempotencyOptions } from "./idempotency.ts";
 import type { Validator } from "./validation.ts";
 

@@ -1,11 +1,12 @@
 import type { Message } from "@pulsewire/client";
 import type { SharedHistory } from "@pulsewire/client/internal";
 import type { Resolved } from "@pulsewire/protocol/internal";
+import { isFunction } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { readTopicRules } from "../broker/chosen-topic.ts";
 import { isTopic, isTopicList, type RouteTopic } from "../broker/route-topic.ts";
 import type { Decision } from "../http/authorization.ts";
-import { isFunction, OptionReader } from "../option-reader.ts";
+import { OptionReader } from "../option-reader.ts";
 
 /** @inline */
 type Topics<Topic> = string | Topic | readonly (string | Topic)[];

@@ -68,9 +68,8 @@ function wrap(client: GatewayClient, faults: ClientFaults): GatewayClient {
 /** @param decrypts false if an encrypted message is for the caller to decrypt */
 async function watch<T>(opening: Promise<T>, kind: Kind, faults: ClientFaults, decrypts: boolean): Promise<T> {
   try {
-    const opened = await opening;
-    // One page's refused dead letter must not take the application out of service.
-    if (kind === "consumer") unmonitored(opened);
+    // One page must not take the application out of service.
+    const opened = unmonitored(await opening);
     listen(opened as Attachment, kind, faults, decrypts);
     return opened;
   } catch (error) {

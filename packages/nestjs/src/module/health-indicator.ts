@@ -70,8 +70,8 @@ export class PulsarHealthIndicator {
    * are connected, including those of the servers. It is also `down` until every server has started, and during shutdown.
    * It does not start a proxy. Paused and stopped handlers and open circuit breakers do not affect it.
    *
-   * The refusals that {@link isReady} reports count too, once the application uses that method, `checkRoutes` or the
-   * module's `server`. Otherwise this may be its readiness probe, which one bad event must not fail on every instance.
+   * The refusals that {@link isReady} reports count too, once the application uses that method, `checkRoutes`,
+   * `createCaller()` or the module's `server`. Otherwise this may be its readiness probe, which one event must not fail.
    *
    * @param key name of the result
    */

@@ -46,7 +46,7 @@ interface Warnings {
   PULSEWIRE_WORKER_ERROR: "Something failed outside the handler. For example, a topic is lost, or a message could not be read, settled or dead-lettered.";
   // Retries and dead letters
   PULSEWIRE_DEAD_LETTER: "A message was moved to the dead letter topic. Fix the cause, then [replay it](../incident.md#3-replay-the-dead-letters).";
-  PULSEWIRE_DEAD_LETTER_FAILED: "A dead letter could not be stored. Check that its topic exists, with the [grants](permissions.md#grants), subscription and schema that it needs.";
+  PULSEWIRE_DEAD_LETTER_FAILED: "A consumer's dead letter is refused. Workers and NestJS print `PULSEWIRE_WORKER_ERROR` instead. Check that its topic exists, with the [grants](permissions.md#grants), subscription and schema that it needs.";
   PULSEWIRE_DEAD_LETTER_LOOP: "A WebSocket consumer's `topicsPattern` matches its dead letter topic. Set `deadLetterPolicy.deadLetterTopic` to a topic outside the pattern.";
   PULSEWIRE_DEAD_LETTER_RETENTION: "Dead letters are lost unless their topic has a subscription or retention. Set `deadLetterPolicy.initialSubscriptionName`.";
   PULSEWIRE_JAVA_RETRY_TOPIC_SKIPPED: "The consumer could not attach to [Java's retry topic](../dead-letter-topics.md#taking-over-from-java). Fix the named cause, and subscribe again.";

@@ -1,4 +1,5 @@
 import {
+  fullName,
   isNonPersistent,
   isRetryTopic,
   isScalable,
@@ -13,7 +14,6 @@ import { explainFault } from "../../faults/operator-faults.ts";
 import type { Message } from "../../message.ts";
 import { wholeTopicOf } from "../../message-identity.ts";
 import { PeriodicCheck } from "../../session/periodic-check.ts";
-import { fullName } from "../../topics/full-name.ts";
 import { findPartitions, parseTopic } from "../../topics/topic-partitions.ts";
 import { hasCode } from "../../util/has-code.ts";
 import type { Consumer } from "../consumer.ts";

@@ -1,9 +1,9 @@
 import type { Clock } from "@pulsewire/protocol/internal";
+import { fullName } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
 import { explainFault, isOperatorFault } from "../../faults/operator-faults.ts";
 import type { Message } from "../../message.ts";
 import { identityOf } from "../../message-identity.ts";
-import { fullName } from "../../topics/full-name.ts";
 
 /** A message that is this late for its redelivery has gone to another instance, or was removed. */
 const REDELIVERY_MARGIN_MS = 5000;

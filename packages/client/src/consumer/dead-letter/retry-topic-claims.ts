@@ -1,7 +1,6 @@
 // Gives an application's own consumer of a retry topic priority over the handlers that only empty that topic.
-import { isRetryTopic, parentTopicOf } from "@pulsewire/protocol/internal";
+import { fullName, isRetryTopic, parentTopicOf } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
-import { fullName } from "../../topics/full-name.ts";
 import { hasCode } from "../../util/has-code.ts";
 import { sleep } from "../../util/sleep.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";

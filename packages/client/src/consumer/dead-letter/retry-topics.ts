@@ -1,6 +1,7 @@
 import {
   classicNameOf,
   deadLetterTopicOf,
+  fullName,
   isDeadLetterOrRetryTopic,
   isScalable,
   javaRetryTopicOf,
@@ -13,7 +14,6 @@ import {
 import type { ClientContext } from "../../core/client-context.ts";
 import { AuthorizationError, TopicNotFoundError } from "../../errors.ts";
 import { isCrashTopic } from "../../topics/crash-topic-name.ts";
-import { fullName } from "../../topics/full-name.ts";
 import { findPartitions, parseTopic, type TopicPartitions } from "../../topics/topic-partitions.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";

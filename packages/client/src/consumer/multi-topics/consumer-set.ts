@@ -1,7 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
+import { fullName } from "@pulsewire/protocol/internal";
 import { InvalidMessageError, type PulsarErrorContext } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import { fullName } from "../../topics/full-name.ts";
 import type { ConsumerState } from "../consumer.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import { ReceivedMessage } from "../receiving/received-message.ts";

@@ -1,6 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import {
   type Clock,
+  fullName,
   isScalable,
   printAs,
   rejected,
@@ -15,7 +16,6 @@ import type { Message } from "../../message.ts";
 import type { CallOptions } from "../../options/call-options.ts";
 import { nameOfAdded } from "../../schema/definition-schema.ts";
 import { type ConsumerStatistics, sumConsumerStatistics } from "../../statistics/consumer-statistics.ts";
-import { fullName } from "../../topics/full-name.ts";
 import { rejectOperation } from "../../transaction/transaction-work.ts";
 import { BaseConsumer } from "../base-consumer.ts";
 import type { BrokerConsumerStats } from "../broker-consumer-stats.ts";

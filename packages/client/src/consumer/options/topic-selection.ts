@@ -1,6 +1,6 @@
+import { fullName } from "@pulsewire/protocol/internal";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import type { OptionReader } from "../../options/option-reader.ts";
-import { fullName } from "../../topics/full-name.ts";
 import {
   InvalidPatternError,
   type PatternCompiler,

@@ -1,11 +1,10 @@
-import { type DefinitionParts, withoutDomain } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, fullName, withoutDomain } from "@pulsewire/protocol/internal";
 import type { ConsumerSettings } from "../../consumer/options/consumer-options.ts";
 import { readTopicSelection } from "../../consumer/options/topic-selection.ts";
 import { keyGroupsOn } from "../../key-groups.ts";
 import type { Message } from "../../message.ts";
 import { OptionReader } from "../../options/option-reader.ts";
 import { CRASH_TOPIC_PREFIX } from "../../topics/crash-topic-name.ts";
-import { fullName } from "../../topics/full-name.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
 /** Apache Pulsar ignores a delivery delay that is within `delayedDeliveryTickTimeMillis`. This is its default. */

@@ -38,6 +38,8 @@ export class HandlingReports {
 
   /** Starts to report the failures that never reach the handler. A consumer with a logger logs them itself. */
   onSubscribed(consumer: Consumer<unknown>, isLogged: boolean = !isDefaultLogger(this.#logger)): void {
+    // A NestJS handler gets a new consumer after a pause.
+    this.failures.reopen();
     consumer.on("unreadableMessage", ({ error }) => {
       if (!isLogged) this.#onError("unreadable message", consumer.topic, "could not read a message", error);
     });

@@ -1,8 +1,7 @@
-import { type LocalWorker, localWorkers } from "@pulsewire/protocol/internal";
+import { fullName, type LocalWorker, localWorkers } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../../consumer/consumer.ts";
 import { redeliveryDelayMs } from "../../consumer/options/redelivery-backoff.ts";
 import type { Closable } from "../../core/client-context.ts";
-import { fullName } from "../../topics/full-name.ts";
 import { brokenInvariantOf } from "../invariants.ts";
 import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { Workload } from "../workload.ts";

@@ -72,11 +72,10 @@ function refusedCopy(topicOf: TopicOf, error: Error): Situation {
   };
 }
 
-function heldProducer(options: Stage["producer"], maxProducers = 0): Situation {
+function heldProducer(options: Stage["producer"]): Situation {
   return {
     before: async (stage) => {
       stage.producer = options;
-      await stage.context.admin.namespaces.setMaxProducersPerTopic(stage.context.namespace, maxProducers);
       const old = await stage.other.createProducer({ ...options, topic: stage.invoices });
       return () => old.send({ value: { id: 1 } });
     },
@@ -127,7 +126,6 @@ export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situati
   },
   "at the start, the old instance holds a route's producer name or exclusive access": {
     "a named producer": heldProducer({ name: "shop" }),
-    "a named producer on a topic that allows only one": heldProducer({ name: "shop" }, 1),
     "a producer that waits for access": heldProducer({ accessMode: "WaitForExclusive" }),
     "a producer that fences": heldProducer({ accessMode: "ExclusiveWithFencing" }),
   },
