@@ -52,8 +52,9 @@ export class UnreachableWarning {
       return;
     }
     this.stop();
-    const failure = this.#failure ?? (this.#authentication && silentIssuerOf(this.#authentication));
-    if (failure !== undefined && isIssuerOutage(failure)) {
+    const silent = this.#authentication && silentIssuerOf(this.#authentication);
+    const failure = isIssuerOutage(this.#failure) ? this.#failure : silent;
+    if (failure !== undefined) {
       warnOnce(this.#logger, "PULSEWIRE_ISSUER_UNAVAILABLE", failure.message);
       return;
     }

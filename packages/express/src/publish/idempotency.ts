@@ -73,6 +73,8 @@ interface RequestHashes {
 
 /** A request whose retries may give another payload. */
 interface Attempt extends RequestHashes, Payload {
+  /** The parsed body, before any callback. */
+  readonly body: unknown;
   rebuild(): Promise<Payload>;
 }
 
@@ -182,7 +184,7 @@ export class Idempotency {
     const name = `request ${hashOf(`${keyName} ${requestHash}`)}`;
     const ttlMs = Math.min(this.#ttlMs + this.#leaseMs, MAX_TIMER_MS);
     const fingerprint = hashOf(bytes);
-    const fields = fieldsOf(attempt, requestHash);
+    const fields = fieldsOf(attempt, requestHash, attempt.body);
     // In `result`, because a store may keep only the properties that it knows.
     const record = { fingerprint, result: { topic, messageId: [senderHash, ...fields].join(" ") } };
     const onFailure = (error: unknown): void => this.#storeFailed(`store a request's hashes for ${topic}`, error);
@@ -198,7 +200,7 @@ export class Idempotency {
     if (first.fingerprint === fingerprint || firstSender === senderHash) return first;
     // Lets a field that is derived from the clock change.
     await sleep(2);
-    const rebuilt = fieldsOf(await attempt.rebuild(), requestHash);
+    const rebuilt = fieldsOf(await attempt.rebuild(), requestHash, attempt.body);
     // A record of an earlier release has no fields. Without a scope, its name shows that the credentials are the same.
     const isSameCaller = !firstSender && this.#scope === undefined;
     if (differsOnlyInGenerated(isSameCaller ? fields : firstFields, fields, rebuilt)) return first;

@@ -9,7 +9,7 @@ import { describesAttempt } from "./request-hash.ts";
 const MAX_HASHES = 1000;
 const UUID_OR_TIME = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{4}-\d\d-\d\dT[\d:.]+Z?|1\d{12}(?!\w)/gi;
 /** A longer random string may be a ciphertext or a token that holds the caller. */
-const MAX_ID_LENGTH = 36;
+const MAX_ID_LENGTH = 40;
 /** Marks a hash that must match, even if it changes with each build. */
 const EXACT = "=";
 const NOW = "now";
@@ -26,14 +26,24 @@ export interface Payload {
  * Returns short hashes of a message's structure and fields, with its key and properties, or none if there are too many.
  *
  * @param salt keeps a reader of the store from guessing the values
+ * @param body the request's body. Its strings were not generated, so they share one hash, which keeps the record small.
  */
-export function fieldsOf(payload: Payload, salt: string): string[] {
+export function fieldsOf(payload: Payload, salt: string, body: unknown): string[] {
   const { key, properties = {} } = payload.message;
   const ofOrder = new Map(Object.entries(properties).filter(([name]) => !describesAttempt(name)));
   const fields: [string, unknown][] = Object.entries({ payload: decode(payload), key, properties: ofOrder });
   const hash = (text: string) => createHash("sha256").update(`${salt}${text}`).digest("base64url").slice(0, 8);
   const hashes: string[] = [];
+  const given = new Set([body]);
+  for (const each of given) {
+    if (given.size > MAX_HASHES || typeof each !== "object" || each === null || ArrayBuffer.isView(each)) continue;
+    for (const child of Object.values(each)) given.add(child);
+  }
+  const exact: string[] = [];
   for (const [path, value] of fields) {
+    const isGiven = typeof value === "string" && given.has(value);
+    exact.push(JSON.stringify([path.replace(UUID_OR_TIME, ""), isGiven && value]));
+    if (isGiven) continue;
     if (isNow(value)) hashes.push(NOW, hash(path));
     else if (value instanceof Uint8Array) hashes.push(EXACT + hash(`${path} ${Buffer.from(value).toString("hex")}`));
     else if (typeof value === "string") {
@@ -51,8 +61,7 @@ export function fieldsOf(payload: Payload, salt: string): string[] {
     }
     if (Math.max(fields.length, hashes.length) > MAX_HASHES) return [];
   }
-  const paths = fields.map(([path]) => path.replace(UUID_OR_TIME, "")).sort();
-  return [EXACT + hash(paths.join()), ...hashes];
+  return [EXACT + hash(exact.sort().join()), ...hashes];
 }
 
 /** Whether a message differs from the first only in generated fields: the time, and those that change when it is rebuilt. */

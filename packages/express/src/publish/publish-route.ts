@@ -135,7 +135,7 @@ class PublishRoute {
     const bytes = source ?? (await this.#bytesOf(value));
     const rebuild = async () => {
       const { body } = request;
-      request.body = unchanged;
+      request.body = copyOfBody(unchanged);
       try {
         const { value, source } = await this.#contentOf(request, target);
         const message = await this.#buildMessage(request, contentType);
@@ -144,7 +144,7 @@ class PublishRoute {
         request.body = body;
       }
     };
-    const attempt = hashes && { ...hashes, value, message, bytes, rebuild };
+    const attempt = hashes && { ...hashes, value, message, bytes, body: unchanged, rebuild };
     const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope, attempt);
     if (isReplay) response.set("Idempotent-Replayed", "true");
     return result;

@@ -164,6 +164,18 @@ it.each([
   expect([await send(), await send(TEA, { Cookie: "bob" }), await send()]).toEqual([202, 422, "replay"]);
 });
 
+it("replays a large order after a token's renewal, but refuses a caller whom the body also names", async () => {
+  const body = (request: express.Request) => ({
+    ...request.body,
+    id: `order_${randomBytes(16).toString("hex")}`,
+    user: userOf(request),
+  });
+  const { send } = await serveOrders({ body }, shared);
+  const lines = Array.from({ length: 150 }, (_, n) => ({ sku: `AB-${n}-XL`, name: "a blue cotton shirt", count: 1 }));
+  const as = (Authorization: string) => send(JSON.stringify({ team: ["ada", "bob"], lines }), { Authorization });
+  expect([await as("ada 1"), await as("bob 1"), await as("ada 2")]).toEqual([202, 422, "replay"]);
+});
+
 it("gives a released key to the next caller", async () => {
   const store = tableStore();
   const { send, topic } = await serveOrders(withUser, { ...shared, store });
