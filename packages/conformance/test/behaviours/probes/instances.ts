@@ -67,7 +67,7 @@ const startNest: Start = async (stage, client) => {
       stage.handler();
     }
 
-    @PulsarRequest(stage.quotes)
+    @PulsarRequest(stage.quotes, { retry: stage.handling.retry })
     quote(): number {
       return 1;
     }
