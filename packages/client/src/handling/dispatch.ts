@@ -2,6 +2,7 @@ import type { Consumer } from "../consumer/consumer.ts";
 import type { Message } from "../message.ts";
 import type { Outcome } from "./calls/outcome.ts";
 import type { RunningCall } from "./calls/running-call.ts";
+import type { Slots } from "./calls/slots.ts";
 import type { HandlerStatistics } from "./reports/handler-statistics.ts";
 
 /** Calls the application's handlers. `createWorker()` and NestJS each have one. */
@@ -9,7 +10,7 @@ export interface Dispatch {
   /** Where the scheduler records each call. A dispatch with several handlers measures them itself. */
   readonly statistics?: HandlerStatistics;
   /** Handles one message, or a handler's batch. Must end once `running` is aborted. */
-  call(attempts: Attempts, running: RunningCall): Outcome | Promise<Outcome>;
+  call(attempts: Attempts, running: RunningCall, slots: Slots): Outcome | Promise<Outcome>;
   /** Returns an outcome if the message needs no call, so it waits for neither a batch nor the rate limit. Never fails. */
   screen(message: Message<unknown>): Outcome | undefined | Promise<Outcome | undefined>;
   /** Starts the batches that the dispatch is collecting itself. Urgent ones do not wait for the rate limit. */
@@ -32,6 +33,8 @@ export interface Attempt {
   /** Whether the message must stay out of a handler's batch. */
   readonly runsAlone: boolean;
   readonly isSettled: boolean;
+  /** Whether the broker has taken the message back, so that another instance may have it. */
+  readonly isLost: boolean;
   /** Whether the message's attempt number has changed, for example after {@link nack}. */
   readonly isSuperseded: boolean;
   /** Undoes what a handler has changed in the message's value. */

@@ -64,14 +64,14 @@ export class Intake {
   };
 
   get #hasRoom(): boolean {
-    const { options, batch } = this.#plan;
-    const { held, drain, ready, calls, outageSinceMs } = this.#workload;
+    const { batch } = this.#plan;
+    const { held, drain, ready, slots, outageSinceMs } = this.#workload;
     // In an outage, retries give up their slots, so that new messages can be tried.
     if (retriesKeepSlots(this.#plan) && outageSinceMs === undefined) {
-      if (held.count - (drain?.unneededJobs ?? 0) >= activeMessagesOf(this.#plan)) return false;
+      if (held.count - slots.released - (drain?.unneededJobs ?? 0) >= activeMessagesOf(this.#plan)) return false;
     }
     if (drain !== undefined) return drain.hasTime();
-    return ready.length === 0 && (batch !== undefined || calls.length < options.concurrency);
+    return ready.length === 0 && (batch !== undefined || slots.hasFree);
   }
 
   /** Waits for the next message, unless the limits are reached: waiting makes an auto-scaled receiver queue grow. */

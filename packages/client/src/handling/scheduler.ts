@@ -232,9 +232,9 @@ export class Scheduler implements MessageTaker {
 
   /** Returns false if no call can start now. */
   #startNext(): boolean {
-    const { ready, calls, isPaused, source } = this.#workload;
+    const { ready, calls, slots, isPaused, source } = this.#workload;
     const next = ready.peek();
-    if (next === undefined || isPaused || calls.length >= this.#plan.options.concurrency) return false;
+    if (next === undefined || isPaused || !slots.hasFree) return false;
     const nowMs = this.#clock.monotonicNow();
     const jobs = (next.length === 1 && isWaiting(next[0]) ? next : next.filter(isWaiting)) as Jobs;
     if (
@@ -259,7 +259,8 @@ export class Scheduler implements MessageTaker {
   readonly #run = (call: Call): Promise<unknown> | undefined => {
     current.enterWith(call);
     call.diagnostics = this.#services.dispatch.statistics?.start(call, messagesOf);
-    const outcome = this.#services.dispatch.call(attemptsOf(call.jobs, this.#settlement), call.running);
+    const attempts = attemptsOf(call.jobs, this.#settlement);
+    const outcome = this.#services.dispatch.call(attempts, call.running, this.#workload.slots);
     if ("kind" in outcome) return this.#end(call, outcome);
     return outcome.then(
       (ended) => this.#end(call, ended),
@@ -280,6 +281,7 @@ export class Scheduler implements MessageTaker {
     this.#rules.onCallEnded(call, outcome, nowMs);
     const settled = this.#flow.onCallEnded(jobs, outcome);
     remove(this.#workload.calls, call);
+    this.#workload.slots.onEnded(running);
     if (outcome.kind === "failed") this.#rules.onFailed(settled);
     this.#advance();
     return settled;

@@ -4,6 +4,7 @@ import type { Incoming } from "../consumer/receiving/incoming.ts";
 import type { Message } from "../message.ts";
 import { RingQueue } from "../util/ring-queue.ts";
 import { CallTimes } from "./calls/call-times.ts";
+import { Slots } from "./calls/slots.ts";
 import type { Drain } from "./drain.ts";
 import type { AttemptHistory } from "./jobs/attempt-history.ts";
 import { HeldLimits } from "./jobs/held-limits.ts";
@@ -31,6 +32,7 @@ export class Workload {
   readonly ready: RingQueue<Jobs> = new RingQueue();
   /** The running calls. */
   readonly calls: Call[] = [];
+  readonly slots: Slots;
   readonly times: CallTimes = new CallTimes();
   /** The current consumer and its receiver queues. */
   source: Source | undefined;
@@ -45,6 +47,7 @@ export class Workload {
   outageSinceMs: number | undefined;
 
   constructor(plan: HandlingPlan, { held, history }: Settlement, clock: Clock, advance: () => void) {
+    this.slots = new Slots(plan.options.concurrency, this, advance);
     this.held = held;
     this.history = history;
     this.limits = new HeldLimits(plan, this, clock, advance);

@@ -3,7 +3,7 @@ import { isNonPersistent, now } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import { retriedRefusalOf } from "../client-internals.ts";
 import type { ConsumerStateChange } from "../consumer/consumer.ts";
-import { AlreadyClosedError, AuthorizationError, PulsarError, TimeoutError, TopicNotFoundError } from "../errors.ts";
+import { AlreadyClosedError, AuthorizationError, PulsarError, TopicNotFoundError } from "../errors.ts";
 import { requiredPrefixOf } from "../faults/missing-grant.ts";
 import { explainFault } from "../faults/operator-faults.ts";
 import type { OperatorLog } from "../faults/operator-log.ts";
@@ -15,53 +15,21 @@ import type { Schema } from "../schema/schema.ts";
 import { BusyMap } from "../util/busy-map.ts";
 import { inRootContext } from "../util/root-context.ts";
 import type { CallerReports } from "./caller-reports.ts";
+import { explainTimeout } from "./explain-timeout.ts";
+import type { PendingRequest, ReplyPacket } from "./pending-request.ts";
 import type { Attacher } from "./producers.ts";
+import { isValue, ReplyStream } from "./reply-stream.ts";
 import { ReplySubscriptions } from "./reply-subscriptions.ts";
 import { isDurable, type ReplyTopic } from "./reply-topic.ts";
 import { ReplyTopicCheck } from "./reply-topic-check.ts";
 import { StreamControl } from "./stream-control.ts";
-import { decodeReply, hasNoValue } from "./wire/defined-payload.ts";
+import { decodeReply } from "./wire/defined-payload.ts";
 import { decodePayload } from "./wire/payload.ts";
 import { PROPERTIES } from "./wire/properties.ts";
 import { callerIdOf, newCallerId, newRequestId } from "./wire/request-id.ts";
+import { requestIdOf } from "./wire/status.ts";
 
 const MAX_ANSWERED_TOPICS = 1000;
-/** Bounds the memory of a stream whose next reply never arrives. */
-const MAX_EARLY_REPLIES = 10_000;
-
-/** A reply, the end of the replies, or an error. Nest's callbacks take this shape. */
-export interface ReplyPacket {
-  readonly response?: unknown;
-  /** Whether this ends the request. */
-  readonly isDisposed?: boolean;
-  readonly err?: unknown;
-  /** Whether `err` is the service's error, or says why its reply is invalid. */
-  readonly isFromService?: boolean;
-}
-
-export interface PendingRequest {
-  readonly id: string;
-  readonly topic: string;
-  readonly timeoutMs: number;
-  readonly deadlineMs: number;
-  /** Validates the replies of a definition. */
-  readonly schema: Schema<unknown> | undefined;
-  /** Runs in the async context of the request. */
-  readonly callback: (packet: ReplyPacket) => void;
-  /** Lets the servers in this process explain a timeout. */
-  readonly onTimeout: (() => string | undefined)[];
-  /** Whether the broker has confirmed the request. */
-  isStored: boolean;
-  /** Next expected sequence number. A redelivered request produces duplicate replies. */
-  next: number;
-  /** Replies that overtook the next one on another partition, by sequence number. */
-  early: Map<number, Message<unknown>> | undefined;
-  timer: NodeJS.Timeout;
-  /** Checks the reply topic if the first reply is late, so that the result is known by the timeout. */
-  readonly checkTimer: NodeJS.Timeout;
-  /** The topics that get heartbeats. A redelivered request can run on several instances. */
-  controlTopics: Set<string> | undefined;
-}
 
 /** Consumes a caller's reply topic and passes each reply to its request. */
 export class ReplyConsumer {
@@ -148,7 +116,9 @@ export class ReplyConsumer {
       onTimeout: [],
       isStored: false,
       next: 0,
-      early: undefined,
+      isStream: false,
+      stream: undefined,
+      permittedRun: undefined,
       timer: this.#startTimer(id, timeoutMs),
       checkTimer: setTimeout(() => {
         if (request.isStored && request.next === 0) this.#check.repeat();
@@ -161,13 +131,15 @@ export class ReplyConsumer {
   }
 
   /** Returns the properties to publish a request with. */
-  propertiesOf({ id, deadlineMs, timeoutMs }: PendingRequest): Record<string, string> {
+  propertiesOf({ id, deadlineMs, timeoutMs, isStream }: PendingRequest): Record<string, string> {
     const properties: Record<string, string> = {
       [PROPERTIES.kind]: "req",
       [PROPERTIES.id]: id,
       [PROPERTIES.replyTo]: this.topic,
       [PROPERTIES.deadline]: String(deadlineMs),
+      [PROPERTIES.acceptsStatus]: "1",
     };
+    if (isStream) properties[PROPERTIES.stream] = "1";
     if (this.#control.canSendHeartbeats) properties[PROPERTIES.timeout] = String(timeoutMs);
     return properties;
   }
@@ -192,10 +164,18 @@ export class ReplyConsumer {
     if (pending === undefined) return undefined;
     clearTimeout(pending.timer);
     clearTimeout(pending.checkTimer);
+    pending.stream?.close();
     this.#pending.delete(id);
     const others = this.countPending(pending.topic) - 1;
     if (others === 0) this.#countByTopic.delete(pending.topic);
     else this.#countByTopic.set(pending.topic, others);
+    return pending;
+  }
+
+  /** Like {@link forget}, and tells a running stream that its caller has gone. */
+  cancel(id: string): PendingRequest | undefined {
+    const pending = this.forget(id);
+    for (const topic of pending?.controlTopics ?? []) void this.#control.answer(topic, id);
     return pending;
   }
 
@@ -215,7 +195,7 @@ export class ReplyConsumer {
   #failPending(): void {
     const message = `the ${this.#client.state === "open" ? "caller" : "client"} is closed`;
     for (const { id, topic } of Array.from(this.#pending.values())) {
-      this.forget(id)?.callback({ err: new AlreadyClosedError(message, { topic }) });
+      this.cancel(id)?.callback({ err: new AlreadyClosedError(message, { topic }) });
     }
   }
 
@@ -226,8 +206,9 @@ export class ReplyConsumer {
       replyTopic: this.#replyTopic,
       log: this.#log,
       signal,
-      onReply: (message: Message<unknown>) => this.#onReply(message),
-      isOwn: ({ properties }: Message<unknown>) => callerIdOf(properties[PROPERTIES.id] ?? "") === this.#callerId,
+      onReply: (message: Message<unknown>) =>
+        message.properties[PROPERTIES.status] === undefined ? this.#onReply(message) : this.#onStatus(message),
+      isOwn: ({ properties }: Message<unknown>) => callerIdOf(requestIdOf(properties)) === this.#callerId,
       // The next request resubscribes, e.g. after the topic was deleted.
       onEnded: ({ state, error }: ConsumerStateChange) => {
         this.#onEnded(error);
@@ -261,25 +242,62 @@ export class ReplyConsumer {
     const { properties } = message;
     const { [PROPERTIES.id]: id = "", [PROPERTIES.sequence]: sequence } = properties;
     const pending = this.#pending.get(id);
-    const controlTopic = properties[PROPERTIES.cancelTo];
-    if (controlTopic !== undefined && (isNonPersistent(controlTopic) || controlTopic === this.topic)) {
-      if (this.#isAddressed(id, sequence)) this.#onControlTopic(controlTopic, id, pending);
+    const controlTopic = this.#checkControlTopic(properties[PROPERTIES.cancelTo]);
+    if (controlTopic !== undefined && this.#isAddressed(id, sequence)) {
+      // Services also rely on this cancellation to read the caller's clock.
+      if (pending === undefined) void this.#control.cancel(controlTopic, id);
+      else this.#keepAlive(pending, controlTopic);
     }
     if (pending === undefined) return;
-    const isAhead = Number(sequence) > pending.next;
-    // Drops duplicates. An error may skip ahead, because it can replace replies that failed to send.
-    if (sequence === String(pending.next) || (isAhead && properties[PROPERTIES.error] !== undefined)) {
-      let reply: Message<unknown> | undefined = message;
-      while (reply !== undefined && this.isPending(id)) {
-        this.#deliver(pending, reply);
-        reply = pending.early?.get(pending.next);
-        pending.early?.delete(pending.next);
-      }
-    } else if (isAhead) {
-      // Services of older releases spread a stream over the partitions.
-      pending.early ??= new Map();
-      if (pending.early.size < MAX_EARLY_REPLIES) pending.early.set(Number(sequence), message);
+    const isOnlyReply = pending.next === 0 && sequence === "0" && properties[PROPERTIES.end] !== undefined;
+    if (isOnlyReply) this.#deliver(pending, message);
+    else this.#streamOf(pending).add(message);
+  }
+
+  #onStatus(message: Message<unknown>): void {
+    const { [PROPERTIES.request]: id = "", [PROPERTIES.run]: run, [PROPERTIES.status]: status } = message.properties;
+    if (callerIdOf(id) !== this.#callerId) return;
+    const pending = this.#pending.get(id);
+    const controlTopic = this.#checkControlTopic(message.properties[PROPERTIES.answerTo]);
+    if (controlTopic !== undefined) {
+      if (pending === undefined) void this.#control.answer(controlTopic, id);
+      else if (status === "asking") void this.#permitFirstRun(pending, controlTopic, run);
+      else this.#keepAlive(pending, controlTopic);
     }
+    if (pending === undefined || status === "asking") return;
+    // A permitted run only reports this if it has not called the handler.
+    if (status === "stopped" && run === pending.permittedRun) pending.permittedRun = undefined;
+    (status === "running" ? this.#streamOf(pending) : pending.stream)?.add(message);
+  }
+
+  async #permitFirstRun(pending: PendingRequest, controlTopic: string, run: string | undefined): Promise<void> {
+    const isFirst = pending.permittedRun === undefined;
+    pending.permittedRun ??= run;
+    const refusal = await this.#control.answer(controlTopic, pending.id, pending.permittedRun);
+    if (refusal !== undefined && isFirst) this.forget(pending.id)?.callback({ err: refusal });
+  }
+
+  /** A service must not be able to make the caller store messages in any other topic. */
+  #checkControlTopic(topic: string | undefined): string | undefined {
+    return topic !== undefined && (isNonPersistent(topic) || topic === this.topic) ? topic : undefined;
+  }
+
+  #streamOf(pending: PendingRequest): ReplyStream {
+    pending.stream ??= new ReplyStream({
+      onReply: (reply) => {
+        if (reply === undefined) this.forget(pending.id)?.callback({ isDisposed: true });
+        else this.#deliver(pending, reply);
+      },
+      onInterrupted: (reason) => {
+        const message = `the stream was interrupted after reply ${pending.next}: ${reason}`;
+        const err = { status: "error", code: "STREAM_INTERRUPTED", message };
+        this.cancel(pending.id)?.callback({ err, isFromService: true });
+      },
+      hasOneRun: () =>
+        (pending.isStream || pending.next > 0) &&
+        (pending.permittedRun !== undefined || isNonPersistent(pending.topic)),
+    });
+    return pending.stream;
   }
 
   /** Another replica's stream must not be cancelled. An older service's clock probe names no caller, so all answer it. */
@@ -301,9 +319,8 @@ export class ReplyConsumer {
     else pending.timer = this.#startTimer(id, pending.timeoutMs);
     let response: unknown;
     try {
-      // A last message without a value only ends the stream.
-      const isValue = !isError && !(isLast && hasNoValue(message));
-      response = schema !== undefined && isValue ? decodeReply(message, schema, topic) : decodePayload(message);
+      response =
+        schema !== undefined && isValue(message) ? decodeReply(message, schema, topic) : decodePayload(message);
     } catch (error) {
       this.forget(id);
       pending.callback({ err: error, isFromService: true });
@@ -314,49 +331,24 @@ export class ReplyConsumer {
     else pending.callback({ response, isDisposed: isLast });
   }
 
-  #onControlTopic(topic: string, id: string, pending: PendingRequest | undefined): void {
-    if (pending === undefined) {
-      // Services also rely on this answer to read the caller's clock.
-      void this.#control.cancel(topic, id);
-    } else if (pending.controlTopics?.has(topic) !== true) {
-      pending.controlTopics = (pending.controlTopics ?? new Set<string>()).add(topic);
-      void this.#control.keepAlive(topic, id, pending.timeoutMs, () => this.isPending(id));
-    }
+  #keepAlive(pending: PendingRequest, topic: string): void {
+    if (pending.controlTopics?.has(topic) === true) return;
+    pending.controlTopics = (pending.controlTopics ?? new Set<string>()).add(topic);
+    void this.#control.keepAlive(topic, pending.id, pending.timeoutMs, () => this.isPending(pending.id));
   }
 
   #startTimer(id: string, timeoutMs: number): NodeJS.Timeout {
     return setTimeout(() => {
-      const pending = this.forget(id);
-      if (pending === undefined) return;
-      const { topic } = pending;
-      const { reason, cause } = this.#findRefusal(pending) ?? { reason: this.#explain(pending) };
-      const message = `timed out after ${timeoutMs} ms waiting for a reply from ${topic}: ${reason}`;
-      pending.callback({ err: new TimeoutError(message, { topic, cause }) });
+      const pending = this.cancel(id);
+      pending?.callback({
+        err: explainTimeout(pending, {
+          client: this.#client,
+          replyTopic: this.topic,
+          producerRefusal: this.#check.refusal,
+          hasReplied: this.#answeredTopics.has(pending.topic),
+        }),
+      });
     }, timeoutMs);
-  }
-
-  #findRefusal(pending: PendingRequest): { reason: string; cause: PulsarError } | undefined {
-    const ofRequest = pending.isStored ? undefined : retriedRefusalOf(this.#client, pending.topic);
-    const cause = ofRequest ?? retriedRefusalOf(this.#client, this.topic);
-    if (cause) return { reason: `the broker refuses ${ofRequest ? "requests" : "replies"}: ${cause.message}`, cause };
-    // The broker may refuse only this caller's test producer, and not the service's.
-    const likely = pending.isStored ? this.#check.refusal : undefined;
-    return (
-      likely && {
-        reason: `either the broker refuses replies: ${likely.message}; or ${this.#explain(pending)}`,
-        cause: likely,
-      }
-    );
-  }
-
-  /** The binary protocol cannot list a topic's subscriptions, so this goes by the replies received so far. */
-  #explain({ topic, next, isStored, onTimeout }: PendingRequest): string {
-    if (next > 0) return `the stream stalled after reply ${next}`;
-    if (!isStored) return "the broker has not confirmed the request; check that it is reachable";
-    const known = onTimeout.map((explain) => explain()).find((reason) => reason !== undefined);
-    if (known !== undefined) return known;
-    if (this.#answeredTopics.has(topic)) return "the service has replied before, so it is slow or has stopped";
-    return "no service subscribes to this topic, or it is too slow; check that it runs, and the topic's name and namespace";
   }
 }
 

@@ -9,10 +9,11 @@ import { refusalOf } from "../faults/refusal-of.ts";
 import type { Part, ReadinessRegister } from "../readiness/register.ts";
 import { type CallerPlan, callerNeeds } from "./caller-needs.ts";
 import type { CallerReports } from "./caller-reports.ts";
+import type { PendingRequest, ReplyPacket } from "./pending-request.ts";
 import { type MarkedMessage, UNBATCHED } from "./producer-defaults.ts";
 import { type Attacher, type Destination, Producers } from "./producers.ts";
 import { watchTopicRefusals } from "./refusals.ts";
-import { type PendingRequest, ReplyConsumer, type ReplyPacket } from "./reply-consumer.ts";
+import { ReplyConsumer } from "./reply-consumer.ts";
 
 export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;
 export const DEFAULT_MAX_PRODUCERS = 1000;
@@ -134,9 +135,9 @@ export class RequestSender implements Part {
     }
   }
 
-  /** Drops a request's later replies. A running reply stream is cancelled at its next value. */
+  /** Drops a request's later replies, and ends its reply stream. */
   cancel({ id }: PendingRequest): void {
-    this.#replies.forget(id);
+    this.#replies.cancel(id);
   }
 
   /** Fails pending requests with AlreadyClosedError. @param flushed resolves once the producers may close */

@@ -1,4 +1,4 @@
-import { type Clock, systemClock } from "@pulsewire/protocol/internal";
+import { type Clock, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import { isTransient } from "../faults/encryption-refusal.ts";
 import { explainFault } from "../faults/operator-faults.ts";
@@ -8,11 +8,16 @@ import type { CallerReports } from "./caller-reports.ts";
 import { type Attacher, Producers } from "./producers.ts";
 import { heartbeatTimeoutMs } from "./wire/heartbeats.ts";
 import { PROPERTIES } from "./wire/properties.ts";
+import { withoutProbes } from "./without-probes.ts";
 
 /** Control topics are non-persistent, so a heartbeat can be lost. */
 const HEARTBEATS_PER_TIMEOUT = 4;
+const MAX_ANSWER_PRODUCERS = 1000;
+const ANSWER_PRODUCER_IDLE_MS = 60_000;
+/** A service also notices a closed caller by its missing heartbeats, so a close does not wait long to tell it. */
+const MAX_CLOSE_MS = 500;
 
-/** Sends heartbeats and cancellations for reply streams to the services' control topics. */
+/** Sends answers, heartbeats and cancellations to the services' control topics. */
 export class StreamControl {
   /** False once the broker has rejected a heartbeat, so that later requests do not promise any. */
   canSendHeartbeats = true;
@@ -20,6 +25,9 @@ export class StreamControl {
   readonly #clock: Clock;
   /** Caches nothing, so that the broker can delete the control topics of services that have exited. */
   readonly #producers: Producers;
+  /** Stays open between requests, because a handler with `atMostOnce` waits for each answer. */
+  readonly #answerProducers: Producers;
+  readonly #answering: Set<Promise<unknown>> = new Set();
   /** Requests with a cancellation in flight. */
   readonly #cancelling: Set<string> = new Set();
 
@@ -27,11 +35,35 @@ export class StreamControl {
     this.#reports = reports;
     this.#clock = clock;
     this.#producers = new Producers(client, 0, () => ({}));
+    const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
+    this.#answerProducers = new Producers(
+      withoutProbes(client),
+      MAX_ANSWER_PRODUCERS,
+      () => settings,
+      ANSWER_PRODUCER_IDLE_MS,
+    );
   }
 
   /** Rejects unless the topic accepts a producer. */
   tryProducer(topic: string): Promise<void> {
     return this.#producers.check({ topic });
+  }
+
+  /**
+   * Resolves with the broker's refusal, if any. After any other failure, the service asks again.
+   *
+   * @param run the permitted run, or undefined if the call has ended
+   */
+  async answer(topic: string, id: string, run?: string): Promise<PulsarError | undefined> {
+    const properties = { [PROPERTIES.request]: id, ...(run !== undefined && { [PROPERTIES.run]: run }) };
+    const sent = this.#answerProducers.use({ topic }, (producer) =>
+      producer.send({ value: new Uint8Array(), properties }),
+    );
+    this.#answering.add(sent);
+    const refusal = await sent.then(() => undefined, refusalOf);
+    this.#answering.delete(sent);
+    this.#reports.log.refusal(`cannot answer a service through ${topic}`, refusal);
+    return refusal;
   }
 
   /** Never rejects: the next reply triggers another attempt. */
@@ -66,8 +98,10 @@ export class StreamControl {
     }
   }
 
-  close(): Promise<void> {
-    return this.#producers.close();
+  async close(): Promise<void> {
+    if (this.#answering.size > 0)
+      await resolvesWithin(Promise.allSettled(this.#answering), MAX_CLOSE_MS, this.#clock, true);
+    await Promise.all([this.#producers.close(), this.#answerProducers.close()]);
   }
 }
 

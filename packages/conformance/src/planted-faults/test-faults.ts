@@ -110,8 +110,8 @@ export const TEST_FAULTS: readonly Fault[] = [
   {
     name: "a replica cancels the reply streams of the others",
     file: "client/src/requests/reply-consumer.ts",
-    find: "if (this.#isAddressed(id, sequence)) ",
-    replace: "if (this.#isAddressed(id, sequence) || id !== undefined) ",
+    find: "&& this.#isAddressed(id, sequence)) ",
+    replace: "&& (this.#isAddressed(id, sequence) || id !== undefined)) ",
     caughtBy: "nestjs/test/replica-clocks.test.ts",
   },
   {

@@ -52,6 +52,9 @@ import { PulsarRecord, type PulsarRecordOptions, toRecord, withOwnBytes } from "
 // Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTurn = promisify(setImmediate);
 
+/** Marks the records of `streamFrom()` on their way through Nest's `send()`. */
+const streamOptions: WeakSet<PulsarRecordOptions> = new WeakSet();
+
 /** The result of `emit()`, once the broker has stored the event. */
 export interface PulsarReceipt {
   readonly topic: string;
@@ -96,6 +99,8 @@ export class PulsarClientProxy extends ClientProxy {
   #closing: Promise<void> | undefined;
   #isDispatching = false;
   #isUsed = false;
+  /** Set while `requestFrom()` calls `streamFrom()`, which a subclass may override. */
+  #wantsOneReply = false;
   /** Set while `emitBatch()` encodes its events. Resolves when it is their turn to be published. */
   #batchTurn: Promise<unknown> | undefined;
 
@@ -224,7 +229,14 @@ export class PulsarClientProxy extends ClientProxy {
     value: NoInfer<Input>,
     options?: Omit<PulsarRecordOptions, "schema">,
   ): Promise<Reply> {
-    const reply = await lastValueFrom(this.streamFrom(request, value, options), { defaultValue: undefined });
+    let replies: Observable<Reply>;
+    this.#wantsOneReply = true;
+    try {
+      replies = this.streamFrom(request, value, options);
+    } finally {
+      this.#wantsOneReply = false;
+    }
+    const reply = await lastValueFrom(replies, { defaultValue: undefined });
     return (reply === undefined ? missingReplyOf(request, this.#nameOf(request)) : reply) as Reply;
   }
 
@@ -234,7 +246,9 @@ export class PulsarClientProxy extends ClientProxy {
     value: NoInfer<Input>,
     options?: Omit<PulsarRecordOptions, "schema">,
   ): Observable<Reply> {
-    return this.send(request, new PulsarRecord(value, options));
+    const record = new PulsarRecord(value, { ...options });
+    if (!this.#wantsOneReply) streamOptions.add(record.options);
+    return this.send(request, record);
   }
 
   /**
@@ -410,9 +424,11 @@ export class PulsarClientProxy extends ClientProxy {
 
   protected override publish(packet: ReadPacket, callback: (packet: WritePacket) => void): () => void {
     const { sender } = this.#opened();
-    const { requestTimeoutMs = this.#options.requestTimeoutMs } = toRecord(packet.data).options;
+    const { options } = toRecord(packet.data);
+    const { requestTimeoutMs = this.#options.requestTimeoutMs } = options;
     const to = this.#destinationOf(packet.pattern, "request");
     const request = sender.expect(to, requestTimeoutMs, callback);
+    request.isStream = streamOptions.has(options);
     const end = announceRequest(request, sender.replyTopic, this);
     // The turn keeps the call order, as in dispatchEvent().
     void sender.publish(to, request, (own) => this.#messageOf(packet, to, own), this.#batchTurn);

@@ -1,6 +1,6 @@
 import { BaseRpcContext } from "@nestjs/microservices";
 import type { Consumer, Message, MessageId, Transaction } from "@pulsewire/client";
-import { identityOf, withoutReserved } from "@pulsewire/client/internal";
+import { identityOf, PROPERTIES, withoutReserved } from "@pulsewire/client/internal";
 import { DEFAULT_NAMESPACE, patternOfTopic } from "../wire/topic-of-pattern.ts";
 import { transactionOf } from "./handler-transaction.ts";
 
@@ -44,6 +44,15 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
    */
   get id(): string {
     return identityOf(this.#delivery.original ?? this.getMessage());
+  }
+
+  /**
+   * Identifies the call that has sent a request. Undefined for an event. Unlike {@link id}, it also stays the same if the
+   * broker has stored the request twice. Pass it to a payment provider as the idempotency key.
+   */
+  get requestId(): string | undefined {
+    const { properties } = this.#delivery.original ?? this.getMessage();
+    return properties[PROPERTIES.kind] === "req" ? properties[PROPERTIES.id] : undefined;
   }
 
   /**

@@ -3,6 +3,8 @@ import { type Consumer, type Message, type PulsarClient, PulsarError } from "@pu
 import {
   inRootContext,
   PROPERTIES,
+  refusalOf,
+  requestIdOf,
   retriedRefusalOf,
   temporarySubscription,
   unmonitored,
@@ -50,13 +52,15 @@ export function controlTopicDeclaration(options: { readonly controlTopic: string
 }
 
 /**
- * Receives callers' cancellations and heartbeats. Subscribes on first use. Each instance has its own subscription and
+ * Receives callers' answers, cancellations and heartbeats. Subscribes on first use. Each instance has its own subscription and
  * ignores the ids of requests that it does not run, so instances can share a topic.
  */
 export class ControlTopic {
   readonly topic: string;
   /** Changes when the consumer disconnects or reconnects. Messages sent in between are lost. */
   epoch = 0;
+  /** The broker's reason, while it refuses the subscription. */
+  refusal: PulsarError | undefined;
   readonly #client: PulsarClient;
   readonly #onFailed: (error: unknown) => void;
   /** A redelivered request can run twice at once, so an id can have several listeners. */
@@ -131,13 +135,14 @@ export class ControlTopic {
     this.#consumer?.close().catch(() => {});
     this.#opened = undefined;
     this.#refusedAtMs = monotonicNow();
+    this.refusal = error;
     this.#onFailed(error);
   }
 
   async #subscribe(): Promise<void> {
     const { signal } = this.#closing;
     const messageListener = (message: Message<Uint8Array>, consumer: Consumer<Uint8Array>): Promise<void> => {
-      const id = message.properties[PROPERTIES.id] ?? message.properties[PROPERTIES.heartbeat] ?? "";
+      const id = requestIdOf(message.properties);
       const isReply = message.properties[PROPERTIES.sequence] !== undefined;
       if (!isReply) for (const listener of this.#listeners.get(id) ?? []) listener(message);
       return consumer.acknowledge(message);
@@ -155,12 +160,15 @@ export class ControlTopic {
           topic: this.topic,
           ...temporarySubscription(`cancellations-${randomUUID()}`),
           messageListener,
+          // The broker drops what does not fit, and many streams send their heartbeats together.
+          receiverQueueSize: 100_000,
         },
         { signal: anySignal(signal, refused.signal) },
       );
       // A service works without it, and the topic may be a caller's.
       unmonitored(this.#consumer);
       this.#refusedAtMs = undefined;
+      this.refusal = undefined;
       const unwatch = watchTopicRefusals(
         this.#client,
         (topic) => topic === this.topic,
@@ -177,6 +185,7 @@ export class ControlTopic {
       this.#opened = undefined;
       if (!signal.aborted && !this.isRefused) this.#onFailed(error);
       const isTemporary = PulsarError.isPulsarError(error) && error.retryable && !refused.signal.aborted;
+      this.refusal = refusalOf(error);
       if (!isTemporary) this.#refusedAtMs = monotonicNow();
     } finally {
       systemClock.clearTimeout(timer);

@@ -10,16 +10,18 @@ import {
   StoppingError,
 } from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
+import { wrapsPromise } from "../nest-patches/handler-results.ts";
 import { reasonOf } from "../reason-of.ts";
 import type { ControlTopic } from "./control-topic.ts";
 import { replyOf, thrownOf } from "./outcome.ts";
 import { ReplyWriter } from "./reply-writer.ts";
 import type { ServerReports } from "./server-reports.ts";
+import type { StreamSlot } from "./stream-slots.ts";
 import { CancelledError, StreamWatchdog } from "./stream-watchdog.ts";
 
 export interface RequestCall {
-  /** Runs the handler and passes each value to `onValue` until that returns false. */
-  readonly handle: (onValue: (value: unknown) => boolean) => Promise<void>;
+  /** Runs the handler and passes each value to `onValue` until that returns false. See `runHandler`. */
+  readonly handle: (onValue: (value: unknown) => boolean, onOpen: () => void) => Promise<void>;
   readonly context: PulsarContext;
   readonly replies: Producers;
   readonly replySchema: Schema<unknown> | undefined;
@@ -27,6 +29,9 @@ export interface RequestCall {
   readonly maxPendingReplies: number;
   readonly controlTopic: ControlTopic;
   readonly running: RunningCall;
+  readonly slot: StreamSlot;
+  /** Whether a run that stops can leave the request to another. */
+  readonly mayRepeat: boolean;
   readonly reports: Pick<ServerReports, "onReplyFailed" | "onInvalidReply">;
 }
 
@@ -40,45 +45,63 @@ export async function handleRequest(call: RequestCall): Promise<Outcome> {
   if (id === undefined || replyTo === undefined) return { kind: "fatal", reason: "the request has no reply topic" };
   let watchdog: StreamWatchdog | undefined;
   try {
-    const streamProperties = (): Readonly<Record<string, string>> => {
-      watchdog ??= new StreamWatchdog(controlTopic, running, context.getProperties());
-      return watchdog.onReply();
-    };
-    const onInvalid = (error: unknown): void => reports.onInvalidReply(error);
-    return await replies.use({ topic: replyTo }, (producer) =>
-      answer(
+    return await replies.use({ topic: replyTo }, (producer) => {
+      const watch = (): StreamWatchdog =>
+        (watchdog ??= new StreamWatchdog(controlTopic, running, context.getProperties(), {
+          slot: call.slot,
+          isPromise: () => wrapsPromise(context),
+          sendStatus: (topic) => void writer.sendStatus("running", topic),
+        }));
+      const onInvalid = (error: unknown): void => reports.onInvalidReply(error);
+      const writer = new ReplyWriter(
+        producer,
+        id,
+        maxPendingReplies,
+        () => watch().onReply(),
+        onInvalid,
+        call.replySchema,
+      );
+      return answer(
         call,
         replyTo,
-        new ReplyWriter(producer, id, maxPendingReplies, streamProperties, onInvalid, call.replySchema),
-      ),
-    );
+        writer,
+        call.handle((value) => writer.next(value), watch),
+      );
+    });
   } catch (error) {
-    reports.onReplyFailed(replyTo, error);
-    // The caller is gone and its reply topic was deleted.
-    if (PulsarError.isPulsarError(error) && error.code === "TOPIC_NOT_FOUND") return DONE;
-    return { kind: "failed", reason: `reply topic unavailable: ${reasonOf(error)}`, delayMs: undefined };
+    return onReplyTopicFailed(reports, replyTo, error);
   } finally {
     watchdog?.stop();
   }
 }
 
+export function onReplyTopicFailed(reports: RequestCall["reports"], replyTo: string, error: unknown): Outcome {
+  reports.onReplyFailed(replyTo, error);
+  // The caller is gone and its reply topic was deleted.
+  if (PulsarError.isPulsarError(error) && error.code === "TOPIC_NOT_FOUND") return DONE;
+  return { kind: "failed", reason: `reply topic unavailable: ${reasonOf(error)}`, delayMs: undefined };
+}
+
 /** Never rejects. */
 async function answer(
-  { handle, context, running, reports }: RequestCall,
+  { context, running, reports, mayRepeat }: RequestCall,
   replyTo: string,
   writer: ReplyWriter,
+  handled: Promise<void>,
 ): Promise<Outcome> {
   let answered: Promise<void>;
   try {
-    await handle((value) => writer.next(value));
+    await handled;
     answered = writer.end();
   } catch (error) {
-    if (isShutdown(error) || running.isInterrupted) return ABANDONED;
+    if (mayRepeat && (isShutdown(error) || running.isInterrupted)) {
+      await stopRun(writer, context);
+      return ABANDONED;
+    }
     const thrown = thrownOf(error);
     const control = controlOf(thrown);
     if (control?.kind === "retry" && !context.isLastAttempt()) {
-      // A held value must not be sent once the watchdog has stopped.
-      writer.flush();
+      await stopRun(writer, context);
       return { kind: "failed", reason: reasonOf(thrown), delayMs: control.delayMs };
     }
     answered = control?.kind === "skip" ? writer.end() : writer.fail(replyOf(error));
@@ -91,6 +114,12 @@ async function answer(
     if (isShutdown(running.reason)) return ABANDONED;
   }
   return DONE;
+}
+
+async function stopRun(writer: ReplyWriter, context: PulsarContext): Promise<void> {
+  // A held value must not be sent once the watchdog has stopped.
+  writer.flush();
+  if (context.getProperty(PROPERTIES.acceptsStatus) !== undefined) await writer.sendStatus("stopped");
 }
 
 function isShutdown(error: unknown): error is StoppingError {

@@ -96,6 +96,12 @@ export interface PulsarConsumerOptions extends ProtectionOptions {
   readonly consumer?: PulsarConsumerSettings | undefined;
   /** Gives each instance its own subscription, so it gets every message published while it runs. Default false. */
   readonly broadcast?: boolean | undefined;
+  /**
+   * Runs a request handler at most once for each call, even if the request is redelivered. The instance first asks the
+   * caller, which costs a round trip and needs the `controlTopic`. If the instance then crashes, the call times out.
+   * Events are not affected. Default false.
+   */
+  readonly atMostOnce?: boolean | undefined;
 }
 
 /** Options for `@PulsarEvent` and `@PulsarRequest`, or extras for `@EventPattern` and `@MessagePattern`. */
@@ -147,6 +153,7 @@ export const CONSUMER_OPTIONS: readonly string[] = Object.keys({
   schema: true,
   consumer: true,
   broadcast: true,
+  atMostOnce: true,
   circuitBreaker: true,
   maxCrashes: true,
   shareWork: true,

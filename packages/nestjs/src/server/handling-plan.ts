@@ -23,6 +23,7 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
       ...(broadcast && temporarySubscription(`${subscription}-broadcast-${randomUUID()}`)),
       schema,
       ...others,
+      ...(runsAtMostOnce(plan) && { ackReceiptEnabled: true }),
       ...(isPattern ? { topicsPattern: topic, regexSubscriptionMode, patternAutoDiscoveryPeriodMs } : { topic }),
     },
     deadLetterTopic:
@@ -37,6 +38,10 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     isTransactional: plan.events.some(({ transactional }) => transactional),
     ...(plan.hasWorkerDefaults && { maxLocalDelayMs: BROKER_TICK_MS, skipsFailureTopics: true }),
   };
+}
+
+export function runsAtMostOnce({ request, options }: ConsumerPlan): boolean {
+  return request !== undefined && options.atMostOnce;
 }
 
 export function readsNonPersistent({

@@ -1,6 +1,5 @@
 import type { Message, PulsarClient } from "@pulsewire/client";
 import {
-  type Attempt,
   type Attempts,
   type Dispatch,
   DONE,
@@ -15,15 +14,19 @@ import {
   type Producers,
   type RunningCall,
   SKIPPED,
+  type Slots,
   UNSETTLED,
 } from "@pulsewire/client/internal";
+import { isNonPersistent } from "@pulsewire/protocol/internal";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
 import { missingMethodAdvice, requestErrorAdvice } from "../migration/contexts.ts";
 import { replyAdvice } from "../migration/records.ts";
 import { reasonOf } from "../reason-of.ts";
+import { AtMostOnce } from "./at-most-once.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
 import type { ControlTopic } from "./control-topic.ts";
+import type { Delivery } from "./delivery.ts";
 import { EventBatches } from "./event-batches.ts";
 import { handleRequest } from "./handle-request.ts";
 import { type HandlerTransactions, readOnlySettlement } from "./handler-transactions.ts";
@@ -33,6 +36,7 @@ import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
 import type { RequestDeadlines } from "./request-deadlines.ts";
 import { runHandler } from "./run-handler.ts";
 import type { ServerReports } from "./server-reports.ts";
+import { StreamSlots } from "./stream-slots.ts";
 import { reportSwallowedError } from "./swallowed-errors.ts";
 
 export interface DispatchServices {
@@ -56,12 +60,6 @@ const SPLIT: Outcome = { kind: "unsettled" };
 const ONLY_EVENTS =
   "got a request, but only handles events; use emit() instead of send(), and give a producer context.getMetadata() instead of a request's getProperties()";
 
-/** One attempt. Each handler gets a fork of its call. */
-interface Delivery {
-  readonly attempt: Attempt;
-  readonly call: RunningCall;
-}
-
 interface BatchedEvent {
   readonly data: unknown;
   readonly context: PulsarContext;
@@ -78,6 +76,8 @@ export class MessageDispatch implements Dispatch {
   readonly #events: readonly EventRegistration[];
   readonly #statistics: Map<EventRegistration, HandlerStatistics>;
   readonly #batches: Map<EventRegistration, EventBatches<BatchedEvent>> = new Map();
+  readonly #streams: StreamSlots;
+  readonly #once: AtMostOnce | undefined;
   #hasWarned = false;
 
   constructor(
@@ -89,6 +89,8 @@ export class MessageDispatch implements Dispatch {
     this.#plan = plan;
     this.#services = services;
     this.#messages = messages;
+    this.#streams = new StreamSlots(services.reports);
+    this.#once = plan.options.atMostOnce ? new AtMostOnce(services) : undefined;
     this.#transactions = transactions;
     this.#completed = new CompletedHandlers(plan.options.ordering !== "none");
     const handlers = plan.request === undefined ? plan.events : [...plan.events, plan.request];
@@ -107,9 +109,9 @@ export class MessageDispatch implements Dispatch {
   }
 
   /** Calls every matching handler that has not completed the message. */
-  call([attempt]: Attempts, call: RunningCall): Outcome | Promise<Outcome> {
+  call([attempt]: Attempts, call: RunningCall, slots: Slots): Outcome | Promise<Outcome> {
     const { message } = attempt;
-    const delivery = { attempt, call };
+    const delivery = { attempt, call, slots };
     if (message.properties[PROPERTIES.kind] === "req") return this.#handleRequest(message, delivery);
     const handlers = this.#events.filter(
       ({ filter }) => filter === undefined || message.properties[filter.property] === filter.equals,
@@ -169,11 +171,12 @@ export class MessageDispatch implements Dispatch {
     // The wait for a batch to fill does not count.
     const call = delivery.call.fork(handler.batch === undefined ? this.#timeoutMsOf(handler) : 0);
     const { attempt } = delivery;
+    const runsOnce = this.#once !== undefined && message.properties[PROPERTIES.kind] === "req";
     const context = new PulsarContext(message, {
       consumer: attempt.consumer,
       settlement: transactional ? readOnlySettlement(attempt) : attempt,
       attempt: attempt.number,
-      maxAttempts: this.#plan.options.retry.maxAttempts,
+      maxAttempts: runsOnce ? 1 : this.#plan.options.retry.maxAttempts,
       call,
       original: attempt.original,
       namespace: this.#plan.namespace,
@@ -207,8 +210,9 @@ export class MessageDispatch implements Dispatch {
       return this.#unhandled(message);
     }
     const expired = this.#services.deadlines.isExpired(message);
+    const run = (): Promise<Outcome> => this.#answer(request, message, delivery);
     const answer = (isExpired: boolean): Outcome | Promise<Outcome> =>
-      this.#skipIf(isExpired) ?? this.#answer(request, message, delivery);
+      this.#skipIf(isExpired) ?? this.#once?.run(delivery, run) ?? run();
     return typeof expired === "boolean" ? answer(expired) : expired.then(answer);
   }
 
@@ -222,13 +226,16 @@ export class MessageDispatch implements Dispatch {
         maxPendingReplies,
         controlTopic,
         running,
-        handle: async (onValue) => {
+        slot: this.#streams.slotOf(delivery.call, delivery.slots),
+        mayRepeat: this.#once === undefined && !isNonPersistent(message.topic),
+        handle: async (onValue, onOpen) => {
           const end = measureCall(this.#statistics.get(request), context);
           try {
-            await runHandler(request.callback, this.#decode(message), context, running, (value) => {
+            const onReply = (value: unknown): boolean => {
               if (this.#plan.definition === undefined) this.#advise(replyAdvice(value));
               return onValue(value);
-            });
+            };
+            await runHandler(request.callback, this.#decode(message), context, running, onReply, onOpen);
             end();
           } catch (error) {
             end(failureOf(error));

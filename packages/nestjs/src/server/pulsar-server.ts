@@ -8,6 +8,7 @@ import {
   readinessOf,
   StoppingError,
   watchTopicRefusals,
+  withoutProbes,
 } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
@@ -22,10 +23,12 @@ import { HEALTH, type HealthSource } from "../health-source.ts";
 import { handlerWarnings } from "../migration/handlers.ts";
 import { unknownTransportOption } from "../migration/options.ts";
 import { wrapExceptionFilters } from "../nest-patches/exception-filters.ts";
+import { watchHandlerResults } from "../nest-patches/handler-results.ts";
 import { watchApplications } from "../nest-patches/watch-applications.ts";
 import { watchControllers } from "../nest-patches/watch-controllers.ts";
 import { watchMicroservices } from "../nest-patches/watch-microservices.ts";
 import { requireNestMember } from "../nest-version.ts";
+import { explain } from "../reason-of.ts";
 import { declaringStep, serverNeeds } from "../topics/server-topics.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
@@ -34,11 +37,10 @@ import { checkHandlerConfigs, configureHandlers } from "./configure-handlers.ts"
 import { ControlTopic, controlTopicDeclaration } from "./control-topic.ts";
 import { HandlerControl } from "./handler-control.ts";
 import { CONSUMER_OPTIONS, PER_HANDLER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
-import { readsNonPersistent } from "./handling-plan.ts";
+import { readsNonPersistent, runsAtMostOnce } from "./handling-plan.ts";
 import { type ConsumerServices, ManagedConsumer, type PulsarConsumerState } from "./managed-consumer.ts";
 import { type ConsumerPlan, planConsumers, type Registration } from "./plan-consumers.ts";
 import { PulsarHandlers } from "./pulsar-handlers.ts";
-import { replyingClient } from "./replying-client.ts";
 import { RequestDeadlines } from "./request-deadlines.ts";
 import { INTERNALS, type ServerInternals, type SetupStep } from "./server-internals.ts";
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
@@ -97,6 +99,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #unwatch: () => void;
   #gate: StartGate | undefined;
   #withdrawNeeds: (() => void) | undefined;
+  #needsControl = false;
   #hasListened = false;
   #isListening = false;
   #closed: Promise<void> | undefined;
@@ -106,6 +109,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     super();
     requireNestMember(this, "status");
     wrapExceptionFilters();
+    watchHandlerResults();
     Object.defineProperty(this, BRAND, { value: true });
     const internals: ServerInternals = {
       plan: () => this.#plan(),
@@ -132,7 +136,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     const { client } = this.#connection;
     // An application with the module's server has `isReady()` for its readiness probe.
     readinessOf(client).isUsed ||= isFromModule(options);
-    const replying = replyingClient(client);
+    const replying = withoutProbes(client);
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
     this.#replies = new Producers(replying, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
     this.#controlTopic = new ControlTopic(client, controlTopicDeclaration(this.#options).topic, (error) =>
@@ -152,6 +156,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     const health: HealthSource = {
       client: () => client,
       problems: async () => [
+        ...this.#controlProblems(),
         ...this.#consumers.flatMap(({ problem }) => problem ?? []),
         // The application may never connect the module's server.
         ...(isFromModule(options) && !this.#hasListened ? [NOT_SUBSCRIBED] : []),
@@ -275,6 +280,14 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     return this.#rates.get(key);
   }
 
+  /** Where topics and grants are restricted, a reply topic cannot replace the control topic either. */
+  #controlProblems(): string[] {
+    const { topic, refusal } = this.#controlTopic;
+    if (!this.#needsControl || (refusal?.code !== "AUTHORIZATION" && refusal?.code !== "TOPIC_NOT_FOUND")) return [];
+    void this.#controlTopic.open();
+    return [`atMostOnce needs the control topic ${topic}: ${explain(refusal)}`];
+  }
+
   #whyNotReady(): string | undefined {
     if (this.#shutdown.hasBegun) return "the server is shutting down";
     if (!this.#isListening) return NOT_SUBSCRIBED;
@@ -314,6 +327,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       if (!this.#stopping.signal.aborted) this.#withdrawNeeds = check?.add(serverNeeds(plans, this.#options));
       opening = this.#consumers.map((consumer) => consumer.open());
       await Promise.all(opening);
+      this.#needsControl = plans.some(runsAtMostOnce);
+      if (this.#needsControl) await this.#controlTopic.open();
     } catch (error) {
       this.#stopping.abort(error);
       await Promise.allSettled(opening);

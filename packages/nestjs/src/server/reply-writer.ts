@@ -1,4 +1,5 @@
-import { type Producer, PulsarError, type Schema } from "@pulsewire/client";
+import { randomUUID } from "node:crypto";
+import { type Producer, type ProducerMessage, PulsarError, type Schema } from "@pulsewire/client";
 import {
   copyBytes,
   encodePayload,
@@ -6,6 +7,8 @@ import {
   isInvalidValue,
   type Payload,
   PROPERTIES,
+  type RunStatus,
+  statusMessage,
 } from "@pulsewire/client/internal";
 import { messageOf } from "../reason-of.ts";
 
@@ -22,6 +25,8 @@ export class ReplyWriter {
   readonly #streamProperties: () => Readonly<Record<string, string>>;
   readonly #schema: Schema<unknown> | undefined;
   readonly #onInvalid: (error: unknown) => void;
+  #run: string | undefined;
+  #hasEnded = false;
   #pending = 0;
   #held: Payload | undefined;
   /** Set when a value could not be sent. The caller gets this error as the final reply. */
@@ -108,6 +113,16 @@ export class ReplyWriter {
     await this.#send(encodeError({ status: "error", message: `failed to send a reply: ${error.message}` }), LAST_ERROR);
   }
 
+  /** Never rejects: a status that is lost only delays the caller's error. */
+  async sendStatus(status: RunStatus, controlTopic?: string): Promise<void> {
+    // Nothing follows the last reply, and a run that the caller has not heard of can stop unnoticed.
+    if (this.#hasEnded || (status === "stopped" && this.#run === undefined)) return;
+    this.#run ??= randomUUID();
+    await this.#producer
+      .send(statusMessage(this.#id, this.#run, status, { controlTopic, replies: this.#sequence }))
+      .catch(() => {});
+  }
+
   /** Sends the held value as a non-final reply. */
   flush(): void {
     const held = this.#held;
@@ -117,9 +132,12 @@ export class ReplyWriter {
 
   #send({ value, properties }: Payload, marks: Readonly<Record<string, string>>): Promise<unknown> {
     const { kind, id, sequence } = PROPERTIES;
+    this.#hasEnded = PROPERTIES.end in marks;
     // The key keeps a stream on one partition, and so in order.
-    const key = this.#sequence === 0 && PROPERTIES.end in marks ? undefined : this.#id;
-    const own = { [kind]: "rep", [id]: this.#id, [sequence]: String(this.#sequence++) };
+    const key = this.#sequence === 0 && this.#hasEnded ? undefined : this.#id;
+    const own: Record<string, string> = { [kind]: "rep", [id]: this.#id, [sequence]: String(this.#sequence++) };
+    if (key !== undefined) this.#run ??= randomUUID();
+    if (this.#run !== undefined) own[PROPERTIES.run] = this.#run;
     const sent = this.#producer.send({ value, key, properties: Object.assign(own, properties, marks) });
     this.#pending += 1;
     sent.then(
@@ -137,6 +155,12 @@ export class ReplyWriter {
     );
     return sent;
   }
+}
+
+/** Returns the only reply to a request whose handler cannot run. */
+export function errorReply(id: string, message: string): ProducerMessage<unknown> {
+  const properties = { [PROPERTIES.kind]: "rep", [PROPERTIES.id]: id, [PROPERTIES.sequence]: "0", ...LAST_ERROR };
+  return { value: encodeError({ status: "error", message }).value, properties };
 }
 
 /** Falls back to the error's message if it is not JSON-serializable. */

@@ -37,5 +37,6 @@ export function resolveConsumerOptions(
     schema: options.schema,
     consumer: read.value("consumer", {}, isRecord, "an object"),
     broadcast: read.boolean("broadcast", false),
+    atMostOnce: read.boolean("atMostOnce", false),
   };
 }

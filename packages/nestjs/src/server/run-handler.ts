@@ -9,6 +9,7 @@ import type { PulsarContext } from "../context/pulsar-context.ts";
  * stream completes. On an error or abort, unsubscribes and rejects.
  *
  * @param onValue receives each value; return false to end the stream
+ * @param onOpen called if the result is an Observable that has not ended at once
  */
 export function runHandler(
   callback: MessageHandler,
@@ -16,6 +17,7 @@ export function runHandler(
   context: PulsarContext | PulsarBatchContext,
   call: RunningCall,
   onValue: (value: unknown) => boolean,
+  onOpen?: () => void,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     if (call.reason !== undefined) {
@@ -37,6 +39,7 @@ export function runHandler(
       }
       const subscription = result.pipe(takeWhile(onValue)).subscribe({ error: reject, complete: resolve });
       unsubscribe = () => subscription.unsubscribe();
+      if (!subscription.closed) onOpen?.();
     };
     // Nest's handler wrappers are async. A synchronous throw also rejects this promise.
     Promise.resolve(callback(data, context)).then(onResult).catch(reject);

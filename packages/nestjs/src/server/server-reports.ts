@@ -127,6 +127,17 @@ export class ServerReports extends HandlingReports {
     this.log("warn", "PULSEWIRE_START_DELAYED", "failed start attempt", text, explain(error));
   }
 
+  onStreamsBlock(concurrency: number): void {
+    const reason = `open reply streams hold all ${concurrency} slots; raise the handler's concurrency`;
+    this.log("warn", "PULSEWIRE_STREAMS_BLOCK", "blocked handler warning", "has waiting requests", reason);
+  }
+
+  onCallerCannotConfirm(replyTopic: string): void {
+    const text = `has atMostOnce, but may repeat a request of the caller at ${JSON.stringify(replyTopic)}`;
+    const reason = "that caller cannot confirm a run; upgrade it, or recognise a repeat by context.requestId";
+    this.log("warn", "PULSEWIRE_REQUEST_MAY_REPEAT", "older caller", text, reason);
+  }
+
   onCallerSilent(replyTopic: string): void {
     const action = "skipping its requests that have expired by this machine's clock";
     logger.warn(`the caller at ${JSON.stringify(replyTopic)} did not report its time; ${action}`);

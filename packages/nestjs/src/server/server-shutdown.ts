@@ -17,6 +17,7 @@ export class ServerShutdown {
   readonly #aborted: AbortController = new AbortController();
   #drained: Promise<void> | undefined;
   #leftMs: number;
+  #closeMs: number = MIN_CLOSE_MS;
 
   constructor(consumers: readonly ManagedConsumer[], timeoutMs: number) {
     this.ownRequests = new OwnRequests(consumers, timeoutMs);
@@ -59,7 +60,7 @@ export class ServerShutdown {
     const all = [...this.#all.map(({ processor }) => processor), ...parts];
     return resolvesWithin(
       Promise.all(all.map((part) => part.close())),
-      Math.max(MIN_CLOSE_MS, this.#leftMs),
+      Math.max(this.#closeMs, this.#leftMs),
       systemClock,
       true,
     );
@@ -85,5 +86,9 @@ export class ServerShutdown {
     this.#aborted.abort(reason);
     void this.ownRequests.close();
     for (const { processor } of this.#all) processor.abort(reason);
+    // The aborted requests tell their callers, before the reply producers close.
+    const abortedAtMs = monotonicNow();
+    await resolvesWithin(ended, this.#closeMs / 2, systemClock, true);
+    this.#closeMs -= Math.min(this.#closeMs / 2, monotonicNow() - abortedAtMs);
   }
 }

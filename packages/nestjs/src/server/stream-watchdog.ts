@@ -1,103 +1,150 @@
-import { GRACE_MS, heartbeatTimeoutMs, PROPERTIES, type RunningCall, StoppingError } from "@pulsewire/client/internal";
+import {
+  GRACE_MS,
+  heartbeatTimeoutMs,
+  PROPERTIES,
+  type RunningCall,
+  STATUS_INTERVAL_MS,
+  StoppingError,
+} from "@pulsewire/client/internal";
 import { type Clock, systemClock, type Timer } from "@pulsewire/protocol/internal";
 import type { ControlTopic } from "./control-topic.ts";
+import { RequestControl } from "./request-control.ts";
+import type { StreamSlot } from "./stream-slots.ts";
 
 /** Most reply streams end sooner and never need the control topic. */
-const CANCELLABLE_AFTER_MS = 1000;
+const CHECK_INTERVAL_MS = 1000;
+/** The time after the caller's timeout in which an Observable may finish its work on a first reply. */
+const FINISH_MS = 60_000;
 
-const NOTHING: Readonly<Record<string, string>> = {};
+type Properties = Readonly<Record<string, string>>;
+
+const NOTHING: Properties = {};
 
 /** Abort reason for a call that its caller has abandoned. */
 export class CancelledError extends StoppingError {
   override readonly name: string = "CancelledError";
 }
 
+interface Stream {
+  readonly slot: StreamSlot;
+  /** Whether the handler's work is a promise, which cannot be stopped. */
+  readonly isPromise: () => boolean;
+  readonly sendStatus: (controlTopic: string | undefined) => void;
+}
+
 /**
- * Ends an abandoned reply stream, which would otherwise hold a concurrency slot. Replies in a long-running stream name
- * the control topic, where the caller sends heartbeats while it is subscribed and a cancellation afterwards.
+ * Ends an abandoned reply stream, which would otherwise hold a concurrency slot. A long-running stream names the control
+ * topic in its replies, or in a status while it is quiet. The caller sends heartbeats there, and says when it has gone.
  */
 export class StreamWatchdog {
-  #control: ControlTopic;
-  /** The reply topic, while it can still replace a control topic that the broker refuses. */
-  #substitute: string | undefined;
-  #release: (() => void) | undefined;
+  readonly #control: RequestControl;
   readonly #call: RunningCall;
-  readonly #id: string;
+  readonly #request: Properties;
+  readonly #stream: Stream;
   /** NaN if the caller sends no heartbeats. */
   readonly #requestTimeoutMs: number;
   readonly #clock: Clock;
-  #unlisten: (() => void) | undefined;
-  #timer: Timer | undefined;
-  #lastReplyAtMs = 0;
+  /** The control topic that the caller was last told of. */
+  #named: string | undefined;
+  #isNamedInReply = false;
+  #checkTimer: Timer | undefined;
+  #heartbeatTimer: Timer | undefined;
+  #lastReplyAtMs: number | undefined;
+  #lastSentAtMs: number;
 
   constructor(
     control: ControlTopic,
     call: RunningCall,
-    request: Readonly<Record<string, string>>,
+    request: Properties,
+    stream: Stream,
     clock: Clock = systemClock,
   ) {
-    this.#control = control;
+    this.#control = new RequestControl(control, request, (properties) => this.#onControl(properties));
     this.#call = call;
-    this.#id = request[PROPERTIES.id] ?? "";
-    if (request[PROPERTIES.cancelViaReply] !== undefined) this.#substitute = request[PROPERTIES.replyTo];
+    this.#request = request;
+    this.#stream = stream;
     this.#requestTimeoutMs = Number(request[PROPERTIES.timeout]);
     this.#clock = clock;
+    this.#lastSentAtMs = call.startedAtMs;
+    this.#scheduleCheck();
   }
 
   /** Call for each non-final reply. Returns its properties. */
-  onReply(): Readonly<Record<string, string>> {
+  onReply(): Properties {
     if (this.#call.reason !== undefined) return NOTHING;
-    this.#lastReplyAtMs = this.#clock.monotonicNow();
-    if (this.#timer === undefined) this.#expectReply();
-    if (this.#lastReplyAtMs - this.#call.startedAtMs < CANCELLABLE_AFTER_MS) return NOTHING;
-    this.#openControl();
-    if (!this.#control.isReady) return NOTHING;
-    if (this.#unlisten === undefined) {
-      this.#unlisten = this.#control.listen(this.#id, ({ properties }) => {
-        if (properties[PROPERTIES.id] === undefined) this.#expectHeartbeat();
-        else this.#cancel("the caller cancelled the request");
-      });
-      this.#expectHeartbeat();
-    }
-    return { [PROPERTIES.cancelTo]: this.#control.topic };
+    this.#lastSentAtMs = this.#lastReplyAtMs = this.#clock.monotonicNow();
+    if (this.#lastReplyAtMs - this.#call.startedAtMs < CHECK_INTERVAL_MS) return NOTHING;
+    const topic = this.#control.open();
+    if (topic === undefined) return NOTHING;
+    if (topic !== this.#named || !this.#isNamedInReply) this.#expectHeartbeat();
+    this.#named = topic;
+    this.#isNamedInReply = true;
+    return { [PROPERTIES.cancelTo]: topic };
   }
 
   stop(): void {
-    this.#clock.clearTimeout(this.#timer);
-    this.#unlisten?.();
-    this.#release?.();
+    this.#clock.clearTimeout(this.#checkTimer);
+    this.#clock.clearTimeout(this.#heartbeatTimer);
+    this.#control.close();
+    this.#stream.slot.onEnded();
   }
 
-  #openControl(): void {
-    void this.#control.open();
-    if (!this.#control.isRefused || this.#substitute === undefined) return;
-    this.#unlisten?.();
-    this.#unlisten = undefined;
-    ({ control: this.#control, release: this.#release } = this.#control.substitute(this.#substitute));
-    this.#substitute = undefined;
-    void this.#control.open();
+  #scheduleCheck(): void {
+    this.#checkTimer = this.#clock.setTimeout(() => {
+      this.#scheduleCheck();
+      if (this.#lastReplyAtMs === undefined && this.#stream.isPromise()) return;
+      if (!this.#isNamedInReply) this.#checkTimeout();
+      if (this.#call.reason !== undefined) return;
+      this.#stream.slot.onHeld();
+      if (PROPERTIES.acceptsStatus in this.#request) this.#report();
+    }, CHECK_INTERVAL_MS);
   }
 
-  /** A stream can go quiet before the caller knows the control topic. The caller's own timeout then ends it. */
-  #expectReply(): void {
-    const remainingMs = this.#lastReplyAtMs + this.#requestTimeoutMs + GRACE_MS - this.#clock.monotonicNow();
-    if (remainingMs <= 0) this.#cancel("the caller timed out waiting for the next reply");
-    else this.#setTimer(remainingMs, () => this.#expectReply());
+  /** The caller may never learn of the control topic. Its own timeout then shows that it has gone. */
+  #checkTimeout(): void {
+    const quietMs = this.#clock.monotonicNow() - (this.#lastReplyAtMs ?? this.#call.startedAtMs);
+    const lateMs = quietMs - this.#requestTimeoutMs - GRACE_MS;
+    const reason = "the caller timed out waiting for the next reply";
+    if (lateMs >= (this.#lastReplyAtMs === undefined ? FINISH_MS : 0)) this.#cancel(reason);
+    else if (lateMs >= 0) this.#onCallerGone(reason);
+  }
+
+  #report(): void {
+    const topic = this.#control.open();
+    const nowMs = this.#clock.monotonicNow();
+    if (topic !== undefined && topic !== this.#named) {
+      this.#named = topic;
+      this.#expectHeartbeat();
+    } else if (nowMs - this.#lastSentAtMs < STATUS_INTERVAL_MS) return;
+    this.#lastSentAtMs = nowMs;
+    this.#stream.sendStatus(topic);
+  }
+
+  #onControl(properties: Properties): void {
+    const reason = "the caller cancelled the request";
+    if (PROPERTIES.id in properties) this.#cancel(reason);
+    else if (PROPERTIES.heartbeat in properties) this.#expectHeartbeat();
+    else if (!(PROPERTIES.run in properties)) this.#onCallerGone(reason);
   }
 
   #expectHeartbeat(): void {
-    const { epoch, topic } = this.#control;
+    const { epoch, topic } = this.#control.current;
     const timeoutMs = heartbeatTimeoutMs(this.#requestTimeoutMs);
-    this.#setTimer(timeoutMs, () => {
+    const onTimeout = (): void => {
+      const reason = `timed out after ${timeoutMs} ms waiting for the caller's heartbeat on ${topic}`;
       // Silence proves nothing if this server was disconnected.
-      if (!this.#control.isReady || this.#control.epoch !== epoch) this.#expectHeartbeat();
-      else this.#cancel(`timed out after ${timeoutMs} ms waiting for the caller's heartbeat on ${topic}`);
-    });
+      if (!this.#control.current.isReady || this.#control.current.epoch !== epoch) this.#expectHeartbeat();
+      else if (this.#isNamedInReply) this.#cancel(reason);
+      else this.#onCallerGone(reason);
+    };
+    this.#clock.clearTimeout(this.#heartbeatTimer);
+    if (!Number.isNaN(timeoutMs)) this.#heartbeatTimer = this.#clock.setTimeout(onTimeout, timeoutMs);
   }
 
-  #setTimer(delayMs: number, onTimeout: () => void): void {
-    this.#clock.clearTimeout(this.#timer);
-    if (!Number.isNaN(delayMs)) this.#timer = this.#clock.setTimeout(onTimeout, delayMs);
+  /** Unless the caller has asked for a stream, the Observable may be in the middle of its work, such as a payment. */
+  #onCallerGone(reason: string): void {
+    if (PROPERTIES.stream in this.#request) this.#cancel(reason);
+    else this.#stream.slot.release();
   }
 
   #cancel(reason: string): void {

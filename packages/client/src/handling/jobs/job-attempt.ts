@@ -52,6 +52,10 @@ class JobAttempt implements Attempt {
     return this.#job.isSettled || this.#job.retries !== this.#retries;
   }
 
+  get isLost(): boolean {
+    return this.#job.entry.isLost;
+  }
+
   resetValue(): void {
     this.#job.resetValue();
   }

@@ -27,6 +27,18 @@ export const PROPERTIES = {
   cancelTo: "pw-cancel-to",
   /** The request's id, on a message to the `pw-cancel-to` topic that keeps its stream running. */
   heartbeat: "pw-heartbeat",
+  /** `1` if the caller reads status messages, and answers them. */
+  acceptsStatus: "pw-accepts-status",
+  /** `1` if the caller asks for a stream, which can be ended as soon as the caller has gone. */
+  stream: "pw-stream",
+  /** Names one call of the handler. In an answer, it names the permitted one, and is absent if the caller has gone. */
+  run: "pw-run",
+  /** The state of a run, on a status message. Its `pw-seq` is the number of replies so far. */
+  status: "pw-status",
+  /** The request's id, on a status message and on its answer. */
+  request: "pw-request",
+  /** The topic for heartbeats, and for the answer to a status message. */
+  answerTo: "pw-answer-to",
   /** Payload type: `json` (default), `bytes`, or `none` for a request or reply without a value. */
   content: "pw-content",
 } as const;

@@ -1,0 +1,67 @@
+import type { RunningCall } from "./running-call.ts";
+
+interface Work {
+  readonly calls: readonly unknown[];
+  readonly queued: number;
+}
+
+/** Counts the `concurrency` slots. A call can release its slot while it waits for something that may never happen. */
+export class Slots {
+  readonly limit: number;
+  readonly #work: Work;
+  readonly #advance: () => void;
+  readonly #released: Set<RunningCall> = new Set();
+  readonly #returning: Map<RunningCall, () => void> = new Map();
+
+  constructor(limit: number, work: Work, advance: () => void) {
+    this.limit = limit;
+    this.#work = work;
+    this.#advance = advance;
+  }
+
+  get hasFree(): boolean {
+    return this.#work.calls.length - this.#released.size < this.limit;
+  }
+
+  /** The number of running calls without a slot. */
+  get released(): number {
+    return this.#released.size;
+  }
+
+  /** Whether a message waits for a slot. */
+  get areAwaited(): boolean {
+    return !this.hasFree && this.#work.queued + this.#returning.size > 0;
+  }
+
+  /** The call must still be running. Idempotent. */
+  release(call: RunningCall): void {
+    this.#released.add(call);
+    this.#handOver();
+    queueMicrotask(this.#advance);
+  }
+
+  /** Resolves once the call has a slot again. It goes ahead of new calls. */
+  async reacquire(call: RunningCall): Promise<void> {
+    if (!this.#released.has(call)) return;
+    await new Promise<void>((resolve) => {
+      this.#returning.set(call, resolve);
+      this.#handOver();
+    });
+  }
+
+  /** Call after removing it from the running calls. */
+  onEnded(call: RunningCall): void {
+    if (this.#released.size === 0) return;
+    this.#released.delete(call);
+    this.#handOver();
+  }
+
+  #handOver(): void {
+    for (const [call, resume] of this.#returning) {
+      if (!this.hasFree) return;
+      this.#returning.delete(call);
+      this.#released.delete(call);
+      resume();
+    }
+  }
+}

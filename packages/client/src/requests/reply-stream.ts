@@ -1,0 +1,173 @@
+import { crc32 } from "node:zlib";
+import { isNonPersistent, systemClock, type Timer } from "@pulsewire/protocol/internal";
+import type { Message } from "../message.ts";
+import { hasNoValue } from "./wire/defined-payload.ts";
+import { PROPERTIES } from "./wire/properties.ts";
+import { STATUS_INTERVAL_MS } from "./wire/status.ts";
+
+/** Bounds the memory of a stream whose next reply never arrives. */
+const MAX_EARLY_REPLIES = 10_000;
+/** A second run is compared after each of the first values, and again when it has caught up. */
+const MAX_CHECKSUMS = 1000;
+
+/** Why a stream may be unable to continue, and how long to wait for a run that can continue it. */
+interface Fault {
+  readonly reason: string;
+  readonly waitMs: number;
+}
+
+const RESTARTED: Fault = { reason: "the handler ran again, and sent other replies", waitMs: 2.5 * STATUS_INTERVAL_MS };
+const LOST: Fault = {
+  reason: "a reply was lost, probably because the caller was disconnected or could not keep up",
+  waitMs: RESTARTED.waitMs,
+};
+const SILENT: Fault = { reason: "the service's instance has stopped or lost its broker", waitMs: 30_000 };
+
+type Reply = Message<unknown>;
+
+/** One call of the handler. A redelivered request has several, and each numbers its replies from 0. */
+class Run {
+  next = 0;
+  /** How many replies it is known to have sent. */
+  sent = 0;
+  /** Covers all its values so far. */
+  checksum = 0;
+  /** The replies that overtook the next one, by sequence number. */
+  readonly early: Map<number, Reply> = new Map();
+  /** The producer's sequence id of the first reply. */
+  start: Reply["sequenceId"] | undefined;
+  isStopped = false;
+  fault: Fault | undefined;
+}
+
+interface Receiver {
+  /** Gets a value, an error or the end. Undefined is an end without a new value. */
+  readonly onReply: (reply: Reply | undefined) => void;
+  readonly onInterrupted: (reason: string) => void;
+  /** Whether the stream depends on one run, because no other can replace it. */
+  readonly hasOneRun: () => boolean;
+}
+
+/** Passes on a request's replies once and in order. A run only adds to them if it has sent the same values so far. */
+export class ReplyStream {
+  readonly #receiver: Receiver;
+  readonly #runs: Map<string, Run> = new Map();
+  readonly #checksums: number[] = [];
+  #checksum = 0;
+  #delivered = 0;
+  #fault: Fault | undefined;
+  #timer: Timer | undefined;
+  #isClosed = false;
+
+  constructor(receiver: Receiver) {
+    this.#receiver = receiver;
+  }
+
+  /** The likely reason for a timeout, if the replies show one. */
+  get problem(): string | undefined {
+    return this.#fault === SILENT ? undefined : this.#fault?.reason;
+  }
+
+  /** Takes a reply or a status. */
+  add(message: Reply): void {
+    const { [PROPERTIES.status]: status, [PROPERTIES.error]: error, [PROPERTIES.run]: name } = message.properties;
+    const sequence = Number(message.properties[PROPERTIES.sequence]);
+    if (!Number.isInteger(sequence)) return;
+    const run = this.#runOf(message, sequence);
+    if (run.fault !== undefined) return;
+    run.sent = Math.max(run.sent, sequence);
+    if (status !== undefined) run.isStopped ||= status === "stopped";
+    // An error may skip ahead, because it can replace replies that failed to send.
+    else if (sequence === run.next || (sequence > run.next && error !== undefined)) this.#advance(run, message);
+    else if (sequence > run.next && run.early.size < MAX_EARLY_REPLIES) run.early.set(sequence, message);
+    else if (message.key === undefined && this.#differs(message, sequence)) run.fault = RESTARTED;
+    // A stored reply can still come through the other subscription, and one without a key through another partition.
+    if (run.sent > run.next && message.key !== undefined && isNonPersistent(message.topic)) run.fault ??= LOST;
+    if (!this.#isClosed) this.#watch(run, name !== undefined);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    systemClock.clearTimeout(this.#timer);
+  }
+
+  /** Older services don't name their runs. Their producer tells instances apart, and a new first reply starts a run. */
+  #runOf({ properties, key, producerName, sequenceId }: Reply, sequence: number): Run {
+    const name = properties[PROPERTIES.run] ?? (key === undefined ? "" : producerName);
+    const isFirst = sequence === 0 && key !== undefined && properties[PROPERTIES.run] === undefined;
+    let run = this.#runs.get(name);
+    if (run === undefined || (isFirst && (run.start ?? sequenceId) !== sequenceId)) {
+      run = new Run();
+      this.#runs.set(name, run);
+    }
+    if (isFirst) run.start = sequenceId;
+    return run;
+  }
+
+  /** Replies without a key may come in any order, so only their content shows a second run. */
+  #differs(reply: Reply, sequence: number): boolean {
+    const expected = this.#checksums[sequence];
+    return expected !== undefined && checksumOf(reply, this.#checksums[sequence - 1] ?? 0) !== expected;
+  }
+
+  #advance(run: Run, first: Reply): void {
+    let reply: Reply | undefined = first;
+    while (reply !== undefined && !this.#isClosed && run.fault === undefined) {
+      if (run.next === this.#delivered) this.#deliver(run, reply);
+      else this.#compare(run, reply);
+      reply = run.early.get(run.next);
+      run.early.delete(run.next);
+    }
+  }
+
+  #deliver(run: Run, reply: Reply): void {
+    this.#delivered = ++run.next;
+    this.#checksum = run.checksum = checksumOf(reply, run.checksum);
+    if (this.#checksums.length < MAX_CHECKSUMS) this.#checksums.push(run.checksum);
+    this.#receiver.onReply(reply);
+  }
+
+  #compare(run: Run, reply: Reply): void {
+    const isLast = reply.properties[PROPERTIES.end] !== undefined;
+    const hasCaughtUp = ++run.next === this.#delivered;
+    run.checksum = checksumOf(reply, run.checksum);
+    const expected = hasCaughtUp ? this.#checksum : (this.#checksums[run.next - 1] ?? run.checksum);
+    if (!isValue(reply) || run.checksum !== expected || (isLast && !hasCaughtUp)) run.fault = RESTARTED;
+    else if (isLast) this.#receiver.onReply(undefined);
+  }
+
+  /** After a topic's move, the first run is still alive. So a fault only ends the stream if no other run continues. */
+  #watch(heard: Run, sendsStatus: boolean): void {
+    const runs = [...this.#runs.values()];
+    const fault =
+      runs.find((run) => run.fault !== undefined)?.fault ??
+      (runs.some(hasGap) ? LOST : sendsStatus && this.#receiver.hasOneRun() ? SILENT : undefined);
+    const isHopeless = !runs.some(mayContinue) && fault !== SILENT;
+    if (fault === this.#fault && !isHopeless && (!mayContinue(heard) || hasGap(heard))) return;
+    this.#fault = fault;
+    systemClock.clearTimeout(this.#timer);
+    if (fault === undefined) return;
+    if (isHopeless) this.#receiver.onInterrupted(fault.reason);
+    else this.#timer = systemClock.setTimeout(() => this.#receiver.onInterrupted(fault.reason), fault.waitMs);
+  }
+}
+
+/** A last reply without a value only ends the stream. */
+export function isValue(reply: Reply): boolean {
+  const { [PROPERTIES.error]: error, [PROPERTIES.end]: end } = reply.properties;
+  return error === undefined && !(end !== undefined && hasNoValue(reply));
+}
+
+function hasGap({ sent, next }: Run): boolean {
+  return sent > next;
+}
+
+function mayContinue(run: Run): boolean {
+  return run.fault === undefined && (!run.isStopped || hasGap(run));
+}
+
+function checksumOf({ properties, data }: Reply, previous: number): number {
+  const header = crc32(`${properties[PROPERTIES.content]} ${data.length} `, previous);
+  // zlib starts over if a buffer has no memory.
+  return data.length === 0 ? header : crc32(data, header);
+}
