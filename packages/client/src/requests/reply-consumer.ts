@@ -27,7 +27,7 @@ import { decodeReply } from "./wire/defined-payload.ts";
 import { decodePayload } from "./wire/payload.ts";
 import { PROPERTIES } from "./wire/properties.ts";
 import { callerIdOf, newCallerId, newRequestId } from "./wire/request-id.ts";
-import { requestIdOf } from "./wire/status.ts";
+import { interruption, requestIdOf } from "./wire/status.ts";
 
 const MAX_ANSWERED_TOPICS = 1000;
 
@@ -288,11 +288,7 @@ export class ReplyConsumer {
         if (reply === undefined) this.forget(pending.id)?.callback({ isDisposed: true });
         else this.#deliver(pending, reply);
       },
-      onInterrupted: (reason) => {
-        const message = `the stream was interrupted after reply ${pending.next}: ${reason}`;
-        const err = { status: "error", code: "STREAM_INTERRUPTED", message };
-        this.cancel(pending.id)?.callback({ err, isFromService: true });
-      },
+      onInterrupted: (reason) => this.cancel(pending.id)?.callback({ err: interruption(reason), isFromService: true }),
       hasOneRun: () =>
         (pending.isStream || pending.next > 0) &&
         (pending.permittedRun !== undefined || isNonPersistent(pending.topic)),

@@ -14,8 +14,13 @@ type Format = "named" | "keyed" | "unkeyed";
 function play(steps: string, { format = "named" as Format, topic = "persistent://a/b/c", hasOneRun = false } = {}) {
   const seen: string[] = [];
   let onTimer: (() => void) | undefined;
-  vi.spyOn(systemClock, "setTimeout").mockImplementation((callback) => (onTimer = callback) as never);
-  vi.spyOn(systemClock, "clearTimeout").mockImplementation(() => void (onTimer = undefined));
+  vi.spyOn(systemClock, "setTimeout").mockImplementation((callback) => {
+    onTimer = callback;
+    return undefined as never;
+  });
+  vi.spyOn(systemClock, "clearTimeout").mockImplementation(() => {
+    onTimer = undefined;
+  });
   const end = (text: string): void => {
     seen.push(text);
     stream.close();

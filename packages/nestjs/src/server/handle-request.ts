@@ -3,6 +3,7 @@ import {
   ABANDONED,
   controlOf,
   DONE,
+  interruption,
   type Outcome,
   PROPERTIES,
   type Producers,
@@ -104,7 +105,9 @@ async function answer(
       await stopRun(writer, context);
       return { kind: "failed", reason: reasonOf(thrown), delayMs: control.delayMs };
     }
-    answered = control?.kind === "skip" ? writer.end() : writer.fail(replyOf(error));
+    const isCutOff = isShutdown(error) && (writer.hasValues || PROPERTIES.stream in context.getProperties());
+    answered =
+      control?.kind === "skip" ? writer.end() : writer.fail(isCutOff ? interruption(reasonOf(error)) : replyOf(error));
   }
   try {
     await answered;

@@ -59,6 +59,10 @@ export class ReplyWriter {
     this.#streamProperties = streamProperties;
   }
 
+  get hasValues(): boolean {
+    return this.#sequence > 0 || this.#held !== undefined;
+  }
+
   /** Queues a value. Returns false once the stream has failed. */
   next(value: unknown): boolean {
     if (this.#broken !== undefined) return false;

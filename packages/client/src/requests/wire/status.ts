@@ -30,3 +30,8 @@ export function statusMessage(
 export function requestIdOf(properties: Readonly<Record<string, string>>): string {
   return properties[PROPERTIES.id] ?? properties[PROPERTIES.request] ?? properties[PROPERTIES.heartbeat] ?? "";
 }
+
+/** Returns the error of a stream that cannot be completed, in the shape of Nest's errors. */
+export function interruption(reason: string): object {
+  return { status: "error", code: "STREAM_INTERRUPTED", message: `the stream was interrupted: ${reason}` };
+}

@@ -20,7 +20,6 @@ type Context = BehaviourContext<BehaviourBroker>;
 
 const WAIT = { timeout: 20_000, interval: 10 };
 const HOUR = { requestTimeoutMs: 3_600_000 };
-const LONG = { tags: "long" } as const;
 
 function setUp(context: Context, handle: (value: number, delivery: PulsarContext) => unknown) {
   const { topic, namespace } = context;
@@ -211,7 +210,8 @@ onEachBroker("A reply stream", (behaviour) => {
       work.complete();
       expect(intercepted).toEqual([1, 2, 3]);
     },
-    LONG,
+    60_000,
+    ["long"],
   );
 
   behaviour(
@@ -227,7 +227,8 @@ onEachBroker("A reply stream", (behaviour) => {
       work.resolve(3);
       await expect.poll(() => intercepted, WAIT).toContain(3);
     },
-    LONG,
+    60_000,
+    ["long"],
   );
 
   behaviour(
@@ -246,6 +247,7 @@ onEachBroker("A reply stream", (behaviour) => {
       await caller.close();
       await expect.poll(() => feed.observed, WAIT).toBe(false);
     },
-    { ...LONG, timeout: 120_000 },
+    120_000,
+    ["long"],
   );
 });
