@@ -31,5 +31,6 @@ function clientOf({ transport, address, prefix }: Target): NestClient {
   if (transport === "tcp") return new ClientTCP({ port: Number(address) });
   if (transport === "nats") return new ClientNats({ servers: [address] });
   const producer = transport === "pulsar-batched" ? { batchingEnabled: true } : undefined;
-  return new PulsarClientProxy({ client: { serviceUrl: address }, producer, replyTopic: `${prefix}-replies` });
+  const mode = transport.includes("unstored") && { storeRequests: false };
+  return new PulsarClientProxy({ client: { serviceUrl: address }, producer, replyTopic: `${prefix}-replies`, ...mode });
 }

@@ -18,16 +18,15 @@ const outcomes = new Map<Case, Map<Transport, Outcome[]>>(
 const running: { readonly transport: Transport; readonly pair: Pair }[] = [];
 try {
   for (const transport of plan.transports) {
-    const domain = transport.endsWith("non-persistent") ? "non-persistent://public/default/" : "";
-    const target = { transport, ...(await brokers.locate(transport)), prefix: `${domain}bench-${transport}` };
+    const target = { transport, ...(await brokers.locate(transport)), prefix: `bench-${transport}` };
     running.push({ transport, pair: await startPair(target) });
   }
   // Every transport runs once per round, so that machine noise affects them equally.
   for (let round = 1 - WARM_UP_ROUNDS; round <= plan.rounds; round++) {
     running.reverse();
     for (const { transport, pair } of running) {
-      // A non-persistent topic drops the events that a service has no room for, so they cannot all be awaited.
-      for (const what of plan.cases.filter((each) => each !== "events" || !transport.endsWith("non-persistent"))) {
+      // These options do not affect events.
+      for (const what of plan.cases.filter((each) => each !== "events" || !/unstored|once/u.test(transport))) {
         const outcome = await pair.measure(what, Math.ceil(plan.calls * CALL_FACTORS[what]));
         if (round > 0) outcomes.get(what)?.get(transport)?.push(outcome);
         console.error(`${what}, round ${round}, ${NAMES[transport]}: ${outcome.perSecond.toFixed(0)} calls/s`);

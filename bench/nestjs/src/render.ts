@@ -31,12 +31,13 @@ export function render(
     ...ratio("Events on Apache Pulsar, to NATS", "events", "perSecond", "pulsar", "nats"),
     ...ratio("The same with `batchingEnabled: true`", "events", "perSecond", "pulsar-batched", "nats"),
     ...ratio(
-      "Sequential p50 on non-persistent Apache Pulsar, to NATS",
+      "Sequential p50 on Apache Pulsar with `storeRequests: false`, to NATS",
       "request",
       "p50Ms",
-      "pulsar-non-persistent",
+      "pulsar-unstored",
       "nats",
     ),
+    ...ratio("Its concurrent requests, to NATS", "requests", "perSecond", "pulsar-unstored", "nats"),
     ...ratio(
       "Concurrent requests on Apache Pulsar, to the client without Nest",
       "requests",

@@ -45,7 +45,11 @@ function microservice(): MicroserviceOptions {
   if (transport === "tcp") return { transport: Transport.TCP, options: { port: Number(address) } };
   if (transport === "nats") return { transport: Transport.NATS, options: { servers: [address], queue: "service" } };
   const client = { serviceUrl: address };
-  return { strategy: new PulsarServer({ client, subscription: "service", concurrency: 100 }) };
+  const mode = {
+    ...(transport.includes("unstored") && { storeRequests: false }),
+    ...(transport.endsWith("once") && { atMostOnce: true }),
+  };
+  return { strategy: new PulsarServer({ client, subscription: "service", concurrency: 100, ...mode }) };
 }
 
 if (transport.startsWith("client")) await serveByHand(target, onEvent);

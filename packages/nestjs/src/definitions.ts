@@ -1,6 +1,6 @@
 // The rules for a definition that servers and proxies share.
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
-import { type AnyDefinition, isDefinition, scopedProblem } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, isDefinition, scopedProblem, withoutDomain } from "@pulsewire/protocol/internal";
 import { DEFAULT_NAMESPACE, fullTopicName } from "./wire/topic-of-pattern.ts";
 
 /**
@@ -23,7 +23,7 @@ export function problemOfDefinition(
   }
   // Either choice would silently miss a peer: services that use the name, or packages that have no `namespace`.
   const elsewhere = fullTopicName(definition.name, DEFAULT_NAMESPACE);
-  if (topic === elsewhere) return undefined;
+  if (withoutDomain(topic) === withoutDomain(elsewhere)) return undefined;
   return {
     option: "the definition's name",
     expected: `a full name that means one topic everywhere, as in named("${topic}")`,

@@ -25,6 +25,8 @@ export interface OpenRequest {
   readonly onEnd: (() => void)[];
   /** Each returns why the request has timed out, if it knows. An older copy of the package lacks this. */
   readonly onTimeout?: (() => string | undefined)[];
+  /** The request is only published once these have resolved. An older copy of the package lacks this. */
+  readonly waits?: Promise<unknown>[];
 }
 
 /** Each server subscribes to this, to answer its own application during a shutdown. */
@@ -35,8 +37,9 @@ export function announceRequest(
   { id, topic, onTimeout }: Required<Pick<OpenRequest, "id" | "topic" | "onTimeout">>,
   replyTopic: string,
   proxy: object,
+  waits: Promise<unknown>[],
 ): () => void {
-  const request: OpenRequest = { id, topic, replyTopic, proxy, onEnd: [], onTimeout };
+  const request: OpenRequest = { id, topic, replyTopic, proxy, onEnd: [], onTimeout, waits };
   announce(topic, true);
   openRequests.publish(request);
   return () => {

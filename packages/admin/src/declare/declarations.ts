@@ -1,7 +1,7 @@
 // Validates topic declarations and merges those of the same topic.
 
 import { InvalidConfigurationError, type OptionProblem, type TopicDeclaration } from "@pulsewire/client";
-import { OptionReader } from "@pulsewire/client/internal";
+import { declaredTopicOf, OptionReader } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   invalidOption,
@@ -90,8 +90,8 @@ export function readDeclarations(
 }
 
 function withName(declaration: Declaration): object {
-  if (isDefinition(declaration)) return { topic: declaration.name };
-  return isDefinition(declaration?.topic) ? { ...declaration, topic: declaration.topic.name } : declaration;
+  if (isDefinition(declaration)) return { topic: declaredTopicOf(declaration) };
+  return isDefinition(declaration?.topic) ? { ...declaration, topic: declaredTopicOf(declaration.topic) } : declaration;
 }
 
 function topicNamed(topic: string): DeclaredTopic {

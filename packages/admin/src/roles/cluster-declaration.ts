@@ -7,7 +7,7 @@ import {
   type Schema,
   type TopicDeclaration,
 } from "@pulsewire/client";
-import { BOTH, isTopicNeed, type Need, OptionReader, topicNeed } from "@pulsewire/client/internal";
+import { BOTH, isTopicNeed, type Need, OptionReader, topicNeed, unstoredTopicOf } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   invalidOption,
@@ -95,7 +95,12 @@ function grantsForRequests(roles: ClusterNeeds["roles"]): [role: string, need: T
   for (const service of all) {
     if (service.controlTopic === undefined) continue;
     for (const { role, topic, replyTopic } of all) {
-      if (topic !== service.topic || typeof replyTopic !== "string") continue;
+      if (typeof replyTopic !== "string") continue;
+      // A proxy that stores no requests cannot know whether a plain name is that of a request or an event.
+      if (topic !== service.topic) {
+        if (!isNonPersistent(replyTopic) || unstoredTopicOf(topic) !== service.topic) continue;
+        add(role, service.topic);
+      }
       add(service.role, replyTopic);
       add(role, service.controlTopic);
     }

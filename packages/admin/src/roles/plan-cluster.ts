@@ -1,6 +1,6 @@
 // Compares a cluster with what its roles need. Only reads.
 import type { CallOptions, SchemaInfo } from "@pulsewire/client";
-import { DEAD_LETTER_SUFFIX, RETRY_SUFFIX } from "@pulsewire/protocol/internal";
+import { DEAD_LETTER_SUFFIX, isNonPersistent, RETRY_SUFFIX, withDomain } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
 import type { Policies } from "../policies.ts";
 import { isDenied, mapLimited, unlessMissing } from "../requests.ts";
@@ -137,6 +137,11 @@ function replyProblems(needs: ClusterNeeds): ClusterProblem[] {
   const hasWriter = (topic: string): boolean =>
     all.some((need) => need.topic === topic && need.actions?.includes("produce"));
   return all.flatMap(({ role, topic, replyTopic }) => {
+    const other = withDomain(isNonPersistent(topic) ? "persistent" : "non-persistent", topic);
+    if (replyTopic && !isAnswered(topic) && isAnswered(other) && !hasWriter(replyTopic)) {
+      const text = `${role} sends requests to ${topic}, but the service reads ${other}; give both the same storeRequests`;
+      return [{ kind: "replies", target: topic, text }];
+    }
     if (replyTopic === null && isAnswered(topic)) {
       const text = `${role} sends requests to ${topic}, but no grant can cover a temporary reply topic; set replyTopic`;
       return [{ kind: "replies", target: topic, text }];

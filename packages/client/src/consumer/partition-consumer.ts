@@ -125,6 +125,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       interception: this.#interception,
       partitions: () => [this],
       partitionOf: () => this,
+      stopDelivery: () => this.stopDelivery(),
     };
     this.#acknowledger = new Acknowledger(partition, this.#deliveries);
     this.#transactionalAcks = new TransactionalAcks(partition, this.#acknowledger, this.#deliveries);
@@ -263,6 +264,20 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     };
     connection.request("CLOSE_CONSUMER", { consumerId }, this.errorContext).then(reconnect, reconnect);
     return true;
+  }
+
+  /** See {@link Incoming.stopDelivery}. Not part of the public API. */
+  async stopDelivery(): Promise<void> {
+    const { connection, clock } = this.#partition;
+    // A reconnect then grants no permits.
+    this.pause();
+    try {
+      // Apache Pulsar may answer before it writes a message that another thread has dispatched, so this asks twice.
+      if (connection !== undefined) await this.#detach(connection).then(() => this.#detach(connection));
+    } catch {
+      // An unreachable broker delivers nothing either.
+    }
+    while (this.#receiverQueue.isDecoding) await new Promise<void>((resolve) => clock.setTimeout(resolve, 10));
   }
 
   statistics(): ConsumerStatistics {

@@ -15,6 +15,8 @@ export interface Dispatch {
   screen(message: Message<unknown>): Outcome | undefined | Promise<Outcome | undefined>;
   /** Starts the batches that the dispatch is collecting itself. Urgent ones do not wait for the rate limit. */
   flush?(isUrgent: boolean): void;
+  /** Gets the unstored requests that a closing instance will not run. Never rejects. */
+  onDropped?(messages: readonly Message<unknown>[]): Promise<unknown>;
 }
 
 /**

@@ -132,10 +132,14 @@ export class Processor {
     this.#scheduler.resume();
   }
 
-  /** Begins the shutdown, and resolves once the started work has ended. No call starts after the shortest `timeoutMs`. */
+  /**
+   * Begins the shutdown, and resolves once the started work has ended. No call starts after the shortest `timeoutMs`.
+   * Unstored requests continue until {@link abort}.
+   */
   drain(timeoutMs: number): Promise<void> {
     this.#isDraining = true;
-    return this.#scheduler.drain(timeoutMs);
+    const scheduler = this.#scheduler;
+    return scheduler.unstoredDrain?.run().then(() => scheduler.drain(0)) ?? scheduler.drain(timeoutMs);
   }
 
   /** Like {@link drain}, but does not wait for the calling handler, which may itself be waiting for the close. */

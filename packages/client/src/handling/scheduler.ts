@@ -26,6 +26,7 @@ import { followsException } from "./rules/crashes/process-end.ts";
 import { rulesOf } from "./rules/rules-of.ts";
 import type { Services } from "./services.ts";
 import { Settlement } from "./settlement.ts";
+import { UnstoredDrain } from "./unstored-drain.ts";
 import { Workload } from "./workload.ts";
 
 const current: AsyncLocalStorage<Call> = new AsyncLocalStorage();
@@ -38,6 +39,8 @@ export class Scheduler implements MessageTaker {
   readonly keepsOrder: boolean;
   readonly mayUseTransactions: boolean;
   readonly growsQueue: boolean;
+  readonly keepsQueue: boolean;
+  readonly unstoredDrain: UnstoredDrain | undefined;
   readonly leftovers: MessageTaker["leftovers"];
   readonly #plan: HandlingPlan;
   readonly #services: Services;
@@ -63,6 +66,8 @@ export class Scheduler implements MessageTaker {
     this.#intake = new Intake(plan, this.#workload, this.#rules, this.#advance);
     this.#flow = new JobFlow(plan, services, this.#settlement, this.#workload, this.#rules, this.#advance);
     this.#pacing = new Pacing(services.clock, services.rate, this.#afterWait);
+    this.keepsQueue = plan.requests?.isUnstored === true;
+    this.unstoredDrain = this.keepsQueue ? new UnstoredDrain(this.#workload, services) : undefined;
     this.leftovers = leftoverTakerOf(plan, services, this.#workload, this.#advance);
   }
 
@@ -183,6 +188,7 @@ export class Scheduler implements MessageTaker {
 
   /** Aborts the running calls. Their messages stay in the backlog. */
   abort(reason: StoppingError): void {
+    this.unstoredDrain?.failWaiting();
     void this.drain(0);
     for (const { running } of this.#workload.calls) running.abort(reason);
     for (const source of this.#workload.held.partitions.keys()) this.onRevoked(source, "close");

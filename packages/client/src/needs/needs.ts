@@ -1,4 +1,5 @@
 // Builds the entries of a part's list. The commands and the start check read the same lists.
+
 import {
   type AnyDefinition,
   fullName,
@@ -7,6 +8,7 @@ import {
   isScalable,
   partsOf,
 } from "@pulsewire/protocol/internal";
+import { declaredTopicOf } from "../requests/unstored.ts";
 import { schemaOfDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";
 import type {
@@ -34,7 +36,7 @@ export function topicNeed(
   given?: Schema<unknown>,
 ): TopicDeclaration {
   const schema = isDefinition(topic) ? schemaOfDefinition(partsOf(topic)) : given;
-  const name = fullName(isDefinition(topic) ? topic.name : topic);
+  const name = fullName(isDefinition(topic) ? declaredTopicOf(topic) : topic);
   // Without the schema's methods, a list can still be cloned.
   return { topic: name, actions, ...(schema?.info !== undefined && { schema: { info: schema.info } }) };
 }

@@ -8,6 +8,7 @@ import { withProducerDefaults } from "./producer-defaults.ts";
 import type { Destination } from "./producers.ts";
 import { DEFAULT_REPLY_SUBSCRIPTION, temporaryReplyTopic } from "./reply-topic.ts";
 import { DEFAULT_MAX_PRODUCERS, DEFAULT_REQUEST_TIMEOUT_MS, type SenderOptions } from "./request-sender.ts";
+import { routeRequest } from "./unstored.ts";
 
 /** Options for {@link createCaller}. */
 export interface CallerOptions {
@@ -31,6 +32,8 @@ export interface CallerOptions {
   readonly checkRoutes?: readonly RequestDefinition[] | undefined;
   /** Milliseconds to wait for each reply, including time spent connecting. Default 30 000, minimum 1. */
   readonly requestTimeoutMs?: number | undefined;
+  /** The default for definitions that do not set `storeRequests`. The service needs the same setting. Default true. */
+  readonly storeRequests?: boolean | undefined;
   /** Options for the producers of requests, such as compression or encryption. `blockIfQueueFull` defaults to true. */
   readonly producer?: Omit<ProducerOptions<unknown>, "topic" | "schema"> | undefined;
 }
@@ -64,6 +67,7 @@ export function resolveCallerOptions(options: CallerOptions): ResolvedCallerOpti
   const routes = read.value("checkRoutes", [], areRequests, `an array, each item ${A_REQUEST}`);
   const requestTimeoutMs = readTimeout(read, DEFAULT_REQUEST_TIMEOUT_MS);
   const producer = read.value("producer", {}, isRecord, "an object");
+  const storeRequests = read.boolean("storeRequests", true);
   read.finish();
   return {
     client: options.client,
@@ -71,7 +75,8 @@ export function resolveCallerOptions(options: CallerOptions): ResolvedCallerOpti
       topic === undefined
         ? temporaryReplyTopic("public/default", subscription)
         : { topic: fullName(topic), subscription, kind: "named" },
-    routes: routes.map(destinationOf),
+    routes: routes.map((route) => destinationOf(route, storeRequests)),
+    storeRequests,
     requestTimeoutMs,
     maxProducers: DEFAULT_MAX_PRODUCERS,
     settingsOf: (name, definition) => withProducerDefaults(name, producer, definition),
@@ -91,8 +96,8 @@ export function checkCall(request: unknown, options: RequestCallOptions | undefi
   return timeoutMs;
 }
 
-export function destinationOf(definition: RequestDefinition): Destination {
-  return { topic: fullName(definition.name), definition };
+export function destinationOf(definition: RequestDefinition, storeRequests: boolean): Destination {
+  return routeRequest({ topic: fullName(definition.name), definition }, storeRequests);
 }
 
 function isRequest(value: unknown): value is RequestDefinition {

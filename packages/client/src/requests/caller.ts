@@ -75,11 +75,13 @@ interface Receiver {
 class ClientCaller implements Caller {
   readonly #sender: RequestSender;
   readonly #requestTimeoutMs: number;
+  readonly #storeRequests: boolean;
   #closed: Promise<void> | undefined;
 
   constructor(given: CallerOptions) {
     const options = resolveCallerOptions(given);
     this.#requestTimeoutMs = options.requestTimeoutMs;
+    this.#storeRequests = options.storeRequests;
     const logger = internalsOf(options.client)?.context.logger ?? silentLogger;
     const warn = (text: string): void => warnOnce(logger, "PULSEWIRE_SEND_FAILED", text);
     this.#sender = new RequestSender({ ...options, kind: "caller", log: operatorLogOf(logger), warn });
@@ -100,9 +102,13 @@ class ClientCaller implements Caller {
         onEnd: (failure) => {
           if (failure !== undefined) return reject(failure.error as Error);
           try {
-            resolve((last === undefined ? missingReplyOf(request, destinationOf(request).topic) : last) as Reply);
+            resolve(
+              (last === undefined
+                ? missingReplyOf(request, destinationOf(request, this.#storeRequests).topic)
+                : last) as Reply,
+            );
           } catch (error) {
-            reject(new RequestFailedError(destinationOf(request).topic, error));
+            reject(new RequestFailedError(destinationOf(request, this.#storeRequests).topic, error));
           }
         },
       });
@@ -126,7 +132,7 @@ class ClientCaller implements Caller {
       unread.push(reply);
       if (unread.length < MAX_UNREAD_REPLIES) return;
       cancel();
-      const { topic } = destinationOf(request);
+      const { topic } = destinationOf(request, this.#storeRequests);
       const message = `${MAX_UNREAD_REPLIES} replies from ${topic} are unread; read the stream faster, or request less`;
       onEnd({ error: new MemoryBufferIsFullError(message, { topic }) });
     };
@@ -164,7 +170,7 @@ class ClientCaller implements Caller {
   ): () => void {
     const timeoutMs = checkCall(definition, options, this.#requestTimeoutMs);
     const { signal, key, properties } = options ?? {};
-    const to = destinationOf(definition);
+    const to = destinationOf(definition, this.#storeRequests);
     if (this.#closed !== undefined) throw new AlreadyClosedError("the caller is closed", { topic: to.topic });
     signal?.throwIfAborted();
     const input = encodeInput(value, partsOf(definition));

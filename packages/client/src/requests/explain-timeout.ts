@@ -1,7 +1,10 @@
+import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import { retriedRefusalOf } from "../client-internals.ts";
 import { type PulsarError, TimeoutError } from "../errors.ts";
 import type { PendingRequest } from "./pending-request.ts";
+
+const DROPS = " (the broker drops an unstored request or reply if its receiver is disconnected or cannot keep up)";
 
 interface Evidence {
   readonly client: PulsarClient;
@@ -16,7 +19,8 @@ interface Evidence {
 export function explainTimeout(pending: PendingRequest, evidence: Evidence): TimeoutError {
   const { topic, timeoutMs } = pending;
   const { reason, cause } = findRefusal(pending, evidence) ?? { reason: explain(pending, evidence) };
-  return new TimeoutError(`timed out after ${timeoutMs} ms waiting for a reply from ${topic}: ${reason}`, {
+  const note = pending.isStored && isNonPersistent(topic) ? DROPS : "";
+  return new TimeoutError(`timed out after ${timeoutMs} ms waiting for a reply from ${topic}: ${reason}${note}`, {
     topic,
     cause,
   });
@@ -35,7 +39,7 @@ function findRefusal(pending: PendingRequest, evidence: Evidence): { reason: str
 
 /** The binary protocol cannot list a topic's subscriptions, so this goes by the replies received so far. */
 function explain(
-  { next, isStored, onTimeout, stream, permittedRun }: PendingRequest,
+  { topic, next, isStored, onTimeout, stream, permittedRun }: PendingRequest,
   { hasReplied }: Evidence,
 ): string {
   if (next > 0) return `the stream stalled after reply ${next}${stream?.problem ? `; ${stream.problem}` : ""}`;
@@ -45,6 +49,8 @@ function explain(
   if (permittedRun !== undefined)
     return "an instance has taken the request, and is slow or has stopped; no other will run it";
   if (!isStored) return "the broker has not confirmed the request; check that it is reachable";
+  if (hasReplied && isNonPersistent(topic))
+    return "the service has replied before, so it is slow, overloaded or has stopped";
   if (hasReplied) return "the service has replied before, so it is slow or has stopped";
-  return "no service subscribes to this topic, or it is too slow; check that it runs, and the topic's name and namespace";
+  return "no service subscribes to this topic, or it is too slow; check that it runs, the topic's name and namespace, and that both sides have the same storeRequests";
 }

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { anySignal, isScalable, systemClock, type Timer } from "@pulsewire/protocol/internal";
+import { anySignal, isNonPersistent, isScalable, systemClock, type Timer } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerStateChange } from "../consumer/consumer.ts";
 import type { ConsumerSettings } from "../consumer/options/consumer-options.ts";
 import { type MessageListener, neverCloses, servesHandlers } from "../consumer/receiving/message-listener.ts";
@@ -16,6 +16,12 @@ import type { ReplyTopic } from "./reply-topic.ts";
 /** Long, because the broker logs each refusal. */
 const RETRY_MS = 5000;
 const POLICY_CODES = ["NOT_ALLOWED", "AUTHORIZATION", "CONSUMER_BUSY"] as const;
+/** The broker drops a non-persistent reply that has no permit. The listener never waits, so this queue stays short. */
+const UNLIMITED_QUEUE = {
+  receiverQueueSize: 1_000_000,
+  maxTotalReceiverQueueSizeAcrossPartitions: 1_000_000,
+  receiverQueueSizeBytes: 2 ** 30,
+};
 
 type Subscription = Pick<ConsumerSettings<Uint8Array>, "subscription" | "subscriptionMode" | "subscriptionType">;
 
@@ -140,8 +146,9 @@ export class ReplySubscriptions {
       onReply(message);
       return settle(message, consumer);
     };
+    const queue = isNonPersistent(replyTopic.topic) && UNLIMITED_QUEUE;
     const consumer = await attacher.subscribe(
-      { topic: replyTopic.topic, ...subscription, messageListener: servesHandlers(neverCloses(listener)) },
+      { topic: replyTopic.topic, ...subscription, ...queue, messageListener: servesHandlers(neverCloses(listener)) },
       { signal: anySignal(signal, this.#closing.signal) },
     );
     if (!this.isOpen) await consumer.close();

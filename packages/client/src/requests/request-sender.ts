@@ -1,19 +1,20 @@
 // The calling side of requests. `createCaller()` and the NestJS proxy are adapters over it.
 
-import { partsOf } from "@pulsewire/protocol/internal";
+import { isNonPersistent, partsOf } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import { internalsOf, readinessOf } from "../client-internals.ts";
-import { PulsarError, TopicNotFoundError } from "../errors.ts";
+import { PulsarError, TooManyRequestsError, TopicNotFoundError } from "../errors.ts";
 import { failureReasonOf } from "../faults/failure-reason.ts";
 import { refusalOf } from "../faults/refusal-of.ts";
 import type { Part, ReadinessRegister } from "../readiness/register.ts";
-import { type CallerPlan, callerNeeds } from "./caller-needs.ts";
+import { type CallerPlan, callerNeeds, requestKindsOf } from "./caller-needs.ts";
 import type { CallerReports } from "./caller-reports.ts";
 import type { PendingRequest, ReplyPacket } from "./pending-request.ts";
 import { type MarkedMessage, UNBATCHED } from "./producer-defaults.ts";
 import { type Attacher, type Destination, Producers } from "./producers.ts";
 import { watchTopicRefusals } from "./refusals.ts";
 import { ReplyConsumer } from "./reply-consumer.ts";
+import { isUnstored, unstoredTopicOf } from "./unstored.ts";
 
 export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;
 export const DEFAULT_MAX_PRODUCERS = 1000;
@@ -34,7 +35,10 @@ export class RequestSender implements Part {
   /** The proxy also publishes its events with these, which keeps them in order with its requests. */
   readonly producers: Producers;
   readonly #options: SenderOptions;
-  readonly #replies: ReplyConsumer;
+  /** Each subscribes when it is first needed. They are the same if `replyTopic` is non-persistent. */
+  readonly #storedReplies: ReplyConsumer;
+  readonly #unstoredReplies: ReplyConsumer;
+  readonly #replies: readonly ReplyConsumer[];
   readonly #unwatch: () => void;
   readonly #withdrawNeeds: (() => void) | undefined;
   readonly #readiness: ReadinessRegister;
@@ -45,33 +49,49 @@ export class RequestSender implements Part {
     const { client, attacher = client, replyTopic, maxProducers, settingsOf, log, warn } = options;
     this.#options = options;
     this.producers = new Producers(attacher, maxProducers, settingsOf);
-    this.#replies = new ReplyConsumer(attacher, replyTopic, client, options);
+    const consumerOf = (topic: string): ReplyConsumer =>
+      new ReplyConsumer(attacher, { ...replyTopic, topic }, client, options);
+    this.#storedReplies = consumerOf(replyTopic.topic);
+    this.#unstoredReplies = isNonPersistent(replyTopic.topic)
+      ? this.#storedReplies
+      : consumerOf(unstoredTopicOf(replyTopic.topic));
+    this.#replies = [...new Set([this.#storedReplies, this.#unstoredReplies])];
     this.kind = options.kind;
     this.#readiness = readinessOf(client);
     this.#readiness.isUsed ||= this.kind === "caller" || options.routes.length > 0;
-    this.#readiness.add(this, { problems: () => this.#replies.problems(), run: () => this.#replies.recheck() });
+    this.#readiness.add(this, {
+      problems: () => this.#replies.flatMap((each) => each.problems()),
+      run: async () => void (await Promise.all(this.#replies.map((each) => each.recheck()))),
+    });
     // Subscribes now, or Pulsar could delete the idle topic before the first request. That request retries on failure.
-    if (replyTopic.kind !== "temporary") {
-      this.#replies.open().catch((error: unknown) => {
-        // The consumer has printed a refusal.
-        if (this.#isClosed || client.state !== "open" || refusalOf(error) !== undefined) return;
-        warn(`cannot receive replies yet: ${failureReasonOf(error)}`);
-      });
+    for (const definition of replyTopic.kind === "temporary" ? [] : requestKindsOf(options)) {
+      this.#repliesFor(definition)
+        .open()
+        .catch((error: unknown) => {
+          // The consumer has printed a refusal.
+          if (this.#isClosed || client.state !== "open" || refusalOf(error) !== undefined) return;
+          warn(`cannot receive replies yet: ${failureReasonOf(error)}`);
+        });
     }
     // An attacher creates the topics first.
     if (attacher === client) this.#withdrawNeeds = internalsOf(client)?.startCheck.add(callerNeeds(options));
+    const isReplyTopic = (topic: string): boolean => this.#replies.some((each) => each.topic === topic);
     this.#unwatch = watchTopicRefusals(
       client,
-      (topic) => topic === replyTopic.topic || this.producers.publishesTo(topic),
+      (topic) => isReplyTopic(topic) || this.producers.publishesTo(topic),
       (topic, error, isRepeat) => {
-        const action = topic === replyTopic.topic ? "receive replies on" : "publish to";
+        const action = isReplyTopic(topic) ? "receive replies on" : "publish to";
         if (!isRepeat) log.refusal(`cannot ${action} ${topic}`, error);
       },
     );
   }
 
-  get replyTopic(): string {
-    return this.#replies.topic;
+  replyTopicOf(to: Destination): string {
+    return this.#repliesFor(to.definition).topic;
+  }
+
+  #repliesFor(definition: Destination["definition"]): ReplyConsumer {
+    return isUnstored(definition, this.#options.storeRequests) ? this.#unstoredReplies : this.#storedReplies;
   }
 
   /** Makes the routes and the reply topic count for readiness, until each has passed once. Idempotent. */
@@ -83,7 +103,8 @@ export class RequestSender implements Part {
       this.#readiness.addRoute(this, { topic: to.topic, open: () => this.producers.check(to) }, log);
     // Any other proxy may only emit events, and then needs no grant for a reply topic.
     if (replyTopic.kind !== "temporary" || routes.some(({ definition }) => definition?.kind === "request")) {
-      this.#readiness.addRoute(this, { topic: replyTopic.topic, open: () => this.#replies.open() }, log);
+      for (const replies of requestKindsOf(this.#options).map((each) => this.#repliesFor(each)))
+        this.#readiness.addRoute(this, { topic: replies.topic, open: () => replies.open() }, log);
     }
   }
 
@@ -94,7 +115,7 @@ export class RequestSender implements Part {
 
   /** Starts a request's timeout. Call {@link publish} next. */
   expect(to: Destination, timeoutMs: number, callback: (packet: ReplyPacket) => void): PendingRequest {
-    return this.#replies.expect(to.topic, timeoutMs, callback, partsOf(to.definition)?.reply);
+    return this.#repliesFor(to.definition).expect(to.topic, timeoutMs, callback, partsOf(to.definition)?.reply);
   }
 
   /**
@@ -109,7 +130,7 @@ export class RequestSender implements Part {
     messageOf: (properties: Readonly<Record<string, string>>) => MarkedMessage,
     turn?: Promise<unknown>,
   ): Promise<void> {
-    const replies = this.#replies;
+    const replies = this.#repliesFor(to.definition);
     const { id, topic } = request;
     const fail = (error: unknown): void => replies.forget(id)?.callback({ err: explainRequestError(error, topic) });
     try {
@@ -123,11 +144,14 @@ export class RequestSender implements Part {
       const subscribed = replies.isOpen ? undefined : replies.open().then(() => {}, fail);
       await turn;
       if (!replies.isPending(id)) return;
-      await this.producers.use(
+      const receipt = await this.producers.use(
         to,
         (producer) => (replies.isPending(id) ? producer.send(replies.complete(message)) : undefined),
         subscribed,
       );
+      // After a resend, an earlier copy may have reached a handler.
+      const isRunning = request.permittedRun !== undefined || request.stream !== undefined;
+      if (receipt?.entry === -1 && isNonPersistent(topic) && !isRunning) return fail(droppedError(topic));
       request.isStored = true;
     } catch (error) {
       this.#options.log.refusal(`failed to send a request to ${topic}`, refusalOf(explainRequestError(error, topic)));
@@ -137,7 +161,7 @@ export class RequestSender implements Part {
 
   /** Drops a request's later replies, and ends its reply stream. */
   cancel({ id }: PendingRequest): void {
-    this.#replies.cancel(id);
+    for (const replies of this.#replies) replies.cancel(id);
   }
 
   /** Fails pending requests with AlreadyClosedError. @param flushed resolves once the producers may close */
@@ -145,7 +169,10 @@ export class RequestSender implements Part {
     this.#isClosed = true;
     this.#withdrawNeeds?.();
     this.#readiness.remove(this);
-    await Promise.all([this.#replies.close(), Promise.resolve(flushed).then(() => this.producers.close())]);
+    await Promise.all([
+      ...this.#replies.map((each) => each.close()),
+      Promise.resolve(flushed).then(() => this.producers.close()),
+    ]);
     this.#unwatch();
   }
 }
@@ -153,6 +180,11 @@ export class RequestSender implements Part {
 /** Where topics are not created automatically, a misspelled pattern fails before its timeout. */
 function explainRequestError(error: unknown, topic: string): unknown {
   if (!PulsarError.isPulsarError(error) || error.code !== "TOPIC_NOT_FOUND" || error.topic !== topic) return error;
-  const message = `no service subscribes to ${topic}; check the spelling and the namespace: ${error.message}`;
+  const message = `no service subscribes to ${topic}; check the spelling, the namespace and storeRequests: ${error.message}`;
   return new TopicNotFoundError(message, { topic, serverError: error.serverError, cause: error });
+}
+
+function droppedError(topic: string): TooManyRequestsError {
+  const remedy = "send fewer at once, or raise its maxConcurrentNonPersistentMessagePerConnection";
+  return new TooManyRequestsError(`the overloaded broker dropped a request to ${topic}; ${remedy}`, { topic });
 }

@@ -3,8 +3,10 @@ import {
   DEFAULT_REPLY_SUBSCRIPTION,
   DEFAULT_REQUEST_TIMEOUT_MS,
   type Destination,
+  isUnstored,
   type ProducerSettings,
   type ReplyTopic,
+  routeRequest,
   type SettingsOf,
   temporaryReplyTopic,
   withProducerDefaults,
@@ -16,6 +18,7 @@ import {
   isString,
   type Resolved,
   topicNameOf,
+  withDomain,
 } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { checkDefinition } from "../definitions.ts";
@@ -45,6 +48,11 @@ export interface PulsarClientProxyOptions<Topic = string> {
   readonly checkRoutes?: readonly (string | AnyDefinition)[] | undefined;
   /** Milliseconds that `send()` waits for each reply, including time spent connecting. Default 30 000, minimum 1. */
   readonly requestTimeoutMs?: number | undefined;
+  /**
+   * With false, requests and replies use non-persistent topics, so they are faster and never reach a disk. The service
+   * needs the same setting. Events stay stored. A definition's own setting takes precedence. Default true.
+   */
+  readonly storeRequests?: boolean | undefined;
   /**
    * Options for all producers. Unlike in the client, `blockIfQueueFull` defaults to true. Unless a batching option is
    * set, a batch holds at most 16 messages of one event loop turn, and a request travels alone if it has a key or is
@@ -91,6 +99,7 @@ const OPTION_NAMES: readonly string[] = Object.keys({
   eagerConnect: true,
   checkRoutes: true,
   requestTimeoutMs: true,
+  storeRequests: true,
   producer: true,
   producers: true,
   maxProducers: true,
@@ -127,6 +136,7 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   const declareTopics = readTopicSetup(read, namespace);
   const eagerConnect = read.boolean("eagerConnect", false) || declareTopics !== undefined;
   const requestTimeoutMs = read.int32("requestTimeoutMs", DEFAULT_REQUEST_TIMEOUT_MS);
+  const storeRequests = read.boolean("storeRequests", true);
   const maxProducers = read.int32("maxProducers", DEFAULT_MAX_PRODUCERS);
   const producer: ProducerSettings = read.value("producer", {}, isRecord, "an object");
   const producers =
@@ -138,22 +148,26 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   const routes = checkRoutes.map((pattern): Destination => {
     const topic = topicOfPattern(topicNameOf(pattern), namespace);
     checkDefinition(pattern, topic);
-    return isDefinition(pattern) ? { topic, definition: pattern } : { topic };
+    return isDefinition(pattern) ? routeRequest({ topic, definition: pattern }, storeRequests) : { topic };
   });
   const { client } = options;
   const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
+  const byUnstoredTopic = new Map([...byTopic].map(([topic, own]) => [withDomain("non-persistent", topic), own]));
+  const overridesOf = (topic: string, definition?: AnyDefinition): ProducerSettings | undefined =>
+    byTopic.get(topic) ?? (isUnstored(definition, storeRequests) ? byUnstoredTopic.get(topic) : undefined);
   const settingsOf: SettingsOf = (topic, definition) => {
     // The schema for all producers is only a default.
     const shared = definition === undefined ? producer : { ...producer, schema: undefined };
-    return withProducerDefaults(topic, { ...shared, ...byTopic.get(topic) }, definition);
+    return withProducerDefaults(topic, { ...shared, ...overridesOf(topic, definition) }, definition);
   };
   const hasSchema = (topic: string): boolean =>
-    producer.schema !== undefined || byTopic.get(topic)?.schema !== undefined;
+    producer.schema !== undefined || overridesOf(topic)?.schema !== undefined;
   return {
     client,
     namespace,
     eagerConnect,
     requestTimeoutMs,
+    storeRequests,
     maxProducers,
     replyTopic,
     replySubscription,

@@ -13,6 +13,7 @@ import {
   OperatorLog,
   RequestSender,
   refusalOf,
+  routeRequest,
 } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
@@ -426,12 +427,14 @@ export class PulsarClientProxy extends ClientProxy {
     const { sender } = this.#opened();
     const { options } = toRecord(packet.data);
     const { requestTimeoutMs = this.#options.requestTimeoutMs } = options;
-    const to = this.#destinationOf(packet.pattern, "request");
+    const to = routeRequest(this.#destinationOf(packet.pattern, "request"), this.#options.storeRequests);
     const request = sender.expect(to, requestTimeoutMs, callback);
     request.isStream = streamOptions.has(options);
-    const end = announceRequest(request, sender.replyTopic, this);
+    const waits: Promise<unknown>[] = [];
+    const end = announceRequest(request, sender.replyTopicOf(to), this, waits);
     // The turn keeps the call order, as in dispatchEvent().
-    void sender.publish(to, request, (own) => this.#messageOf(packet, to, own), this.#batchTurn);
+    const turn = waits.length === 0 ? this.#batchTurn : Promise.all([this.#batchTurn, ...waits]);
+    void sender.publish(to, request, (own) => this.#messageOf(packet, to, own), turn);
     return () => {
       sender.cancel(request);
       end();

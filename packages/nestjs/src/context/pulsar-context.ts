@@ -1,6 +1,7 @@
 import { BaseRpcContext } from "@nestjs/microservices";
 import type { Consumer, Message, MessageId, Transaction } from "@pulsewire/client";
 import { identityOf, PROPERTIES, withoutReserved } from "@pulsewire/client/internal";
+import { withDomain } from "@pulsewire/protocol/internal";
 import { DEFAULT_NAMESPACE, patternOfTopic } from "../wire/topic-of-pattern.ts";
 import { transactionOf } from "./handler-transaction.ts";
 
@@ -24,6 +25,8 @@ export interface PulsarDelivery {
   readonly original?: Message<unknown>;
   /** The server's namespace. */
   readonly namespace?: string;
+  /** Whether `storeRequests: false` has chosen the topic. */
+  readonly isUnstored?: boolean;
 }
 
 /**
@@ -75,9 +78,11 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
   /**
    * Returns the pattern that the message was sent to, such as `orders.created`, or the JSON of an object pattern. That is
    * the topic without its partition suffix. It is a full name unless the topic is persistent and in the server's namespace.
+   * `storeRequests` does not change it.
    */
   getPattern(): string {
-    return patternOfTopic(this.getTopic(), this.#delivery.namespace ?? DEFAULT_NAMESPACE);
+    const topic = this.#delivery.isUnstored ? withDomain("persistent", this.getTopic()) : this.getTopic();
+    return patternOfTopic(topic, this.#delivery.namespace ?? DEFAULT_NAMESPACE);
   }
 
   getSubscription(): string {

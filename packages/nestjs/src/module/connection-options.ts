@@ -19,7 +19,7 @@ export interface PulsarModuleOptions {
    * required. Leave this out if the application has no handlers.
    */
   readonly server?: Omit<PulsarServerOptions<string | AnyDefinition>, "client"> | undefined;
-  /** Options for the injected `PulsarClientProxy`. Its `namespace` defaults to the server's. */
+  /** Options for the injected `PulsarClientProxy`. Its `namespace` and `storeRequests` default to the server's. */
   readonly proxy?: Omit<PulsarClientProxyOptions<string | AnyDefinition>, "client"> | undefined;
   /** Connection name, if the application has several. */
   readonly connection?: string | undefined;
@@ -136,7 +136,12 @@ export function partOptionsOf({ server, proxy }: Pick<PulsarModuleOptions, "serv
   const mark = { [FROM_MODULE]: true };
   return {
     server: server && { ...server, ...mark },
-    proxy: { ...proxy, namespace: proxy?.namespace ?? server?.namespace, ...mark },
+    proxy: {
+      ...proxy,
+      namespace: proxy?.namespace ?? server?.namespace,
+      storeRequests: proxy?.storeRequests ?? server?.storeRequests,
+      ...mark,
+    },
   };
 }
 

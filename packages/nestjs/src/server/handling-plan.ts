@@ -33,6 +33,7 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     requests: plan.request && {
       isRequest: ({ properties }) => properties[PROPERTIES.kind] === "req",
       isWanted: plan.isWanted,
+      isUnstored: plan.storage === "unstored",
     },
     isManual: options.ackMode === "manual",
     isTransactional: plan.events.some(({ transactional }) => transactional),

@@ -28,6 +28,7 @@ import { CompletedHandlers } from "./completed-handlers.ts";
 import type { ControlTopic } from "./control-topic.ts";
 import type { Delivery } from "./delivery.ts";
 import { EventBatches } from "./event-batches.ts";
+import { failDropped } from "./fail-dropped.ts";
 import { handleRequest } from "./handle-request.ts";
 import { type HandlerTransactions, readOnlySettlement } from "./handler-transactions.ts";
 import { measureCall } from "./measure-call.ts";
@@ -57,6 +58,7 @@ export interface DispatchServices {
 /** The result for the events of a failed batch that must each be handled alone. */
 const SPLIT: Outcome = { kind: "unsettled" };
 
+const STORED_REQUEST = "got a request that the broker has stored; set storeRequests to false in its caller too";
 const ONLY_EVENTS =
   "got a request, but only handles events; use emit() instead of send(), and give a producer context.getMetadata() instead of a request's getProperties()";
 
@@ -112,7 +114,12 @@ export class MessageDispatch implements Dispatch {
   call([attempt]: Attempts, call: RunningCall, slots: Slots): Outcome | Promise<Outcome> {
     const { message } = attempt;
     const delivery = { attempt, call, slots };
-    if (message.properties[PROPERTIES.kind] === "req") return this.#handleRequest(message, delivery);
+    if (message.properties[PROPERTIES.kind] === "req") {
+      const outcome = this.#handleRequest(message, delivery);
+      return this.#once !== undefined && this.#plan.storage === "unstored"
+        ? this.#failIfAbandoned(message, outcome)
+        : outcome;
+    }
     const handlers = this.#events.filter(
       ({ filter }) => filter === undefined || message.properties[filter.property] === filter.equals,
     );
@@ -157,6 +164,10 @@ export class MessageDispatch implements Dispatch {
     return (transactional ? this.#transactions : this.#plan.options).handlerTimeoutMs;
   }
 
+  onDropped(messages: readonly Message<unknown>[]): Promise<unknown> {
+    return failDropped(messages, this.#services);
+  }
+
   flush(isUrgent: boolean): void {
     for (const batches of this.#batches.values()) batches.flush(isUrgent);
   }
@@ -180,6 +191,7 @@ export class MessageDispatch implements Dispatch {
       call,
       original: attempt.original,
       namespace: this.#plan.namespace,
+      isUnstored: this.#plan.storage === "unstored",
     });
     return new Promise((resolve, reject) => {
       let isStarted = false;
@@ -203,12 +215,19 @@ export class MessageDispatch implements Dispatch {
     });
   }
 
+  /** A shutdown can end the wait for the caller's permission, and no other instance has the request. */
+  async #failIfAbandoned(message: Message<unknown>, outcome: Outcome | Promise<Outcome>): Promise<Outcome> {
+    if ((await outcome).kind === "abandoned") await this.onDropped([message]);
+    return outcome;
+  }
+
   #handleRequest(message: Message<unknown>, delivery: Delivery): Outcome | Promise<Outcome> {
     const { request } = this.#plan;
     if (request === undefined) {
       this.#advise(ONLY_EVENTS);
       return this.#unhandled(message);
     }
+    if (this.#plan.storage === "fallback") this.#advise(STORED_REQUEST);
     const expired = this.#services.deadlines.isExpired(message);
     const run = (): Promise<Outcome> => this.#answer(request, message, delivery);
     const answer = (isExpired: boolean): Outcome | Promise<Outcome> =>

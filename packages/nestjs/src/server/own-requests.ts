@@ -23,6 +23,7 @@ interface Request {
 interface StandIn {
   readonly consumer: ManagedConsumer;
   readonly leaving: AbortController;
+  readonly opened: Promise<void>;
   usedAtMs: number;
 }
 
@@ -80,7 +81,7 @@ export class OwnRequests {
   }
 
   readonly #onRequest = (message: unknown): void => {
-    const { id = "", topic, replyTopic, proxy, onEnd } = message as OpenRequest;
+    const { id = "", topic, replyTopic, proxy, onEnd, waits } = message as OpenRequest;
     const consumer = this.#consumers.find((each) => each.handles({ topic, isRequest: true }));
     if (consumer === undefined) return;
     const sender = [...this.#consumers, ...this.standIns].find(({ processor }) => processor.isInHandler);
@@ -95,6 +96,11 @@ export class OwnRequests {
       sentAtMs: monotonicNow(),
     };
     this.#pending.add(request);
+    // The broker would not keep this request for a later stand-in.
+    if (this.#isAnswering && consumer.isUnstored && this.#isOwn(request)) {
+      if (!this.#standIns.has(consumer)) this.#open(consumer);
+      waits?.push(Promise.resolve(this.#standIns.get(consumer)?.opened));
+    }
     this.#schedule();
     onEnd.push(() => {
       this.#pending.delete(request);
@@ -129,11 +135,11 @@ export class OwnRequests {
     const leaving = new AbortController();
     const consumer = replaced.createStandIn(this.#isWanted, leaving.signal);
     if (consumer === undefined) return;
-    this.#standIns.set(replaced, { consumer, leaving, usedAtMs: monotonicNow() });
-    consumer.open().catch((error: unknown) => {
+    const opened = consumer.open().catch((error: unknown) => {
       if (leaving.signal.aborted) return;
       serverLogger.warn(`cannot answer this application's own request during the shutdown: ${reasonOf(error)}`);
     });
+    this.#standIns.set(replaced, { consumer, leaving, opened, usedAtMs: monotonicNow() });
   }
 
   #closeUnused(idleMs: number): void {

@@ -19,6 +19,7 @@ import { checkTopicLists, definitionOf } from "./handler-definitions.ts";
 import { PER_HANDLER_OPTIONS, type PulsarConsumerOptions, type PulsarHandlerOptions } from "./handler-options.ts";
 import { readsNonPersistent } from "./handling-plan.ts";
 import { mergeOptions } from "./merge-options.ts";
+import { type RequestStorage, UNSTORED_OPTIONS } from "./request-storage.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "./resolve-consumer-options.ts";
 import { CONSTRUCTOR_DEFAULTS, moduleDefaultsOf } from "./server-defaults.ts";
 
@@ -31,6 +32,7 @@ export interface Registration {
   readonly definition?: AnyDefinition | undefined;
   readonly callback: MessageHandler;
   readonly isEvent: boolean;
+  readonly storage?: RequestStorage;
   readonly options: PulsarHandlerOptions;
 }
 
@@ -51,6 +53,8 @@ export interface ConsumerPlan {
   readonly names: readonly string[];
   readonly events: readonly EventRegistration[];
   readonly request: { readonly callback: MessageHandler; readonly name: string | undefined } | undefined;
+  /** Set if `storeRequests` is false for the request handler. */
+  readonly storage?: RequestStorage | undefined;
   /** Set for a stand-in, which leaves other messages to other instances where it can. */
   readonly isWanted?: (message: Message<unknown>) => boolean;
 }
@@ -128,7 +132,9 @@ function planConsumer(
   }
   const definition = definitionOf(group, problems);
   if (definition !== undefined) given.set("schema", schemaOfDefinition(definition));
-  const merged = mergeOptions(defaults, Object.fromEntries(given));
+  const storage = group.find(({ isEvent }) => !isEvent)?.storage;
+  const chosen = mergeOptions(defaults, Object.fromEntries(given));
+  const merged = storage === "unstored" ? mergeOptions(chosen, UNSTORED_OPTIONS) : chosen;
   const read = readerOf(merged);
   const hasWorkerDefaults = isFromModule(defaults);
   const builtIn = hasWorkerDefaults ? moduleDefaultsOf(topic, group, merged) : CONSTRUCTOR_DEFAULTS;
@@ -152,6 +158,7 @@ function planConsumer(
     namespace,
     options: { ...options, concurrency: Math.max(options.concurrency, ...sizes) },
     definition,
+    storage,
     hasWorkerDefaults,
     hasDefaultPosition: merged.subscriptionInitialPosition === undefined,
     names: [...new Set([...limited, ...group].flatMap((handler) => handler.options.name ?? []))],

@@ -42,6 +42,7 @@ import { type ConsumerServices, ManagedConsumer, type PulsarConsumerState } from
 import { type ConsumerPlan, planConsumers, type Registration } from "./plan-consumers.ts";
 import { PulsarHandlers } from "./pulsar-handlers.ts";
 import { RequestDeadlines } from "./request-deadlines.ts";
+import { withStorage } from "./request-storage.ts";
 import { INTERNALS, type ServerInternals, type SetupStep } from "./server-internals.ts";
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
 import { type PulsarServerEvents, ServerReports } from "./server-reports.ts";
@@ -259,7 +260,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   #plan(): ConsumerPlan[] {
     checkHandlerConfigs(this.#registrations, this.#options.handlers);
-    return planConsumers(this.#configured(), this.#handlerDefaults, this.#options.namespace);
+    const registrations = this.#configured().flatMap((each) => withStorage(each, this.#options.storeRequests));
+    return planConsumers(registrations, this.#handlerDefaults, this.#options.namespace);
   }
 
   /** Creates controls on demand, because start hooks use them before `listen()`. */

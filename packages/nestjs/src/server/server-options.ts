@@ -31,6 +31,12 @@ export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptio
    * so that a hybrid application can serve HTTP. The server then logs and retries every error until it has subscribed.
    */
   readonly startup?: "fail" | "retry" | "background" | undefined;
+  /**
+   * With false, each request handler also reads the non-persistent topic of its name, for callers with the same setting.
+   * Those requests and their replies never reach a disk. Events stay stored. A caller that still stores its requests
+   * gets its reply, and the server warns. A definition's own setting takes precedence. Default true.
+   */
+  readonly storeRequests?: boolean | undefined;
   /** Maximum replies per request awaiting a receipt. A stream that exceeds it fails. Default 10 000, minimum 1. */
   readonly maxPendingReplies?: number | undefined;
   /**
@@ -70,6 +76,7 @@ export function resolveServerOptions(options: PulsarServerOptions<string | AnyDe
     declareTopics: readTopicSetup(read, namespace),
     handlers: readHandlerConfigs(read),
     drainTimeoutMs: read.integer("drainTimeoutMs", { default: 10_000, min: 0 }),
+    storeRequests: read.boolean("storeRequests", true),
     maxPendingReplies: read.integer("maxPendingReplies", { default: 10_000, min: 1 }),
     controlTopic: readControlTopic(read, options.subscription),
     replyProducerIdleMs: read.int32("replyProducerIdleMs", 60_000),

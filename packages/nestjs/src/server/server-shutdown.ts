@@ -81,7 +81,9 @@ export class ServerShutdown {
     const hasEnded = await resolvesWithin(ended, this.#leftMs, systemClock, true);
     this.#leftMs = Math.max(0, deadlineMs - monotonicNow());
     if (hasEnded) return;
-    serverLogger.warn(`timed out after ${this.#timeoutMs} ms waiting for handlers; their messages will be redelivered`);
+    serverLogger.warn(
+      `timed out after ${this.#timeoutMs} ms waiting for handlers; their stored messages will be redelivered`,
+    );
     const reason = new StoppingError("the application is shutting down");
     this.#aborted.abort(reason);
     void this.ownRequests.close();

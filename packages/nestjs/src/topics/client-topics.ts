@@ -5,7 +5,7 @@ import {
   type PulsarClient,
   type TopicDeclaration,
 } from "@pulsewire/client";
-import { type Attacher, callerNeeds } from "@pulsewire/client/internal";
+import { type Attacher, callerNeeds, replyNeeds } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import { type ResolvedProxyOptions, replyTopicOf } from "../client/client-proxy-options.ts";
 import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
@@ -29,7 +29,9 @@ export class DeclaringClient {
 
   constructor(client: PulsarClient, { admin }: PulsarTopicSetup, options: ResolvedProxyOptions, logger: Logger) {
     // The topics in `checkRoutes` belong to other services, which choose their partitions.
-    const topics = clientTopicsOf({ ...options, routes: [] });
+    const own = clientTopicsOf({ ...options, routes: [] });
+    const replies = replyNeeds({ ...options, replyTopic: replyTopicOf(options) });
+    const topics = [...own, ...replies.filter(({ topic }) => !own.some((each) => each.topic === topic))];
     this.#declare = () => declareTopics(admin, topics, logger, this.#closing.signal);
     const after =
       <O, R>(attach: (options: O, call?: CallOptions) => Promise<R>) =>

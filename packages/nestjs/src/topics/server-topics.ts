@@ -1,5 +1,5 @@
-import { type Logger, PulsarError, type TopicDeclaration } from "@pulsewire/client";
-import { handlingNeeds, isTopicNeed, type Need } from "@pulsewire/client/internal";
+import type { Logger, TopicDeclaration } from "@pulsewire/client";
+import { handlingNeeds, isTopicNeed, type Need, withPartitions } from "@pulsewire/client/internal";
 import { serverLogger } from "../logger.ts";
 import { controlTopicDeclaration } from "../server/control-topic.ts";
 import { handlingPlanOf } from "../server/handling-plan.ts";
@@ -20,7 +20,9 @@ function handlerNeeds(plans: readonly ConsumerPlan[], options: ResolvedServerOpt
   const controlTopic = controlTopicDeclaration(options).topic;
   const needsOf = (plan: ConsumerPlan): Need[] =>
     handlingNeeds(handlingPlanOf(plan)).map((need) =>
-      plan.request !== undefined && isTopicNeed(need) && need.topic === plan.topic ? { ...need, controlTopic } : need,
+      plan.request !== undefined && isTopicNeed(need) && need.topic === plan.topic
+        ? withPartitions({ ...need, controlTopic }, plan.storage === "unstored")
+        : need,
     );
   return [...(options.declareTopics?.topics ?? []), ...plans.flatMap(needsOf)];
 }
@@ -46,18 +48,8 @@ export function declaringStep(
   startup: Startup,
   reports: ServerReports,
 ): SetupStep {
-  const declare: SetupStep = async (plans, signal) => {
-    await declareTopics(admin, handlerNeeds(plans, options).filter(isTopicNeed), serverLogger, signal);
-    for (const control of controlTopicsOf(plans, options)) {
-      await declareTopics(admin, [control], serverLogger, signal).catch((error: unknown) => {
-        // Running instances may have auto-created it without partitions. It works that way until they all stop.
-        if (!PulsarError.isPulsarError(error) || error.code !== "INVALID_CONFIGURATION") throw error;
-        serverLogger.warn(
-          `${control.topic} is not partitioned, so the broker will not keep it; choose a new controlTopic`,
-        );
-      });
-    }
-  };
+  const declare: SetupStep = (plans, signal) =>
+    declareTopics(admin, serverNeeds(plans, options).filter(isTopicNeed), serverLogger, signal);
   return async (plans, signal) => {
     warnOfPatterns(plans, serverLogger);
     const warn = (error: unknown): void => reports.onStartDelayed("has not declared its topics yet", error);

@@ -1,7 +1,15 @@
 // Declares topics through an admin client that the user passes in, so that @pulsewire/admin stays an optional peer.
 
-import type { Logger, TopicDeclaration } from "@pulsewire/client";
-import { type AnyDefinition, isRecord, isString, topicNameOf } from "@pulsewire/protocol/internal";
+import { type Logger, PulsarError, type TopicDeclaration } from "@pulsewire/client";
+import { isUnstored, unstoredTopicOf } from "@pulsewire/client/internal";
+import {
+  type AnyDefinition,
+  isDefinition,
+  isNonPersistent,
+  isRecord,
+  isString,
+  topicNameOf,
+} from "@pulsewire/protocol/internal";
 import { checkDefinition } from "../definitions.ts";
 import type { OptionReader } from "../option-reader.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
@@ -33,7 +41,7 @@ export function readTopicSetup(options: OptionReader, namespace: string): Pulsar
   const resolved = topics.map((one) => {
     const topic = topicOfPattern(topicNameOf(one.topic), namespace);
     checkDefinition(one.topic, topic);
-    return { ...one, topic };
+    return { ...one, topic: isDefinition(one.topic) && isUnstored(one.topic) ? unstoredTopicOf(topic) : topic };
   });
   return admin && { admin, topics: resolved };
 }
@@ -45,10 +53,22 @@ export async function declareTopics(
   logger: Logger,
   signal?: AbortSignal,
 ): Promise<void> {
-  await admin.declareTopics(topics.map(withoutGrants), {
-    signal,
-    onChange: ({ description }) => logger.info(description),
-  });
+  const declare = (list: readonly TopicDeclaration[]): Promise<unknown> =>
+    admin.declareTopics(list.map(withoutGrants), { signal, onChange: ({ description }) => logger.info(description) });
+  const kept = topics.filter(isKeptByPartition);
+  await declare(topics.filter((each) => !kept.includes(each)));
+  for (const each of kept) {
+    await declare([each]).catch((error: unknown) => {
+      // Running instances may have auto-created it without partitions. It works that way until they all stop.
+      if (!PulsarError.isPulsarError(error) || error.code !== "INVALID_CONFIGURATION") throw error;
+      logger.warn(`${each.topic} is not partitioned, so the broker will not keep it; choose a new name for it`);
+    });
+  }
+}
+
+/** Matches the control topic and the topics of unstored requests. A user's own declarations need no `actions`. */
+function isKeptByPartition({ topic, partitions, actions }: TopicDeclaration): boolean {
+  return actions !== undefined && partitions === 1 && isNonPersistent(String(topic));
 }
 
 /** An admin client of an earlier release rejects the fields that only `pulsewire apply` reads. */

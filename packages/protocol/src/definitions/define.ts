@@ -23,6 +23,7 @@ interface GivenOptions
   readonly name: string;
   readonly key?: KeyOf;
   readonly reply?: StandardValidator;
+  readonly storeRequests?: boolean;
 }
 
 const encoder = new TextEncoder();
@@ -59,7 +60,7 @@ export function defineRequest(options: object): AnyDefinition {
 }
 
 function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefinition {
-  const { schema, validator, avroDefinition, whenMissing, key, keyGroups, reply } = options;
+  const { schema, validator, avroDefinition, whenMissing, key, keyGroups, reply, storeRequests } = options;
   const isRequest = kind === "request";
   const known = [
     "name",
@@ -68,7 +69,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
     "validator",
     "avroDefinition",
     "whenMissing",
-    isRequest ? "reply" : "schema",
+    ...(isRequest ? ["reply", "storeRequests"] : ["schema"]),
   ];
   for (const name in options) {
     if (!known.includes(name)) throw new TypeError(formatProblem(unknownOption("", name, known)));
@@ -84,6 +85,8 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
     check("schema", schema, (validator ?? avroDefinition) === undefined, "omitted with validator or avroDefinition");
     check("whenMissing", whenMissing, whenMissing === undefined, "omitted with schema");
   }
+  if (storeRequests !== undefined)
+    check("storeRequests", storeRequests, typeof storeRequests === "boolean", "a boolean");
   checkWhenMissing("whenMissing", whenMissing, "an object", []);
   const parts: DefinitionParts = {
     schema: schema ?? jsonSchema("validator", validator, whenMissing),
@@ -93,6 +96,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
     encodeWithKey: key && keyedEncode(key),
     keyGroups,
     reply: isRequest ? jsonSchema("reply", reply) : undefined,
+    storeRequests,
   };
   const parse = (json: string): unknown => parts.schema.decode(encoder.encode(json));
   const stringify = (value: unknown): string => decoder.decode(parts.schema.encode(value));

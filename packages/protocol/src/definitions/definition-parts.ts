@@ -35,6 +35,7 @@ export interface DefinitionParts {
   readonly keyGroups?: number | undefined;
   /** Set for a request. It registers nothing, because one reply topic carries the replies to all requests. */
   readonly reply: Schema<unknown> | undefined;
+  readonly storeRequests?: boolean | undefined;
 }
 
 /** Returns undefined for anything but a definition. */

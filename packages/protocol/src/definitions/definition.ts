@@ -113,6 +113,11 @@ export interface SchemaTopicOptions<Value, Input = never> extends DefinitionOpti
 export interface RequestOptions<V extends StandardValidator, R extends StandardValidator> extends JsonTopicOptions<V> {
   /** Validates each reply, in the handler's process and in the caller's. */
   readonly reply: R & Repeatable<R>;
+  /**
+   * With false, requests and replies use non-persistent topics, so they are faster and never reach a disk. A request
+   * that no service has room for is dropped, and its call times out. Defaults to the option of the caller or server.
+   */
+  readonly storeRequests?: boolean | undefined;
 }
 
 /**

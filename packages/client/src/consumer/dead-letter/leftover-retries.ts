@@ -223,7 +223,7 @@ export class LeftoverRetries<T> {
         this.#onBusy(progress);
         taker.onQueued?.(entry);
       },
-    } satisfies Required<Omit<MessageTaker, "leftovers" | "problem">>);
+    } satisfies Required<Omit<MessageTaker, "leftovers" | "problem" | "keepsQueue">>);
     const deadLetterPolicy = policy && {
       ...policy,
       deadLetterTopic: policy.deadLetterTopic ?? sharedDeadLetterTopicOf(origin, subscription),

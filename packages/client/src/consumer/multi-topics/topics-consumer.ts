@@ -109,6 +109,11 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
       interception: ConsumerInterception.of(options.interceptors, this, context.logger),
       partitions: () => this.#queue.active(),
       partitionOf: ({ topic }) => this.#set.get(topic),
+      stopDelivery: () => {
+        // This also covers a partition that is added later.
+        this.pause();
+        return Promise.all(this.#set.all.map((partition) => partition.stopDelivery()));
+      },
     };
     this.#set = new ConsumerSet(this.#queue, this.errorContext);
     this.attachments = new TopicAttachments({

@@ -48,6 +48,8 @@ export interface Incoming<T> {
   readonly interception: ConsumerInterception<T> | undefined;
   /** May omit the partitions without queued messages. */
   partitions(): Iterable<IncomingPartition<T>>;
+  /** Leaves the subscription, but keeps the queue. Resolves once the last message has arrived. Never rejects. */
+  stopDelivery(): Promise<unknown>;
   /** Returns undefined if the message's topic was removed. */
   partitionOf(message: Message<T>): IncomingPartition<T> | undefined;
 }

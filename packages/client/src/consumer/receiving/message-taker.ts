@@ -18,6 +18,8 @@ export interface MessageTaker {
    * dispatcher reads up to 100 batches, and discards those that do not fit.
    */
   readonly growsQueue: boolean;
+  /** Whether queued messages outlast a disconnect, because the broker has no copy. */
+  readonly keepsQueue?: boolean;
   /** Undefined if the taker wants nothing from retry topics that its options do not name. */
   readonly leftovers?: LeftoverTaker | undefined;
   /** Why the taker is stuck, if it is. */

@@ -178,7 +178,15 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.memory?.detach();
     this.limitCheck?.stop();
     this.#rewind.clear();
-    this.#drop();
+    // The next SUBSCRIBE grants a full queue, so kept messages hold no permits.
+    if (this.#partition.taker?.keepsQueue && this.queue.closedWith === undefined)
+      this.#releasedEarly = this.queue.length;
+    else this.#drop();
+  }
+
+  /** Whether an entry has arrived that is not queued yet, for example because its schema is loading. */
+  get isDecoding(): boolean {
+    return this.#parked.length > 0;
   }
 
   /** Stops granting permits. Messages already requested still arrive. */

@@ -37,6 +37,8 @@ export interface HandlingPlan {
 
 export interface RequestPlan {
   readonly isRequest: (message: Message<unknown>) => boolean;
+  /** Whether the broker keeps no copy, so that a closing instance must answer all that it has received. */
+  readonly isUnstored?: boolean | undefined;
   /** If set, all other messages are left to other instances, provided that the subscription can return them. */
   readonly isWanted?: ((message: Message<unknown>) => boolean) | undefined;
 }

@@ -1,0 +1,31 @@
+// With `storeRequests: false`, a request and its replies use the non-persistent topics of the same names.
+
+import { type AnyDefinition, fullName, isNonPersistent, partsOf, withDomain } from "@pulsewire/protocol/internal";
+import type { TopicDeclaration } from "../needs/topic-declaration.ts";
+import type { Destination } from "./producers.ts";
+
+/** @param topic a full name */
+export function unstoredTopicOf(topic: string): string {
+  return withDomain("non-persistent", topic);
+}
+
+/** @param storeRequests the option of the caller or server, which a definition overrides */
+export function isUnstored(definition: AnyDefinition | undefined, storeRequests: boolean = true): boolean {
+  return definition?.kind !== "topic" && !(partsOf(definition)?.storeRequests ?? storeRequests);
+}
+
+/** Returns where the requests for a destination really go. */
+export function routeRequest(to: Destination, storeRequests: boolean): Destination {
+  const { topic, definition } = to;
+  return isUnstored(definition, storeRequests) ? { topic: unstoredTopicOf(topic), definition } : to;
+}
+
+/** Returns the topic that a definition in a declaration stands for. */
+export function declaredTopicOf(definition: AnyDefinition): string {
+  return isUnstored(definition) ? unstoredTopicOf(fullName(definition.name)) : definition.name;
+}
+
+/** Pulsar forgets an idle or unloaded non-persistent topic that has no partitions. */
+export function withPartitions(need: TopicDeclaration, isForUnstored: boolean): TopicDeclaration {
+  return isForUnstored && isNonPersistent(need.topic) ? { ...need, partitions: 1 } : need;
+}
