@@ -22,6 +22,7 @@ const LOST: Fault = {
   waitMs: RESTARTED.waitMs,
 };
 const SILENT: Fault = { reason: "the service's instance has stopped or lost its broker", waitMs: 30_000 };
+const EXPIRED: Fault = { ...SILENT, reason: `${SILENT.reason}, and the request is too old to run again` };
 
 type Reply = Message<unknown>;
 
@@ -76,7 +77,8 @@ export class ReplyStream {
     const run = this.#runOf(message, sequence);
     if (run.fault !== undefined) return;
     run.sent = Math.max(run.sent, sequence);
-    if (status !== undefined) run.isStopped ||= status === "stopped";
+    if (status === "expired") run.fault = EXPIRED;
+    else if (status !== undefined) run.isStopped ||= status === "stopped";
     // An error may skip ahead, because it can replace replies that failed to send.
     else if (sequence === run.next || (sequence > run.next && error !== undefined)) this.#advance(run, message);
     else if (sequence > run.next && run.early.size < MAX_EARLY_REPLIES) run.early.set(sequence, message);

@@ -1,5 +1,14 @@
+import { randomUUID } from "node:crypto";
 import type { Message, PulsarClient } from "@pulsewire/client";
-import { callerIdOf, encodePayload, GRACE_MS, newRequestId, PROPERTIES, Producers } from "@pulsewire/client/internal";
+import {
+  callerIdOf,
+  encodePayload,
+  GRACE_MS,
+  newRequestId,
+  PROPERTIES,
+  Producers,
+  statusMessage,
+} from "@pulsewire/client/internal";
 import { Deferred, monotonicNow, systemClock } from "@pulsewire/protocol/internal";
 import type { ControlTopic } from "./control-topic.ts";
 
@@ -55,12 +64,24 @@ export class RequestDeadlines {
     if (replyTopic === "" || !(isLate || isEarly)) return isLate;
     const isRecent = known !== undefined && monotonicNow() - known.probedAtMs < MAX_READING_AGE_MS;
     const caller = isRecent ? known : this.#startProbe(replyTopic, callerId);
-    return caller.probed.promise.then(() => timeOf(caller) > deadline);
+    return caller.probed.promise.then(() => {
+      const isExpired = timeOf(caller) > deadline;
+      if (isExpired && PROPERTIES.stream in properties && PROPERTIES.acceptsStatus in properties)
+        this.#reportExpired(replyTopic, properties[PROPERTIES.id] ?? "");
+      return isExpired;
+    });
   }
 
   close(): Promise<void> {
     for (const { probed } of this.#callers.values()) probed.resolve();
     return this.#producers.close();
+  }
+
+  /** A stream outlives its request's deadline, so its caller may be waiting for this redelivery to continue it. */
+  #reportExpired(topic: string, id: string): void {
+    const status = statusMessage(id, randomUUID(), "expired");
+    // Without the status, the caller times out.
+    this.#producers.use({ topic }, (producer) => producer.send(status)).catch(() => {});
   }
 
   #startProbe(replyTopic: string, callerId: string): Caller {

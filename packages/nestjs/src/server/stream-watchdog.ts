@@ -47,6 +47,7 @@ export class StreamWatchdog {
   /** The control topic that the caller was last told of. */
   #named: string | undefined;
   #isNamedInReply = false;
+  #hasHeartbeats = false;
   #checkTimer: Timer | undefined;
   #heartbeatTimer: Timer | undefined;
   #lastReplyAtMs: number | undefined;
@@ -93,7 +94,7 @@ export class StreamWatchdog {
     this.#checkTimer = this.#clock.setTimeout(() => {
       this.#scheduleCheck();
       if (this.#lastReplyAtMs === undefined && this.#stream.isPromise()) return;
-      if (!this.#isNamedInReply) this.#checkTimeout();
+      if (!this.#isNamedInReply && !this.#hasHeartbeats) this.#checkTimeout();
       if (this.#call.reason !== undefined) return;
       this.#stream.slot.onHeld();
       if (PROPERTIES.acceptsStatus in this.#request) this.#report();
@@ -123,8 +124,10 @@ export class StreamWatchdog {
   #onControl(properties: Properties): void {
     const reason = "the caller cancelled the request";
     if (PROPERTIES.id in properties) this.#cancel(reason);
-    else if (PROPERTIES.heartbeat in properties) this.#expectHeartbeat();
-    else if (!(PROPERTIES.run in properties)) this.#onCallerGone(reason);
+    else if (PROPERTIES.heartbeat in properties) {
+      this.#hasHeartbeats = true;
+      this.#expectHeartbeat();
+    } else if (!(PROPERTIES.run in properties)) this.#onCallerGone(reason);
   }
 
   #expectHeartbeat(): void {
@@ -143,6 +146,7 @@ export class StreamWatchdog {
 
   /** Unless the caller has asked for a stream, the Observable may be in the middle of its work, such as a payment. */
   #onCallerGone(reason: string): void {
+    this.#hasHeartbeats = false;
     if (PROPERTIES.stream in this.#request) this.#cancel(reason);
     else this.#stream.slot.release();
   }

@@ -3,8 +3,11 @@
 import type { ProducerMessage } from "../../producer-message.ts";
 import { PROPERTIES } from "./properties.ts";
 
-/** `asking`: the run waits for the caller's permission. `stopped`: it has left the request to another run. */
-export type RunStatus = "asking" | "running" | "stopped";
+/**
+ * `asking`: the run waits for the caller's permission. `stopped`: it has left the request to another run. `expired`: it
+ * was skipped, because the request is past its deadline.
+ */
+export type RunStatus = "asking" | "running" | "stopped" | "expired";
 
 /** How often a quiet stream reports that it is running. */
 export const STATUS_INTERVAL_MS = 4000;

@@ -9,7 +9,7 @@ import {
 } from "@pulsewire/nestjs";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { defineRequest } from "@pulsewire/protocol/topics";
-import { finalize, lastValueFrom, NEVER, Subject, tap } from "rxjs";
+import { finalize, interval, lastValueFrom, NEVER, Subject, tap } from "rxjs";
 import { expect, vi } from "vitest";
 import { z } from "zod";
 import type { BehaviourBroker, BehaviourContext } from "../../../src/suite/behaviour-context.ts";
@@ -141,6 +141,22 @@ onEachBroker("A request handler with atMostOnce", (behaviour) => {
 });
 
 onEachBroker("A reply stream", (behaviour) => {
+  behaviour(
+    "fails promptly in a deploy if it is older than its timeout",
+    async (context) => {
+      const { request, start, caller } = setUp(context, () => interval(500));
+      const { app } = await start({ drainTimeoutMs: 0 });
+      const read = async (): Promise<void> => {
+        for await (const value of caller.streamFrom(request, 0, { requestTimeoutMs: 5000 })) {
+          if (value === 10) await start().then(() => app.close());
+        }
+      };
+      await expect(read()).rejects.toThrow("too old to run again");
+    },
+    60_000,
+    ["long"],
+  );
+
   for (const [result, values, expected] of [
     ["continues", [1, 2, 3], [1, 2, 3, "end"]],
     ["fails", [3, 4, 5], [1, 2, "STREAM_INTERRUPTED"]],
