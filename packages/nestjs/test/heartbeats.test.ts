@@ -22,8 +22,14 @@ async function startStream(test: TestContext, ageMs: number, requestTimeoutMs?: 
   await control.open();
   const call = Object.assign(new RunningCall(0), { startedAtMs: clock.monotonicNow() - ageMs });
   const request = { "pw-id": "id", ...(requestTimeoutMs && { "pw-timeout": String(requestTimeoutMs) }) };
-  const slot = { onHeld() {}, release() {}, onEnded() {} };
-  new StreamWatchdog(control, call, request, { slot, isPromise: () => false, sendStatus() {} }, clock).onReply();
+  const slot = { onHeld() {}, release() {}, onEnded() {}, evict: () => true, canSpare: () => true };
+  new StreamWatchdog(
+    control,
+    call,
+    request,
+    { slot, isPromise: () => false, run: () => "run", sendStatus() {} },
+    clock,
+  ).onReply();
   const logger = loggerOf("PulsarClientProxy");
   const reports = { log: new OperatorLog("the proxy", logger), warn: (text: string) => logger.warn(text) };
   return { clock, control, call, caller: new StreamControl(client, reports, clock) };

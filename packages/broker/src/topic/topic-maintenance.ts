@@ -37,6 +37,7 @@ export class TopicMaintenance {
   /** Starts at -Infinity so that a newly loaded topic is checked on the next run. */
   #quotasCheckedAtMs = Number.NEGATIVE_INFINITY;
   #writtenLedgerId: number;
+  readonly #loadedLedgerId: number | undefined;
   /**
    * The end of the oldest closed ledger. Trimming runs when the slowest cursor reaches it. Undefined if there is
    * nothing to trim.
@@ -47,6 +48,7 @@ export class TopicMaintenance {
     this.#core = core;
     this.#topic = topic;
     this.#writtenLedgerId = topic.ledger.lastConfirmed.ledgerId;
+    this.#loadedLedgerId = topic.ledger.ledgers.at(-1)?.ledgerId;
     this.#findTrimmable();
   }
 
@@ -87,6 +89,8 @@ export class TopicMaintenance {
     if (end === undefined) return;
     const slowest = slowestPosition(this.#topic.topicSubscriptions.byName.values());
     if (slowest !== undefined && comparePositions(slowest, end) < 0) return;
+    // As in Apache Pulsar, a reload alone deletes nothing, so that non-durable consumers can reconnect and catch up.
+    if (slowest === undefined && this.#topic.ledger.ledgers.at(-1)?.ledgerId === this.#loadedLedgerId) return;
     this.trim();
     // If retention kept the ledger, leave it to the next periodic run.
     if (this.#trimmableAt !== undefined && comparePositions(this.#trimmableAt, end) === 0)

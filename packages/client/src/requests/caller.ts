@@ -12,7 +12,7 @@ import {
   type RequestCallOptions,
   resolveCallerOptions,
 } from "./caller-options.ts";
-import type { ReplyPacket } from "./pending-request.ts";
+import type { PendingRequest, ReplyPacket } from "./pending-request.ts";
 import { RequestFailedError } from "./request-failed-error.ts";
 import { RequestSender } from "./request-sender.ts";
 import { encodeInput, missingReplyOf } from "./wire/defined-payload.ts";
@@ -66,7 +66,7 @@ export function createCaller(options: CallerOptions): Caller {
 }
 
 interface Receiver {
-  readonly isStream?: true;
+  readonly wants: PendingRequest["wants"];
   readonly onReply: (reply: unknown) => void;
   /** Called once, unless the request is cancelled. */
   readonly onEnd: (failure?: { readonly error: unknown }) => void;
@@ -96,6 +96,7 @@ class ClientCaller implements Caller {
     return new Promise((resolve, reject) => {
       let last: unknown;
       this.#send(request, value, options, {
+        wants: "last reply",
         onReply: (reply) => {
           last = reply;
         },
@@ -136,7 +137,7 @@ class ClientCaller implements Caller {
       const message = `${MAX_UNREAD_REPLIES} replies from ${topic} are unread; read the stream faster, or request less`;
       onEnd({ error: new MemoryBufferIsFullError(message, { topic }) });
     };
-    const cancel = this.#send(request, value, options, { isStream: true, onReply, onEnd });
+    const cancel = this.#send(request, value, options, { wants: "stream", onReply, onEnd });
     try {
       while (unread.length > 0 || end === undefined) {
         options?.signal?.throwIfAborted();
@@ -189,7 +190,7 @@ class ClientCaller implements Caller {
       if (response !== undefined || !isDisposed) receiver.onReply(response);
       if (isDisposed) end();
     });
-    request.isStream = receiver.isStream === true;
+    request.wants = receiver.wants;
     const stopListening = onAbort(signal, () => end({ error: signal?.reason }));
     void this.#sender.publish(to, request, (own) => ({ value: input.value, key, properties: { ...given, ...own } }));
     return cancel;

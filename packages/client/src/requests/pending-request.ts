@@ -24,8 +24,8 @@ export interface PendingRequest {
   readonly onTimeout: (() => string | undefined)[];
   /** Whether the broker has confirmed the request. */
   isStored: boolean;
-  /** Whether it comes from `streamFrom()`. */
-  isStream: boolean;
+  /** What the caller uses. Undefined for Nest's `send()`, which serves both purposes. */
+  wants: "stream" | "last reply" | undefined;
   /** The number of replies that the callback has got. */
   next: number;
   /** Undefined for the usual request, which has one reply. */

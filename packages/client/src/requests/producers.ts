@@ -102,6 +102,11 @@ export class Producers {
     return entry?.producer !== undefined && entry.blockers === 0 && !hasEnded(entry.producer);
   }
 
+  /** Returns the producer if it is open. It is not kept open for the caller. */
+  peek(to: Destination): Producer<unknown> | undefined {
+    return this.has(to) ? this.#entries.get(keyOf(to))?.producer : undefined;
+  }
+
   /** Whether a producer for the topic is open or connecting. */
   publishesTo(topic: string): boolean {
     return [...this.#entries.values()].some((entry) => entry.topic === topic);

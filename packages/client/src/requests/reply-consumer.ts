@@ -116,7 +116,7 @@ export class ReplyConsumer {
       onTimeout: [],
       isStored: false,
       next: 0,
-      isStream: false,
+      wants: undefined,
       stream: undefined,
       permittedRun: undefined,
       timer: this.#startTimer(id, timeoutMs),
@@ -131,7 +131,7 @@ export class ReplyConsumer {
   }
 
   /** Returns the properties to publish a request with. */
-  propertiesOf({ id, deadlineMs, timeoutMs, isStream }: PendingRequest): Record<string, string> {
+  propertiesOf({ id, deadlineMs, timeoutMs, wants }: PendingRequest): Record<string, string> {
     const properties: Record<string, string> = {
       [PROPERTIES.kind]: "req",
       [PROPERTIES.id]: id,
@@ -139,7 +139,7 @@ export class ReplyConsumer {
       [PROPERTIES.deadline]: String(deadlineMs),
       [PROPERTIES.acceptsStatus]: "1",
     };
-    if (isStream) properties[PROPERTIES.stream] = "1";
+    if (wants === "stream") properties[PROPERTIES.stream] = "1";
     if (this.#control.canSendHeartbeats) properties[PROPERTIES.timeout] = String(timeoutMs);
     return properties;
   }
@@ -289,8 +289,14 @@ export class ReplyConsumer {
         else this.#deliver(pending, reply);
       },
       onInterrupted: (reason) => this.cancel(pending.id)?.callback({ err: interruption(reason), isFromService: true }),
+      wantsLastOnly: pending.wants === "last reply",
+      onIgnored: ({ properties }) => {
+        const topic = this.#checkControlTopic(properties[PROPERTIES.answerTo] ?? properties[PROPERTIES.cancelTo]);
+        const run = properties[PROPERTIES.run];
+        if (topic !== undefined && run !== undefined) void this.#control.dismiss(topic, pending.id, run);
+      },
       hasOneRun: () =>
-        (pending.isStream || pending.next > 0) &&
+        (pending.wants === "stream" || pending.next > 0) &&
         (pending.permittedRun !== undefined || isNonPersistent(pending.topic)),
     });
     return pending.stream;

@@ -37,6 +37,8 @@ class Run {
   readonly early: Map<number, Reply> = new Map();
   /** The producer's sequence id of the first reply. */
   start: Reply["sequenceId"] | undefined;
+  /** Only kept for a caller that wants the last value. */
+  lastValue: Reply | undefined;
   isStopped = false;
   fault: Fault | undefined;
 }
@@ -45,6 +47,10 @@ interface Receiver {
   /** Gets a value, an error or the end. Undefined is an end without a new value. */
   readonly onReply: (reply: Reply | undefined) => void;
   readonly onInterrupted: (reason: string) => void;
+  /** Gets the later messages of a run that cannot continue the stream. */
+  readonly onIgnored: (message: Reply) => void;
+  /** Whether only the last value counts, so that any run may complete the call. */
+  readonly wantsLastOnly: boolean;
   /** Whether the stream depends on one run, because no other can replace it. */
   readonly hasOneRun: () => boolean;
 }
@@ -75,7 +81,10 @@ export class ReplyStream {
     const sequence = Number(message.properties[PROPERTIES.sequence]);
     if (!Number.isInteger(sequence)) return;
     const run = this.#runOf(message, sequence);
-    if (run.fault !== undefined) return;
+    if (run.fault !== undefined) {
+      this.#receiver.onIgnored(message);
+      return;
+    }
     run.sent = Math.max(run.sent, sequence);
     if (status === "expired") run.fault = EXPIRED;
     else if (status !== undefined) run.isStopped ||= status === "stopped";
@@ -115,7 +124,9 @@ export class ReplyStream {
   #advance(run: Run, first: Reply): void {
     let reply: Reply | undefined = first;
     while (reply !== undefined && !this.#isClosed && run.fault === undefined) {
-      if (run.next === this.#delivered) this.#deliver(run, reply);
+      if (this.#receiver.wantsLastOnly && (isValue(reply) || (run.next > 0 && !(PROPERTIES.error in reply.properties))))
+        this.#deliverAny(run, reply);
+      else if (run.next === this.#delivered) this.#deliver(run, reply);
       else this.#compare(run, reply);
       reply = run.early.get(run.next);
       run.early.delete(run.next);
@@ -127,6 +138,14 @@ export class ReplyStream {
     this.#checksum = run.checksum = checksumOf(reply, run.checksum);
     if (this.#checksums.length < MAX_CHECKSUMS) this.#checksums.push(run.checksum);
     this.#receiver.onReply(reply);
+  }
+
+  #deliverAny(run: Run, reply: Reply): void {
+    this.#delivered = Math.max(this.#delivered, ++run.next);
+    if (isValue(reply)) run.lastValue = reply;
+    // Another run's value may have come in between.
+    else if (run.lastValue !== undefined && this.#runs.size > 1) this.#receiver.onReply(run.lastValue);
+    if (!this.#isClosed) this.#receiver.onReply(reply);
   }
 
   #compare(run: Run, reply: Reply): void {

@@ -34,8 +34,8 @@ export class StreamControl {
   constructor(client: Attacher, reports: CallerReports, clock: Clock = systemClock) {
     this.#reports = reports;
     this.#clock = clock;
-    this.#producers = new Producers(client, 0, () => ({}));
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
+    this.#producers = new Producers(client, 0, () => settings);
     this.#answerProducers = new Producers(
       withoutProbes(client),
       MAX_ANSWER_PRODUCERS,
@@ -54,11 +54,21 @@ export class StreamControl {
    *
    * @param run the permitted run, or undefined if the call has ended
    */
-  async answer(topic: string, id: string, run?: string): Promise<PulsarError | undefined> {
-    const properties = { [PROPERTIES.request]: id, ...(run !== undefined && { [PROPERTIES.run]: run }) };
-    const sent = this.#answerProducers.use({ topic }, (producer) =>
-      producer.send({ value: new Uint8Array(), properties }),
-    );
+  answer(topic: string, id: string, run?: string): Promise<PulsarError | undefined> {
+    return this.#answer(topic, { [PROPERTIES.request]: id, ...(run !== undefined && { [PROPERTIES.run]: run }) });
+  }
+
+  /** Ends a run whose replies are of no use. The stream's heartbeats would keep it running. */
+  dismiss(topic: string, id: string, run: string): Promise<unknown> {
+    return this.#answer(topic, { [PROPERTIES.request]: id, [PROPERTIES.run]: run, [PROPERTIES.ignored]: "1" });
+  }
+
+  async #answer(topic: string, properties: Readonly<Record<string, string>>): Promise<PulsarError | undefined> {
+    const message = { value: new Uint8Array(), properties };
+    // A closing client creates no producer, and is about to close that of the heartbeats.
+    const sent =
+      this.#producers.peek({ topic })?.send(message) ??
+      this.#answerProducers.use({ topic }, (producer) => producer.send(message));
     this.#answering.add(sent);
     const refusal = await sent.then(() => undefined, refusalOf);
     this.#answering.delete(sent);

@@ -11,7 +11,10 @@ type Format = "named" | "keyed" | "unkeyed";
  * Each step is a run's letter, a sequence number, and then `=value`, `=value.` for the last reply, or `:status`.
  * A lower-case run has the same producer as its upper-case one. `wait` lets the stream's timer expire.
  */
-function play(steps: string, { format = "named" as Format, topic = "persistent://a/b/c", hasOneRun = false } = {}) {
+function play(
+  steps: string,
+  { format = "named" as Format, topic = "persistent://a/b/c", hasOneRun = false, wantsLastOnly = false } = {},
+) {
   const seen: string[] = [];
   let onTimer: (() => void) | undefined;
   vi.spyOn(systemClock, "setTimeout").mockImplementation((callback) => {
@@ -31,6 +34,8 @@ function play(steps: string, { format = "named" as Format, topic = "persistent:/
       if (reply === undefined || "pw-end" in reply.properties) end("end");
     },
     onInterrupted: (reason) => end(/again|was lost|stopped/.exec(reason)?.[0] ?? reason),
+    wantsLastOnly,
+    onIgnored: () => {},
     hasOneRun: () => hasOneRun,
   });
   for (const step of steps.split(" ")) {
@@ -80,6 +85,10 @@ it("fails at once if the first run has said that it stopped", () => {
   expect(play("A0=x A1:stopped wait")).toBe("x");
   expect(play("A0=x A1:stopped B0=p")).toBe("x again");
   expect(play("A0=x B0=p A1:stopped")).toBe("x again");
+});
+
+it("lets any run complete a call that only uses the last value", () => {
+  expect(play("A0=x A1=y A2:stopped B0=p B1=q.", { wantsLastOnly: true })).toBe("x y p q end");
 });
 
 it("notices a difference late in a long stream", () => {

@@ -53,8 +53,8 @@ import { PulsarRecord, type PulsarRecordOptions, toRecord, withOwnBytes } from "
 // Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTurn = promisify(setImmediate);
 
-/** Marks the records of `streamFrom()` on their way through Nest's `send()`. */
-const streamOptions: WeakSet<PulsarRecordOptions> = new WeakSet();
+/** Marks the records of `streamFrom()` and `requestFrom()` on their way through Nest's `send()`. */
+const wanted: WeakMap<PulsarRecordOptions, "stream" | "last reply"> = new WeakMap();
 
 /** The result of `emit()`, once the broker has stored the event. */
 export interface PulsarReceipt {
@@ -248,7 +248,7 @@ export class PulsarClientProxy extends ClientProxy {
     options?: Omit<PulsarRecordOptions, "schema">,
   ): Observable<Reply> {
     const record = new PulsarRecord(value, { ...options });
-    if (!this.#wantsOneReply) streamOptions.add(record.options);
+    wanted.set(record.options, this.#wantsOneReply ? "last reply" : "stream");
     return this.send(request, record);
   }
 
@@ -429,7 +429,7 @@ export class PulsarClientProxy extends ClientProxy {
     const { requestTimeoutMs = this.#options.requestTimeoutMs } = options;
     const to = routeRequest(this.#destinationOf(packet.pattern, "request"), this.#options.storeRequests);
     const request = sender.expect(to, requestTimeoutMs, callback);
-    request.isStream = streamOptions.has(options);
+    request.wants = wanted.get(options);
     const waits: Promise<unknown>[] = [];
     const end = announceRequest(request, sender.replyTopicOf(to), this, waits);
     // The turn keeps the call order, as in dispatchEvent().

@@ -19,8 +19,10 @@ import { RequestControl } from "./request-control.ts";
 import type { ServerReports } from "./server-reports.ts";
 
 /** The answer travels on a non-persistent topic, so it can be lost. */
-const MIN_REPEAT_MS = 250;
-const MIN_RECONNECT_CHECK_MS = 10;
+const REPEAT_MS = 250;
+const MAX_ORDERED_WAIT_MS = 5000;
+/** The longest default delay between a caller's attempts to reconnect. */
+const RECONNECT_MS = 60_000;
 /** A caller that takes longer to answer may have gone, so its requests wait without a slot. */
 const SILENT_AFTER_MS = 1000;
 /** The wait for a caller that states no deadline. */
@@ -40,11 +42,14 @@ interface Services {
 export class AtMostOnce {
   readonly #services: Services;
   readonly #silentCallers: Set<string> = new Set();
+  readonly #goneCallers: Set<string> = new Set();
+  readonly #keepsOrder: boolean;
   /** The reply topics of the callers that cannot be asked, and the ids of their requests. */
   readonly #olderCallers: Set<string> = new Set();
   readonly #started: Set<string> = new Set();
 
-  constructor(services: Services) {
+  constructor(services: Services, { ordering }: { readonly ordering: string }) {
+    this.#keepsOrder = ordering !== "none";
     this.#services = services;
   }
 
@@ -67,50 +72,76 @@ export class AtMostOnce {
   async #ask(delivery: Delivery, producer: Producer<unknown>, id: string): Promise<Outcome | undefined> {
     const { call, slots } = delivery;
     const run = randomUUID();
-    const isPermitted = await this.#waitForAnswer(delivery, producer, run);
-    if (isPermitted) await slots.reacquire(call);
-    if (call.reason === undefined) return isPermitted ? undefined : SKIPPED;
-    // The server is closing, so it returns any permission that it has.
-    await producer.send(statusMessage(id, run, "stopped"));
-    return ABANDONED;
+    let outcome = await this.#waitForAnswer(delivery, producer, run);
+    while (outcome === undefined) {
+      const startMs = monotonicNow();
+      await slots.reacquire(call);
+      if (call.reason === undefined && monotonicNow() - startMs < SILENT_AFTER_MS) return undefined;
+      // The call may have ended meanwhile.
+      outcome = await this.#waitForAnswer(delivery, producer, run);
+    }
+    // The caller may have permitted this run, and must now permit another.
+    if (outcome === ABANDONED) await producer.send(statusMessage(id, run, "stopped"));
+    return outcome;
   }
 
-  async #waitForAnswer({ attempt, call, slots }: Delivery, producer: Producer<unknown>, run: string): Promise<boolean> {
+  async #waitForAnswer(
+    { attempt, call, slots }: Delivery,
+    producer: Producer<unknown>,
+    run: string,
+  ): Promise<Outcome | undefined> {
+    const { controlTopic: shared, reports } = this.#services;
     const { properties, publishTime } = attempt.message;
     const id = requestIdOf(properties);
     const callerId = callerIdOf(id);
-    const answer = new Deferred<boolean>();
-    const control = new RequestControl(this.#services.controlTopic, properties, (message) => {
+    const answer = new Deferred<Outcome | undefined>();
+    const control = new RequestControl(shared, properties, (message) => {
       this.#silentCallers.delete(callerId);
-      if (PROPERTIES.request in message) answer.resolve(message[PROPERTIES.run] === run);
+      this.#goneCallers.delete(callerId);
+      const isAnswer = PROPERTIES.request in message && !(PROPERTIES.ignored in message);
+      if (isAnswer) answer.resolve(message[PROPERTIES.run] === run ? undefined : SKIPPED);
     });
-    const onAbort = (): void => answer.resolve(false);
+    const onAbort = (): void => answer.resolve(ABANDONED);
     call.onAbort = onAbort;
-    const onFailed = (error: unknown): void => this.#services.reports.onReplyFailed(producer.topic, error);
+    const onFailed = (error: unknown): void => reports.onReplyFailed(producer.topic, error);
     // Both times are from the caller's clock.
     const maxWaitMs = Number(properties[PROPERTIES.deadline] ?? publishTime + DEFAULT_WAIT_MS) - publishTime;
     const startMs = monotonicNow();
+    let askAfterMs = 0;
     try {
-      for (let waitedMs = 0; waitedMs <= maxWaitMs && call.reason === undefined; waitedMs = monotonicNow() - startMs) {
+      for (let waitedMs = 0; waitedMs <= maxWaitMs; waitedMs = monotonicNow() - startMs) {
         if (waitedMs >= SILENT_AFTER_MS) remember(this.#silentCallers, callerId);
+        if (call.reason !== undefined || (waitedMs >= SILENT_AFTER_MS && slots.isDraining)) return ABANDONED;
+        if (this.#blocksOthers(callerId, waitedMs, control.current, producer)) break;
         if (this.#silentCallers.has(callerId)) slots.release(call);
         const controlTopic = control.open();
         if (control.current.isRefused) return await this.#refuse(producer, id);
-        const canAsk = controlTopic !== undefined;
-        if (canAsk) producer.send(statusMessage(id, run, "asking", { controlTopic })).catch(onFailed);
-        const pauseMs = Math.max(canAsk ? MIN_REPEAT_MS : MIN_RECONNECT_CHECK_MS, waitedMs / 4);
+        if (controlTopic !== undefined && waitedMs >= askAfterMs) {
+          askAfterMs = 1.25 * waitedMs;
+          producer.send(statusMessage(id, run, "asking", { controlTopic })).catch(onFailed);
+        }
+        const pauseMs = controlTopic === undefined ? Math.min(REPEAT_MS, 10 + waitedMs) : REPEAT_MS;
         if (await resolvesWithin(answer.promise, pauseMs, systemClock)) return await answer.promise;
       }
-      return false;
+      reports.onRunNotConfirmed(producer.topic);
+      return SKIPPED;
     } finally {
       control.close();
     }
   }
 
-  async #refuse(producer: Producer<unknown>, id: string): Promise<false> {
+  /** With ordering, later requests wait for this one even if it has no slot. After an outage, silence proves nothing. */
+  #blocksOthers(callerId: string, waitedMs: number, control: ControlTopic, producer: Producer<unknown>): boolean {
+    if (!this.#keepsOrder || !control.isReady || producer.state !== "ready") return false;
+    if (monotonicNow() - control.changedAtMs < RECONNECT_MS) return false;
+    if (waitedMs >= MAX_ORDERED_WAIT_MS) remember(this.#goneCallers, callerId);
+    return waitedMs >= REPEAT_MS && this.#goneCallers.has(callerId);
+  }
+
+  async #refuse(producer: Producer<unknown>, id: string): Promise<Outcome> {
     const message = `atMostOnce needs the control topic ${this.#services.controlTopic.topic}, which the broker refuses`;
     await producer.send(errorReply(id, message));
-    return false;
+    return SKIPPED;
   }
 
   /** Resolves with undefined if the handler may run. */

@@ -59,6 +59,8 @@ export class ControlTopic {
   readonly topic: string;
   /** Changes when the consumer disconnects or reconnects. Messages sent in between are lost. */
   epoch = 0;
+  /** Monotonic time at which `epoch` last changed. */
+  changedAtMs: number = Number.NEGATIVE_INFINITY;
   /** The broker's reason, while it refuses the subscription. */
   refusal: PulsarError | undefined;
   readonly #client: PulsarClient;
@@ -178,6 +180,7 @@ export class ControlTopic {
       );
       this.#consumer.on("stateChange", ({ state }) => {
         this.epoch += 1;
+        this.changedAtMs = monotonicNow();
         if (state === "failed" || state === "closed") unwatch();
         if (state === "failed") this.#opened = undefined;
       });

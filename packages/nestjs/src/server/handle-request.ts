@@ -51,10 +51,11 @@ export async function handleRequest(call: RequestCall): Promise<Outcome> {
         (watchdog ??= new StreamWatchdog(controlTopic, running, context.getProperties(), {
           slot: call.slot,
           isPromise: () => wrapsPromise(context),
+          run: () => writer.run,
           sendStatus: (topic) => void writer.sendStatus("running", topic),
         }));
       const onInvalid = (error: unknown): void => reports.onInvalidReply(error);
-      const writer = new ReplyWriter(
+      const writer: ReplyWriter = new ReplyWriter(
         producer,
         id,
         maxPendingReplies,

@@ -92,7 +92,7 @@ export class MessageDispatch implements Dispatch {
     this.#services = services;
     this.#messages = messages;
     this.#streams = new StreamSlots(services.reports);
-    this.#once = plan.options.atMostOnce ? new AtMostOnce(services) : undefined;
+    this.#once = plan.options.atMostOnce ? new AtMostOnce(services, plan.options) : undefined;
     this.#transactions = transactions;
     this.#completed = new CompletedHandlers(plan.options.ordering !== "none");
     const handlers = plan.request === undefined ? plan.events : [...plan.events, plan.request];
@@ -228,6 +228,7 @@ export class MessageDispatch implements Dispatch {
       return this.#unhandled(message);
     }
     if (this.#plan.storage === "fallback") this.#advise(STORED_REQUEST);
+    delivery.call.isInterruptible = this.#once === undefined && !isNonPersistent(message.topic);
     const expired = this.#services.deadlines.isExpired(message);
     const run = (): Promise<Outcome> => this.#answer(request, message, delivery);
     const answer = (isExpired: boolean): Outcome | Promise<Outcome> =>
@@ -246,7 +247,7 @@ export class MessageDispatch implements Dispatch {
         controlTopic,
         running,
         slot: this.#streams.slotOf(delivery.call, delivery.slots),
-        mayRepeat: this.#once === undefined && !isNonPersistent(message.topic),
+        mayRepeat: delivery.call.isInterruptible,
         handle: async (onValue, onOpen) => {
           const end = measureCall(this.#statistics.get(request), context);
           try {

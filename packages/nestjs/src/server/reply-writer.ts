@@ -19,13 +19,14 @@ const LAST_ERROR: Readonly<Record<string, string>> = { [PROPERTIES.end]: "1", [P
  * marker, which lets most requests complete with a single reply.
  */
 export class ReplyWriter {
+  /** Names this call of the handler. A single reply needs no name. */
+  run: string | undefined;
   readonly #producer: Producer<unknown>;
   readonly #id: string;
   readonly #maxPending: number;
   readonly #streamProperties: () => Readonly<Record<string, string>>;
   readonly #schema: Schema<unknown> | undefined;
   readonly #onInvalid: (error: unknown) => void;
-  #run: string | undefined;
   #hasEnded = false;
   #pending = 0;
   #held: Payload | undefined;
@@ -120,10 +121,10 @@ export class ReplyWriter {
   /** Never rejects: a status that is lost only delays the caller's error. */
   async sendStatus(status: RunStatus, controlTopic?: string): Promise<void> {
     // Nothing follows the last reply, and a run that the caller has not heard of can stop unnoticed.
-    if (this.#hasEnded || (status === "stopped" && this.#run === undefined)) return;
-    this.#run ??= randomUUID();
+    if (this.#hasEnded || (status === "stopped" && this.run === undefined)) return;
+    this.run ??= randomUUID();
     await this.#producer
-      .send(statusMessage(this.#id, this.#run, status, { controlTopic, replies: this.#sequence }))
+      .send(statusMessage(this.#id, this.run, status, { controlTopic, replies: this.#sequence }))
       .catch(() => {});
   }
 
@@ -140,8 +141,8 @@ export class ReplyWriter {
     // The key keeps a stream on one partition, and so in order.
     const key = this.#sequence === 0 && this.#hasEnded ? undefined : this.#id;
     const own: Record<string, string> = { [kind]: "rep", [id]: this.#id, [sequence]: String(this.#sequence++) };
-    if (key !== undefined) this.#run ??= randomUUID();
-    if (this.#run !== undefined) own[PROPERTIES.run] = this.#run;
+    if (key !== undefined) this.run ??= randomUUID();
+    if (this.run !== undefined) own[PROPERTIES.run] = this.run;
     const sent = this.#producer.send({ value, key, properties: Object.assign(own, properties, marks) });
     this.#pending += 1;
     sent.then(

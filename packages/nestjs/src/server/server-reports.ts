@@ -132,6 +132,16 @@ export class ServerReports extends HandlingReports {
     this.log("warn", "PULSEWIRE_STREAMS_BLOCK", "blocked handler warning", "has waiting requests", reason);
   }
 
+  onRunNotConfirmed(replyTopic: string): void {
+    const text = `skipped a request of the caller at ${JSON.stringify(replyTopic)}`;
+    this.log("warn", "PULSEWIRE_CALLER_GONE", "skipped request", text, "atMostOnce needs its answer, and none came");
+  }
+
+  onAbandonedWorkStopped(): void {
+    const reason = "it had no value a minute after its caller's timeout, and other requests need the room";
+    this.log("warn", "PULSEWIRE_CALLER_GONE", "stopped handler", "unsubscribed from a handler's Observable", reason);
+  }
+
   onCallerCannotConfirm(replyTopic: string): void {
     const text = `has atMostOnce, but may repeat a request of the caller at ${JSON.stringify(replyTopic)}`;
     const reason = "that caller cannot confirm a run; upgrade it, or recognise a repeat by context.requestId";

@@ -10,13 +10,19 @@ export interface StreamSlot {
   readonly onHeld: () => void;
   /** Lets another request start, although this one still runs. */
   readonly release: () => void;
-  readonly onEnded: () => void;
+  /** Whether an Observable that may still be working can do without it. `concurrency` must keep limiting such work. */
+  readonly canSpare: () => boolean;
+  /** Whether an abandoned Observable must make room for others. If so, reports that. */
+  readonly evict: () => boolean;
+  /** @param isOneReply whether the handler has ended by itself, without streaming */
+  readonly onEnded: (isOneReply: boolean) => void;
 }
 
-/** Reports a handler whose open streams keep other requests waiting. */
+/** Tracks the slots of a handler's open Observables, and reports if they keep other requests waiting. */
 export class StreamSlots {
   readonly #reports: ServerReports;
   readonly #holders: Set<RunningCall> = new Set();
+  #hasSlowReplies = false;
   #nextReportAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(reports: ServerReports) {
@@ -24,19 +30,29 @@ export class StreamSlots {
   }
 
   slotOf(call: RunningCall, slots: Slots): StreamSlot {
-    let isHeld = true;
-    const onEnded = (): void => {
-      isHeld = false;
-      this.#holders.delete(call);
+    let isReleased = false;
+    let isSlow = false;
+    return {
+      onHeld: () => {
+        isSlow = true;
+        if (!isReleased && this.#holders.add(call).size >= slots.limit) this.#onFull(slots);
+      },
+      release: () => {
+        if (!isReleased) slots.release(call);
+        isReleased = true;
+        this.#holders.delete(call);
+      },
+      canSpare: () => !this.#hasSlowReplies && slots.released < slots.limit,
+      evict: () => {
+        const isCrowded = isReleased ? slots.released >= slots.limit : slots.areAwaited;
+        if (isCrowded) this.#reports.onAbandonedWorkStopped();
+        return isCrowded;
+      },
+      onEnded: (isOneReply) => {
+        this.#hasSlowReplies ||= isSlow && isOneReply;
+        this.#holders.delete(call);
+      },
     };
-    const release = (): void => {
-      if (isHeld) slots.release(call);
-      onEnded();
-    };
-    const onHeld = (): void => {
-      if (isHeld && this.#holders.add(call).size >= slots.limit) this.#onFull(slots);
-    };
-    return { onHeld, release, onEnded };
   }
 
   #onFull(slots: Slots): void {

@@ -29,6 +29,7 @@ interface Stream {
   readonly slot: StreamSlot;
   /** Whether the handler's work is a promise, which cannot be stopped. */
   readonly isPromise: () => boolean;
+  readonly run: () => string | undefined;
   readonly sendStatus: (controlTopic: string | undefined) => void;
 }
 
@@ -48,6 +49,7 @@ export class StreamWatchdog {
   #named: string | undefined;
   #isNamedInReply = false;
   #hasHeartbeats = false;
+  #hasTimedOut = false;
   #checkTimer: Timer | undefined;
   #heartbeatTimer: Timer | undefined;
   #lastReplyAtMs: number | undefined;
@@ -77,9 +79,10 @@ export class StreamWatchdog {
     if (this.#lastReplyAtMs - this.#call.startedAtMs < CHECK_INTERVAL_MS) return NOTHING;
     const topic = this.#control.open();
     if (topic === undefined) return NOTHING;
-    if (topic !== this.#named || !this.#isNamedInReply) this.#expectHeartbeat();
+    const isNew = topic !== this.#named || !this.#isNamedInReply;
     this.#named = topic;
     this.#isNamedInReply = true;
+    if (isNew) this.#expectHeartbeat();
     return { [PROPERTIES.cancelTo]: topic };
   }
 
@@ -87,7 +90,7 @@ export class StreamWatchdog {
     this.#clock.clearTimeout(this.#checkTimer);
     this.#clock.clearTimeout(this.#heartbeatTimer);
     this.#control.close();
-    this.#stream.slot.onEnded();
+    this.#stream.slot.onEnded(this.#lastReplyAtMs === undefined && this.#call.reason === undefined);
   }
 
   #scheduleCheck(): void {
@@ -97,7 +100,7 @@ export class StreamWatchdog {
       if (!this.#isNamedInReply && !this.#hasHeartbeats) this.#checkTimeout();
       if (this.#call.reason !== undefined) return;
       this.#stream.slot.onHeld();
-      if (PROPERTIES.acceptsStatus in this.#request) this.#report();
+      if (PROPERTIES.acceptsStatus in this.#request && !this.#hasTimedOut) this.#report();
     }, CHECK_INTERVAL_MS);
   }
 
@@ -106,7 +109,9 @@ export class StreamWatchdog {
     const quietMs = this.#clock.monotonicNow() - (this.#lastReplyAtMs ?? this.#call.startedAtMs);
     const lateMs = quietMs - this.#requestTimeoutMs - GRACE_MS;
     const reason = "the caller timed out waiting for the next reply";
-    if (lateMs >= (this.#lastReplyAtMs === undefined ? FINISH_MS : 0)) this.#cancel(reason);
+    this.#hasTimedOut = lateMs >= FINISH_MS;
+    const isOver = this.#lastReplyAtMs === undefined ? this.#hasTimedOut && this.#stream.slot.evict() : lateMs >= 0;
+    if (isOver) this.#cancel(reason);
     else if (lateMs >= 0) this.#onCallerGone(reason);
   }
 
@@ -128,17 +133,24 @@ export class StreamWatchdog {
       this.#hasHeartbeats = true;
       this.#expectHeartbeat();
     } else if (!(PROPERTIES.run in properties)) this.#onCallerGone(reason);
+    else if (PROPERTIES.ignored in properties && properties[PROPERTIES.run] === this.#stream.run())
+      this.#onCallerGone(reason);
   }
 
   #expectHeartbeat(): void {
     const { epoch, topic } = this.#control.current;
-    const timeoutMs = heartbeatTimeoutMs(this.#requestTimeoutMs);
+    const isFirst = !this.#hasHeartbeats && !this.#isNamedInReply && PROPERTIES.stream in this.#request;
+    const timeoutMs = heartbeatTimeoutMs(
+      isFirst ? Math.min(this.#requestTimeoutMs, STATUS_INTERVAL_MS) : this.#requestTimeoutMs,
+    );
     const onTimeout = (): void => {
       const reason = `timed out after ${timeoutMs} ms waiting for the caller's heartbeat on ${topic}`;
       // Silence proves nothing if this server was disconnected.
       if (!this.#control.current.isReady || this.#control.current.epoch !== epoch) this.#expectHeartbeat();
       else if (this.#isNamedInReply) this.#cancel(reason);
-      else this.#onCallerGone(reason);
+      else if (this.#hasHeartbeats) this.#onCallerGone(reason);
+      // The caller has probably gone, but it may only lack its grant on the control topic.
+      else this.#release();
     };
     this.#clock.clearTimeout(this.#heartbeatTimer);
     if (!Number.isNaN(timeoutMs)) this.#heartbeatTimer = this.#clock.setTimeout(onTimeout, timeoutMs);
@@ -148,7 +160,12 @@ export class StreamWatchdog {
   #onCallerGone(reason: string): void {
     this.#hasHeartbeats = false;
     if (PROPERTIES.stream in this.#request) this.#cancel(reason);
-    else this.#stream.slot.release();
+    else this.#release();
+  }
+
+  #release(): void {
+    const { slot } = this.#stream;
+    if (PROPERTIES.stream in this.#request || slot.canSpare()) slot.release();
   }
 
   #cancel(reason: string): void {

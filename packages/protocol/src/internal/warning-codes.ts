@@ -45,6 +45,7 @@ interface Warnings {
   PULSEWIRE_UNHANDLED_MESSAGE: "No NestJS handler could take a message. The server's `unhandled` option decides what happens to it.";
   PULSEWIRE_STREAMS_BLOCK: "Open reply streams hold every slot of a request handler while requests wait. Raise its `concurrency`.";
   PULSEWIRE_REQUEST_MAY_REPEAT: "A handler has `atMostOnce`, but its caller cannot confirm a run, so [some repeats remain](requests.md#at-most-once). Upgrade the caller.";
+  PULSEWIRE_CALLER_GONE: "A service skipped a request, or [stopped its handler](requests.md#abandoned-streams), because the caller no longer answers.";
   PULSEWIRE_WORKER_ERROR: "Something failed outside the handler. For example, a topic is lost, or a message could not be read, settled or dead-lettered.";
   // Retries and dead letters
   PULSEWIRE_DEAD_LETTER: "A message was moved to the dead letter topic. Fix the cause, then [replay it](../incident.md#3-replay-the-dead-letters).";

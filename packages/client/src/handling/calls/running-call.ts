@@ -15,6 +15,8 @@ export class RunningCall {
   onAbort: ((reason: Error) => void) | undefined;
   /** Why the call was aborted. Once this is set, the handler is no longer waited for. */
   reason: Error | undefined;
+  /** False for a call that nothing can repeat, so that {@link interrupt} would only lose its work. */
+  isInterruptible = true;
   #signalled: Error | undefined;
   #controller: AbortController | undefined;
   #timer: Timer | undefined;
@@ -67,6 +69,7 @@ export class RunningCall {
 
   /** Aborts the signal but keeps waiting, so that a handler which ignores it cannot overlap with its key's next call. */
   interrupt(reason: Error): void {
+    if (!this.isInterruptible && this.reason === undefined) return;
     this.#signalled ??= reason;
     this.#controller?.abort(reason);
     for (const child of this.#children ?? []) child.interrupt(reason);

@@ -3,6 +3,7 @@ import type { RunningCall } from "./running-call.ts";
 interface Work {
   readonly calls: readonly unknown[];
   readonly queued: number;
+  readonly drain: unknown;
 }
 
 /** Counts the `concurrency` slots. A call can release its slot while it waits for something that may never happen. */
@@ -31,6 +32,11 @@ export class Slots {
   /** Whether a message waits for a slot. */
   get areAwaited(): boolean {
     return !this.hasFree && this.#work.queued + this.#returning.size > 0;
+  }
+
+  /** Whether a close is waiting for the running calls. */
+  get isDraining(): boolean {
+    return this.#work.drain !== undefined;
   }
 
   /** The call must still be running. Idempotent. */

@@ -33,6 +33,8 @@ export const PROPERTIES = {
   stream: "pw-stream",
   /** Names one call of the handler. In an answer, it names the permitted one, and is absent if the caller has gone. */
   run: "pw-run",
+  /** `1` in an answer whose `pw-run` the caller ignores, so that it can stop. */
+  ignored: "pw-ignored",
   /** The state of a run, on a status message. Its `pw-seq` is the number of replies so far. */
   status: "pw-status",
   /** The request's id, on a status message and on its answer. */
