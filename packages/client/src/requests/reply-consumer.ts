@@ -1,7 +1,7 @@
 import { AsyncResource } from "node:async_hooks";
-import { isNonPersistent, now } from "@pulsewire/protocol/internal";
+import { isNonPersistent, now, onAbort } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
-import { retriedRefusalOf } from "../client-internals.ts";
+import { internalsOf, retriedRefusalOf } from "../client-internals.ts";
 import type { ConsumerStateChange } from "../consumer/consumer.ts";
 import { AlreadyClosedError, AuthorizationError, PulsarError, TopicNotFoundError } from "../errors.ts";
 import { requiredPrefixOf } from "../faults/missing-grant.ts";
@@ -45,6 +45,7 @@ export class ReplyConsumer {
   readonly #control: StreamControl;
   readonly #answeredTopics: Set<string> = new Set();
   readonly #closing: AbortController = new AbortController();
+  readonly #unwatchClient: () => void;
   readonly #log: OperatorLog;
   readonly #callerId: string = newCallerId();
   #subscriptions: Promise<ReplySubscriptions> | undefined;
@@ -58,6 +59,8 @@ export class ReplyConsumer {
     this.#replyTopic = replyTopic;
     this.#control = new StreamControl(attacher, reports);
     this.topic = replyTopic.topic;
+    // The last moment at which the services can be told to end their streams.
+    this.#unwatchClient = onAbort(internalsOf(client)?.shutdown.listenersDone, () => this.#failPending());
   }
 
   /** Why no reply can arrive, if the broker refuses the reply topic. */
@@ -181,8 +184,9 @@ export class ReplyConsumer {
 
   /** Fails pending requests with AlreadyClosedError and closes the consumer. */
   async close(): Promise<void> {
-    this.#failPending();
     this.#closing.abort();
+    this.#failPending();
+    this.#unwatchClient();
     await Promise.all([
       this.#subscriptions?.then(
         (subscriptions) => subscriptions.close(),
@@ -193,7 +197,7 @@ export class ReplyConsumer {
   }
 
   #failPending(): void {
-    const message = `the ${this.#client.state === "open" ? "caller" : "client"} is closed`;
+    const message = `the ${this.#closing.signal.aborted && this.#client.state === "open" ? "caller" : "client"} is closed`;
     for (const { id, topic } of Array.from(this.#pending.values())) {
       this.cancel(id)?.callback({ err: new AlreadyClosedError(message, { topic }) });
     }

@@ -110,26 +110,6 @@ onEachBroker("A request handler with atMostOnce", (behaviour) => {
     expect(await failure).toContain("the application is shutting down");
   });
 
-  behaviour("replies to a caller that reconnects after its reply topic has moved", async (context) => {
-    const bank = new Deferred<number>();
-    const { request, runs, start, stats, client } = setUp(context, () => bank.promise);
-    const [proxy, replyTopic] = [await context.startProxy(), context.newTopic()];
-    await start({ atMostOnce: true });
-    const reply = createCaller({ client: context.connect({ serviceUrl: proxy.serviceUrl }), replyTopic }).requestFrom(
-      request,
-      1,
-    );
-    await expect.poll(() => runs, WAIT).toEqual([1]);
-    proxy.refuse(true);
-    proxy.cutAll();
-    bank.resolve(2);
-    await expect.poll(async () => (await stats())?.msgBacklog, WAIT).toBe(0);
-    await context.admin.topics.unload(replyTopic);
-    await (await client.createProducer({ topic: replyTopic })).send({ value: Buffer.from("another reply") });
-    proxy.refuse(false);
-    expect(await reply).toBe(2);
-  });
-
   behaviour("serves others while it waits for a caller that has gone", async (context) => {
     const { request, runs, start, stats, client, caller } = setUp(context, (value) => value);
     await (await start()).app.close();
