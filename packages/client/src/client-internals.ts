@@ -21,7 +21,7 @@ export interface ClientInternals extends ProbedClient {
   readonly refusals: RetriedRefusals;
   readonly startCheck: StartCheck;
   /** `listenersDone` aborts just before a closing client closes its producers. */
-  readonly shutdown: { readonly listenersDone: AbortSignal };
+  readonly shutdown: ProbedClient["shutdown"] & { readonly listenersDone: AbortSignal };
   /** Leaves the client open. Resolves once the handlers have ended, and returns undefined if there are no workers. */
   closeWorkers(timeoutMs: number, server: ClosingServer): Promise<unknown> | undefined;
   /** Resolves once a broker accepts the credentials. The connection is closed again, so the process can still exit. */
