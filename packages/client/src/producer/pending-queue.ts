@@ -77,6 +77,8 @@ interface FlushWaiter {
  * resent in order, ahead of new ones.
  */
 export class PendingQueue {
+  /** Limits the bytes that are written and have no receipt yet. A larger entry is written alone. */
+  windowBytes: number | undefined;
   readonly #ops: RingQueue<SendOp> = new RingQueue(64);
   #written = 0;
   #lastSerial = 0;
@@ -145,6 +147,7 @@ export class PendingQueue {
       this.#isBehindTransaction =
         op.transaction === undefined && this.#ops.at(this.#written - 1)?.transaction !== undefined;
       if (this.#isBehindTransaction || (op.transaction !== undefined && this.#refuses(op.transaction))) return;
+      if (this.#exceedsWindow(op)) return;
       if (op.chunked !== undefined) seal(op.frame);
       this.#written += 1;
       op.writes += 1;
@@ -162,6 +165,12 @@ export class PendingQueue {
     }
   }
 
+  #exceedsWindow(next: SendOp): boolean {
+    if (this.windowBytes === undefined || this.#written === 0) return false;
+    const { writtenUpTo, frame } = this.#ops.peek() as SendOp;
+    return this.#bytesWritten - writtenUpTo + frame.length + next.frame.length > this.windowBytes;
+  }
+
   #refuses(transaction: TransactionWork): boolean {
     const error = transaction.writeError;
     if (error === undefined) return false;
@@ -171,9 +180,9 @@ export class PendingQueue {
     return true;
   }
 
-  /** Writes the entries that were waiting behind transactional ones. Call when entries have left the queue. */
+  /** Writes the entries that were waiting for receipts. Call when entries have left the queue. */
   resume(): void {
-    if (this.#isBehindTransaction) this.write();
+    if (this.#isBehindTransaction || this.windowBytes !== undefined) this.write();
   }
 
   /** Whether the entry has left the socket's write buffer. A receipt is no proof, because it could be forged. */

@@ -33,6 +33,9 @@ export const ROUTES_BY_ORDERING_KEY: unique symbol = Symbol.for("pulsewire.route
 /** An internal option: the producer opens even if some partitions have no broker. They connect when they can. */
 export const OPENS_PARTLY: unique symbol = Symbol.for("pulsewire.opensPartly");
 
+/** An internal option. See `PendingQueue.windowBytes`. */
+export const WINDOW_BYTES: unique symbol = Symbol.for("pulsewire.windowBytes");
+
 /** An internal option: the parts of the topic definition that the other options came from. */
 export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinition");
 
@@ -200,6 +203,7 @@ export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDef
   readonly definition?: DefinitionParts | undefined;
   readonly routesByOrderingKey?: boolean | undefined;
   readonly opensPartly?: boolean | undefined;
+  readonly windowBytes?: number | undefined;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
   /** Returns the schema to attach with if the topic rejects `schema`. Every message must then set its own. */
@@ -265,6 +269,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     hasDefaultDelay: !reader.has("batchingMaxPublishDelayMs"),
     usesCppBatching: CPP_BATCHING in options,
     routesByOrderingKey: ROUTES_BY_ORDERING_KEY in options || undefined,
+    windowBytes: (options as { [WINDOW_BYTES]?: number })[WINDOW_BYTES],
     opensPartly: OPENS_PARTLY in options || undefined,
     definition: definitionOf(options),
     memoryAccount: memoryAccountOf(options),

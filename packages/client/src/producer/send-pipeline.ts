@@ -83,6 +83,7 @@ export class SendPipeline {
     this.#sendTimer = sendTimer;
     this.#recorder = recorder;
     this.#partitionIndex = partitionIndex;
+    this.#pending.windowBytes = options.windowBytes;
     this.#isPersistent = !isNonPersistent(options.topic);
     this.flowControl = new FlowControl(
       context.memoryLimiter,

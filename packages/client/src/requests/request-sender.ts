@@ -14,7 +14,7 @@ import { type MarkedMessage, UNBATCHED } from "./producer-defaults.ts";
 import { type Attacher, type Destination, Producers } from "./producers.ts";
 import { watchTopicRefusals } from "./refusals.ts";
 import { ReplyConsumer } from "./reply-consumer.ts";
-import { isUnstored, unstoredTopicOf } from "./unstored.ts";
+import { isUnstored, unstoredTopicOf, withPacing } from "./unstored.ts";
 
 export const DEFAULT_REQUEST_TIMEOUT_MS = 30_000;
 export const DEFAULT_MAX_PRODUCERS = 1000;
@@ -48,7 +48,10 @@ export class RequestSender implements Part {
   constructor(options: SenderOptions) {
     const { client, attacher = client, replyTopic, maxProducers, settingsOf, log, warn } = options;
     this.#options = options;
-    this.producers = new Producers(attacher, maxProducers, settingsOf);
+    this.producers = new Producers(attacher, maxProducers, (topic, definition) => {
+      const settings = settingsOf(topic, definition);
+      return isUnstored(definition, options.storeRequests) ? withPacing(topic, settings) : settings;
+    });
     const consumerOf = (topic: string): ReplyConsumer =>
       new ReplyConsumer(attacher, { ...replyTopic, topic }, client, options);
     this.#storedReplies = consumerOf(replyTopic.topic);

@@ -2,7 +2,8 @@
 
 import { type AnyDefinition, fullName, isNonPersistent, partsOf, withDomain } from "@pulsewire/protocol/internal";
 import type { TopicDeclaration } from "../needs/topic-declaration.ts";
-import type { Destination } from "./producers.ts";
+import { WINDOW_BYTES } from "../producer/producer-options.ts";
+import type { Destination, ProducerSettings } from "./producers.ts";
 
 /** @param topic a full name */
 export function unstoredTopicOf(topic: string): string {
@@ -28,4 +29,12 @@ export function declaredTopicOf(definition: AnyDefinition): string {
 /** Pulsar forgets an idle or unloaded non-persistent topic that has no partitions. */
 export function withPartitions(need: TopicDeclaration, isForUnstored: boolean): TopicDeclaration {
   return isForUnstored && isNonPersistent(need.topic) ? { ...need, partitions: 1 } : need;
+}
+
+/** Apache Pulsar drops non-persistent messages while 64 KiB are waiting to be written to their consumer's connection. */
+const PACED = { batchingMaxBytes: 8 * 1024, [WINDOW_BYTES]: 32 * 1024 };
+
+/** Spreads a burst of requests or replies to a non-persistent topic over several round trips. */
+export function withPacing(topic: string, settings: ProducerSettings): ProducerSettings {
+  return isNonPersistent(topic) ? { ...PACED, ...settings } : settings;
 }

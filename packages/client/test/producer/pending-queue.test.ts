@@ -47,6 +47,18 @@ describe("PendingQueue", () => {
     expect(writeAll(queue)).toEqual([1, 2, 3]);
   });
 
+  it.for([
+    [2, [1, 2], 3],
+    [0, [1], 2],
+  ] as const)("waits for a receipt once a window of %i bytes is full", ([windowBytes, first, next]) => {
+    const queue = queueOf(1, 2, 3, 4);
+    queue.windowBytes = windowBytes;
+    expect(writeAll(queue)).toEqual(first);
+    queue.takeForReceipt(1);
+    queue.resume();
+    expect(connection.frames.flatMap((frame) => [...frame])).toEqual([next]);
+  });
+
   it("matches receipts with the oldest entry", () => {
     const queue = queueOf(1, 2, 3);
     writeAll(queue);

@@ -9,6 +9,7 @@ import {
   StoppingError,
   watchTopicRefusals,
   withoutProbes,
+  withPacing,
 } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
@@ -139,7 +140,12 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     readinessOf(client).isUsed ||= isFromModule(options);
     const replying = withoutProbes(client);
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
-    this.#replies = new Producers(replying, MAX_REPLY_PRODUCERS, () => settings, this.#options.replyProducerIdleMs);
+    this.#replies = new Producers(
+      replying,
+      MAX_REPLY_PRODUCERS,
+      (topic) => withPacing(topic, settings),
+      this.#options.replyProducerIdleMs,
+    );
     this.#controlTopic = new ControlTopic(client, controlTopicDeclaration(this.#options).topic, (error) =>
       this.#reports.onCancellationUnavailable(this.#controlTopic.topic, error),
     );
