@@ -7,8 +7,8 @@ import {
   isNonPersistent,
   isScalable,
   partsOf,
+  withDomain,
 } from "@pulsewire/protocol/internal";
-import { declaredTopicOf } from "../requests/unstored.ts";
 import { schemaOfDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";
 import type {
@@ -27,6 +27,12 @@ export const TRANSACTION_NEED: NamespaceDeclaration = { namespace: "pulsar/syste
 
 export function isTopicNeed(need: Need): need is TopicDeclaration {
   return "topic" in need;
+}
+
+/** Returns the topic that a definition in a declaration stands for. */
+export function declaredTopicOf(definition: AnyDefinition): string {
+  const { name } = definition;
+  return partsOf(definition).storeRequests === false ? withDomain("non-persistent", fullName(name)) : name;
 }
 
 /** Lists a topic under its full name. A definition brings its own schema. */

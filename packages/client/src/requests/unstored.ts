@@ -1,6 +1,6 @@
 // With `storeRequests: false`, a request and its replies use the non-persistent topics of the same names.
 
-import { type AnyDefinition, fullName, isNonPersistent, partsOf, withDomain } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, isNonPersistent, partsOf, withDomain } from "@pulsewire/protocol/internal";
 import type { TopicDeclaration } from "../needs/topic-declaration.ts";
 import { WINDOW_BYTES } from "../producer/producer-options.ts";
 import type { Destination, ProducerSettings } from "./producers.ts";
@@ -19,11 +19,6 @@ export function isUnstored(definition: AnyDefinition | undefined, storeRequests:
 export function routeRequest(to: Destination, storeRequests: boolean): Destination {
   const { topic, definition } = to;
   return isUnstored(definition, storeRequests) ? { topic: unstoredTopicOf(topic), definition } : to;
-}
-
-/** Returns the topic that a definition in a declaration stands for. */
-export function declaredTopicOf(definition: AnyDefinition): string {
-  return isUnstored(definition) ? unstoredTopicOf(fullName(definition.name)) : definition.name;
 }
 
 /** Pulsar forgets an idle or unloaded non-persistent topic that has no partitions. */
