@@ -135,8 +135,8 @@ const IN_THE_WORKER: readonly Change[] = [
   {
     name: "a retry starts although all of the worker's slots are busy",
     file: "client/src/handling/scheduler.ts",
-    find: "calls.length >= this.#plan.options.concurrency",
-    replace: "calls.length > this.#plan.options.concurrency",
+    find: "!slots.hasFree",
+    replace: "calls.length > slots.limit",
   },
 ];
 
