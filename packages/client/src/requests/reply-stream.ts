@@ -124,13 +124,19 @@ export class ReplyStream {
   #advance(run: Run, first: Reply): void {
     let reply: Reply | undefined = first;
     while (reply !== undefined && !this.#isClosed && run.fault === undefined) {
-      if (this.#receiver.wantsLastOnly && (isValue(reply) || (run.next > 0 && !(PROPERTIES.error in reply.properties))))
-        this.#deliverAny(run, reply);
+      if (this.#receiver.wantsLastOnly && this.#counts(run, reply)) this.#deliverAny(run, reply);
       else if (run.next === this.#delivered) this.#deliver(run, reply);
       else this.#compare(run, reply);
       reply = run.early.get(run.next);
       run.early.delete(run.next);
     }
+  }
+
+  /** A handler may reject a repeated request, so an error yields to a run that can still reply. */
+  #counts(run: Run, reply: Reply): boolean {
+    if (isValue(reply) || (run.next > 0 && !(PROPERTIES.error in reply.properties))) return true;
+    const isOnlyRun = [...this.#runs.values()].every((other) => other === run || !mayContinue(other));
+    return isOnlyRun && PROPERTIES.error in reply.properties;
   }
 
   #deliver(run: Run, reply: Reply): void {

@@ -199,6 +199,27 @@ export const TEST_FAULTS: readonly Fault[] = [
     caughtBy: "conformance/test/locked-down/each-grant.test.ts",
   },
   {
+    name: "a payment runs twice after another instance has given up its copy",
+    file: "client/src/requests/reply-consumer.ts",
+    find: 'status === "stopped" && run === pending.permittedRun',
+    replace: 'status === "stopped"',
+    caughtBy: "nestjs/test/request-control.test.ts",
+  },
+  {
+    name: "a payment runs again after its call has ended",
+    file: "client/src/requests/reply-consumer.ts",
+    find: "this.#control.answer(controlTopic, id);",
+    replace: "this.#control.answer(controlTopic, id, run);",
+    caughtBy: "nestjs/test/request-control.test.ts",
+  },
+  {
+    name: "a quiet stream keeps its slot after its caller is killed",
+    file: "nestjs/src/server/stream-watchdog.ts",
+    find: "else if (this.#hasHeartbeats) this.#onCallerGone(reason);",
+    replace: "else if (this.#hasHeartbeats) return;",
+    caughtBy: "nestjs/test/abandoned-streams.test.ts",
+  },
+  {
     name: "a caller gets no grant on the control topic",
     file: "admin/src/roles/cluster-declaration.ts",
     find: "add(role, service.controlTopic);",

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Producer } from "@pulsewire/client";
+import type { Message, Producer } from "@pulsewire/client";
 import {
   ABANDONED,
   callerIdOf,
@@ -10,7 +10,7 @@ import {
   SKIPPED,
   statusMessage,
 } from "@pulsewire/client/internal";
-import { Deferred, monotonicNow, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 import type { ControlTopic } from "./control-topic.ts";
 import type { Delivery } from "./delivery.ts";
 import { onReplyTopicFailed } from "./handle-request.ts";
@@ -41,14 +41,18 @@ interface Services {
  */
 export class AtMostOnce {
   readonly #services: Services;
+  readonly #clock: Clock;
   readonly #silentCallers: Set<string> = new Set();
-  readonly #goneCallers: Set<string> = new Set();
+  /** When each caller last failed to answer. A later request shows that it is back. */
+  readonly #goneAtMs: Map<string, number> = new Map();
   readonly #keepsOrder: boolean;
   /** The reply topics of the callers that cannot be asked, and the ids of their requests. */
   readonly #olderCallers: Set<string> = new Set();
   readonly #started: Set<string> = new Set();
+  #replyOutageAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(services: Services, { ordering }: { readonly ordering: string }) {
+  constructor(services: Services, { ordering }: { readonly ordering: string }, clock: Clock = systemClock) {
+    this.#clock = clock;
     this.#keepsOrder = ordering !== "none";
     this.#services = services;
   }
@@ -74,9 +78,9 @@ export class AtMostOnce {
     const run = randomUUID();
     let outcome = await this.#waitForAnswer(delivery, producer, run);
     while (outcome === undefined) {
-      const startMs = monotonicNow();
+      const startMs = this.#clock.monotonicNow();
       await slots.reacquire(call);
-      if (call.reason === undefined && monotonicNow() - startMs < SILENT_AFTER_MS) return undefined;
+      if (call.reason === undefined && this.#clock.monotonicNow() - startMs < SILENT_AFTER_MS) return undefined;
       // The call may have ended meanwhile.
       outcome = await this.#waitForAnswer(delivery, producer, run);
     }
@@ -97,7 +101,7 @@ export class AtMostOnce {
     const answer = new Deferred<Outcome | undefined>();
     const control = new RequestControl(shared, properties, (message) => {
       this.#silentCallers.delete(callerId);
-      this.#goneCallers.delete(callerId);
+      this.#goneAtMs.delete(callerId);
       const isAnswer = PROPERTIES.request in message && !(PROPERTIES.ignored in message);
       if (isAnswer) answer.resolve(message[PROPERTIES.run] === run ? undefined : SKIPPED);
     });
@@ -106,13 +110,13 @@ export class AtMostOnce {
     const onFailed = (error: unknown): void => reports.onReplyFailed(producer.topic, error);
     // Both times are from the caller's clock.
     const maxWaitMs = Number(properties[PROPERTIES.deadline] ?? publishTime + DEFAULT_WAIT_MS) - publishTime;
-    const startMs = monotonicNow();
+    const startMs = this.#clock.monotonicNow();
     let askAfterMs = 0;
     try {
-      for (let waitedMs = 0; waitedMs <= maxWaitMs; waitedMs = monotonicNow() - startMs) {
+      for (let waitedMs = 0; waitedMs <= maxWaitMs; waitedMs = this.#clock.monotonicNow() - startMs) {
         if (waitedMs >= SILENT_AFTER_MS) remember(this.#silentCallers, callerId);
         if (call.reason !== undefined || (waitedMs >= SILENT_AFTER_MS && slots.isDraining)) return ABANDONED;
-        if (this.#blocksOthers(callerId, waitedMs, control.current, producer)) break;
+        if (this.#blocksOthers(attempt.message, waitedMs, control.current, producer)) break;
         if (this.#silentCallers.has(callerId)) slots.release(call);
         const controlTopic = control.open();
         if (control.current.isRefused) return await this.#refuse(producer, id);
@@ -121,7 +125,7 @@ export class AtMostOnce {
           producer.send(statusMessage(id, run, "asking", { controlTopic })).catch(onFailed);
         }
         const pauseMs = controlTopic === undefined ? Math.min(REPEAT_MS, 10 + waitedMs) : REPEAT_MS;
-        if (await resolvesWithin(answer.promise, pauseMs, systemClock)) return await answer.promise;
+        if (await resolvesWithin(answer.promise, pauseMs, this.#clock)) return await answer.promise;
       }
       reports.onRunNotConfirmed(producer.topic);
       return SKIPPED;
@@ -131,11 +135,22 @@ export class AtMostOnce {
   }
 
   /** With ordering, later requests wait for this one even if it has no slot. After an outage, silence proves nothing. */
-  #blocksOthers(callerId: string, waitedMs: number, control: ControlTopic, producer: Producer<unknown>): boolean {
-    if (!this.#keepsOrder || !control.isReady || producer.state !== "ready") return false;
-    if (monotonicNow() - control.changedAtMs < RECONNECT_MS) return false;
-    if (waitedMs >= MAX_ORDERED_WAIT_MS) remember(this.#goneCallers, callerId);
-    return waitedMs >= REPEAT_MS && this.#goneCallers.has(callerId);
+  #blocksOthers(
+    request: Message<unknown>,
+    waitedMs: number,
+    control: ControlTopic,
+    producer: Producer<unknown>,
+  ): boolean {
+    const nowMs = this.#clock.monotonicNow();
+    if (producer.state !== "ready") this.#replyOutageAtMs = nowMs;
+    if (!this.#keepsOrder || !control.isReady) return false;
+    if (nowMs - Math.max(control.changedAtMs, this.#replyOutageAtMs) < RECONNECT_MS) return false;
+    const callerId = callerIdOf(requestIdOf(request.properties));
+    if (waitedMs < MAX_ORDERED_WAIT_MS)
+      return waitedMs >= REPEAT_MS && request.publishTime < (this.#goneAtMs.get(callerId) ?? 0);
+    if (this.#goneAtMs.size >= MAX_REMEMBERED) this.#goneAtMs.clear();
+    this.#goneAtMs.set(callerId, this.#clock.now());
+    return true;
   }
 
   async #refuse(producer: Producer<unknown>, id: string): Promise<Outcome> {

@@ -110,6 +110,21 @@ onEachBroker("A request handler with atMostOnce", (behaviour) => {
     expect(await failure).toContain("the application is shutting down");
   });
 
+  behaviour("keeps the signal of an ordered call although the topic moves", async (context) => {
+    const bank = new Deferred<void>();
+    const { request, runs, start, caller } = setUp(
+      context,
+      (value, { signal }) => value || bank.promise.then(() => Number(signal.aborted)),
+    );
+    await start({ atMostOnce: true, ordering: "key" });
+    const reply = caller.requestFrom(request, 0, { key: "a" });
+    await expect.poll(() => runs, WAIT).toEqual([0]);
+    await context.admin.topics.unload(context.topic);
+    await caller.requestFrom(request, 1, { key: "b" });
+    bank.resolve();
+    expect(await reply).toBe(0);
+  });
+
   behaviour("serves others while it waits for a caller that has gone", async (context) => {
     const { request, runs, start, stats, client, caller } = setUp(context, (value) => value);
     await (await start()).app.close();

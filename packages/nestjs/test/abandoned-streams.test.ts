@@ -1,0 +1,87 @@
+import { expect, it, vi } from "vitest";
+import { StreamSlots } from "../src/server/stream-slots.ts";
+import { StreamWatchdog } from "../src/server/stream-watchdog.ts";
+import { type Properties, scriptCaller } from "./scripted-caller.ts";
+
+const STREAM = { "pw-stream": "1", "pw-timeout": "3600000" };
+const HEARTBEAT = { "pw-heartbeat": "id" };
+const ENDED = { "pw-request": "id" };
+
+function setUp(concurrency?: number) {
+  const caller = scriptCaller(concurrency);
+  const { clock, control, slots } = caller;
+  const reports = { onAbandonedWorkStopped: vi.fn(), onStreamsBlock() {} };
+  const streams = new StreamSlots(reports as never);
+  /** Runs a quiet Observable until its first status. */
+  const start = async (properties?: Properties) => {
+    const call = caller.startCall();
+    const request = { "pw-id": "id", "pw-accepts-status": "1", "pw-timeout": "10000", ...properties };
+    const stream = { slot: streams.slotOf(call, slots), isPromise: () => false, run: () => "run", sendStatus: vi.fn() };
+    const watchdog = new StreamWatchdog(control as never, call, request, stream, clock);
+    await clock.advance(1000);
+    return { ...stream, call, watchdog };
+  };
+  return { ...caller, reports, start, say: (properties: Properties) => caller.publish("id", properties) };
+}
+
+it("reports a quiet stream every 4 s, and keeps it for as long as heartbeats come", async () => {
+  const { clock, start, say } = setUp();
+  const { call, sendStatus } = await start({ "pw-stream": "1" });
+  for (let beat = 0; beat < 5; beat++) await say(HEARTBEAT).then(() => clock.advance(4000));
+  expect(sendStatus).toHaveBeenCalledTimes(6);
+  expect(call.reason).toBeUndefined();
+  await clock.advance(8000);
+  expect(call.reason?.message).toContain("waiting for the caller's heartbeat");
+});
+
+it("frees the slot of a stream whose first heartbeat is late, but keeps it running", async () => {
+  const { clock, slots, start } = setUp();
+  const { call } = await start(STREAM);
+  await clock.advance(6000);
+  expect(slots.hasFree).toBe(true);
+  await clock.advance(60_000);
+  expect(call.reason).toBeUndefined();
+});
+
+it("ends only the run that the caller ignores", async () => {
+  const { start, say } = setUp();
+  const { call } = await start(STREAM);
+  await say({ ...ENDED, "pw-run": "run" });
+  await say({ ...ENDED, "pw-run": "other", "pw-ignored": "1" });
+  expect(call.reason).toBeUndefined();
+  await say({ ...ENDED, "pw-run": "run", "pw-ignored": "1" });
+  expect(call.reason).toBeDefined();
+});
+
+it("lets at most `concurrency` abandoned Observables work without a slot", async () => {
+  const { slots, start, say } = setUp(2);
+  for (let count = 0; count < 3; count++) await start().then(() => say(ENDED));
+  expect(slots.released).toBe(2);
+});
+
+it("keeps the slot of a handler that has been slow, until another request needs it", async () => {
+  const { clock, slots, work, start, say, endCall } = setUp();
+  const slow = await start();
+  slow.watchdog.stop();
+  await endCall(slow.call);
+  const { call } = await start();
+  await say(ENDED);
+  await clock.advance(80_000);
+  expect([slots.hasFree, call.reason]).toEqual([false, undefined]);
+  work.queued = 1;
+  await clock.advance(1000);
+  expect(call.reason).toBeDefined();
+});
+
+it.for([
+  ["stops", 1],
+  ["continues", 2],
+] as const)("%s abandoned work a minute after the timeout, with room for %i", async ([result, concurrency]) => {
+  const { clock, reports, start } = setUp(concurrency);
+  const { call } = await start();
+  await clock.advance(70_000);
+  expect(call.reason).toBeUndefined();
+  await clock.advance(1000);
+  expect(call.reason === undefined ? "continues" : "stops").toBe(result);
+  expect(reports.onAbandonedWorkStopped).toHaveBeenCalledTimes(result === "stops" ? 1 : 0);
+});
