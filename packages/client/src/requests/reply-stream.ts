@@ -39,6 +39,7 @@ class Run {
   start: Reply["sequenceId"] | undefined;
   /** Only kept for a caller that wants the last value. */
   lastValue: Reply | undefined;
+  sendsStatus = false;
   isStopped = false;
   fault: Fault | undefined;
 }
@@ -85,6 +86,7 @@ export class ReplyStream {
       this.#receiver.onIgnored(message);
       return;
     }
+    run.sendsStatus = name !== undefined;
     run.sent = Math.max(run.sent, sequence);
     if (status === "expired") run.fault = EXPIRED;
     else if (status !== undefined) run.isStopped ||= status === "stopped";
@@ -94,7 +96,7 @@ export class ReplyStream {
     else if (message.key === undefined && this.#differs(message, sequence)) run.fault = RESTARTED;
     // A stored reply can still come through the other subscription, and one without a key through another partition.
     if (run.sent > run.next && message.key !== undefined && isNonPersistent(message.topic)) run.fault ??= LOST;
-    if (!this.#isClosed) this.#watch(run, name !== undefined);
+    if (!this.#isClosed) this.#watch(run);
   }
 
   close(): void {
@@ -164,18 +166,20 @@ export class ReplyStream {
   }
 
   /** After a topic's move, the first run is still alive. So a fault only ends the stream if no other run continues. */
-  #watch(heard: Run, sendsStatus: boolean): void {
+  #watch(heard: Run): void {
     const runs = [...this.#runs.values()];
     const fault =
       runs.find((run) => run.fault !== undefined)?.fault ??
-      (runs.some(hasGap) ? LOST : sendsStatus && this.#receiver.hasOneRun() ? SILENT : undefined);
+      (runs.some(hasGap) ? LOST : heard.sendsStatus && this.#receiver.hasOneRun() ? SILENT : undefined);
     const isHopeless = !runs.some(mayContinue) && fault !== SILENT;
     if (fault === this.#fault && !isHopeless && (!mayContinue(heard) || hasGap(heard))) return;
     this.#fault = fault;
     systemClock.clearTimeout(this.#timer);
     if (fault === undefined) return;
+    // An older service's run may only be quiet.
+    const { waitMs } = runs.every((run) => run.sendsStatus || !mayContinue(run)) ? fault : SILENT;
     if (isHopeless) this.#receiver.onInterrupted(fault.reason);
-    else this.#timer = systemClock.setTimeout(() => this.#receiver.onInterrupted(fault.reason), fault.waitMs);
+    else this.#timer = systemClock.setTimeout(() => this.#receiver.onInterrupted(fault.reason), waitMs);
   }
 }
 
