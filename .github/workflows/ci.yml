@@ -24,6 +24,9 @@ jobs:
       FLAGS: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--all' || '' }}
     steps:
       - uses: actions/checkout@v4
+        with:
+          # The long tier builds an older release.
+          fetch-depth: 0
       # Provides npm. .ci/run installs the versions in scripts/test-runner/node-versions.mjs and tests on those.
       - uses: actions/setup-node@v4
         with:
