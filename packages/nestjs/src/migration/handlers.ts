@@ -14,13 +14,20 @@ const STACKED =
   "only the top handler decorator counts; give one decorator an array of topics, or use a method for each";
 const OTHER_TRANSPORT_ID =
   "gets no messages, because the server has its own transportId; remove that option, or pass the id to @EventPattern or @MessagePattern";
+const ONLY_STORED =
+  "storeRequests: false does not apply to a RegExp, so callers with that option get no reply; list the topics by name";
 
 /** Returns the warnings to log. */
-export function handlerWarnings(server: Server, registrations: readonly Registration[], namespace: string): string[] {
+export function handlerWarnings(
+  server: Server,
+  registrations: readonly Registration[],
+  { namespace, storeRequests }: { readonly namespace: string; readonly storeRequests: boolean },
+): string[] {
   const warnings = new Set(registrations.length === 0 ? [NO_HANDLERS] : []);
   for (const { topic, isEvent, options } of registrations) {
     const advice = options.enabled === false ? undefined : handlerPatternAdvice(topic, namespace, isEvent);
     if (advice !== undefined) warnings.add(`handler for ${topic}: ${advice}`);
+    if (!storeRequests && !isEvent && topic instanceof RegExp) warnings.add(`handler for ${topic}: ${ONLY_STORED}`);
     const unused = unusedOptionAdvice(options, isEvent);
     if (unused !== undefined) warnings.add(`handler for ${topic}: ${unused}`);
     // Where the handler is silent, the server decides whether there is a dead letter topic.

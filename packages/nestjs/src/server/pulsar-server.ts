@@ -143,7 +143,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#replies = new Producers(
       replying,
       MAX_REPLY_PRODUCERS,
-      (topic) => withPacing(topic, settings),
+      // Pacing limits throughput, so a caller's non-persistent `replyTopic` alone does not turn it on.
+      (topic) => (this.#consumers.some(({ isUnstored }) => isUnstored) ? withPacing(topic, settings) : settings),
       this.#options.replyProducerIdleMs,
     );
     this.#controlTopic = new ControlTopic(client, controlTopicDeclaration(this.#options).topic, (error) =>
@@ -303,7 +304,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   async #start(): Promise<void> {
-    for (const text of handlerWarnings(this, this.#configured(), this.#options.namespace)) this.logger.warn?.(text);
+    for (const text of handlerWarnings(this, this.#configured(), this.#options)) this.logger.warn?.(text);
     const plans = this.#plan();
     const services: ConsumerServices = {
       client: this.#connection.client,

@@ -193,6 +193,30 @@ onEachBroker("requests that are not stored", (behaviour, broker) => {
     expect(replies).toEqual([numbers(4), -1]);
   });
 
+  behaviour("wait in a starting instance that owns their keys", async (context) => {
+    const { call, request, untilReceived } = setUp(context);
+    const server = { subscription: "service", ordering: "key" } as const;
+    let replies: Promise<unknown> | undefined;
+    const onModuleInit = (): Promise<void> => {
+      replies = call(3);
+      return untilReceived(3);
+    };
+
+    @Module({
+      imports: [PulsarModule.forRoot({ client: context.connect(), server })],
+      controllers: [controller(request)],
+      providers: [{ provide: "hooks", useValue: { onModuleInit } }],
+    })
+    class AppModule {}
+
+    const app = await NestFactory.create(AppModule, { logger: false });
+    context.onEnd(() => app.close());
+    app.connectMicroservice(PulsarModule.microservice());
+    await app.startAllMicroservices();
+    await app.init();
+    expect(await replies).toEqual(numbers(3));
+  });
+
   long("stay in an instance's queue while their topic moves", async (context) => {
     const { start, call, untilReceived, topic } = setUp(context);
     const released = new Deferred<void>();
