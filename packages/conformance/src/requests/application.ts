@@ -22,7 +22,7 @@ export interface Instance {
 }
 
 export interface Caller extends Instance {
-  send(call: Call): void;
+  readonly send: (call: Call) => void;
 }
 
 export const topicOf = ({ isStored }: Scenario, namespace: string, name: string): string =>

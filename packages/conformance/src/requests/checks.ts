@@ -78,7 +78,7 @@ const CHECKS: Record<string, (call: Call, context: Context) => boolean> = {
     const { id, end, caller, runs, startMs, lastValueMs = startMs } = call;
     if (end?.kind !== "error" || end.atMs >= (caller.crashedAtMs ?? Infinity)) return true;
     const isLost = mayLoseMessages(call, context) || hasOnlyRunCrashed(call, context) || hasExpired(call);
-    switch (end.code) {
+    switch (end.code ?? "") {
       case `DECLINED ${id}`:
         return runs.some((run) => run.end?.kind === "throw");
       case "TIMEOUT":

@@ -28,7 +28,7 @@ export interface Environment {
   createPartitionedTopic(topic: string, partitions: number): unknown;
   unload(topic: string): Promise<unknown>;
   restart(options: { readonly kill: boolean }): Promise<unknown>;
-  onStart?(process: Process, network: FaultProxy): void;
+  readonly onStart?: (process: Process, network: FaultProxy) => void;
 }
 
 type Running<T> = T & { readonly process: Process; readonly network: FaultProxy };

@@ -29,11 +29,12 @@ for (const isEnabled of [false, true]) {
           stdio: ["ignore", "pipe", "inherit", "ipc"],
           signal,
         });
-        child.on("message", async ({ kill }: { readonly kill: boolean }) => {
+        const restart = async (kill: boolean): Promise<void> => {
           await (kill ? broker.kill() : broker.stop());
           await broker.start();
           child.send("restarted");
-        });
+        };
+        child.on("message", ({ kill }: { readonly kill: boolean }) => void restart(kill));
         const [output, [code]] = await Promise.all([child.stdout && text(child.stdout), once(child, "exit")]);
         expect(code, String(output)).toBe(0);
         expect(output).toContain(`${seeds.length} seeds passed`);
