@@ -99,8 +99,8 @@ const CHECKS: Record<string, (call: Call, context: Context) => boolean> = {
 
 function goesQuiet(call: Call): boolean {
   const { plan, runs, values, caller } = call;
-  // An older caller drops the end of a shorter run as a duplicate.
-  if (caller.isOld && runsDiffer(call)) return true;
+  // An older caller drops the end of a shorter run as a duplicate, and an older service never says that it has stopped.
+  if ((caller.isOld || runs.some(({ instance }) => instance.isOld)) && runsDiffer(call)) return true;
   return (
     plan.ending === "never" && runs.some((run) => plan.method === "requestFrom" || run.values.length === values.length)
   );
