@@ -178,7 +178,8 @@ export class ReplyConsumer {
   /** Like {@link forget}, and tells a running stream that its caller has gone. */
   cancel(id: string): PendingRequest | undefined {
     const pending = this.forget(id);
-    for (const topic of pending?.controlTopics ?? []) void this.#control.answer(topic, id);
+    if (pending?.stream?.readsAnswers !== true) return pending;
+    for (const topic of pending.controlTopics ?? []) void this.#control.answer(topic, id);
     return pending;
   }
 

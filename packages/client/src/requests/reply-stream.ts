@@ -76,6 +76,11 @@ export class ReplyStream {
     return this.#fault === SILENT ? undefined : this.#fault?.reason;
   }
 
+  /** False for an older service, which only knows the cancellation that follows a reply. */
+  get readsAnswers(): boolean {
+    return [...this.#runs.values()].some(({ sendsStatus }) => sendsStatus);
+  }
+
   /** Takes a reply or a status. */
   add(message: Reply): void {
     const { [PROPERTIES.status]: status, [PROPERTIES.error]: error, [PROPERTIES.run]: name } = message.properties;
