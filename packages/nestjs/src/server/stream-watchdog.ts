@@ -165,7 +165,10 @@ export class StreamWatchdog {
 
   #release(): void {
     const { slot } = this.#stream;
-    if (PROPERTIES.stream in this.#request || slot.canSpare()) slot.release();
+    // A busy stream ends at its next value, so it need not exceed `concurrency`.
+    const isBusy =
+      this.#lastReplyAtMs !== undefined && this.#clock.monotonicNow() - this.#lastReplyAtMs < STATUS_INTERVAL_MS;
+    if (PROPERTIES.stream in this.#request || (!isBusy && slot.canSpare())) slot.release();
   }
 
   #cancel(reason: string): void {
