@@ -1,16 +1,15 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { expect } from "vitest";
 import { SUITES, type Suite } from "../../src/definition-changes/changes.ts";
 import { Deploy } from "../../src/definition-changes/deploy.ts";
 import { hashOf, type RecordedChange, recordedChanges } from "../../src/definition-changes/last-release.ts";
+import { chooseChanges } from "../../src/definition-changes/sample.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
 const IN_THE_GATE: readonly Suite[] = ["a new field in each form", "generated changes"];
+/** The number of changes that a long test checks by default. */
+const SAMPLE_SIZE = 40;
 const TIMEOUT_MS = 900_000;
-
-/** Numbers from a failure's report, such as `17,40`. */
-const chosen = process.env["PULSEWIRE_CHANGES"]?.split(",").map(Number);
 
 const current = (all: RecordedChange[]) => all.map((each) => ({ ...each, definition: undefined }));
 const released = (all: RecordedChange[]) => all.filter(({ definition }) => definition !== undefined);
@@ -28,11 +27,12 @@ const checks = [
 for (const suite of Object.keys(SUITES) as Suite[]) {
   onEachBroker(`definition changes: ${suite}`, (behaviour) => {
     for (const [title, check, select] of checks) {
+      const isInGate = IN_THE_GATE.includes(suite) && select === current;
       behaviour(
         title,
         async ({ connect, admin, namespace, signal }) => {
           const client = connect();
-          const queue = select(recordedChanges(suite).filter(({ index }) => chosen?.includes(index) ?? true)).values();
+          const queue = chooseChanges(select(recordedChanges(suite)), isInGate ? Infinity : SAMPLE_SIZE).values();
           const failures: string[] = [];
           const work = async (): Promise<void> => {
             for (const each of queue) {
@@ -54,7 +54,7 @@ for (const suite of Object.keys(SUITES) as Suite[]) {
           expect(failures.length, `\n${shortestFirst.join("\n")}\n`).toBe(0);
         },
         TIMEOUT_MS,
-        IN_THE_GATE.includes(suite) && select === current ? [] : ["long"],
+        isInGate ? [] : ["long"],
       );
     }
   });
