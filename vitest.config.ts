@@ -10,10 +10,9 @@ const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.me
 
 /** `scripts/test-runner/tiers.mjs` chooses tests by project and tag. */
 const tags = [
-  { name: "slow", description: "Runs in the gate, but not in the quick run." },
+  { name: "quick", description: "The file is part of the quick run, which also runs on the other versions of Node." },
   { name: "long", description: "Runs only in the long tier." },
   { name: "long-on-pulsar", description: "Is a long test on Apache Pulsar, but not on the embedded broker." },
-  { name: "each-node", description: "The file also runs on the other versions of Node." },
   { name: "each-pulsar", description: "The file also runs on the newer versions of Apache Pulsar." },
   { name: "proxy", description: "The file also runs through the simulated Pulsar proxy." },
   { name: "embedded", description: "Added by the behaviour suite to the tests on the embedded broker." },

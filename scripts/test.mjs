@@ -1,7 +1,8 @@
-// `npm test` runs the quick part of the local tier. The last line of its output is the count.
+// `npm test` runs the build, lint and the files tagged `quick`. The last line of its output is the count.
 //   --gate           runs the local and pulsar tiers
 //   --all            runs all three tiers, and repeats no test
 //   --all-versions   like --all, but runs everything on every version of Apache Pulsar
+//   --all-changes    like --all, but checks every generated definition change instead of a sample
 //   --only a,b       runs the build and these steps or tiers of test-runner/tiers.mjs
 //   --strict         fails instead of skipping when a tool is missing; same as PULSEWIRE_STRICT=1
 import { rmSync } from "node:fs";
@@ -33,9 +34,20 @@ let steps = [];
 try {
   const flag = { type: "boolean" };
   const { values: flags } = parseArgs({
-    options: { gate: flag, all: flag, "all-versions": flag, strict: flag, only: { type: "string" } },
+    options: {
+      gate: flag,
+      all: flag,
+      "all-versions": flag,
+      "all-changes": flag,
+      strict: flag,
+      only: { type: "string" },
+    },
   });
   if (flags.strict) process.env.PULSEWIRE_STRICT = "1";
+  if (flags["all-changes"]) {
+    process.env.PULSEWIRE_CHANGES = "all";
+    flags.all = true;
+  }
   steps = chooseSteps(flags);
   const isAll = flags.all || flags["all-versions"];
   process.env.PULSEWIRE_FUZZ_SECONDS ??= isAll ? "10" : "2";
@@ -148,7 +160,7 @@ function report() {
   list("Passed only when repeated; find the cause of each", repeated);
   list("Failed", failed);
   log(`\nFinished in ${formatSeconds(performance.now())}.`);
-  if (steps === quickSteps) log("`npm test -- --gate` adds the slow tests, the docs and Apache Pulsar.");
+  if (steps === quickSteps) log("`npm test -- --gate` adds the other tests, the docs and Apache Pulsar.");
   process.exitCode = interruptedCode() ?? (failed.length > 0 ? 1 : 0);
   const others = Object.entries({ skipped, repeated }).filter(([, { length }]) => length > 0);
   const counts = [...Object.entries({ passed, failed }), ...others].map(([name, { length }]) => `${length} ${name}`);

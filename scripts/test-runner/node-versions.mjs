@@ -13,7 +13,7 @@ import { repository } from "../pnpm.mjs";
 /** CI runs on this version. */
 export const mainVersion = "24.24.0";
 
-/** The tests tagged `each-node` also run on these. The first is the oldest that `engines` allows. */
+/** The tests of the quick run also run on these. The first is the oldest that `engines` allows. */
 export const otherVersions = ["20.19.0", "22.24.0", "26.15.1"];
 
 const isWindows = process.platform === "win32";

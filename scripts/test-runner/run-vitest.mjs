@@ -1,11 +1,11 @@
 // Runs one step of `npm test` with Vitest.
-import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { delimiter, dirname, join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { runCommand } from "../lib/run-command.mjs";
-import { throwIfInterrupted, workspacePackages } from "../lib/workspace.mjs";
+import { throwIfInterrupted } from "../lib/workspace.mjs";
 import { repository } from "../pnpm.mjs";
-import { moduleTagsOf } from "./module-tags.mjs";
+import { filesTagged } from "./module-tags.mjs";
 import { ensureNode } from "./node-versions.mjs";
 import { failure, isFailed, readResults } from "./results.mjs";
 
@@ -59,13 +59,4 @@ export async function runVitest(step, env, only) {
 function selectAlone(tests) {
   const titles = tests.map(({ title }) => title.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
   return [...tests.map(({ file }) => file), `--testNamePattern=^(${titles.join("|")})$`, "--no-file-parallelism"];
-}
-
-/** @type {(tag: string) => string[]} */
-function filesTagged(tag) {
-  return workspacePackages()
-    .map(({ folder }) => join(folder, "test"))
-    .filter((folder) => existsSync(folder))
-    .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: "utf8" }).map((file) => join(folder, file)))
-    .filter((file) => file.endsWith(".test.ts") && moduleTagsOf(file).includes(tag));
 }

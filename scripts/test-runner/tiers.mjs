@@ -19,7 +19,7 @@ const build = { name: "build", task: "build" };
 const lint = { name: "lint", task: "lint" };
 const unit = { name: "unit", projects: ["unit-*"], tags: ["!long"] };
 const embedded = { name: "embedded", projects: ["embedded"], tags: ["!long"] };
-const quickTags = ["!long", "!slow"];
+const quick = { name: "tests", projects: ["unit-*", "embedded"], fileTag: "quick", tags: ["!long"] };
 const shortOnPulsar = ["apache-pulsar", "!long", "!long-on-pulsar"];
 const longOnPulsar = ["apache-pulsar", "long || long-on-pulsar"];
 const allPeers = { PULSEWIRE_PEERS: "all" };
@@ -36,20 +36,13 @@ const onPulsar = (version) => ({
 });
 
 const [oldestNode, ...otherNodes] = otherVersions.map((node) => ({
+  ...quick,
   name: `node-${node.split(".")[0]}`,
-  projects: ["unit-*", "embedded"],
-  fileTag: "each-node",
-  tags: quickTags,
   node,
 }));
 
 /** The part of the local tier that `npm test` runs without a flag. @type {readonly TestStep[]} */
-export const quickSteps = [
-  build,
-  { ...lint, task: "lint:quick" },
-  { ...unit, tags: quickTags },
-  { ...embedded, tags: quickTags },
-];
+export const quickSteps = [build, { ...lint, task: "lint:quick" }, quick];
 
 /** @type {Readonly<Record<"local" | "pulsar" | "long", readonly TestStep[]>>} */
 export const tiers = {

@@ -10,7 +10,7 @@ it("rules out a file only if a filter excludes one of its module tags", () => {
   const file = join(folder, "a.test.ts");
   // Vitest would take the whole comment for a tag of this file.
   const tag = (name: string): string => `// @module-${"tag"} ${name}`;
-  writeFileSync(file, [tag("each-node"), tag("long-on-pulsar"), 'it("a", { tags: "slow" })'].join("\r\n"));
-  const filters = [["!long-on-pulsar"], ["!long", "!slow"], ["!each-node || slow"], ["long"], []];
+  writeFileSync(file, [tag("quick"), tag("long-on-pulsar"), 'it("a", { tags: "long" })'].join("\r\n"));
+  const filters = [["!long-on-pulsar"], ["!long", "!proxy"], ["!quick || long"], ["long"], []];
   expect(filters.map((each) => isFilteredOut(file, each))).toEqual([true, false, false, false, false]);
 });

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
@@ -59,7 +59,7 @@ it("says when the host does not resolve", () => {
 
 // Windows cannot send SIGINT to a child process.
 const skip = process.platform === "win32";
-it("runs a broker until Ctrl-C, and then reports that nothing listens", { skip, tags: "slow" }, async () => {
+it("runs a broker until Ctrl-C, and then reports that nothing listens", { skip }, async () => {
   const broker = spawn(process.execPath, [BIN, "broker", "--port", "0", "--web-service-port", "0"]);
   onTestFinished(() => void broker.kill("SIGKILL"));
   let url = "";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { type Message, Schema } from "@pulsewire/client";
 import { formatJson } from "@pulsewire/protocol/internal";
 import fc from "fast-check";

@@ -1,4 +1,3 @@
-// @module-tag slow
 // Failures that a real broker cannot be made to show on demand.
 import { execFile } from "node:child_process";
 import { once } from "node:events";

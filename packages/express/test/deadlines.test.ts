@@ -1,4 +1,3 @@
-// @module-tag slow
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";

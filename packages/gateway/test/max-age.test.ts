@@ -44,7 +44,7 @@ it("publishes nothing after the age, and sends a pending reply before it closes"
   expect(fake.sent).toHaveLength(1);
 });
 
-it("cuts off a client that ignores the close", { tags: "slow" }, async () => {
+it("cuts off a client that ignores the close", async () => {
   const served = await serveGateway({ maxSessionAgeMs: 50 });
   (await served.connect(PATHS.consumer)).pause();
   await vi.waitUntil(() => served.gateway.sessions === 1, WAIT_OPTIONS);

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Controller, Module, UseGuards } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";

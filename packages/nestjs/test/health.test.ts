@@ -1,4 +1,3 @@
-// @module-tag slow
 // Workers and NestJS handlers share the code that derives their state.
 import { Catch, Controller, Logger, Module, UseFilters } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";

@@ -61,7 +61,7 @@ it("closes while onModuleInit runs, without handling anything", async (test) => 
   expect(log).toEqual([]);
 });
 
-it("runs handlers if the program never calls init()", { tags: "slow", timeout: 15_000 }, async (test) => {
+it("runs handlers if the program never calls init()", { timeout: 15_000 }, async (test) => {
   const { app, log, handled } = await create(test, { onModuleInit: () => {} });
   await app.startAllMicroservices();
   await handled();

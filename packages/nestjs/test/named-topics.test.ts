@@ -72,7 +72,7 @@ it("offers its reply topic for cancellations only if it may publish there", asyn
   expect(offers).toEqual(["1", undefined, "1"]);
 });
 
-it("ends only a dead caller's stream when the control topic is refused", { tags: "slow" }, async (test) => {
+it("ends only a dead caller's stream when the control topic is refused", async (test) => {
   const warn = vi.spyOn(Logger.prototype, "warn").mockReturnValue();
   test.onTestFinished(() => warn.mockRestore());
   const client = { serviceUrl: pulsar.serviceUrl };

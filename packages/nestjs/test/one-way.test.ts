@@ -329,28 +329,22 @@ it.for([
   ["has no server option", {}, "nothing", "set the module's server option"],
   ["does not connect them", { server }, "nothing", "to run them, call app.connectMicroservice("],
   ["does not start them", { server }, "connected", "app.startAllMicroservices()"],
-] as const)(
-  "checks that the handlers run in an application that %s",
-  { tags: "slow" },
-  async ([, options, steps, remedy], test) => {
-    @Controller()
-    class Handlers {
-      @PulsarEvent("idle") onEvent(): void {}
-    }
-    const imports = [PulsarModule.forRoot({ client: pulsar.client, ...options })];
-    const app = (
-      await Test.createTestingModule({ imports, controllers: [Handlers] }).compile()
-    ).createNestApplication();
-    test.onTestFinished(() => app.close());
-    const warn = vi.spyOn(Logger.prototype, "warn").mockReturnValue();
-    test.onTestFinished(() => warn.mockRestore());
-    if (steps !== "nothing") app.connectMicroservice(PulsarModule.microservice());
-    await app.listen(0, "127.0.0.1");
-    if (steps === "started") await app.startAllMicroservices();
-    // Timers of the same length run in order, so the check has run by then.
-    await new Promise((resolve) => systemClock.setTimeout(() => resolve(undefined), 1000));
-    expect(warn.mock.calls).toEqual(remedy === undefined ? [] : [[expect.stringContaining(remedy)]]);
-    const isUp = steps === "started" || !("server" in options);
-    expect((await app.get(PulsarHealthIndicator).isReady())["pulsar"]?.status).toBe(isUp ? "up" : "down");
-  },
-);
+] as const)("checks that the handlers run in an application that %s", async ([, options, steps, remedy], test) => {
+  @Controller()
+  class Handlers {
+    @PulsarEvent("idle") onEvent(): void {}
+  }
+  const imports = [PulsarModule.forRoot({ client: pulsar.client, ...options })];
+  const app = (await Test.createTestingModule({ imports, controllers: [Handlers] }).compile()).createNestApplication();
+  test.onTestFinished(() => app.close());
+  const warn = vi.spyOn(Logger.prototype, "warn").mockReturnValue();
+  test.onTestFinished(() => warn.mockRestore());
+  if (steps !== "nothing") app.connectMicroservice(PulsarModule.microservice());
+  await app.listen(0, "127.0.0.1");
+  if (steps === "started") await app.startAllMicroservices();
+  // Timers of the same length run in order, so the check has run by then.
+  await new Promise((resolve) => systemClock.setTimeout(() => resolve(undefined), 1000));
+  expect(warn.mock.calls).toEqual(remedy === undefined ? [] : [[expect.stringContaining(remedy)]]);
+  const isUp = steps === "started" || !("server" in options);
+  expect((await app.get(PulsarHealthIndicator).isReady())["pulsar"]?.status).toBe(isUp ? "up" : "down");
+});

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { Controller, Logger, Module, type Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import {

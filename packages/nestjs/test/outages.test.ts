@@ -1,4 +1,3 @@
-// @module-tag slow
 import { type DynamicModule, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { ClientsModule } from "@nestjs/microservices";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { runInNewContext } from "node:vm";
 import {
   type ArgumentsHost,

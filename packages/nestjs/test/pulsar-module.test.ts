@@ -1,4 +1,3 @@
-// @module-tag slow
 import { Controller, Inject, Injectable, Module, type OnModuleDestroy } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";

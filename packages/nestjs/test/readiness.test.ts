@@ -1,4 +1,3 @@
-// @module-tag slow
 import { createHmac, randomBytes, randomUUID } from "node:crypto";
 import { Controller, Logger, Module, type ModuleMetadata } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";

@@ -126,7 +126,7 @@ it("is not ready with atMostOnce while the control topic is not permitted", asyn
   expect(String(await healthOf(server)?.problems(undefined))).toContain("atMostOnce needs the control topic");
 });
 
-it("runs a request once where non-persistent topics are disabled", { tags: "slow" }, async (test) => {
+it("runs a request once where non-persistent topics are disabled", async (test) => {
   const [client, topic, controlTopic] = [connect(test), pulsar.topic(), `non-${pulsar.topic()}`];
   // The answer of Apache Pulsar with enableNonPersistentTopics=false.
   pulsar.faults

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, Schema } from "@pulsewire/client";
 import { expect, it, type TestContext } from "vitest";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { BadRequestException, Controller, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { EventPattern, Payload } from "@nestjs/microservices";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { Logger } from "@nestjs/common";
 import { lastValueFrom } from "rxjs";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { expect, it } from "vitest";
 import { listedFlags } from "../src/flags.ts";
@@ -17,7 +17,7 @@ it.each(["import", "require"] as const)("keeps every runtime export of every rel
 const apis = releases.map((release) => ({ release, ...readRelease<RuntimeApi>(release, "api.json") }));
 
 // Its subcommands check their values before they see --help, so this compares the help texts.
-it("keeps every flag of pulsewire", { tags: "slow" }, () => {
+it("keeps every flag of pulsewire", () => {
   const current = listedFlags("pulsewire");
   for (const { release, flags } of apis) {
     const released = Object.entries(flags).filter(([name]) => name.split(" ")[0] === "pulsewire");

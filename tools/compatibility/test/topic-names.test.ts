@@ -1,4 +1,3 @@
-// @module-tag slow
 // Users have messages stored in their retry and dead letter topics, so the default names must never change.
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { type ConsumerOptions, PulsarClient } from "@pulsewire/client";

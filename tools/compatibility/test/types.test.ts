@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect, it } from "vitest";
 import { createProgram, declarationFile, exportsOf, moduleOf } from "../src/declarations.ts";
 import { findBreaks } from "../src/find-breaks.ts";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";

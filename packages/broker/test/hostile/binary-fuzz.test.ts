@@ -1,4 +1,3 @@
-// @module-tag slow
 import { TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { EmbeddedBroker } from "../../src/embedded-broker.ts";

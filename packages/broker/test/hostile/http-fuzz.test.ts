@@ -1,4 +1,3 @@
-// @module-tag slow
 import { request } from "node:http";
 import { connect, type Socket } from "node:net";
 import { TopicName } from "@pulsewire/protocol";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { expect, it } from "vitest";
 import { EntryBlocks } from "../../src/storage/entry-blocks.ts";
 

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { ManualClock } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { comparePositions, EARLIEST, LATEST, type Position } from "../../src/position/position.ts";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { DeadLetterError, PulsarClient, RetryLaterError, Schema, type WorkerOptions } from "@pulsewire/client";
 import { Deferred, localWorkers } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { inflateSync } from "node:zlib";
 import { compressionRegistry } from "@pulsewire/protocol";
 import { expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { execFile } from "node:child_process";
 import { cp, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it, vi } from "vitest";

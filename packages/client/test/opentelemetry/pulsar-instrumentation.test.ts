@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { runInNewContext } from "node:vm";
 import { SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import type { ReadableSpan } from "@opentelemetry/sdk-trace-node";

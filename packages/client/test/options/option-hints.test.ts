@@ -55,7 +55,7 @@ it.each(["groupId", "token", "constructor"])("does not suggest another call's op
   expect(messageOf(calls.producer, option)).toMatch(new RegExp(`unknown option "${option}"$`));
 });
 
-it("uses every hint, and suggests only options that exist", { tags: "slow" }, () => {
+it("uses every hint, and suggests only options that exist", () => {
   // Only NestJS has autoStart.
   const hints = OPTION_HINTS.flatMap((group) => group.hints).filter(([option]) => option !== "autoStart");
   for (const [option, otherNames] of hints) {

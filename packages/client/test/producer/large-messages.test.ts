@@ -1,4 +1,3 @@
-// @module-tag slow
 import { inflateSync } from "node:zlib";
 import { describe, expect, it, vi } from "vitest";
 import { unfinishedCompressionJobs } from "../../src/compression/off-thread.ts";

@@ -53,16 +53,10 @@ function compare(create: (validator: StandardValidator) => Codec, { schema, valu
 }
 
 describe("a validator with a known structure", () => {
-  it.each(Object.entries(CODECS))(
-    "gives the results and errors of an opaque one, with %s",
-    { tags: "slow" },
-    (_, create) => {
-      const property = fc.property(generatedSchemas, fc.integer(), (generated, seed) =>
-        compare(create, generated, seed),
-      );
-      fc.assert(property, { seed, numRuns: 100, endOnFailure: true });
-    },
-  );
+  it.each(Object.entries(CODECS))("gives the results and errors of an opaque one, with %s", (_, create) => {
+    const property = fc.property(generatedSchemas, fc.integer(), (generated, seed) => compare(create, generated, seed));
+    fc.assert(property, { seed, numRuns: 100, endOnFailure: true });
+  });
 
   it.each(Object.entries(CODECS).filter(([name]) => name !== "rounded integers"))(
     "runs once for each send and receive, with %s",

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs";

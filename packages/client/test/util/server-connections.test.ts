@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { once } from "node:events";
 import { createServer, type ServerResponse } from "node:http";
 import { type AddressInfo, connect } from "node:net";

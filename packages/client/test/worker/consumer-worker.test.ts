@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { expect, it } from "vitest";
 import type { Worker } from "../../src/worker/worker.ts";
 import { type Options, start } from "./worker-fixture.ts";

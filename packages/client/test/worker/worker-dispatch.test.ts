@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { expect, it, vi } from "vitest";
 import { single } from "../consumer/entries.ts";
 import { start } from "./worker-fixture.ts";

@@ -1,5 +1,5 @@
 // @module-tag each-pulsar
-// @module-tag each-node
+// @module-tag quick
 import { randomUUID } from "node:crypto";
 import { namespacePath, topicPath } from "@pulsewire/admin";
 import { type MessageId, Schema } from "@pulsewire/client";

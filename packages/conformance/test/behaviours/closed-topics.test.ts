@@ -1,4 +1,3 @@
-// @module-tag slow
 import { type PulsarClient, Schema } from "@pulsewire/client";
 import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import { expect } from "vitest";

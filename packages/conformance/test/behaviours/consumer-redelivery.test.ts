@@ -10,24 +10,19 @@ const shared = {
 } as const;
 
 onEachBroker("consumer redelivery and flow control", (behaviour) => {
-  behaviour(
-    "redelivers only the unacknowledged message after the ack timeout",
-    async ({ connect, topic }) => {
-      const client = connect();
-      await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(3));
-      const consumer = await client.subscribe({ topic, ...shared, ackTimeoutMs: 1000, ackTimeoutTickMs: 200 });
-      const messages = await receive(consumer, 3);
-      const [unacknowledged, ...acknowledged] = messages;
-      await consumer.acknowledge(acknowledged);
-      const [again] = await receive(consumer, 1);
-      expect(again?.messageId.toString()).toBe(unacknowledged?.messageId.toString());
-      expect(again?.redeliveryCount).toBe(1);
-      await consumer.acknowledge(again ?? []);
-      expect(texts(await receiveRest(consumer, 1500))).toEqual([]);
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("redelivers only the unacknowledged message after the ack timeout", async ({ connect, topic }) => {
+    const client = connect();
+    await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(3));
+    const consumer = await client.subscribe({ topic, ...shared, ackTimeoutMs: 1000, ackTimeoutTickMs: 200 });
+    const messages = await receive(consumer, 3);
+    const [unacknowledged, ...acknowledged] = messages;
+    await consumer.acknowledge(acknowledged);
+    const [again] = await receive(consumer, 1);
+    expect(again?.messageId.toString()).toBe(unacknowledged?.messageId.toString());
+    expect(again?.redeliveryCount).toBe(1);
+    await consumer.acknowledge(again ?? []);
+    expect(texts(await receiveRest(consumer, 1500))).toEqual([]);
+  });
 
   behaviour("backs off between redeliveries of a negatively acknowledged message", async ({ connect, topic }) => {
     const client = connect();

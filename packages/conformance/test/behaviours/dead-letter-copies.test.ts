@@ -191,33 +191,28 @@ onEachBroker(
     );
 
     for (const kind of ["plain", "encrypted"] as const) {
-      behaviour(
-        `is replayed with the schema that its topic rejected, if ${kind}`,
-        async (context) => {
-          const { topic } = context;
-          const client = context.connect(quiet);
-          const { publicKey, privateKey } = createRsaKeyPair();
-          const cryptoKeyReader = new MemoryCryptoKeyReader({
-            defaultPublicKey: publicKey,
-            defaultPrivateKey: privateKey,
-          });
-          const keys = kind === "encrypted" ? { encryptionKeys: ["k"], cryptoKeyReader } : {};
-          const producer = await client.createProducer({ topic, schema: full, ...keys });
-          await register(client, topic, idOnly);
-          const consumer = await client.subscribe({ ...retrying, topic, schema: idOnly, cryptoKeyReader });
-          await producer.send({ value });
-          await exhaust(consumer, { id: 1 });
-          expect(await cliJson(context, "dead-letters", "replay", `${topic}-s-DLQ`)).toMatchObject([{ replayed: 1 }]);
-          const copy = await consumer.receive(wait);
-          expect([copy.value, copy.schemaVersion?.length, copy.properties["pw-schema"]]).toEqual([
-            { id: 1 },
-            8,
-            undefined,
-          ]);
-        },
-        60_000,
-        ["slow"],
-      );
+      behaviour(`is replayed with the schema that its topic rejected, if ${kind}`, async (context) => {
+        const { topic } = context;
+        const client = context.connect(quiet);
+        const { publicKey, privateKey } = createRsaKeyPair();
+        const cryptoKeyReader = new MemoryCryptoKeyReader({
+          defaultPublicKey: publicKey,
+          defaultPrivateKey: privateKey,
+        });
+        const keys = kind === "encrypted" ? { encryptionKeys: ["k"], cryptoKeyReader } : {};
+        const producer = await client.createProducer({ topic, schema: full, ...keys });
+        await register(client, topic, idOnly);
+        const consumer = await client.subscribe({ ...retrying, topic, schema: idOnly, cryptoKeyReader });
+        await producer.send({ value });
+        await exhaust(consumer, { id: 1 });
+        expect(await cliJson(context, "dead-letters", "replay", `${topic}-s-DLQ`)).toMatchObject([{ replayed: 1 }]);
+        const copy = await consumer.receive(wait);
+        expect([copy.value, copy.schemaVersion?.length, copy.properties["pw-schema"]]).toEqual([
+          { id: 1 },
+          8,
+          undefined,
+        ]);
+      });
     }
 
     behaviour("ignores a schema property that a publisher sets", async ({ connect, topic }) => {

@@ -1,4 +1,3 @@
-// @module-tag slow
 import type { SubscriptionType } from "@pulsewire/client";
 import { MessageId } from "@pulsewire/protocol";
 import { expect } from "vitest";

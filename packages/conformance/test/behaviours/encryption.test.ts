@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { randomBytes } from "node:crypto";
 import { namespacePath } from "@pulsewire/admin";
 import {

@@ -1,4 +1,3 @@
-// @module-tag slow
 import type { ProducerOptions } from "@pulsewire/client";
 import type { ExpressPulsar } from "@pulsewire/express";
 import { followEvents } from "@pulsewire/websocket/events";
@@ -167,6 +166,6 @@ for (const isShared of [false, true]) {
         await sees("UNKNOWN_POSITION");
       });
     },
-    { tags: () => (isShared ? ["long"] : ["long-on-pulsar", "slow"]) },
+    { tags: () => (isShared ? ["long"] : ["long-on-pulsar"]) },
   );
 }

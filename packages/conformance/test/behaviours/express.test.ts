@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag quick
 // @module-tag each-pulsar
 import express from "express";
 import { expect, vi } from "vitest";

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag each-pulsar
 import { PulsarAdmin } from "@pulsewire/admin";
 import { EmbeddedBroker } from "@pulsewire/broker";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Consumer, MemoryCryptoKeyReader, type Transaction } from "@pulsewire/client";

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag each-pulsar
 import { describe } from "vitest";
 import { onOwnBroker } from "../../src/suite/on-each-broker.ts";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { followEvents } from "@pulsewire/websocket/events";
 import { expect, vi } from "vitest";
 import type { OwnBroker } from "../../src/broker/broker-adapter.ts";

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { setTimeout as sleep } from "node:timers/promises";
 import { Controller } from "@nestjs/common";
@@ -122,20 +121,15 @@ onEachBroker("a retry topic that a handler's options no longer name", (behaviour
     });
   }
 
-  behaviour(
-    "lets a consumer outlast the visit of a handler in another process",
-    async (context) => {
-      const { retryTopic } = await useRetryTopic(context);
-      const options = { topic: retryTopic, subscription: "s" };
-      const visitor = await context.connect().subscribe({ ...options, subscriptionType: "Shared" });
-      const client = context.connect();
-      const [own] = await Promise.all([client.subscribe(options), sleep(100).then(() => visitor.close())]);
-      expect(own.state).toBe("ready");
-      await expect(client.subscribe(options)).rejects.toMatchObject({ code: "CONSUMER_BUSY" });
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("lets a consumer outlast the visit of a handler in another process", async (context) => {
+    const { retryTopic } = await useRetryTopic(context);
+    const options = { topic: retryTopic, subscription: "s" };
+    const visitor = await context.connect().subscribe({ ...options, subscriptionType: "Shared" });
+    const client = context.connect();
+    const [own] = await Promise.all([client.subscribe(options), sleep(100).then(() => visitor.close())]);
+    expect(own.state).toBe("ready");
+    await expect(client.subscribe(options)).rejects.toMatchObject({ code: "CONSUMER_BUSY" });
+  });
 
   behaviour("is handed over while a copy waits for its next attempt", async (context) => {
     const { retryTopic, leave } = await useRetryTopic(context);

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { describe } from "vitest";
 import { runPages } from "../../src/pages/run-pages.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";

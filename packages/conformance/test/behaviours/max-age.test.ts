@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { HttpProblem } from "@pulsewire/express";
 import { type Producer, Schema } from "@pulsewire/websocket";
 import { EventSource } from "eventsource";

@@ -51,7 +51,7 @@ onEachBroker("a message's identity", (behaviour) => {
       expect([redelivered, retried, piped, replayed].map(identityOf)).toEqual(Array(4).fill(identityOf(first)));
     },
     60_000,
-    ["slow", "long-on-pulsar"],
+    ["long-on-pulsar"],
   );
 
   for (const mode of ["retryTopic", "nack", "inline"] as const) {

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer as createHttpServer } from "node:http";
 import { createServer } from "node:net";
@@ -237,45 +236,40 @@ onEachBroker("a client behind a SOCKS5 or SNI proxy", (behaviour) => {
     await expect(client.getPartitionsForTopic(context.topic)).rejects.toThrow(/SNI proxy .* requires a URL with TLS/);
   });
 
-  behaviour(
-    "is checked by pulsewire doctor through the proxy",
-    async (context) => {
-      const { socks, viaSocks, viaSni } = await hideBroker(context);
-      const folder = mkdtempSync(join(tmpdir(), "pulsewire-proxy-"));
-      context.onEnd(async () => rmSync(folder, { recursive: true }));
-      const [conf, ca] = [join(folder, "client.conf"), join(folder, "ca.pem")];
-      writeFileSync(
-        conf,
-        Object.entries(viaSocks)
-          .map(([name, value]) => `${name}=${value}\n`)
-          .join(""),
-      );
-      writeFileSync(ca, tls.ca);
-      const urls = ["--service-url", "pulsar://entrance.example", "--admin-url", `http://${HIDDEN}`];
-      const sniFlags = [
-        "--service-url",
-        `pulsar+ssl://${HIDDEN}`,
-        "--proxy-url",
-        viaSni.proxyServiceUrl,
-        "--admin-url",
-        context.broker.adminUrl,
-      ];
-      for (const flags of [
-        [...urls, "--config", conf],
-        [...sniFlags, "--tls-trust-certs", ca],
-      ]) {
-        const checks = await cliJson(context, "doctor", ...flags);
-        expect(Object.fromEntries(checks.map(({ check, detail }) => [check, detail]))).toMatchObject({
-          port: expect.stringContaining("the proxy at 127.0.0.1"),
-          "advertised address": expect.stringContaining(`connected to ${HIDDEN}`),
-          "admin API": expect.stringContaining("responds"),
-        });
-      }
-      const { code, stdout } = await runCli(context, ["doctor", ...urls, "--socks5-proxy", socks.address]);
-      expect(code).not.toBe(0);
-      expect(jsonLines(stdout).at(-1)).toMatchObject({ check: "proxy", status: "fail" });
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("is checked by pulsewire doctor through the proxy", async (context) => {
+    const { socks, viaSocks, viaSni } = await hideBroker(context);
+    const folder = mkdtempSync(join(tmpdir(), "pulsewire-proxy-"));
+    context.onEnd(async () => rmSync(folder, { recursive: true }));
+    const [conf, ca] = [join(folder, "client.conf"), join(folder, "ca.pem")];
+    writeFileSync(
+      conf,
+      Object.entries(viaSocks)
+        .map(([name, value]) => `${name}=${value}\n`)
+        .join(""),
+    );
+    writeFileSync(ca, tls.ca);
+    const urls = ["--service-url", "pulsar://entrance.example", "--admin-url", `http://${HIDDEN}`];
+    const sniFlags = [
+      "--service-url",
+      `pulsar+ssl://${HIDDEN}`,
+      "--proxy-url",
+      viaSni.proxyServiceUrl,
+      "--admin-url",
+      context.broker.adminUrl,
+    ];
+    for (const flags of [
+      [...urls, "--config", conf],
+      [...sniFlags, "--tls-trust-certs", ca],
+    ]) {
+      const checks = await cliJson(context, "doctor", ...flags);
+      expect(Object.fromEntries(checks.map(({ check, detail }) => [check, detail]))).toMatchObject({
+        port: expect.stringContaining("the proxy at 127.0.0.1"),
+        "advertised address": expect.stringContaining(`connected to ${HIDDEN}`),
+        "admin API": expect.stringContaining("responds"),
+      });
+    }
+    const { code, stdout } = await runCli(context, ["doctor", ...urls, "--socks5-proxy", socks.address]);
+    expect(code).not.toBe(0);
+    expect(jsonLines(stdout).at(-1)).toMatchObject({ check: "proxy", status: "fail" });
+  });
 });

@@ -1,6 +1,6 @@
 // @module-tag each-pulsar
 // @module-tag proxy
-// @module-tag each-node
+// @module-tag quick
 import { expect } from "vitest";
 import { receiveWhenDue } from "../../src/suite/delayed-messages.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";

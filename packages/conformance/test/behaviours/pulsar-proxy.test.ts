@@ -1,4 +1,3 @@
-// @module-tag slow
 import { AutoClusterFailover, PulsarClient } from "@pulsewire/client";
 import express from "express";
 import { expect } from "vitest";

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag proxy
 import { randomUUID } from "node:crypto";
 import { expect } from "vitest";

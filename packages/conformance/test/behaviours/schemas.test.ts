@@ -117,39 +117,34 @@ onEachBroker("schemas", (behaviour, { adminUrl }) => {
     },
   );
 
-  behaviour(
-    "blocks only the affected topic, until the timeout, when a schema lookup hangs",
-    async (context) => {
-      const proxy = await context.startProxy();
-      const topics = [context.newTopic(), context.newTopic()] as const;
-      proxy.onFrame(({ type, command }) => {
-        const isAsked = type === "GET_SCHEMA" && (command.body as { readonly topic?: string }).topic === topics[0];
-        return isAsked ? { kind: "drop" } : { kind: "pass" };
-      });
-      const producers = context.connect();
-      for (const topic of topics) {
-        const producer = await producers.createProducer({ topic, schema: Schema.int32 });
-        await producer.send({ value: 5 });
-      }
-      const client = context.connect({
-        serviceUrl: proxy.serviceUrl,
-        operationTimeoutMs: 3000,
-        lookupTimeoutMs: 1000,
-      });
-      const consumer = await client.subscribe({
-        topics,
-        subscription: "s",
-        schema: Schema.autoConsume,
-        subscriptionInitialPosition: "Earliest",
-      });
-      const [found, missing] = await receive(consumer, 2);
-      expect([found?.topic, found?.value?.value]).toEqual([topics[1], 5]);
-      expect([missing?.topic, missing?.data]).toEqual([topics[0], Buffer.from([0, 0, 0, 5])]);
-      expect(() => missing?.value).toThrowError(expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }));
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("blocks only the affected topic, until the timeout, when a schema lookup hangs", async (context) => {
+    const proxy = await context.startProxy();
+    const topics = [context.newTopic(), context.newTopic()] as const;
+    proxy.onFrame(({ type, command }) => {
+      const isAsked = type === "GET_SCHEMA" && (command.body as { readonly topic?: string }).topic === topics[0];
+      return isAsked ? { kind: "drop" } : { kind: "pass" };
+    });
+    const producers = context.connect();
+    for (const topic of topics) {
+      const producer = await producers.createProducer({ topic, schema: Schema.int32 });
+      await producer.send({ value: 5 });
+    }
+    const client = context.connect({
+      serviceUrl: proxy.serviceUrl,
+      operationTimeoutMs: 3000,
+      lookupTimeoutMs: 1000,
+    });
+    const consumer = await client.subscribe({
+      topics,
+      subscription: "s",
+      schema: Schema.autoConsume,
+      subscriptionInitialPosition: "Earliest",
+    });
+    const [found, missing] = await receive(consumer, 2);
+    expect([found?.topic, found?.value?.value]).toEqual([topics[1], 5]);
+    expect([missing?.topic, missing?.data]).toEqual([topics[0], Buffer.from([0, 0, 0, 5])]);
+    expect(() => missing?.value).toThrowError(expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }));
+  });
 
   behaviour(
     "gives autoConsume the bytes of a message without a schema version, also in its copies",

@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { onProfile } from "../../src/suite/on-each-broker.ts";
 import { adminClient } from "./security/admin-client.ts";
 import { certificates } from "./security/certificates.ts";

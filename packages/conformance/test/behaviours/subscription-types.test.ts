@@ -83,86 +83,71 @@ onEachBroker("subscription types", (behaviour) => {
     expect(texts(await receive(second, 10)).sort()).toEqual(numbered(10).sort());
   });
 
-  behaviour(
-    "Failover delivers to one consumer and activates the next when it closes",
-    async ({ connect, topic }) => {
-      const producer = await connect().createProducer({ topic });
-      const options = { topic, subscription: "s", subscriptionType: "Failover" } as const;
-      const one = await connect().subscribe({ ...options, consumerName: "a" });
-      const two = await connect().subscribe({ ...options, consumerName: "b" });
-      await sendAll(producer, numbered(20));
-      const active = await Promise.any(
-        [one, two].map(async (consumer) => {
-          const message = await consumer.receive({ timeoutMs: 20_000 });
-          await consumer.acknowledge(message);
-          return consumer;
-        }),
-      );
-      const standby = active === one ? two : one;
-      for (const message of await receive(active, 19)) await active.acknowledge(message);
-      expect(standby.queuedMessages).toBe(0);
-      const takesOver = new Promise<void>((resolve) => {
-        standby.on("activeConsumerChange", ({ isActive }) => {
-          if (isActive) resolve();
-        });
+  behaviour("Failover delivers to one consumer and activates the next when it closes", async ({ connect, topic }) => {
+    const producer = await connect().createProducer({ topic });
+    const options = { topic, subscription: "s", subscriptionType: "Failover" } as const;
+    const one = await connect().subscribe({ ...options, consumerName: "a" });
+    const two = await connect().subscribe({ ...options, consumerName: "b" });
+    await sendAll(producer, numbered(20));
+    const active = await Promise.any(
+      [one, two].map(async (consumer) => {
+        const message = await consumer.receive({ timeoutMs: 20_000 });
+        await consumer.acknowledge(message);
+        return consumer;
+      }),
+    );
+    const standby = active === one ? two : one;
+    for (const message of await receive(active, 19)) await active.acknowledge(message);
+    expect(standby.queuedMessages).toBe(0);
+    const takesOver = new Promise<void>((resolve) => {
+      standby.on("activeConsumerChange", ({ isActive }) => {
+        if (isActive) resolve();
       });
-      // The standby's receive() from above is still pending and would take the first message.
-      await active.close();
-      await takesOver;
-      expect(standby.isActive).toBe(true);
-    },
-    60_000,
-    ["slow"],
-  );
+    });
+    // The standby's receive() from above is still pending and would take the first message.
+    await active.close();
+    await takesOver;
+    expect(standby.isActive).toBe(true);
+  });
 
-  behaviour(
-    "Key_Shared keeps each key with one consumer and in order",
-    async ({ connect, topic }) => {
-      const options = { topic, subscription: "s", subscriptionType: "Key_Shared" } as const;
-      const consumers = [await connect().subscribe(options), await connect().subscribe(options)];
-      const producer = await connect().createProducer({ topic, batchingEnabled: false });
-      const keys = numbered(20);
-      const sends = keys.flatMap((key) =>
-        [0, 1, 2, 3, 4].map((n) => ({ key, value: Buffer.from(`${key} ${String(n)}`) })),
+  behaviour("Key_Shared keeps each key with one consumer and in order", async ({ connect, topic }) => {
+    const options = { topic, subscription: "s", subscriptionType: "Key_Shared" } as const;
+    const consumers = [await connect().subscribe(options), await connect().subscribe(options)];
+    const producer = await connect().createProducer({ topic, batchingEnabled: false });
+    const keys = numbered(20);
+    const sends = keys.flatMap((key) =>
+      [0, 1, 2, 3, 4].map((n) => ({ key, value: Buffer.from(`${key} ${String(n)}`) })),
+    );
+    await Promise.all(sends.map((message) => producer.send(message)));
+    const received = await Promise.all(consumers.map((consumer) => receiveRest(consumer, 2000)));
+    expect(received.flat()).toHaveLength(100);
+    for (const key of keys) {
+      const owners = received.filter((share) => share.some((message) => message.key === key));
+      expect(owners).toHaveLength(1);
+      expect(texts((owners[0] ?? []).filter((message) => message.key === key))).toEqual(
+        [0, 1, 2, 3, 4].map((n) => `${key} ${String(n)}`),
       );
-      await Promise.all(sends.map((message) => producer.send(message)));
-      const received = await Promise.all(consumers.map((consumer) => receiveRest(consumer, 2000)));
-      expect(received.flat()).toHaveLength(100);
-      for (const key of keys) {
-        const owners = received.filter((share) => share.some((message) => message.key === key));
-        expect(owners).toHaveLength(1);
-        expect(texts((owners[0] ?? []).filter((message) => message.key === key))).toEqual(
-          [0, 1, 2, 3, 4].map((n) => `${key} ${String(n)}`),
-        );
-      }
-    },
-    60_000,
-    ["slow"],
-  );
+    }
+  });
 
-  behaviour(
-    "Key_Shared routes each sticky range to its owner",
-    async ({ connect, topic }) => {
-      const sticky = (start: number, end: number) =>
-        ({
-          topic,
-          subscription: "s",
-          subscriptionType: "Key_Shared",
-          keySharedPolicy: { mode: "Sticky", ranges: [{ start, end }] },
-        }) as const;
-      const low = await connect().subscribe(sticky(0, 32_767));
-      const high = await connect().subscribe(sticky(32_768, 65_535));
-      await expect(connect().subscribe(sticky(100, 200))).rejects.toMatchObject({ code: "CONSUMER_ASSIGN" });
-      const producer = await connect().createProducer({ topic, batchingEnabled: false });
-      await Promise.all(numbered(50).map((key) => producer.send({ key, value: Buffer.from(key) })));
-      const [lows, highs] = await Promise.all([receiveRest(low, 2000), receiveRest(high, 2000)]);
-      expect(lows.length).toBeGreaterThan(0);
-      expect(highs.length).toBeGreaterThan(0);
-      expect(texts([...lows, ...highs]).sort()).toEqual(numbered(50).sort());
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("Key_Shared routes each sticky range to its owner", async ({ connect, topic }) => {
+    const sticky = (start: number, end: number) =>
+      ({
+        topic,
+        subscription: "s",
+        subscriptionType: "Key_Shared",
+        keySharedPolicy: { mode: "Sticky", ranges: [{ start, end }] },
+      }) as const;
+    const low = await connect().subscribe(sticky(0, 32_767));
+    const high = await connect().subscribe(sticky(32_768, 65_535));
+    await expect(connect().subscribe(sticky(100, 200))).rejects.toMatchObject({ code: "CONSUMER_ASSIGN" });
+    const producer = await connect().createProducer({ topic, batchingEnabled: false });
+    await Promise.all(numbered(50).map((key) => producer.send({ key, value: Buffer.from(key) })));
+    const [lows, highs] = await Promise.all([receiveRest(low, 2000), receiveRest(high, 2000)]);
+    expect(lows.length).toBeGreaterThan(0);
+    expect(highs.length).toBeGreaterThan(0);
+    expect(texts([...lows, ...highs]).sort()).toEqual(numbered(50).sort());
+  });
 
   behaviour("deletes a NonDurable subscription when its consumer closes", async ({ connect, topic, admin }) => {
     const client = connect();

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag proxy
 import type { Consumer, Message, Producer, PulsarClient, Transaction } from "@pulsewire/client";
 import { expect } from "vitest";

@@ -19,7 +19,6 @@ type Context = BehaviourContext<BehaviourBroker>;
 const quiet = { logger: { debug() {}, info() {}, warn() {}, error() {} } };
 const wait = { timeoutMs: 20_000 };
 const LONG = ["long-on-pulsar"];
-const SLOW = ["long-on-pulsar", "slow"];
 const ZLIB = { compression: 2, uncompressedSize: 100 };
 const BYTES = Buffer.from("not zlib \xff", "latin1");
 
@@ -211,7 +210,7 @@ onEachBroker("an undecodable entry", (behaviour) => {
         expect(deliveries).toBeGreaterThan(1);
       },
       undefined,
-      SLOW,
+      LONG,
     );
   }
 
@@ -233,7 +232,7 @@ onEachBroker("an undecodable entry", (behaviour) => {
       expect((await admin.topics.getStats(topic)).msgInCounter).toBe(1);
     },
     undefined,
-    SLOW,
+    LONG,
   );
 
   behaviour(

@@ -43,17 +43,12 @@ onEachBroker("a message whose batch is redelivered while a worker handles it", (
     expect(calls).toEqual(["slow", "flaky", "flaky"]);
   });
 
-  behaviour(
-    "is dead-lettered once",
-    async (context) => {
-      const { deadLetters } = await start(context, () => {
-        throw new RangeError("invalid");
-      });
-      expect(deadLetters).toEqual(["invalid"]);
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("is dead-lettered once", async (context) => {
+    const { deadLetters } = await start(context, () => {
+      throw new RangeError("invalid");
+    });
+    expect(deadLetters).toEqual(["invalid"]);
+  });
 
   behaviour("is retried after its call has failed", async (context) => {
     const { calls } = await start(context, (attempt) => {

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 // @module-tag each-pulsar
 import { encodeCommand, ServerError } from "@pulsewire/protocol";

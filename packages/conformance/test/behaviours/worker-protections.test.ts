@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { spawn } from "node:child_process";
 import { once } from "node:events";

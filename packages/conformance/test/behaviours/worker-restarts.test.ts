@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Deferred } from "@pulsewire/protocol/internal";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { type Message, type PulsarClient, Schema, type Worker, type WorkerEvents } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { PulsarClient, Schema } from "@pulsewire/client";
 import { expect, it, onTestFinished } from "vitest";
 import { Address } from "../../src/receiving/address.ts";

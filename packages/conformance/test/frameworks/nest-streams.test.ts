@@ -81,7 +81,7 @@ it("streams what a shutdown hook publishes", async (test) => {
   expect(read.isSettled).toBe(true);
 });
 
-it("drops a page that does not confirm the close, and sends later pages away", { tags: "slow" }, async (test) => {
+it("drops a page that does not confirm the close, and sends later pages away", async (test) => {
   const { app, url, pulsar } = await start(test);
   pulsar.websocket().attach(app.getHttpServer());
   const stalled = connect(Number(new URL(url).port), "127.0.0.1");

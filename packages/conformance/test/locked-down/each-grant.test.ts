@@ -1,4 +1,3 @@
-// @module-tag slow
 // The lists are enough, and nothing in them is needless.
 import { setTimeout as sleep } from "node:timers/promises";
 import { Logger as NestLogger } from "@nestjs/common";

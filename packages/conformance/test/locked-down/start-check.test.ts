@@ -1,5 +1,3 @@
-// @module-tag slow
-
 import { Controller, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { type ClusterDeclaration, checkRole, PulsarAdmin, producerTopics, workerTopics } from "@pulsewire/admin";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { createNamespaces } from "../../src/model/admin.ts";
 import { checkPrograms, TIMEOUT_MS, WORKERS } from "../../src/model/check-programs.ts";
 import { DELAY_TICK_MS } from "../../src/model/model.ts";

@@ -1,5 +1,3 @@
-// @module-tag slow
-
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";

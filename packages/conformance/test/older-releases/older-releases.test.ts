@@ -1,4 +1,3 @@
-// @module-tag slow
 import { readFileSync } from "node:fs";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, Schema } from "@pulsewire/client";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { createRequire } from "node:module";
 import { Controller, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { onProfile } from "../../src/suite/on-each-broker.ts";

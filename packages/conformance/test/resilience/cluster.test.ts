@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect } from "vitest";
 import type { ClusterBroker } from "../../src/broker/broker-adapter.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";

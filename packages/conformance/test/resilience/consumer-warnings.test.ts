@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import type { Logger } from "@pulsewire/client";
 import { expect, vi } from "vitest";

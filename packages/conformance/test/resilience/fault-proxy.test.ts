@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import { expect } from "vitest";

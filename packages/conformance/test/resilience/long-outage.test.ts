@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect } from "vitest";
 import { onOwnCluster } from "../../src/suite/on-each-broker.ts";
 import { sendAll } from "../../src/suite/receiving.ts";

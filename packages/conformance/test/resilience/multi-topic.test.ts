@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { MessageId, type Producer } from "@pulsewire/client";
 import { expect } from "vitest";

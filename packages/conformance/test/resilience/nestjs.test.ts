@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Controller } from "@nestjs/common";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { afterAll, describe, expect, it } from "vitest";
 import { DISRUPTIONS } from "../../src/receiving/disruptions.ts";
 import { limitsOf, rowsOf, runDisruption } from "../../src/receiving/runner.ts";

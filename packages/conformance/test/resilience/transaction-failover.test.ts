@@ -1,4 +1,3 @@
-// @module-tag slow
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, type Transaction } from "@pulsewire/client";
 import { afterEach, beforeEach, expect, it } from "vitest";

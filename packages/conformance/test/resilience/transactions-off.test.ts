@@ -1,4 +1,3 @@
-// @module-tag slow
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
 import { expect, it } from "vitest";

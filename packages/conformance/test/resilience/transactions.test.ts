@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";

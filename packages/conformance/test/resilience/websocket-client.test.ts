@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { Schema } from "@pulsewire/websocket";
 import { expect } from "vitest";

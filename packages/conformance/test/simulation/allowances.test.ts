@@ -17,7 +17,7 @@ it("links each allowance to a heading in the docs", () => {
   expect(problems).toEqual([]);
 });
 
-it("has an example for each allowance that fails without it", { tags: "slow", timeout: 300_000 }, async () => {
+it("has an example for each allowance that fails without it", { timeout: 300_000 }, async () => {
   const script = pathOf("../../src/simulation/prove-allowances.ts");
   const { stderr } = await promisify(execFile)(process.execPath, ["--import", "tsx", script]);
   expect(stderr).toMatch(/\b([1-9]\d+) of \1 allowances are needed/);

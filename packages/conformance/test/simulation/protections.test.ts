@@ -1,4 +1,3 @@
-// @module-tag slow
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { it } from "vitest";
 import { simulateRequests } from "./simulate-requests.ts";
 

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect, it, onTestFinished, vi } from "vitest";
 import { EmbeddedInstance } from "../../src/broker/embedded-instance.ts";
 import { borrowBroker, startBrokerPool } from "../../src/run/broker-pool.ts";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";

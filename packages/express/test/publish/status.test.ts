@@ -1,4 +1,3 @@
-// @module-tag slow
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
 import express from "express";

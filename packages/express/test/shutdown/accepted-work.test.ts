@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { EventEmitter, once } from "node:events";
 import type { Server } from "node:http";
 import { type AddressInfo, connect, type Socket } from "node:net";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { once } from "node:events";
 import { type AddressInfo, connect } from "node:net";
 import { PulsarAdmin } from "@pulsewire/admin";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";

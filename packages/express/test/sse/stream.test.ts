@@ -1,4 +1,3 @@
-// @module-tag slow
 import { EventEmitter, once } from "node:events";
 import type { Server } from "node:http";
 import { connect, type Socket } from "node:net";
@@ -177,7 +176,7 @@ it("applies backpressure and disconnects a stalled client", async () => {
   expect(map.mock.calls.length).toBeLessThan(300);
 });
 
-it("bounds memory for a stalled client regardless of the backlog", { tags: "slow" }, async () => {
+it("bounds memory for a stalled client regardless of the backlog", async () => {
   const topic = broker.topic();
   const { server, pulsar } = await serveStream({ topic, from: "earliest", maxStalledMs: 1000 });
   const producer = await pulsar.client.createProducer({ topic });

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { once } from "node:events";
 import { connect as connectSocket, type Socket } from "node:net";
 import { MessageId } from "@pulsewire/client";
@@ -61,7 +60,7 @@ it("ignores acknowledgements that claim an implausible batch size", async () => 
   expect(fake.acknowledged).toEqual([idOf(1000), idOf(20_000)]);
 });
 
-it("closes a session whose negative acknowledgements far exceed its deliveries", { tags: "slow" }, async () => {
+it("closes a session whose negative acknowledgements far exceed its deliveries", async () => {
   const served = await serveGateway();
   const webSocket = await served.connect(PATHS.consumer, { perMessageDeflate: false });
   const end = ended(webSocket);
@@ -106,7 +105,7 @@ it("limits buffering for a consumer that does not read, and closes it on disconn
   await allClosed(served);
 });
 
-it("stops reading from a producer that does not read its replies", { tags: "slow" }, async () => {
+it("stops reading from a producer that does not read its replies", async () => {
   const served = await serveGateway({ maxBufferedBytes: MIB });
   const webSocket = await served.connect(PATHS.producer, { perMessageDeflate: false });
   webSocket.pause();
@@ -126,7 +125,7 @@ it("stops reading from a producer that does not read its replies", { tags: "slow
   await vi.waitUntil(() => served.fake.sent.length === 100, WAIT_OPTIONS);
 });
 
-it("stops reading from a producer with too many pending bytes", { tags: "slow" }, async () => {
+it("stops reading from a producer with too many pending bytes", async () => {
   const served = await serveGateway({ maxBufferedBytes: 2 * MIB });
   const webSocket = await served.connect(PATHS.producer);
   let store = (): void => {};
@@ -144,7 +143,7 @@ it("stops reading from a producer with too many pending bytes", { tags: "slow" }
   await vi.waitUntil(() => served.fake.sent.length === 40, WAIT_OPTIONS);
 });
 
-it("closes an idle session with 1001 and drops a client that ignores the close frame", { tags: "slow" }, async () => {
+it("closes an idle session with 1001 and drops a client that ignores the close frame", async () => {
   const served = await serveGateway({ sessionIdleTimeoutMs: 200 });
   const webSocket = await served.connect(PATHS.consumer);
   expect(await ended(webSocket)).toMatchObject({ code: 1001, reason: expect.stringContaining("Idle timeout expired") });

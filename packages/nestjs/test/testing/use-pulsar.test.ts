@@ -124,7 +124,7 @@ describe("the start of a wait", () => {
     return { handler, [Symbol.asyncDispose]: () => server.close() };
   }
 
-  it.for(["nack", "retryTopic", "inline"] as const)("outlasts a short outage: %s", { tags: "slow" }, async (mode) => {
+  it.for(["nack", "retryTopic", "inline"] as const)("outlasts a short outage: %s", async (mode) => {
     await using service = await start(mode);
     await fresh.emit("orders", 7);
     setTimeout(() => service.handler.mockResolvedValue(), 700);
@@ -146,7 +146,7 @@ describe("the start of a wait", () => {
     expect(service.handler).toHaveBeenCalledTimes(120);
   });
 
-  it("passes in real time only once for messages that keep failing", { tags: "slow", timeout: 20_000 }, async () => {
+  it("passes in real time only once for messages that keep failing", { timeout: 20_000 }, async () => {
     await using _ = await start("inline");
     for (let order = 0; order < 20; order++) {
       await fresh.emit("orders", order);

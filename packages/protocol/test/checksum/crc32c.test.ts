@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import fc from "fast-check";
 import { afterEach, describe, expect, it } from "vitest";
 import { crc32c, setCrc32c } from "../../src/checksum/crc32c.ts";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { COMPRESSION_TYPES } from "../../src/compression/codec.ts";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { describe, expect, it } from "vitest";
 import {
   COMPRESSION_TYPES,

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { spawnSync } from "node:child_process";
 import { afterEach, expect, it, vi } from "vitest";
 import { compressionRegistry } from "../../src/compression/registry.ts";

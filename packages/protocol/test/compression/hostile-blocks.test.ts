@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { describe, expect, it } from "vitest";
 import { decompressLz4Block } from "../../src/compression/lz4-block-decoder.ts";
 import { decompressSnappy } from "../../src/compression/snappy-decoder.ts";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { describe, expect, it } from "vitest";
 import type { CompressionCodec } from "../../src/compression/codec.ts";
 import { CompressionRegistry } from "../../src/compression/registry.ts";

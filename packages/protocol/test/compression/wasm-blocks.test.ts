@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { spawnSync } from "node:child_process";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

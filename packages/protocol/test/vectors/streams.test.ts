@@ -43,7 +43,7 @@ describe.each([...vectorsByCapture])("the stream of %s", (_, vectors) => {
   });
 });
 
-it("decodes every frame when split at any byte", { tags: "slow" }, () => {
+it("decodes every frame when split at any byte", () => {
   for (const { name, hex } of [...vectorsByCapture.values()].flat()) {
     const frame = Buffer.from(hex, "hex");
     for (let at = 1; at < frame.length; at++) {

@@ -40,7 +40,7 @@ function expectAll(storage: Storage, kept: number, texts: readonly string[]): vo
 }
 
 describe("log compaction", { timeout: 60_000 }, () => {
-  it("keeps the file size close to the live data", { tags: "slow" }, async () => {
+  it("keeps the file size close to the live data", async () => {
     const folder = createFolder();
     const storage = await open(folder, OPTIONS);
     const { kept, texts } = await fill(storage, 200);
@@ -53,7 +53,7 @@ describe("log compaction", { timeout: 60_000 }, () => {
     await again.close();
   });
 
-  it("loses nothing when interrupted at any step", { tags: "slow" }, async () => {
+  it("loses nothing when interrupted at any step", async () => {
     const counting = new FailingFiles();
     const whole = createFolder();
     const reference = await open(whole, OPTIONS, counting);

@@ -80,7 +80,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     await store(storage, next, 0, "x".repeat(60));
   });
 
-  it("drops a truncated last record with a warning and resumes writing", { tags: "slow" }, async () => {
+  it("drops a truncated last record with a warning and resumes writing", async () => {
     const folder = createFolder();
     const storage = await openHere(folder);
     const id = storage.ledgers.newLedgerId();
@@ -108,7 +108,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     }
   });
 
-  it("reports a flipped bit in committed data with its file and offset", { tags: "slow" }, async () => {
+  it("reports a flipped bit in committed data with its file and offset", async () => {
     const folder = createFolder();
     const storage = await openHere(folder);
     const id = storage.ledgers.newLedgerId();

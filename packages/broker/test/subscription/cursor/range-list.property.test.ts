@@ -1,4 +1,3 @@
-// @module-tag slow
 import { describe, expect, it } from "vitest";
 import { RangeList } from "../../../src/subscription/cursor/range-list.ts";
 import { FUZZ_SEED, Random } from "../../fixtures/random.ts";
@@ -60,7 +59,7 @@ describe(`a list of ranges (seed ${FUZZ_SEED})`, () => {
     }
   });
 
-  it("adds and removes a million ranges", { tags: "slow", timeout: 60_000 }, () => {
+  it("adds and removes a million ranges", { timeout: 60_000 }, () => {
     const list = new RangeList();
     const count = 1_000_000;
     for (let i = count - 1; i >= 0; i--) list.add(2 * i + 1);

@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { expect } from "vitest";
 import { type CliContext, cliJson, jsonLines, runCli } from "../../../src/cli/run-cli.ts";

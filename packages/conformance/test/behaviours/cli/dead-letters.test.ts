@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { namespacePath } from "@pulsewire/admin";
 import { MemoryCryptoKeyReader, Schema } from "@pulsewire/client";
 import { expect } from "vitest";

@@ -1,5 +1,5 @@
+// @module-tag quick
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { randomBytes } from "node:crypto";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";

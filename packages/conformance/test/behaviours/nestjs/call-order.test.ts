@@ -24,30 +24,25 @@ const VARIANTS: Record<string, Partial<PulsarClientProxyOptions>> = {
 
 onEachBroker("Nest call order", (behaviour) => {
   for (const [name, options] of Object.entries(VARIANTS)) {
-    behaviour(
-      `publishes events, batches and requests in call order ${name}`,
-      async (context) => {
-        const { topic } = context;
-        const other = context.newTopic();
-        const consumer = await context.connect().subscribe({ topic, subscription: "s" });
-        const proxy = connectNestClient(context, options);
-        const sent: number[] = [];
-        const received: number[] = [];
-        // The first round runs while the proxy connects. The others have microtasks between the calls.
-        for (let gap = 0; gap < 4; gap++) {
-          for (const kind of CALLS) {
-            call(proxy, kind, topic, sent);
-            for (let turn = 0; turn < gap; turn++) await Promise.resolve();
-          }
-          await firstValueFrom(proxy.emit(topic, sent.push(sent.length) - 1));
-          while (received.length < sent.length) received.push(Number((await consumer.receive()).data.toString()));
-          await firstValueFrom(proxy.emit(other, "evicts the producer"));
+    behaviour(`publishes events, batches and requests in call order ${name}`, async (context) => {
+      const { topic } = context;
+      const other = context.newTopic();
+      const consumer = await context.connect().subscribe({ topic, subscription: "s" });
+      const proxy = connectNestClient(context, options);
+      const sent: number[] = [];
+      const received: number[] = [];
+      // The first round runs while the proxy connects. The others have microtasks between the calls.
+      for (let gap = 0; gap < 4; gap++) {
+        for (const kind of CALLS) {
+          call(proxy, kind, topic, sent);
+          for (let turn = 0; turn < gap; turn++) await Promise.resolve();
         }
-        expect(received).toEqual(sent);
-      },
-      60_000,
-      ["slow"],
-    );
+        await firstValueFrom(proxy.emit(topic, sent.push(sent.length) - 1));
+        while (received.length < sent.length) received.push(Number((await consumer.receive()).data.toString()));
+        await firstValueFrom(proxy.emit(other, "evicts the producer"));
+      }
+      expect(received).toEqual(sent);
+    });
   }
 
   behaviour("publishes the values that a batch had when it was emitted", async (context) => {

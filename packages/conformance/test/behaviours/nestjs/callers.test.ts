@@ -81,40 +81,35 @@ onEachBroker("Nest callers and services", (behaviour) => {
     }
   });
 
-  behaviour(
-    "end the streams and skip the expired requests of dead callers only",
-    async (context) => {
-      const { topic } = context;
-      const started: string[] = [];
-      const ended: string[] = [];
+  behaviour("end the streams and skip the expired requests of dead callers only", async (context) => {
+    const { topic } = context;
+    const started: string[] = [];
+    const ended: string[] = [];
 
-      @Controller()
-      class Prices {
-        @PulsarRequest(topic, { subscriptionInitialPosition: "Earliest" })
-        prices(@Payload() caller: string): Observable<number> {
-          started.push(caller);
-          return interval(50).pipe(finalize(() => ended.push(caller)));
-        }
+    @Controller()
+    class Prices {
+      @PulsarRequest(topic, { subscriptionInitialPosition: "Earliest" })
+      prices(@Payload() caller: string): Observable<number> {
+        started.push(caller);
+        return interval(50).pipe(finalize(() => ended.push(caller)));
       }
-      const [dead, released] = await Promise.all([startReleasedCaller(context), startReleasedCaller(context)]);
-      const { unsubscribe } = await released.send("released", HOUR_MS);
-      await dead.send("dead", HOUR_MS, { "pw-timeout": "1" });
-      await dead.send("expired", -1);
-      await dead.client.close();
-      const { server } = await startNestService(context, [Prices], { drainTimeoutMs: 0 });
-      connectNestClient(context)
-        .send(topic, "alive")
-        .subscribe({ error: () => {} });
-      await expect.poll(() => ended, WAIT).toEqual(["dead"]);
-      const expired = () => server.metrics().find(({ name }) => name.endsWith("expired_total"))?.samples[0]?.value;
-      await expect.poll(expired, WAIT).toBe(1);
-      unsubscribe();
-      await expect.poll(() => ended, WAIT).toEqual(["dead", "released"]);
-      expect(started.sort()).toEqual(["alive", "dead", "released"]);
-    },
-    60_000,
-    ["slow"],
-  );
+    }
+    const [dead, released] = await Promise.all([startReleasedCaller(context), startReleasedCaller(context)]);
+    const { unsubscribe } = await released.send("released", HOUR_MS);
+    await dead.send("dead", HOUR_MS, { "pw-timeout": "1" });
+    await dead.send("expired", -1);
+    await dead.client.close();
+    const { server } = await startNestService(context, [Prices], { drainTimeoutMs: 0 });
+    connectNestClient(context)
+      .send(topic, "alive")
+      .subscribe({ error: () => {} });
+    await expect.poll(() => ended, WAIT).toEqual(["dead"]);
+    const expired = () => server.metrics().find(({ name }) => name.endsWith("expired_total"))?.samples[0]?.value;
+    await expect.poll(expired, WAIT).toBe(1);
+    unsubscribe();
+    await expect.poll(() => ended, WAIT).toEqual(["dead", "released"]);
+    expect(started.sort()).toEqual(["alive", "dead", "released"]);
+  });
 
   behaviour("work with a service that speaks the wire format of release eaea6ae", async (context) => {
     const service = context.connect();

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { Controller, Module, type ModuleMetadata } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { Ctx, Payload } from "@nestjs/microservices";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { randomBytes } from "node:crypto";
 import { Controller, type Type } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";

@@ -101,47 +101,37 @@ onEachBroker("Replicas that share a reply topic", (behaviour) => {
     });
   }
 
-  behaviour(
-    "cancel only their own streams",
-    async (context) => {
-      const { ticks, running, startReplica } = await startShop(context);
-      const [first, second] = [startReplica(), startReplica()];
-      const kept = first.streamFrom(ticks, "kept");
-      await kept.next();
-      for await (const _ of second.streamFrom(ticks, "left")) break;
-      await expect.poll(() => [...running], WAIT).toEqual(["kept"]);
-      // A cancellation would have arrived long before this reply.
-      for await (const tick of kept) if (tick === 40) break;
-      await expect.poll(() => [...running], WAIT).toEqual([]);
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("cancel only their own streams", async (context) => {
+    const { ticks, running, startReplica } = await startShop(context);
+    const [first, second] = [startReplica(), startReplica()];
+    const kept = first.streamFrom(ticks, "kept");
+    await kept.next();
+    for await (const _ of second.streamFrom(ticks, "left")) break;
+    await expect.poll(() => [...running], WAIT).toEqual(["kept"]);
+    // A cancellation would have arrived long before this reply.
+    for await (const tick of kept) if (tick === 40) break;
+    await expect.poll(() => [...running], WAIT).toEqual([]);
+  });
 
-  behaviour(
-    "get a reply that was stored while they were disconnected",
-    async (context) => {
-      const { replyTopic, square, hold, startReplica, squares } = await startShop(context);
-      const other = startReplica();
-      await squares(other, 0);
-      const proxy = await context.startProxy();
-      const backoff = { initialMs: 20, maxMs: 100 };
-      const replica = startReplica(context.connect({ serviceUrl: proxy.serviceUrl, backoff }));
-      const pending = replica.requestFrom(square, -3);
-      await hold.arrived.promise;
-      proxy.refuse(true);
-      proxy.cutAll();
-      hold.released.resolve();
-      await squares(other, 0);
-      // The broker may delete a closed ledger once the durable subscription has acknowledged it.
-      await context.admin.topics.unload(replyTopic);
-      await squares(other, 0);
-      proxy.refuse(false);
-      expect(await pending).toBe(9);
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("get a reply that was stored while they were disconnected", async (context) => {
+    const { replyTopic, square, hold, startReplica, squares } = await startShop(context);
+    const other = startReplica();
+    await squares(other, 0);
+    const proxy = await context.startProxy();
+    const backoff = { initialMs: 20, maxMs: 100 };
+    const replica = startReplica(context.connect({ serviceUrl: proxy.serviceUrl, backoff }));
+    const pending = replica.requestFrom(square, -3);
+    await hold.arrived.promise;
+    proxy.refuse(true);
+    proxy.cutAll();
+    hold.released.resolve();
+    await squares(other, 0);
+    // The broker may delete a closed ledger once the durable subscription has acknowledged it.
+    await context.admin.topics.unload(replyTopic);
+    await squares(other, 0);
+    proxy.refuse(false);
+    expect(await pending).toBe(9);
+  });
 
   behaviour(
     "work beside a caller of an older release, and clear the backlog after it",

@@ -1,5 +1,5 @@
 // @module-tag each-pulsar
-// @module-tag each-node
+// @module-tag quick
 import { Controller, UseGuards } from "@nestjs/common";
 import { Ctx, MessagePattern, Payload, RpcException } from "@nestjs/microservices";
 import { type PulsarContext, PulsarRecord, PulsarRequest, PulsarRetriableException } from "@pulsewire/nestjs";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { firstValueFrom } from "rxjs";

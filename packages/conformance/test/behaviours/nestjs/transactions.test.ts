@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { BadRequestException, Controller, UseFilters } from "@nestjs/common";
 import { Ctx, Payload } from "@nestjs/microservices";
 import type { ClientSettings } from "@pulsewire/client";

@@ -1,5 +1,3 @@
-// @module-tag slow
-
 import { Controller, Module } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";
 import { callerTopics } from "@pulsewire/admin";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { setTimeout as sleep } from "node:timers/promises";
 import { Controller, Logger, Module, type Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";

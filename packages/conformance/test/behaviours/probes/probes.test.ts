@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 // Tests each cell of the probe table. The expected answers come from the page itself.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";

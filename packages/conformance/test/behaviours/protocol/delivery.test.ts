@@ -42,21 +42,16 @@ onEachBroker("protocol: delayed delivery", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["x"]);
   });
 
-  behaviour(
-    "delivers in order of due time, not send order",
-    async ({ connectRaw, topic }) => {
-      const client = await connectRaw();
-      const consumer = await subscribe(client, topic, { subType: SubType.Shared });
-      consumer.flow(10);
-      const producer = await createProducer(client, topic);
-      const now = Date.now();
-      await producer.send("later", { metadata: { deliverAtTime: now + 3000 } });
-      await producer.send("sooner", { metadata: { deliverAtTime: now + 1000 } });
-      expect(await consumer.receiveTexts(2)).toEqual(["sooner", "later"]);
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("delivers in order of due time, not send order", async ({ connectRaw, topic }) => {
+    const client = await connectRaw();
+    const consumer = await subscribe(client, topic, { subType: SubType.Shared });
+    consumer.flow(10);
+    const producer = await createProducer(client, topic);
+    const now = Date.now();
+    await producer.send("later", { metadata: { deliverAtTime: now + 3000 } });
+    await producer.send("sooner", { metadata: { deliverAtTime: now + 1000 } });
+    expect(await consumer.receiveTexts(2)).toEqual(["sooner", "later"]);
+  });
 });
 
 onEachBroker("protocol: topic termination", (behaviour) => {

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { STICKY_HASH_RANGE_SIZE, SubType, stickyKeyHashSticky } from "@pulsewire/protocol";
 import { expect } from "vitest";

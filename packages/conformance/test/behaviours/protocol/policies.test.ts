@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { namespacePath } from "@pulsewire/admin";
 import { afterAll, expect } from "vitest";

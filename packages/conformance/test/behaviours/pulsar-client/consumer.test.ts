@@ -1,3 +1,4 @@
+// @module-tag quick
 import type { ConsumerConfig, Message, Producer } from "@pulsewire/pulsar-client";
 import { MessageId } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";

@@ -153,24 +153,19 @@ onEachBroker("pulsar-client: Producer", (behaviour) => {
     expect(await receiveTexts(consumer, 5)).toEqual(["B1", "B2", "A0", "A3", "C4"]);
   });
 
-  behaviour(
-    "supports deliverAfter and deliverAt",
-    async (context) => {
-      const { topic } = context;
-      const client = connectClient(context);
-      const consumer = await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
-      const producer = await client.createProducer({ topic });
-      const start = Date.now();
-      const later = producer.send({ data: Buffer.from("later"), deliverAfter: 1500 });
-      const latest = producer.send({ data: Buffer.from("latest"), deliverAfter: 1, deliverAt: start + 3000 });
-      await Promise.all([later, latest, producer.send({ data: Buffer.from("now") })]);
-      expect(await receiveTexts(consumer, 3)).toEqual(["now", "later", "latest"]);
-      // Apache Pulsar may deliver up to one tick early.
-      expect(Date.now() - start).toBeGreaterThanOrEqual(2000);
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("supports deliverAfter and deliverAt", async (context) => {
+    const { topic } = context;
+    const client = connectClient(context);
+    const consumer = await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
+    const producer = await client.createProducer({ topic });
+    const start = Date.now();
+    const later = producer.send({ data: Buffer.from("later"), deliverAfter: 1500 });
+    const latest = producer.send({ data: Buffer.from("latest"), deliverAfter: 1, deliverAt: start + 3000 });
+    await Promise.all([later, latest, producer.send({ data: Buffer.from("now") })]);
+    expect(await receiveTexts(consumer, 3)).toEqual(["now", "later", "latest"]);
+    // Apache Pulsar may deliver up to one tick early.
+    expect(Date.now() - start).toBeGreaterThanOrEqual(2000);
+  });
 
   behaviour("honours initialSequenceId and maxPendingMessages", async (context) => {
     const { topic } = context;

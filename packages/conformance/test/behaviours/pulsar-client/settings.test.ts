@@ -1,5 +1,4 @@
 // @module-tag long-on-pulsar
-// @module-tag slow
 import { Client, LogLevel, MessageId } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import { pass } from "../../../src/fault-proxy/frame-hook.ts";

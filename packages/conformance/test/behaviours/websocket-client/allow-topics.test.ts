@@ -1,3 +1,4 @@
+// @module-tag quick
 import { generateKeyPairSync } from "node:crypto";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { MessageEncryption, Schema } from "@pulsewire/websocket";

@@ -140,48 +140,42 @@ onEachBroker("a WebSocket consumer", (behaviour) => {
     }
   });
 
-  behaviour(
-    "supports Key_Shared and Failover subscriptions",
-    async (context) => {
-      const { topic } = context;
-      const client = connectWebSocket(context);
-      const producer = await client.createProducer({ topic, schema });
-      const settings = { topic, schema, subscriptionType: "Key_Shared", subscription: "keys" } as const;
-      const pair = [await client.subscribe(settings), await client.subscribe(settings)];
-      const standby = { topic, schema, subscriptionType: "Failover", subscription: "turns" } as const;
-      const first = await client.subscribe({ ...standby, priorityLevel: 0, consumerName: "a" });
-      const second = await client.subscribe({ ...standby, priorityLevel: 1, consumerName: "b" });
-      for (let number = 0; number < 40; number++)
-        await producer.send({ value: `m-${number}`, key: `k-${number % 10}` });
-      const all = new AbortController();
-      let received = 0;
-      const seen = await Promise.all(
-        pair.map(async (consumer) => {
-          const keys: (string | undefined)[] = [];
-          for await (const message of consumer.messages(all)) {
-            keys.push(message.key);
-            await consumer.acknowledge(message);
-            received += 1;
-            if (received === 40) all.abort();
-          }
-          return keys;
-        }),
-      );
-      const [one = [], other = []] = seen;
-      expect(one.filter((key) => other.includes(key))).toEqual([]);
-      await first.acknowledge(await take(first, 40));
-      await first.close();
-      await producer.send({ value: "last" });
-      // Apache Pulsar can miss an entry while it switches consumers, until the next one is published.
-      const next = await second.receive({ timeoutMs: 3000 }).catch(async () => {
-        await producer.send({ value: "later" });
-        return second.receive({ timeoutMs: 20_000 });
-      });
-      expect(next.value).toBe("last");
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("supports Key_Shared and Failover subscriptions", async (context) => {
+    const { topic } = context;
+    const client = connectWebSocket(context);
+    const producer = await client.createProducer({ topic, schema });
+    const settings = { topic, schema, subscriptionType: "Key_Shared", subscription: "keys" } as const;
+    const pair = [await client.subscribe(settings), await client.subscribe(settings)];
+    const standby = { topic, schema, subscriptionType: "Failover", subscription: "turns" } as const;
+    const first = await client.subscribe({ ...standby, priorityLevel: 0, consumerName: "a" });
+    const second = await client.subscribe({ ...standby, priorityLevel: 1, consumerName: "b" });
+    for (let number = 0; number < 40; number++) await producer.send({ value: `m-${number}`, key: `k-${number % 10}` });
+    const all = new AbortController();
+    let received = 0;
+    const seen = await Promise.all(
+      pair.map(async (consumer) => {
+        const keys: (string | undefined)[] = [];
+        for await (const message of consumer.messages(all)) {
+          keys.push(message.key);
+          await consumer.acknowledge(message);
+          received += 1;
+          if (received === 40) all.abort();
+        }
+        return keys;
+      }),
+    );
+    const [one = [], other = []] = seen;
+    expect(one.filter((key) => other.includes(key))).toEqual([]);
+    await first.acknowledge(await take(first, 40));
+    await first.close();
+    await producer.send({ value: "last" });
+    // Apache Pulsar can miss an entry while it switches consumers, until the next one is published.
+    const next = await second.receive({ timeoutMs: 3000 }).catch(async () => {
+      await producer.send({ value: "later" });
+      return second.receive({ timeoutMs: 20_000 });
+    });
+    expect(next.value).toBe("last");
+  });
 
   behaviour("reports the end of a terminated topic once everything is acknowledged", async (context) => {
     const { admin, topic } = context;

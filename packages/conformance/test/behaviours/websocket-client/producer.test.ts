@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { MessageId, Schema } from "@pulsewire/websocket";
 import { expect } from "vitest";
 import { receiveWhenDue } from "../../../src/suite/delayed-messages.ts";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { MemoryCryptoKeyReader, type ProducerOptions } from "@pulsewire/client";
 import { MessageId, type ReaderOptions, Schema } from "@pulsewire/websocket";
 import { expect } from "vitest";
@@ -299,5 +298,5 @@ onEachBroker(
       expect(seen).toContain("FELL_BEHIND");
     });
   },
-  { tags: () => ["long-on-pulsar", "slow"] },
+  { tags: () => ["long-on-pulsar"] },
 );

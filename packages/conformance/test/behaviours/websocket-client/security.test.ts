@@ -1,4 +1,4 @@
-// @module-tag each-node
+// @module-tag quick
 import { readFile } from "node:fs/promises";
 import { type LogFields, silentLogger } from "@pulsewire/protocol/internal";
 import { Schema, type TlsOptions } from "@pulsewire/websocket";

@@ -1,4 +1,3 @@
-// @module-tag slow
 import {
   ConnectError,
   MemoryCryptoKeyReader,
@@ -397,5 +396,5 @@ onEachBroker(
       }
     });
   },
-  { tags: () => ["long-on-pulsar", "slow"] },
+  { tags: () => ["long-on-pulsar"] },
 );

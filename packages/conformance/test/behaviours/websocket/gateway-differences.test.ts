@@ -25,27 +25,22 @@ async function startGateway(context: GatewayContext, options: Omit<GatewayOption
 
 // Cases where the gateway deliberately differs from Apache Pulsar 4.0.7, to avoid its defects.
 onEachBroker("a gateway", (behaviour) => {
-  behaviour(
-    "keeps delivering after a full window reaches its ack timeout",
-    async (context) => {
-      const open = await startGateway(context);
-      const consumer = await open("consumer", "subscriptionType=Shared&ackTimeoutMillis=1000&receiverQueueSize=1");
-      const producer = await open("producer");
-      for (const text of ["1", "2", "3"]) await producer.publish(text);
-      // Each delivery after the first reuses the slot of a timed-out message. Brokers send redeliveries before new
-      // messages, so the third message may never arrive until the others are acknowledged.
-      for (let deliveries = 0; deliveries < 3; deliveries++) await consumer.receive();
-      const acknowledged = new Set<string>();
-      while (acknowledged.size < 3) {
-        const message = await consumer.receive();
-        consumer.acknowledge(message);
-        acknowledged.add(message.payload);
-      }
-      expect([...acknowledged].toSorted()).toEqual(["1", "2", "3"]);
-    },
-    60_000,
-    ["slow"],
-  );
+  behaviour("keeps delivering after a full window reaches its ack timeout", async (context) => {
+    const open = await startGateway(context);
+    const consumer = await open("consumer", "subscriptionType=Shared&ackTimeoutMillis=1000&receiverQueueSize=1");
+    const producer = await open("producer");
+    for (const text of ["1", "2", "3"]) await producer.publish(text);
+    // Each delivery after the first reuses the slot of a timed-out message. Brokers send redeliveries before new
+    // messages, so the third message may never arrive until the others are acknowledged.
+    for (let deliveries = 0; deliveries < 3; deliveries++) await consumer.receive();
+    const acknowledged = new Set<string>();
+    while (acknowledged.size < 3) {
+      const message = await consumer.receive();
+      consumer.acknowledge(message);
+      acknowledged.add(message.payload);
+    }
+    expect([...acknowledged].toSorted()).toEqual(["1", "2", "3"]);
+  });
 
   behaviour("delivers to a reader with receiverQueueSize=0, one message at a time", async (context) => {
     const open = await startGateway(context);

@@ -1,4 +1,3 @@
-// @module-tag slow
 // @module-tag long-on-pulsar
 import { readdirSync, readFileSync } from "node:fs";
 import { passCredentials } from "@pulsewire/gateway";
