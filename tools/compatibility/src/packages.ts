@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, realpathSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import manifest from "../package.json" with { type: "json" };
 
 export const root = fileURLToPath(new URL("..", import.meta.url));
@@ -23,9 +23,34 @@ export const packages = Object.keys(manifest.devDependencies)
 /** An entry point is an import specifier, followed by this suffix if it uses the `browser` export condition. */
 export const BROWSER = " (browser)";
 
-export function runBin(name: string, args: string[]): string {
-  for (const { bin, directory } of packages) if (bin?.[name]) return node([path.join(directory, bin[name]), ...args]);
+function binFile(name: string): string {
+  for (const { bin, directory } of packages) if (bin?.[name]) return path.join(directory, bin[name]);
   throw new Error(`no package provides the command ${name}`);
+}
+
+export function runBin(name: string, args: string[]): string {
+  return node([binFile(name), ...args]);
+}
+
+/** Returns the help of commands such as `pulsewire topics list`. They share a process, which loads the packages once. */
+export function helpTexts(commands: string[]): string[] {
+  const runs = commands.map((command, index) => {
+    const [name = "", ...args] = command.split(" ");
+    // The query makes Node run the file again.
+    return [`${pathToFileURL(binFile(name)).href}?${index}`, ...args, "--help"];
+  });
+  const script = `
+    const texts = [];
+    process.stdout.write = (text) => (texts[texts.length - 1] += text);
+    for (const args of JSON.parse(process.argv[1])) {
+      texts.push("");
+      process.argv = [process.execPath, ...args];
+      await import(args[0]);
+      if (process.exitCode) throw new Error("failed to run " + args.join(" "));
+    }
+    delete process.stdout.write;
+    console.log(JSON.stringify(texts));`;
+  return JSON.parse(node(["--input-type=module", "-e", script, JSON.stringify(runs)]));
 }
 
 /** Loads entry points in plain Node, because test runners have their own module resolution and interop. */
