@@ -41,6 +41,8 @@ export function helpTexts(commands: string[]): string[] {
   });
   const script = `
     const texts = [];
+    // plan and apply end the process shortly after they return.
+    process.exit = () => {};
     process.stdout.write = (text) => (texts[texts.length - 1] += text);
     for (const args of JSON.parse(process.argv[1])) {
       texts.push("");
