@@ -44,13 +44,27 @@ const isolated = [
 ];
 
 /** Vitest starts the largest files first. These are small, but would finish long after the others. */
-const longest =
-  /\/(simulation|test\/api|test\/types|behaviours\/security|guide|programs|long-outage|scenarios)\.test\.ts$/;
+const longest = [
+  "test/simulation/",
+  "compatibility/test/types.",
+  "/each-grant.",
+  "/issuer-outage.",
+  "behaviours/definition-changes.",
+  "behaviours/least-privilege.",
+  "behaviours/many-pages.",
+  "behaviours/probes/",
+  "behaviours/security.",
+  "resilience/long-outage.",
+  "resilience/receiving.",
+  "/guide.",
+  "/programs.",
+  "/scenarios.",
+];
 
 /** Also drops the files whose tests are all filtered out, which would take as long to load as the others. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (longest.test(moduleId) ? 0 : 1);
+    const rank = ({ moduleId }: TestSpecification): number => (longest.some((part) => moduleId.includes(part)) ? 0 : 1);
     const filters = this.ctx.config.tagsFilter ?? [];
     const chosen = files.filter(({ moduleId }) => !isFilteredOut(moduleId, filters));
     return (await super.sort(chosen)).sort((a, b) => rank(a) - rank(b));
@@ -77,6 +91,7 @@ function project(name: string, folder: string, settings: Settings): TestProjectI
     // A hook may download Apache Pulsar, or wait for its turn on a broker.
     hookTimeout: 1_200_000,
     ...settings,
+    setupFiles: ["scripts/test-runner/compile-cache.mjs", settings.setupFiles ?? []].flat().map(fromRoot),
     globalSetup: [settings.globalSetup ?? []].flat().map((file) => fromRoot(`${folder}/${file}`)),
     exclude: [...configDefaults.exclude, "**/{.pulsewire,dist}/**", ...(settings.exclude ?? [])],
   };

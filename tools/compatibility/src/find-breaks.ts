@@ -31,6 +31,7 @@ export function findBreaks(
     const after = wasGeneric ? branchesOf(now) : branchesOf(now).map(withoutTypeArguments).flatMap(branchesOf);
     const path = nameOf(old) ?? at;
     const breaks = before.flatMap((type) => {
+      if (after.includes(type)) return [];
       const candidates = after.filter((other) => canMatch(type, other));
       if (candidates.length === 0) return [`${path} no longer includes ${show(type)}`];
       const name = nameOf(type) ?? path;
@@ -41,6 +42,7 @@ export function findBreaks(
     });
     // A union may gain literals, such as error codes, but a result must not gain another kind of value.
     for (const type of direction === "out" ? after : []) {
+      if (before.includes(type)) continue;
       const widen = (other: ts.Type) => (type.isLiteral() ? checker.getBaseTypeOfLiteralType(other) : other);
       if (!before.some((other) => canMatch(type, widen(other)))) breaks.push(`${path} may now be ${show(type)}`);
     }
