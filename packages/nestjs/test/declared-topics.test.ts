@@ -110,6 +110,23 @@ it("lists a service's topics without creating its providers", async () => {
   expect(log.mock.calls.map(([message]) => message)).toEqual(["still logging"]);
 });
 
+it("leaves the logger of an application that starts during the listing", async () => {
+  @Module({})
+  class App {}
+  const log = vi.fn();
+  onTestFinished(() => Logger.overrideLogger(false));
+  const listed = serverTopics(App, { subscription: "s" });
+  const app = await NestFactory.createApplicationContext(App, { logger: { log, warn: log, error: log } });
+  await listed;
+  new Logger().log("still logging");
+  await app.close();
+  expect(log.mock.calls.map(([message]) => message)).toEqual([
+    "Starting Nest application...",
+    "App dependencies initialized",
+    "still logging",
+  ]);
+});
+
 it("lists a caller's topics in its namespace", () => {
   const declareTopics = { admin: newAdmin(), topics: [{ topic: "orders", partitions: 2 }] };
   expect(clientTopics({ namespace: "a/b", replyTopic: "replies", producers: { prices: {} }, declareTopics })).toEqual([

@@ -1,7 +1,9 @@
 // Lists what an application needs from a cluster, without a connection.
 
-import { type DynamicModule, Logger, type LoggerService, type Type } from "@nestjs/common";
-import { MetadataScanner, ModulesContainer, NestFactory } from "@nestjs/core";
+import type { DynamicModule, Type } from "@nestjs/common";
+import { ApplicationConfig, MetadataScanner, type ModulesContainer, NestContainer } from "@nestjs/core";
+import { NoopGraphInspector } from "@nestjs/core/inspector/noop-graph-inspector.js";
+import { DependenciesScanner } from "@nestjs/core/scanner.js";
 import { ListenerMetadataExplorer } from "@nestjs/microservices/listener-metadata-explorer.js";
 import type { TopicDeclaration } from "@pulsewire/client";
 import { asTopicList } from "@pulsewire/client/internal";
@@ -21,13 +23,6 @@ type NestModule = NonNullable<ReturnType<ModulesContainer["get"]>>;
 
 /** A client only connects when it is used, which never happens here. */
 const client = { serviceUrl: "pulsar://localhost" };
-
-/** Nest only gives subclasses access to its logger. */
-class GlobalLogger extends Logger {
-  static current(): LoggerService | false {
-    return Logger.staticInstanceRef ?? false;
-  }
-}
 
 /**
  * Returns what the server, the proxy and the `forFeature()` providers of `PulsarModule` need: topics, subscriptions, grants
@@ -106,27 +101,13 @@ export function clientTopics(
   return clientTopicsOf(resolveProxyOptions({ ...options, client }));
 }
 
-/** Resolves once the last preview has restored Nest's logger. */
-let previewing: Promise<unknown> = Promise.resolve();
-
-/** Returns an application's modules, without instances. */
-function previewOf(module: Type | DynamicModule): Promise<NestModule[]> {
-  const preview = previewing.then(async () => {
-    // Nest logs to the standard output, where the list is usually printed.
-    const logger = GlobalLogger.current();
-    try {
-      const app = await NestFactory.createApplicationContext(module, {
-        preview: true,
-        abortOnError: false,
-        logger: false,
-      });
-      const modules = [...app.get(ModulesContainer).values()];
-      await app.close();
-      return modules;
-    } finally {
-      Logger.overrideLogger(logger);
-    }
-  });
-  previewing = preview.catch(() => {});
-  return preview;
+/**
+ * Returns an application's modules, without instances. `NestFactory` has a preview mode, but it shares its logger and its
+ * `abortOnError` with an application that starts at the same time.
+ */
+async function previewOf(module: Type | DynamicModule): Promise<NestModule[]> {
+  const config = new ApplicationConfig();
+  const container = new NestContainer(config, { preview: true });
+  await new DependenciesScanner(container, new MetadataScanner(), NoopGraphInspector, config).scan(module as Type);
+  return [...container.getModules().values()];
 }
