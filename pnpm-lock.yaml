@@ -38,6 +38,12 @@ importers:
       express:
         specifier: ^4.18.0 || ^5.0.0
         version: 5.3.0(supports-color@8.1.1)
+      get-tsconfig:
+        specifier: ^4.14.3
+        version: 4.14.3
+      jiti:
+        specifier: 2.7.0
+        version: 2.7.0
       jose:
         specifier: ^5.10.0
         version: 5.10.0
@@ -720,10 +726,19 @@ importers:
       dot-properties:
         specifier: ^1.1.2
         version: 1.1.2
+      get-tsconfig:
+        specifier: ^4.14.3
+        version: 4.14.3
+      jiti:
+        specifier: 2.7.0
+        version: 2.7.0
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
         version: 0.18.5
+      '@types/babel__core':
+        specifier: 7.20.5
+        version: 7.20.5
       avsc:
         specifier: 5.7.9
         version: 5.7.9

@@ -2,12 +2,13 @@
 import { subscribe } from "node:diagnostics_channel";
 import { writeSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { isDeepStrictEqual } from "node:util";
 import type { ClusterDeclaration } from "@pulsewire/admin";
 import { type ClusterNeeds, readCluster } from "@pulsewire/admin/internal";
 import { encodingOf, isRecord, reasonOf, systemClock, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
 import { CommandError, codeOf, EXIT } from "./errors.ts";
+import { locationOf } from "./loader/error-location.ts";
+import { importFile } from "./loader/import-file.ts";
 import { escapeControls } from "./terminal/escape.ts";
 
 const TIMEOUT_MS = 60_000;
@@ -18,9 +19,6 @@ const STARTS: Readonly<Record<string, string>> = {
   "pulsewire:connection:opened": "connects to a broker",
   "tracing:net.server.listen:asyncStart": "starts a server",
 };
-
-const COMPILE =
-  "Node cannot run decorators, and some other TypeScript. Compile the project, and pass the compiled file";
 
 /** The command must not use the binary protocol afterwards. */
 export async function loadClusterFile(file: string, signal: AbortSignal): Promise<ClusterNeeds> {
@@ -34,21 +32,49 @@ export async function loadClusterFile(file: string, signal: AbortSignal): Promis
   const restore = divertOutput();
   const onTimeout = (): Error => new Error(`it is still loading after ${TIMEOUT_MS} ms`);
   const deadline = { signal, timeoutMs: TIMEOUT_MS, onTimeout, clock: systemClock, keepsProcess: true };
+  let onUncaught: (error: Error) => void = () => {};
+  // For example, `ConfigModule.forRoot()` rejects before anything awaits it.
+  const uncaught = new Promise<never>((_, reject) => {
+    onUncaught = (error) => {
+      // The file may have its own listener.
+      if (process.listenerCount("uncaughtException") === 1) reject(error);
+    };
+  });
+  process.on("uncaughtException", onUncaught);
+  // The user's line may be below many frames of a library.
+  Error.stackTraceLimit = Math.max(Error.stackTraceLimit, 50);
   try {
-    return await withDeadline(deadline, (either) => untilAborted(either, () => importCluster(file).then(readCluster)));
+    const load = (): Promise<ClusterNeeds> => Promise.race([uncaught, importCluster(file).then(readCluster)]);
+    const needs = await withDeadline(deadline, (either) => untilAborted(either, load));
+    // After a failure the listener stays, so that only the first error is reported.
+    process.off("uncaughtException", onUncaught);
+    return needs;
   } catch (error) {
     signal.throwIfAborted();
-    throw invalid(needsCompiler(error, file) ? `${reasonOf(error)}. ${COMPILE}` : reasonOf(error));
+    const location = locationOf(error);
+    const reason = reasonOf(error)
+      .trim()
+      .replace(/\s*\n\s*/g, " ");
+    throw invalid(location === undefined ? reason : `${location}: ${reason}`);
   } finally {
     restore();
   }
 }
 
 async function importCluster(file: string): Promise<ClusterDeclaration> {
-  const { default: exported } = (await import(pathToFileURL(resolve(file)).href)) as { readonly default?: unknown };
+  const exported = await importFile(file);
   // A module that was compiled to CommonJS has its default export one level down.
-  const cluster = isRecord(exported) && exported["__esModule"] === true ? exported["default"] : exported;
+  const cluster = await (isRecord(exported) && exported["__esModule"] === true ? exported["default"] : exported);
   if (cluster === undefined) throw new Error("it has no default export; write export default { role: [...] }");
+  if (isDeepStrictEqual(cluster, {})) {
+    throw new Error(
+      "its export is empty; write export default { role: [...] }, and pass the source instead of a bundle",
+    );
+  }
+  // `{ [process.env.ROLE]: … }` gives this name. A service that checks its own role may lack the others' variables.
+  if (isRecord(cluster) && "undefined" in cluster) {
+    throw new Error('a role is named "undefined"; set the variable that holds its name');
+  }
   return cluster as ClusterDeclaration;
 }
 
@@ -73,13 +99,4 @@ function divertOutput(): () => void {
     if (write === undefined) Reflect.deleteProperty(stdout, "write");
     else Object.defineProperty(stdout, "write", write);
   };
-}
-
-function needsCompiler(error: unknown, file: string): boolean {
-  const codes = ["ERR_UNKNOWN_FILE_EXTENSION", "ERR_UNSUPPORTED_DIR_IMPORT", "ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX"];
-  const isRelativeImport = codeOf(error) === "ERR_MODULE_NOT_FOUND" && /find module/.test(reasonOf(error));
-  return (
-    /\.[cm]?tsx?$/.test(file) &&
-    (error instanceof SyntaxError || isRelativeImport || codes.includes(codeOf(error) ?? ""))
-  );
 }

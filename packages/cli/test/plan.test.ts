@@ -55,7 +55,8 @@ it.for([
   ["c.mjs", "export default [];", /a list for each role/u],
   ["c.mjs", 'export default { api: [[], { topic: "t", actions: ["write"] }] };', /api\[1\]\.actions/u],
   ["c.mjs", 'export default { a: new Promise((_, reject) => reject(new Error("no config"))) };', /no config/u],
-  ["c.mts", "@Module({}) class App {}\nexport default {};", /Compile the project/u],
+  ["c.cjs", "(() => {})();", /its export is empty/u],
+  ["c.mjs", "export default { [process.env.NO_SUCH_ROLE]: [] };", /a role is named "undefined"/u],
 ] as const)("names the cause if it cannot load file %#", async ([name, source, message]) => {
   expect(await run(name, source)).toMatchObject({ code: 2, stdout: "", stderr: expect.stringMatching(message) });
 });

@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { EmbeddedBroker } from "@pulsewire/broker";
@@ -17,6 +18,7 @@ const COMMANDS = [
   ["consume origin --subscription s --from earliest --count 1", '"value":"hello"'],
   ["perf produce load --count 10", '"messages":10'],
   ["doctor t", "may produce and consume"],
+  ["plan cluster.ts --offline", "--role=billing"],
   ["broker --help", "--data-dir"],
   ["gateway --help", "--max-sessions"],
 ] as const;
@@ -30,6 +32,9 @@ export async function expectWorkingCommands(project: string): Promise<void> {
     PULSAR_SERVICE_URL: broker.serviceUrl,
     PULSAR_ADMIN_URL: broker.webServiceUrl,
   };
+  const cluster =
+    'enum Role { Billing = "billing" }\nexport default { [Role.Billing]: { topic: "t", actions: ["produce"] } };';
+  writeFileSync(join(project, "cluster.ts"), cluster);
   for (const [command, expected] of COMMANDS) {
     const { stdout } = await promisify(execFile)(bin, command.split(" "), { cwd: project, env });
     expect(stdout, command).toContain(expected);

@@ -110,7 +110,7 @@ function grantsForRequests(roles: ClusterNeeds["roles"]): [role: string, need: T
 
 function rolesOf(cluster: ClusterDeclaration): [string, unknown][] {
   if (isRecord(cluster) && !Array.isArray(cluster) && Object.keys(cluster).length > 0) return Object.entries(cluster);
-  const expected = "an object with a list for each role, such as { billing: workerTopics(options) }";
+  const expected = "a non-empty object with a list for each role, such as { billing: workerTopics(options) }";
   throw new InvalidConfigurationError(SUBJECT, [invalidOption("the declaration", cluster, expected)]);
 }
 

@@ -19,7 +19,7 @@ The file's default export lists what each role needs:
 
   export default { api: publishTopics(route), billing: workerTopics(options) };
 
-It must not start the application. Compile it first if it uses decorators.
+It can be TypeScript or JavaScript, and must not start the application.
 The command needs an admin of each tenant, and a superuser for transactions.`;
 
 const ALLOW = `
@@ -37,7 +37,7 @@ export function addPlanCommands(program: Command): void {
   const load = () => import("../commands/plan.ts");
   const plan = define(program, "plan <file>", "show what a cluster lacks for your services, and change nothing", {
     run: async () => (await load()).plan,
-    examples: ["plan cluster.ts", "plan dist/cluster.js --allow changes", "plan cluster.ts --commands"],
+    examples: ["plan cluster.ts", "plan cluster.ts --allow changes", "plan cluster.ts --commands"],
     notes: `${FILE}
 
 It exits with 0 if the cluster is prepared, with 6 if "apply" has changes to

@@ -1,0 +1,70 @@
+import { expect, it } from "vitest";
+import { createProject, EXPORT, plan } from "./project.ts";
+
+/** The fault is on line 3 of a file that the cluster file imports. */
+async function expectLine([, extension, source, reason]: readonly string[]): Promise<void> {
+  const folder = createProject({
+    [`cluster.${extension}`]: `import "./a.${extension}";\n${EXPORT}`,
+    [`a.${extension}`]: `\n\n${source}`,
+    "b.ts": "export const size = 1;",
+  });
+  const stderr = expect.stringMatching(
+    `^pulsewire: cannot load cluster.${extension}: a.${extension}:3: .*${reason}.*\n$`,
+  );
+  expect(await plan(folder, `cluster.${extension}`)).toEqual({ code: 2, stderr });
+}
+
+it.for([
+  ["a syntax error", "ts", "const a = ;", "Unexpected token"],
+  ["a missing module", "ts", 'import "./missing";', 'cannot find module "./missing"'],
+  ["a missing export", "ts", 'export const a = sise;\n\nimport { sise } from "./b";', 'no export "sise"'],
+  ["a rejection", "mjs", 'Promise.reject(new Error("no secret")); await new Promise(() => {});', "no secret"],
+  ["a syntax error", "mjs", "const a = ;", "Unexpected token"],
+])("shows the line of %s in a .%s file", expectLine);
+
+it.for([
+  ["a failing decorator", "ts", '@(JSON.parse("{"))\nclass A {\n}', "JSON"],
+  ["a thrown error", "mts", 'throw new Error("two\\nlines");', "two lines"],
+  ["a missing module", "mjs", 'import "./missing.mjs";', "Cannot find module"],
+  ["a missing package", "mjs", 'import "@acme/missing";', "Cannot find package"],
+])("shows the line of %s in a .%s file", { tags: "long" }, expectLine);
+
+it("runs a failing file once", async () => {
+  const folder = createProject({ "c.ts": 'import "./a.cjs";', "a.cjs": 'console.log("ran");\nthrow new Error("no");' });
+  expect((await plan(folder, "c.ts")).stderr).toBe("ran\npulsewire: cannot load c.ts: a.cjs:2: no\n");
+});
+
+it.for([
+  ["a missing default export", { "c.ts": "export const api = [];" }, /c.ts: it has no default export/u],
+  ["an empty file", { "c.ts": "" }, /c.ts: its export is empty/u],
+  [
+    "a broken tsconfig",
+    { "c.ts": 'import "@app/a";', "tsconfig.json": '{ "extends": "./gone" }' },
+    /tsconfig.json: .*gone/u,
+  ],
+] as const)("reports %s", { tags: "long" }, async ([, files, message]) => {
+  expect(await plan(createProject(files), "c.ts")).toEqual({ code: 2, stderr: expect.stringMatching(message) });
+});
+
+it("leaves TypeScript to the user's own loader", { tags: "long" }, async () => {
+  const folder = createProject({
+    "tsconfig.json": '{ "compilerOptions": { "target": "es2022" } }',
+    "c.mts": `@((_, { kind }) => console.log(kind)) class A {}\n${EXPORT}`,
+  });
+  expect(await plan(folder, "c.mts", "--import", import.meta.resolve("tsx"))).toEqual({ code: 0, stderr: "class\n" });
+});
+
+it("leaves TypeScript to a preload only if it registers hooks", { tags: "long" }, async () => {
+  const folder = createProject({
+    "c.ts": `enum By { Us = "us" }\nconsole.log(By.Us); ${EXPORT}`,
+    "other.mjs": "",
+    "setup.mjs": 'import { register } from "node:module"; register("./hooks.mjs", import.meta.url);',
+    "hooks.mjs": `export const load = (url, context, next) =>
+      url.endsWith(".ts") ? { format: "module", shortCircuit: true, source: 'console.log("hooks"); ${EXPORT}' } : next(url);`,
+  });
+  expect(await plan(folder, "c.ts", "--import", "./other.mjs")).toEqual({ code: 0, stderr: "us\n" });
+  expect(await plan(folder, "c.ts", "--no-warnings", "--import", "./setup.mjs")).toEqual({
+    code: 0,
+    stderr: "hooks\n",
+  });
+});
