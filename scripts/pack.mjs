@@ -1,8 +1,9 @@
 // `npm run pack -- client broker` packs the named packages (default: all) and their workspace dependencies, then prints
 // the command to install the tarballs in another project.
-import { mkdirSync, rmSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { CommandError } from "./lib/command-error.mjs";
+import { remove } from "./lib/files.mjs";
 import { log, withProgress } from "./lib/progress.mjs";
 import { publishedPackages } from "./lib/published-packages.mjs";
 import { interruptedCode, runCommand } from "./lib/run-command.mjs";
@@ -14,7 +15,7 @@ const target = join(repository, ".pulsewire", "packages");
 try {
   const chosen = choose(process.argv.slice(2));
   const env = await prepareWorkspace();
-  rmSync(target, { recursive: true, force: true });
+  remove(target);
   mkdirSync(target, { recursive: true });
   const filters = chosen.map(({ name }) => `--filter=${name}`);
   await withProgress("building", () => run(turbo("build", "--output-logs=errors-only", ...filters), repository, env));

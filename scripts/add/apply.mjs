@@ -1,5 +1,6 @@
 // Writes the tarballs and manifests and installs them, or leaves the project as it was.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { CommandError } from "../lib/command-error.mjs";
 import { interruptedCode } from "../lib/run-command.mjs";
@@ -45,24 +46,25 @@ export async function apply({ root, target, packageManager }, changes, source) {
     if (!isPlugAndPlay && installed().includes(undefined))
       throw new CommandError(`${packageManager} did not install the packages for ${target.file}; check its settings`);
   } catch (error) {
-    restore();
+    await restore();
     // A script that fails runs after node_modules has changed.
     if (String(installed()) !== String(before) && interruptedCode() === undefined) {
       await install(packageManager, root.folder, "capture").catch(() => {});
-      restore();
+      await restore();
     }
     throw error instanceof CommandError ? new CommandError(`${error.message}. Nothing was added.`) : error;
   }
   for (const file of readdirSync(vendor)) {
-    if (/-[0-9a-f]{10}\.tgz$/.test(file) && !files.has(join(vendor, file))) rmSync(join(vendor, file));
+    if (/-[0-9a-f]{10}\.tgz$/.test(file) && !files.has(join(vendor, file))) await rm(join(vendor, file));
   }
 }
 
 /** Returns a function that restores the files' current contents and removes `folders`. */
 function snapshot(files, folders) {
   const contents = new Map(files.filter(existsSync).map((file) => [file, readFileSync(file)]));
-  return () => {
-    for (const path of [...files, ...folders]) if (!contents.has(path)) rmSync(path, { recursive: true, force: true });
+  return async () => {
+    for (const path of [...files, ...folders])
+      if (!contents.has(path)) await rm(path, { recursive: true, force: true });
     write(contents);
   };
 }

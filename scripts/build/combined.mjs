@@ -1,8 +1,9 @@
 // Builds the combined `pulsewire` package for git installs. Copies each published package to dist/<name> and rewrites
 // imports between them as relative paths. Uses only the root's dependencies, since npm and Yarn install no others.
 import { execFileSync, execSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix, resolve } from "node:path";
+import { copy, remove } from "../lib/files.mjs";
 import { combinedPath, publishedPackages } from "../lib/published-packages.mjs";
 import { repository } from "../pnpm.mjs";
 import { buildTarballs } from "./tarballs.mjs";
@@ -17,7 +18,7 @@ const internalImport = /(?<=\b(?:from |import |import\(|require\()")@pulsewire\/
 process.chdir(repository);
 const { exports } = JSON.parse(readFileSync("package.json", "utf8"));
 if (isNeeded(process.env)) {
-  rmSync("dist", { recursive: true, force: true });
+  remove("dist");
   for (const each of publishedPackages()) build(each);
   // Before the rewrite, since the tarballs import each other by name.
   buildTarballs("dist/tarballs", (each) => combinedPath(each, ""));
@@ -46,7 +47,7 @@ function build(source) {
   if (scripts.generate !== undefined) execSync(scripts.generate, options);
   const args = [resolve("scripts/build/package.mjs"), "--out", join(target, "dist"), "--", ...compilerFlags];
   execFileSync(process.execPath, args, options);
-  for (const file of files) if (file !== "dist") cpSync(join(folder, file), join(target, file), { recursive: true });
+  for (const file of files) if (file !== "dist") copy(join(folder, file), join(target, file));
   // The commands read their version from this file, and bundlers read sideEffects from the nearest package.json.
   writeFileSync(join(target, "package.json"), `${JSON.stringify({ version, type, sideEffects })}\n`);
 }

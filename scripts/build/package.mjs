@@ -3,12 +3,12 @@
 // the last to finish wins.
 // `--esm-only` skips CommonJS (for private packages), `--out` sets the target, and arguments after `--` go to tsc.
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { renameFolder } from "../lib/rename-folder.mjs";
+import { copy, remove, renameFolder } from "../lib/files.mjs";
 import { bundle, bundleEntries } from "./bundle.mjs";
 
 const require = createRequire(import.meta.url);
@@ -25,7 +25,7 @@ const building = `dist.${process.pid}`;
 const previous = `${building}.former`;
 const commonJsConfig = `tsconfig.build.cjs.${process.pid}.json`;
 process.on("exit", () => {
-  for (const path of [building, previous, commonJsConfig]) rmSync(path, { recursive: true, force: true });
+  for (const path of [building, previous, commonJsConfig]) remove(path);
 });
 const formats = flags["esm-only"] ? ["esm"] : ["esm", "cjs"];
 const entries = bundleEntries(JSON.parse(readFileSync("package.json", "utf8")));
@@ -53,7 +53,7 @@ function compileCodec(format) {
 /** tsc only checks the types and writes the declarations, which are the same for both formats. */
 async function compileBundles(entries) {
   compile("tsconfig.build.json", "esm", "--emitDeclarationOnly");
-  if (!flags["esm-only"]) cpSync(`${building}/esm`, `${building}/cjs`, { recursive: true });
+  if (!flags["esm-only"]) copy(`${building}/esm`, `${building}/cjs`);
   await Promise.all(
     formats.map((format) => bundle(entries, { format, dir: `${building}/${format}`, sourcemap: true })),
   );
@@ -62,7 +62,7 @@ async function compileBundles(entries) {
 /** Retries if a concurrent build creates dist/ between the two renames. */
 function swap() {
   for (;;) {
-    rmSync(previous, { recursive: true, force: true });
+    remove(previous);
     renameUnless("ENOENT", flags.out, previous);
     if (renameUnless("ENOTEMPTY", building, flags.out)) return;
   }
@@ -95,6 +95,6 @@ function runCompiler(options) {
 /** Copies .cjs files and generated declarations, because tsc emits neither. */
 function copyUncompiled(format) {
   for (const file of readdirSync("src", { recursive: true, encoding: "utf8" })) {
-    if (/\.(cjs|d\.ts)$/.test(file)) cpSync(`src/${file}`, `${building}/${format}/${file}`);
+    if (/\.(cjs|d\.ts)$/.test(file)) copy(`src/${file}`, `${building}/${format}/${file}`);
   }
 }

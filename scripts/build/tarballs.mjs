@@ -1,9 +1,10 @@
 // Packs the scoped packages for `pulsewire add`, which copies the tarballs into a project.
 import { createHash } from "node:crypto";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { create } from "tar";
+import { copy, remove } from "../lib/files.mjs";
 import { publishedPackages } from "../lib/published-packages.mjs";
 import { repository } from "../pnpm.mjs";
 
@@ -16,6 +17,7 @@ import { repository } from "../pnpm.mjs";
  * @property {string} file
  * @property {string[]} needs the Pulsewire packages it depends on
  * @property {Record<string, string>} peers the other packages that the project must provide
+ * @property {Record<string, string>} supports the ranges of those peers and the optional ones
  */
 
 /**
@@ -33,7 +35,8 @@ export function buildTarballs(target, builtFolder) {
     writeFileSync(join(target, file), bytes);
     const peers = Object.entries(peerDependencies).filter(([peer]) => !peerDependenciesMeta?.[peer]?.optional);
     const needs = Object.keys(dependencies).filter(isOurs);
-    return { name, shortNames: [subpath, basename(folder)], file, needs, peers: Object.fromEntries(peers) };
+    const supports = Object.fromEntries(Object.entries(peerDependencies).filter(([peer]) => !isOurs(peer)));
+    return { name, shortNames: [subpath, basename(folder)], file, needs, peers: Object.fromEntries(peers), supports };
   });
   writeFileSync(join(target, "index.json"), JSON.stringify(index));
 }
@@ -46,9 +49,9 @@ function pack(source, built) {
   const staging = mkdtempSync(join(tmpdir(), "pulsewire-tarball-"));
   try {
     const contents = join(staging, "package");
-    for (const file of source.files) cpSync(join(built, file), join(contents, file), { recursive: true });
-    cpSync(join(source.folder, "README.md"), join(contents, "README.md"));
-    cpSync(join(repository, "LICENSE"), join(contents, "LICENSE"));
+    for (const file of source.files) copy(join(built, file), join(contents, file));
+    copy(join(source.folder, "README.md"), join(contents, "README.md"));
+    copy(join(repository, "LICENSE"), join(contents, "LICENSE"));
     writeFileSync(join(contents, "package.json"), `${JSON.stringify(manifestOf(source), undefined, 2)}\n`);
     // A fixed order and time give the same bytes for the same commit.
     const paths = readdirSync(staging, { recursive: true, encoding: "utf8" }).sort();
@@ -57,7 +60,7 @@ function pack(source, built) {
     create({ file, cwd: staging, sync: true, gzip: true, portable: true, noDirRecurse: true, mtime }, paths);
     return readFileSync(file);
   } finally {
-    rmSync(staging, { recursive: true, force: true });
+    remove(staging);
   }
 }
 

@@ -1,9 +1,9 @@
 // Installs a tool from npm into .pulsewire, without a global install.
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { childEnvironment } from "./child-environment.mjs";
 import { CommandError, explainInstallFailure } from "./command-error.mjs";
-import { renameFolder } from "./rename-folder.mjs";
+import { remove, renameFolder } from "./files.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
 
 /**
@@ -32,13 +32,13 @@ export async function installTool({ name, specifier, home, runs }) {
     if (interruptedCode() !== undefined) throw new CommandError("interrupted");
     if (code !== 0) throw explainInstallFailure(`failed to download ${name} with npm`, output);
     if (!(await runs(staging))) throw new CommandError(`downloaded ${name}, but it does not run on this machine`);
-    rmSync(home, { recursive: true, force: true });
+    remove(home);
     renameFolder(staging, home);
   } catch (error) {
     if (error instanceof CommandError) throw error;
     throw explainInstallFailure(`failed to install ${name}`, String(error));
   } finally {
-    rmSync(staging, { recursive: true, force: true });
+    remove(staging);
   }
 }
 

@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 
@@ -52,8 +53,24 @@ it("retries the rename of a directory that is in use on Windows", () => {
   const calls = onWindows(`
     fs.renameSync = (from) => { if (calls.push(from) === 1) throw { code: "EPERM" } };
     syncBuiltinESMExports();
-    (await import("./lib/rename-folder.mjs")).renameFolder("a", "b")`);
+    (await import("./lib/files.mjs")).renameFolder("a", "b")`);
   expect(calls).toEqual(["a", "a"]);
+});
+
+it("copies and removes a directory with an accented name, and keeps the target of a link", () => {
+  const calls = onWindows(`
+    fs.cpSync = fs.rmSync = () => process.exit(9);
+    syncBuiltinESMExports();
+    const { copy, remove } = await import("./lib/files.mjs");
+    const home = fs.mkdtempSync(${JSON.stringify(join(tmpdir(), "Zoë-"))});
+    copy("README.md", home + "/from/docs/ë.md");
+    copy(home + "/from", home + "/to");
+    fs.symlinkSync(home + "/to", home + "/from/link", "junction");
+    remove(home + "/from");
+    remove(home + "/missing");
+    calls.push(fs.readdirSync(home), fs.readdirSync(home + "/to/docs"));
+    remove(home)`);
+  expect(calls).toEqual([["to"], ["ë.md"]]);
 });
 
 it("checks text files out with LF on every system", () => {

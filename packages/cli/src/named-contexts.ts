@@ -1,5 +1,14 @@
 import { randomUUID } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  unlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
 import { stringify as formatProperties } from "dot-properties";
 import { readClientConf, type Values } from "./client-conf.ts";
@@ -34,7 +43,7 @@ export class NamedContexts {
   }
 
   select(name: string | undefined): void {
-    if (name === undefined) rmSync(this.#path(SELECTION), { force: true });
+    if (name === undefined) removeIfExists(this.#path(SELECTION));
     else writePrivately(this.#path(SELECTION), `${name}\n`);
   }
 
@@ -63,7 +72,7 @@ export class NamedContexts {
   async delete(name: string, confirm: () => Promise<void>): Promise<void> {
     const file = this.#existing(name);
     await confirm();
-    rmSync(file);
+    unlinkSync(file);
   }
 
   #existing(name: string): string {
@@ -97,6 +106,10 @@ function writePrivately(file: string, text: string): void {
     writeFileSync(temporary, text, { mode: 0o600, flush: true });
     renameSync(temporary, file);
   } finally {
-    rmSync(temporary, { force: true });
+    removeIfExists(temporary);
   }
+}
+
+function removeIfExists(file: string): void {
+  if (lstatSync(file, { throwIfNoEntry: false }) !== undefined) unlinkSync(file);
 }
