@@ -48,7 +48,7 @@ export async function openFileStorage(options: FileStorageOptions, files: LogFil
   try {
     const created = await makeFolder(path.resolve(folder));
     if (created !== undefined) await files.syncFolder(path.dirname(created));
-    lock = lockFolder(folder);
+    lock = await lockFolder(folder);
     return new FileStorage(options, files, lock, await recoverLog(folder, files, logger));
   } catch (error) {
     lock?.release();

@@ -1,4 +1,6 @@
+import { once } from "node:events";
 import fs from "node:fs";
+import net from "node:net";
 import path from "node:path";
 import { unlessThrown } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../../errors.ts";
@@ -12,38 +14,68 @@ const LOCK_NAME = "lock";
 const ATTEMPTS = 3;
 
 /**
- * Locks a directory. Takes over a dead process's lock, even if its pid has been reused (on systems that report process
- * start times).
+ * Locks a directory. Takes over a dead process's lock, even if its pid has been reused.
+ *
+ * The lock file has the owner's pid and start time. Only Linux reports start times, so elsewhere a third line names a
+ * port that the owner holds, and that the system frees when the owner dies. Earlier releases there read only the pid.
  *
  * @throws BrokerError STORAGE_IN_USE with the owner's pid
  */
-export function lockFolder(folder: string): FolderLock {
+export async function lockFolder(folder: string): Promise<FolderLock> {
   const real = fs.realpathSync(folder);
   const file = path.join(real, LOCK_NAME);
   const held = foldersOfThisProcess();
   if (held.has(real)) throw inUse(folder, process.pid);
-  const lockText = ownerText(process.pid);
-  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    if (tryCreate(file, lockText)) {
-      held.add(real);
-      return {
-        release: () => {
-          held.delete(real);
-          if (readText(file) === lockText) fs.rmSync(file, { force: true });
-        },
-      };
+  held.add(real);
+  const server = startOf(process.pid) === undefined ? await holdPort(0) : undefined;
+  const port = (server?.address() as net.AddressInfo | undefined)?.port;
+  const lockText = ownerText(process.pid) + (port ?? "");
+  const free = (): void => {
+    held.delete(real);
+    server?.close();
+  };
+  try {
+    for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+      if (tryCreate(file, lockText)) {
+        return {
+          release: () => {
+            try {
+              if (readText(file) === lockText) fs.unlinkSync(file);
+            } finally {
+              free();
+            }
+          },
+        };
+      }
+      const owner = readText(file);
+      if (owner !== undefined && (await isAlive(owner, port))) break;
+      // Another broker may have taken over during the check.
+      if (readText(file) === owner) removeStale(file, owner);
     }
-    const owner = readText(file);
-    const pid = owner === undefined ? Number.NaN : Number.parseInt(owner, 10);
-    if (owner !== undefined && isAlive(pid, owner)) throw inUse(folder, pid);
-    removeStale(file, owner);
+    throw inUse(folder, Number.parseInt(readText(file) ?? "", 10));
+  } catch (error) {
+    free();
+    throw error;
   }
-  throw inUse(folder, Number.parseInt(readText(file) ?? "", 10));
 }
 
 function inUse(folder: string, pid: number): BrokerError {
   const owner = Number.isNaN(pid) ? "another process" : `process ${pid}`;
-  return new BrokerError("STORAGE_IN_USE", `The data folder ${folder} is in use by ${owner}`);
+  const remedy = `Stop that broker. If the process is not a broker, delete ${path.join(folder, LOCK_NAME)}`;
+  return new BrokerError("STORAGE_IN_USE", `The data folder ${folder} is in use by ${owner}. ${remedy}`);
+}
+
+/** Returns undefined if the port is unavailable. */
+async function holdPort(port: number): Promise<net.Server | undefined> {
+  const server = net.createServer((socket) => socket.destroy()).unref();
+  // A failure to accept a connection does not free the port.
+  server.on("error", () => {});
+  try {
+    await once(server.listen({ host: "127.0.0.1", port, exclusive: true }), "listening");
+    return server;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Creates the lock file atomically so that it is never read half-written. Returns false if it exists. */
@@ -58,7 +90,7 @@ function tryCreate(file: string, text: string): boolean {
     if (code === "EEXIST") return false;
     return createWithoutLink(file, text);
   } finally {
-    fs.rmSync(tempFile, { force: true });
+    fs.unlinkSync(tempFile);
   }
 }
 
@@ -77,14 +109,14 @@ function createWithoutLink(file: string, text: string): boolean {
  * Renames and checks the lock before deleting it, so that processes racing on a stale lock cannot delete a fresh one.
  */
 function removeStale(file: string, owner: string | undefined): void {
-  const staleFile = `${file}.stale.${process.pid}`;
+  const staleFile = `${file}.stale.${process.pid}.${Math.random().toString(36).slice(2)}`;
   try {
     fs.renameSync(file, staleFile);
   } catch {
     return;
   }
   if (readText(staleFile) !== owner) tryRestore(staleFile, file);
-  fs.rmSync(staleFile, { force: true });
+  fs.unlinkSync(staleFile);
 }
 
 function tryRestore(staleFile: string, file: string): void {
@@ -93,11 +125,24 @@ function tryRestore(staleFile: string, file: string): void {
   } catch {}
 }
 
-function isAlive(pid: number, owner: string): boolean {
+async function isAlive(owner: string, ownPort: number | undefined): Promise<boolean> {
+  const pid = Number.parseInt(owner, 10);
   if (!Number.isSafeInteger(pid) || pid <= 0) return false;
+  const port = Number(owner.split("\n")[2]);
+  if (port > 0) return isRunning(pid) && port !== ownPort && !(await isFree(port));
   // A different start time means that the pid was reused, or belongs to an earlier boot or container.
   if (startOf(pid) !== undefined && ownerText(pid) !== owner) return false;
   if (pid === process.pid) return startOf(pid) !== undefined;
+  return isRunning(pid);
+}
+
+async function isFree(port: number): Promise<boolean> {
+  const server = await holdPort(port);
+  server?.close();
+  return server !== undefined;
+}
+
+function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;

@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import fs from "node:fs";
-import { describe, expect, it } from "vitest";
+import { join } from "node:path";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { lockFolder } from "../../../src/storage/file/folder-lock.ts";
 import { createFolder } from "../../fixtures/folder.ts";
 import { open } from "./file-fixture.ts";
@@ -23,33 +24,64 @@ describe("data directory lock", () => {
     const folder = createFolder();
     const other = spawn(process.execPath, ["-e", "setInterval(() => {}, 1000)"], { stdio: "ignore" });
     await once(other, "spawn");
-    fs.writeFileSync(`${folder}/lock`, lockTextOf(other.pid ?? 0));
-    expect(() => lockFolder(folder)).toThrow(
+    fs.writeFileSync(`${folder}/lock`, await lockTextOf(other.pid ?? 0));
+    await expect(lockFolder(folder)).rejects.toThrow(
       expect.objectContaining({ code: "STORAGE_IN_USE", message: expect.stringContaining(`process ${other.pid}`) }),
     );
     other.kill("SIGKILL");
     await once(other, "exit");
-    lockFolder(folder).release();
+    (await lockFolder(folder)).release();
   });
 
-  it("takes over a stale lock with a reused process id", () => {
+  it("takes over a stale lock with a reused process id", async () => {
     const folder = createFolder();
     fs.writeFileSync(`${folder}/lock`, `${process.pid}\nof an earlier boot 1\n`);
-    lockFolder(folder).release();
+    (await lockFolder(folder)).release();
     expect(fs.readdirSync(folder)).toEqual([]);
   });
 
-  it("takes over an empty lock file", () => {
+  it("takes over an empty lock file", async () => {
     const folder = createFolder();
     fs.writeFileSync(`${folder}/lock`, "");
-    lockFolder(folder).release();
+    (await lockFolder(folder)).release();
+  });
+});
+
+describe("data directory lock without /proc, as on Windows and macOS", () => {
+  beforeEach(() => {
+    const { readFileSync } = fs;
+    const spy = vi
+      .spyOn(fs, "readFileSync")
+      .mockImplementation((file, options) => readFileSync(String(file).startsWith("/proc/") ? "" : file, options));
+    return () => spy.mockRestore();
+  });
+
+  it.each([
+    ["process", process.ppid],
+    ["thread", process.pid],
+  ])("takes over from another %s only once it is gone, although its pid stays in use", async (_, pid) => {
+    const [source, folder] = [createFolder(), createFolder()];
+    const owner = await lockFolder(source);
+    const text = fs.readFileSync(`${source}/lock`, "latin1");
+    expect(Number.parseInt(text, 10), "the pid that earlier releases read").toBe(process.pid);
+    fs.writeFileSync(`${folder}/lock`, text.replace(/^\d+/, String(pid)));
+    await expect(lockFolder(folder)).rejects.toThrow(`in use by process ${pid}`);
+    owner.release();
+    (await lockFolder(folder)).release();
+    expect(fs.readdirSync(folder)).toEqual([]);
+  });
+
+  it("keeps an earlier release's lock while its pid is in use, and names the file", async () => {
+    const folder = createFolder();
+    fs.writeFileSync(`${folder}/lock`, `${process.ppid}\n\n`);
+    await expect(lockFolder(folder)).rejects.toThrow(`delete ${join(folder, "lock")}`);
   });
 });
 
 /** Builds the lock file that process `pid` would write. */
-function lockTextOf(pid: number): string {
+async function lockTextOf(pid: number): Promise<string> {
   const folder = createFolder();
-  const lock = lockFolder(folder);
+  const lock = await lockFolder(folder);
   const mine = fs.readFileSync(`${folder}/lock`, "latin1");
   lock.release();
   const boot = mine.split("\n")[1]?.split(" ")[0] ?? "";
