@@ -88,7 +88,8 @@ function peerRange(name, range, data, rootData) {
   return existing[name] ?? matching ?? (sibling === undefined ? choices.at(-1) : range);
 }
 
-function listed(data) {
+/** Returns the dependencies in all sections of a package.json. */
+export function listed(data) {
   return Object.assign({}, data.peerDependencies, ...sections.map((section) => data[section]));
 }
 

@@ -9,6 +9,7 @@ import { interruptedCode } from "../lib/run-command.mjs";
 import { apply } from "./apply.mjs";
 import { checkOverrides, officialClient, updateDependencies } from "./dependencies.mjs";
 import { packageManagers } from "./package-manager.mjs";
+import { unsupportedPeers } from "./peer-versions.mjs";
 import { findProject, vendorPath } from "./project.mjs";
 
 const source = fileURLToPath(new URL("../../dist/tarballs", import.meta.url));
@@ -73,12 +74,17 @@ async function add(project, chosen) {
   const dependencies = [...changes.values()].flat();
   if (dependencies.length === 0) throw new CommandError(`name at least one package: ${names}`);
   checkOverrides(project, dependencies);
-  await apply(project, changes, source);
+  await apply(project, changes, source).catch((error) => {
+    const problems = unsupportedPeers(root, changes);
+    if (problems.length === 0 || !(error instanceof CommandError) || interruptedCode() !== undefined) throw error;
+    throw new CommandError([error.message, ...problems, "Install supported versions, and run this again."].join("\n"));
+  });
 
   const vendor = relative(process.cwd(), join(root.folder, vendorPath));
   const installed = [...new Set(dependencies.map(({ key }) => key))].sort((a, b) => a.localeCompare(b, "en"));
   console.log(`\nInstalled ${installed.join(", ")}.`);
   console.log(`Commit ${vendor} with package.json and the lockfile.`);
+  for (const problem of unsupportedPeers(root, changes)) console.error(`Warning: ${problem}`);
   if (target.data.dependencies?.pulsewire ?? target.data.devDependencies?.pulsewire)
     console.error('Warning: remove the dependency "pulsewire" and import the scoped names, or each class loads twice.');
   if (spawnSync("git", ["check-ignore", "--quiet", join(vendor, dependencies[0].tarball.file)]).status === 0)

@@ -206,6 +206,31 @@ it.each(["11", "12"])("adds the peers that match a NestJS %s project", async (ma
   await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs"'`, project);
 });
 
+describe("with an unsupported peer", () => {
+  const nest = (spec: string) => ({ "@nestjs/common": spec, "@nestjs/core": spec });
+
+  it.each([
+    ["nestjs", nest("^10.0.0"), "@nestjs/core ^11.2.0 || ^12.0.0, but the project has ^10.0.0"],
+    ["express", { express: "~4.17.1" }, "express ^4.18.0 || ^5.0.0, but the project has ~4.17.1"],
+    ["client", { avsc: "5.7.7" }, "avsc ^5.7.9, but the project has 5.7.7"],
+  ])("names the supported versions when npm refuses %s", async (name, dependencies, message) => {
+    const project = create({ "package.json": JSON.stringify({ dependencies }) });
+    const before = contentsOf(project);
+    const result = await new ShellCommand(`${add} ${name}`, project, settingsFor()).result;
+    expect(result).toEqual({ code: 1, output: expect.stringContaining(`@pulsewire/${name} supports ${message}.`) });
+    expect(contentsOf(project)).toEqual(before);
+  });
+
+  it.each(["pnpm", "yarn"])("only warns when %s installs it", async (name) => {
+    const dependencies = { avsc: "<5.7.8", "@opentelemetry/api": "^1.0.0" };
+    const project = create({ "package.json": JSON.stringify({ dependencies }) });
+    const output = await shell(`${add} client --package-manager ${name}`, project, settingsFor());
+    expect(output.match(/^Warning: @.*/gmu)).toEqual([
+      "Warning: @pulsewire/client supports avsc ^5.7.9, but the project has 5.7.7.",
+    ]);
+  });
+});
+
 it("does not let pnpm 10 fetch an optional peer that only another member has", async () => {
   // As a dependency of this package, its command would hide the repository's pnpm.
   const tools = createOutsideFolder({ "package.json": "{}" }, root);
