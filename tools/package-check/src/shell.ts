@@ -24,6 +24,10 @@ export class ShellCommand implements Disposable {
     this.result = once(this.#child, "close").then(() => ({ code: this.#child.exitCode, output: this.#output }));
   }
 
+  get output(): string {
+    return this.#output;
+  }
+
   /** Resolves once the command has printed `text`. Rejects if it ends first. */
   async waitFor(text: string | RegExp): Promise<void> {
     const isPrinted = (): boolean => (typeof text === "string" ? this.#output.includes(text) : text.test(this.#output));

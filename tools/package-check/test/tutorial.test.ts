@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { EmbeddedBroker } from "@pulsewire/broker";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { bundleForBrowsers } from "../src/bundle.ts";
 import { useEmptyFolder } from "../src/combined-package.ts";
 import { Guide } from "../src/guide.ts";
@@ -14,7 +14,8 @@ const root = useEmptyFolder();
 it("works as printed, from an empty folder to a locked-down cluster", { timeout: 600_000 }, async () => {
   await using registry = await watchRegistry();
   const guide = await Guide.open("docs/tutorial.md", root, registry.settings);
-  await guide.follow(guide.text);
+  const [basics = "", change = ""] = guide.text.split("## 6. Change the definition");
+  await guide.follow(basics);
   const { cwd, files, output, settings } = guide;
   expect(files).toEqual(expect.arrayContaining(["topics.ts", "api.ts", "worker.ts", "billing.test.ts"]));
   expect(output).toContain("pass 1");
@@ -31,11 +32,46 @@ it("works as printed, from an empty folder to a locked-down cluster", { timeout:
   expect(globals).toMatchObject({ order: { id: "A-1", cents: 995 } });
 
   await guide.checkTypes();
-  expect(await guide.stop()).not.toMatch(/error|A-2/iu);
+  expect(guide.terminals.map((terminal) => terminal.output).join("")).not.toMatch(/error|A-2|Refused/iu);
+  await changeDefinition(guide, change, startApi);
+  expect(await guide.stop()).not.toMatch(/error/iu);
 
   await lockDown(guide, startApi);
   expect(registry.requestsForUs).toEqual([]);
 });
+
+/** Resets the topic while the old API and worker run, restarts them, and then undoes the edit. */
+async function changeDefinition(guide: Guide, text: string, startApi: string): Promise<void> {
+  const { cwd, settings, terminals } = guide;
+  const original = readFileSync(join(cwd, "topics.ts"));
+  // This leaves the broker's terminal as the one that the guide reads.
+  const old = terminals.splice(1);
+  onTestFinished(() => {
+    for (const terminal of old) terminal[Symbol.dispose]();
+  });
+  const [edit = "", reset = ""] = text.split("Copy the command");
+  await guide.follow(edit);
+  const command =
+    /(?<=curl (?:--silent )?)--noproxy "\*" -X POST "http:\/\/127\.0\.0\.1:\d+\/pulsewire\/reset\/\w+"$/mu;
+  const printed = command.exec(terminals[0]?.output ?? "")?.[0] ?? expect.unreachable("no command");
+  expect(reset).toMatch(command);
+  await guide.follow(reset.replace(command, printed));
+  await terminals[0]?.waitFor("still has an old schema");
+  for (const terminal of old) terminal.interrupt();
+  await Promise.all(old.map((terminal) => terminal.result));
+
+  const api = new ShellCommand(startApi, cwd, settings);
+  const worker = new ShellCommand(startApi.replace("api.ts", "worker.ts"), cwd, settings);
+  terminals.push(api, worker);
+  await api.waitFor("listening");
+  await shell(placeOrderIn(guide).replace('"A-1"', '"A-3","customer":"Zoe"'), cwd);
+  await worker.waitFor("charged 995 cents for order A-3");
+  writeFileSync(join(cwd, "topics.ts"), original);
+}
+
+function placeOrderIn(guide: Guide): string {
+  return /^curl .*"A-1".*$/mu.exec(guide.text)?.[0] ?? expect.unreachable("no order");
+}
 
 /** Follows docs/permissions.md in the tutorial's folder. */
 async function lockDown(guide: Guide, startApi: string): Promise<void> {
@@ -44,7 +80,7 @@ async function lockDown(guide: Guide, startApi: string): Promise<void> {
   for (const [file, role] of Object.entries({ admin: "superuser", api: "api", billing: "billing" })) {
     writeFileSync(join(guide.cwd, `${file}.jwt`), broker.token(role));
   }
-  const placeOrder = /^curl .*"A-1".*$/mu.exec(guide.text)?.[0] ?? expect.unreachable("no order");
+  const placeOrder = placeOrderIn(guide);
   const readyUrl = `http://${/localhost:\d+/u.exec(placeOrder)?.[0]}/readyz`;
   guide.continueWith("docs/permissions.md", {
     PULSAR_SERVICE_URL: broker.serviceUrl,

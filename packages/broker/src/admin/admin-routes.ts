@@ -15,6 +15,7 @@ import { topicOperationRoutes } from "./topic-operations.ts";
 import { topicPartitionRoutes } from "./topic-partitions.ts";
 import { topicPermissionRoutes } from "./topic-permissions.ts";
 import { topicPolicyRoutes } from "./topic-policies.ts";
+import { topicResetRoutes } from "./topic-resets.ts";
 import { topicStatsRoutes } from "./topic-stats.ts";
 import { topicSubscriptionRoutes } from "./topic-subscriptions.ts";
 import { topicRoutes } from "./topics.ts";
@@ -37,6 +38,7 @@ export function adminRoutes(core: BrokerCore): Route[] {
     ...topicOperationRoutes(core),
     ...topicPermissionRoutes(core),
     ...topicPolicyRoutes(core),
+    ...topicResetRoutes(core),
     ...schemaRoutes(core),
     ...lookupRoutes(core),
     ...transactionRoutes(core),

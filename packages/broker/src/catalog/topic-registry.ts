@@ -132,6 +132,17 @@ export class TopicRegistry {
     this.#watchers.notify("deleted", [topic]);
   }
 
+  /** Deletes a topic's messages and disconnects its clients. Keeps its policies, schema and durable subscriptions. */
+  empty(topic: TopicName): void {
+    const present = this.get(topic);
+    if (present === undefined) return;
+    const kept = [...present.subscriptions].filter(([, { isDurable }]) => isDurable && topic.isPersistent);
+    present.delete(true);
+    this.#loaded.delete(topic.toString());
+    const created = this.#create(topic);
+    for (const [name, { properties }] of kept) created.createSubscription(name, "earliest", properties);
+  }
+
   async unload(topic: TopicName): Promise<void> {
     const key = topic.toString();
     const inProgress = this.#unloading.get(key);

@@ -4,6 +4,7 @@ import { banner } from "./banner.ts";
 import { brokerOptionsFromFlags, webSocketOptionsFromFlags } from "./broker-options-from-flags.ts";
 import { type FlagValues, readFlags } from "./flags.ts";
 import { HELP_TEXT } from "./help-text.ts";
+import { refusalAdvice } from "./refusal-advice.ts";
 
 /**
  * Runs the CLI until it receives a signal, then resolves with the exit code.
@@ -33,7 +34,15 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   // Load lazily to keep --help and usage errors fast.
   const { EmbeddedBroker } = await import("../embedded-broker.ts");
   const { HAS_DATA_ID } = await import("../storage/data-id.ts");
-  const broker = await EmbeddedBroker.start(Object.assign(options, { [HAS_DATA_ID]: true }));
+  const { ON_SCHEMA_REFUSED } = await import("../schema/topic-resets.ts");
+  const advise = (topic: string, resetPath: string | undefined): void => {
+    // Unlike a plain write, this survives a closed pipe.
+    console.log(refusalAdvice(topic, resetPath && `${webServiceUrl}${resetPath}`));
+  };
+  const broker = await EmbeddedBroker.start(
+    Object.assign(options, { [HAS_DATA_ID]: true, [ON_SCHEMA_REFUSED]: advise }),
+  );
+  const { webServiceUrl } = broker;
   const startedInMs = performance.now() - startedAt;
   process.stdout.write(banner(broker, { version, dataDir, startedInMs }));
   await stop;

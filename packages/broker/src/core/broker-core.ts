@@ -5,6 +5,7 @@ import type { Ownership } from "../catalog/ownership.ts";
 import type { TopicRegistry } from "../catalog/topic-registry.ts";
 import type { FaultInjector } from "../faults/fault-injector.ts";
 import type { SchemaRegistry } from "../schema/schema-registry.ts";
+import type { TopicResets } from "../schema/topic-resets.ts";
 import type { TransactionCoordinator } from "../transaction/transaction-coordinator.ts";
 import type { BrokerContext } from "./broker-context.ts";
 
@@ -17,6 +18,8 @@ export interface BrokerCore extends BrokerContext {
   readonly topics: TopicRegistry;
   readonly ownership: Ownership;
   readonly schemas: SchemaRegistry;
+  /** Set only in `pulsewire broker`. */
+  readonly resets?: TopicResets | undefined;
   readonly transactions: TransactionCoordinator;
   readonly authentication: Authentication;
   readonly authorization: Authorization;

@@ -8,6 +8,7 @@ import type { FaultInjector } from "../faults/fault-injector.ts";
 import type { BrokerConfig } from "../options/broker-config.ts";
 import type { ResolvedBrokerOptions } from "../options/resolve-options.ts";
 import { SchemaRegistry } from "../schema/schema-registry.ts";
+import { TopicResets } from "../schema/topic-resets.ts";
 import type { Storage } from "../storage/storage.ts";
 import { NonPersistentTopic } from "../topic/non-persistent-topic.ts";
 import { PersistentTopic } from "../topic/persistent-topic.ts";
@@ -27,6 +28,7 @@ export class ComposedCore implements BrokerCore {
   readonly topics: TopicRegistry;
   readonly ownership: Ownership;
   readonly schemas: SchemaRegistry;
+  readonly resets: TopicResets | undefined;
   readonly transactions: TransactionCoordinator;
   readonly authentication: Authentication;
   readonly authorization: Authorization;
@@ -50,6 +52,7 @@ export class ComposedCore implements BrokerCore {
     this.ownership = new Ownership(brokers);
     this.catalog = new Catalog(this);
     this.schemas = new SchemaRegistry(this);
+    this.resets = options.onSchemaRefused && new TopicResets(this, options.onSchemaRefused);
     this.topics = new TopicRegistry(this, (name) =>
       name.isPersistent ? new PersistentTopic(this, name) : new NonPersistentTopic(this, name),
     );

@@ -1,6 +1,7 @@
 import { isIP } from "node:net";
 import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import { readPolicies } from "../catalog/policies-documents.ts";
+import { ON_SCHEMA_REFUSED, type RefusalListener } from "../schema/topic-resets.ts";
 import { HAS_DATA_ID } from "../storage/data-id.ts";
 import { type Clock, systemClock } from "../util/clock.ts";
 import { warnIgnored } from "../util/warn-ignored.ts";
@@ -21,6 +22,7 @@ export interface ResolvedBrokerOptions
   readonly tls: ResolvedTlsOptions | undefined;
   readonly config: BrokerConfig;
   readonly hasDataId?: true;
+  readonly onSchemaRefused?: RefusalListener;
 }
 
 const DEFAULT_MEMORY_BYTES = 512 * 1024 * 1024;
@@ -47,6 +49,7 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
     webSocket: readWebSocket(options.section("webSocket")),
     dataDir,
     ...(HAS_DATA_ID in Object(given) && { hasDataId: true }),
+    ...(ON_SCHEMA_REFUSED in Object(given) && { onSchemaRefused: Reflect.get(given, ON_SCHEMA_REFUSED) }),
     fsync: options.boolean("fsync", true),
     maxMemoryBytes: options.integer("maxMemoryBytes", { default: defaultBytes, min: MIN_MEMORY_BYTES }),
     clock: options.object<Clock>("clock", ["now", "setTimeout", "clearTimeout"]) ?? systemClock,

@@ -81,7 +81,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
       this.attachedProducers.count === 0 &&
       this.#rate.messages === 0 &&
       this.schema.hasOnlyAutoConsumers(this.subscriptions);
-    this.schema.checkConsumer(request.schema, this.policies, isIdle, request.connection.role);
+    this.schema.checkConsumer(request, this.policies, isIdle);
     const limit = this.policies.maxConsumersPerTopic ?? 0;
     if (limit > 0 && this.#consumerCount >= limit) {
       throw new ServerFailure(ServerError.ConsumerBusy, "Topic reached max consumers limit");

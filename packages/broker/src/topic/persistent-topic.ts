@@ -155,7 +155,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
       this.attachedProducers.count === 0 &&
       this.ledger.sizeBytes === 0 &&
       this.schema.hasOnlyAutoConsumers(this.subscriptions);
-    this.schema.checkConsumer(request.schema, this.policies, isIdle, request.connection.role);
+    this.schema.checkConsumer(request, this.policies, isIdle);
     this.lastUsedMs = this.core.clock.now();
     return this.schema.track(await this.topicSubscriptions.subscribe(request, this.policies), request);
   }

@@ -69,14 +69,14 @@ export class TopicProducers {
   create(request: ProducerRequest): TopicProducer {
     const context = this.#context;
     const { core, topic, policies } = context;
-    const { connection, producerName } = request;
+    const { producerName } = request;
     context.checkAcceptsProducers();
     if (producerName === undefined || !this.#byName.has(producerName)) this.#checkLimit();
     context.quotas?.checkNewProducer(core.clock.now());
     if (policies.encryptionRequired === true && !request.isEncrypted) {
       throw new ServerFailure(ServerError.MetadataError, `Encryption is required in ${topic.name.toString()}`);
     }
-    const schemaVersion = context.schema.versionForProducer(request.schema, policies, connection.role);
+    const schemaVersion = context.schema.versionForProducer(request, policies);
     createInitialSubscription(context, request.initialSubscriptionName);
     return new TopicProducer(context, request, nameOf(core, request), schemaVersion);
   }

@@ -4,7 +4,7 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { AttachedConsumer, Subscription } from "../subscription/subscription.ts";
-import type { SubscribeRequest } from "./topic.ts";
+import type { ProducerRequest, SubscribeRequest } from "./topic.ts";
 
 const EXCEPTION = "org.apache.pulsar.broker.service.schema.exceptions.IncompatibleSchemaException";
 
@@ -25,7 +25,11 @@ export class TopicSchema {
    *
    * @throws ServerFailure IncompatibleSchema
    */
-  versionForProducer(schema: SchemaInfo | undefined, policies: Policies, role: string | undefined): Buffer {
+  versionForProducer(request: ProducerRequest, policies: Policies): Buffer {
+    return this.#observe(request, policies, () => this.#versionOf(request.schema, policies, request.connection.role));
+  }
+
+  #versionOf(schema: SchemaInfo | undefined, policies: Policies, role: string | undefined): Buffer {
     if (schema === undefined) {
       this.#checkProducerWithout(policies);
       return Buffer.alloc(0);
@@ -46,10 +50,13 @@ export class TopicSchema {
    * @param isIdle whether the topic has no producers, consumers or entries
    * @throws ServerFailure IncompatibleSchema
    */
-  checkConsumer(schema: SchemaInfo | undefined, policies: Policies, isIdle: boolean, role: string | undefined): void {
-    if (schema === undefined || schema.type === "AUTO_CONSUME") return;
-    if (isIdle && this.#latest() === undefined) this.#add(schema, policies, role);
-    else this.#core.schemas.checkConsumer(this.#topic, schema, this.#strategy(policies));
+  checkConsumer(request: SubscribeRequest, policies: Policies, isIdle: boolean): void {
+    const { schema, connection } = request;
+    this.#observe(request, policies, () => {
+      if (schema === undefined || schema.type === "AUTO_CONSUME") return;
+      if (isIdle && this.#latest() === undefined) this.#add(schema, policies, connection.role);
+      else this.#core.schemas.checkConsumer(this.#topic, schema, this.#strategy(policies));
+    });
   }
 
   /** Records a new consumer's kind of schema, and returns the consumer. */
@@ -64,6 +71,20 @@ export class TopicSchema {
       if (consumers.some((consumer) => !this.#autoConsumers.has(consumer))) return false;
     }
     return true;
+  }
+
+  /** Passes the result of a check to the resets, unless only administrators may register schemas. */
+  #observe<T>(request: ProducerRequest | SubscribeRequest, policies: Policies, check: () => T): T {
+    const resets = policies.isAllowAutoUpdateSchema === false ? undefined : this.#core.resets;
+    try {
+      const result = check();
+      resets?.onAccepted(this.#topic, request);
+      return result;
+    } catch (error) {
+      const isRefusal = error instanceof ServerFailure && error.serverError === ServerError.IncompatibleSchema;
+      if (isRefusal) resets?.onRefused(this.#topic, request);
+      throw error;
+    }
   }
 
   #add(schema: SchemaInfo, policies: Policies, role: string | undefined): number {

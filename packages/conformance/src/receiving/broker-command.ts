@@ -10,7 +10,10 @@ import { CLI } from "../cli/run-cli.ts";
 import type { Server } from "./servers.ts";
 
 /** Runs `pulsewire broker` as a developer would, and stops it with Ctrl-C. */
-export async function startBrokerCommand(storage: "memory" | "disk"): Promise<Server> {
+export async function startBrokerCommand(
+  storage: "memory" | "disk",
+  onLine: (line: string) => void = () => {},
+): Promise<Server> {
   const dir = await mkdtemp(join(tmpdir(), "pulsewire-command-"));
   const [port, httpPort] = [await reservePort(), await reservePort()];
   const args = [CLI, "broker", "--port", `${port}`, "--web-service-port", `${httpPort}`, "--log-level", "error"];
@@ -24,7 +27,9 @@ export async function startBrokerCommand(storage: "memory" | "disk"): Promise<Se
       await ended;
     };
     return new Promise((resolve, reject) => {
-      createInterface(child.stdout).on("line", (line) => line.includes("pulsar://") && resolve());
+      createInterface(child.stdout)
+        .on("line", onLine)
+        .on("line", (line) => line.includes("pulsar://") && resolve());
       ended.then(() => reject(new Error("pulsewire broker exited during startup")), reject);
     });
   };
