@@ -1,4 +1,5 @@
 // The types of policy values: their fields, units and ranges.
+import { SCHEMA_COMPATIBILITY_STRATEGIES } from "@pulsewire/protocol/internal";
 import type {
   AutoSubscriptionCreationOverride,
   AutoTopicCreationOverride,
@@ -97,17 +98,7 @@ export const VALUE_TYPES: { readonly [Name in keyof PolicyValues]: ValueType<Pol
   schemaStrategy: {
     kind: "choice",
     label: "strategy",
-    choices: [
-      "ALWAYS_COMPATIBLE",
-      "ALWAYS_INCOMPATIBLE",
-      "BACKWARD",
-      "BACKWARD_TRANSITIVE",
-      "FORWARD",
-      "FORWARD_TRANSITIVE",
-      "FULL",
-      "FULL_TRANSITIVE",
-      "UNDEFINED",
-    ],
+    choices: SCHEMA_COMPATIBILITY_STRATEGIES.toSorted(),
   },
   authMode: { kind: "choice", label: "mode", choices: ["None", "Prefix"] },
   retention: {

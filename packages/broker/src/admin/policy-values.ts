@@ -1,7 +1,7 @@
 import type { NamespaceName } from "@pulsewire/protocol";
+import { SCHEMA_COMPATIBILITY_STRATEGIES } from "@pulsewire/protocol/internal";
 import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "../catalog/partition-limit.ts";
 import type { BacklogQuota, BacklogQuotaType, Policies } from "../catalog/policies.ts";
-import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/compatibility-strategy.ts";
 import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
 import type { JsonInput } from "./json-input.ts";

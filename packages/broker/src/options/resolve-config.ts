@@ -1,5 +1,4 @@
-import { isRecord, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
-import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/compatibility-strategy.ts";
+import { isRecord, MAX_TIMER_MS, SCHEMA_COMPATIBILITY_STRATEGIES } from "@pulsewire/protocol/internal";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "./broker-config.ts";
 import type { OptionReader } from "./option-reader.ts";
 

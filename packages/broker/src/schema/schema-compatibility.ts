@@ -1,5 +1,12 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import { type AvroSchema, AvroSchemaError, findIncompatibility, hasAvroDefinition } from "@pulsewire/protocol/internal";
+import {
+  type AvroSchema,
+  AvroSchemaError,
+  findIncompatibility,
+  hasAvroDefinition,
+  producerCheckOf,
+  versionsToCheck,
+} from "@pulsewire/protocol/internal";
 import { avroText } from "./avro/avro-text.ts";
 import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
@@ -23,31 +30,19 @@ export function checkCompatible(
   else if (hasAvroDefinition(schema)) checkAvro(existing, schema, strategy);
   else if (schema.type === "PROTOBUF_NATIVE") checkProtobufNative(existing, schema, strategy);
   else if (schema.type === "KEY_VALUE") checkKeyValue(existing, schema, strategy);
-  else if (strategy === "ALWAYS_INCOMPATIBLE") {
+  else if (producerCheckOf(strategy).alwaysFails) {
     throw incompatible("Schema compatibility strategy is ALWAYS_INCOMPATIBLE");
   }
 }
 
-/** The directions that each strategy checks. Strategies that always accept or reject are omitted. */
-const DIRECTIONS: { readonly [strategy in SchemaCompatibilityStrategy]?: { forward: boolean; backward: boolean } } = {
-  BACKWARD: { forward: false, backward: true },
-  BACKWARD_TRANSITIVE: { forward: false, backward: true },
-  FORWARD: { forward: true, backward: false },
-  FORWARD_TRANSITIVE: { forward: true, backward: false },
-  FULL: { forward: true, backward: true },
-  FULL_TRANSITIVE: { forward: true, backward: true },
-};
-
 function checkAvro(existing: readonly SchemaInfo[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
-  const newestFirst = existing.toReversed().map(parsed);
+  const check = producerCheckOf(strategy);
+  const newestFirst = versionsToCheck(check, existing.map(parsed)).toReversed();
   const next = parsed(schema);
-  if (strategy === "ALWAYS_COMPATIBLE") return;
-  const isTransitive = strategy.endsWith("_TRANSITIVE");
-  for (const old of isTransitive ? newestFirst : newestFirst.slice(0, 1)) {
-    const directions = DIRECTIONS[strategy];
-    if (directions === undefined) throw unreadable(old, next, strategy);
-    if (directions.forward) requireReadable(next, old, strategy);
-    if (directions.backward) requireReadable(old, next, strategy);
+  for (const old of newestFirst) {
+    if (check.alwaysFails) throw unreadable(old, next, strategy);
+    if (check.forward) requireReadable(next, old, strategy);
+    if (check.backward) requireReadable(old, next, strategy);
   }
 }
 
@@ -81,7 +76,7 @@ function unreadable(writer: AvroSchema, reader: AvroSchema, strategy: SchemaComp
 function checkJson(existing: readonly SchemaInfo[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
   const [old] = existing;
   // Pulsar applies this rule only when comparing with a single schema. Otherwise it assumes Avro.
-  const mayBeLegacy = old !== undefined && existing.length === 1 && !strategy.endsWith("_TRANSITIVE");
+  const mayBeLegacy = old !== undefined && existing.length === 1 && producerCheckOf(strategy).versions !== "all";
   const wasAvro = !mayBeLegacy || isAvro(old);
   const isNowAvro = !mayBeLegacy || isAvro(schema);
   if (wasAvro && isNowAvro) checkAvro(existing, schema, strategy);
@@ -112,11 +107,9 @@ function checkProtobufNative(
   strategy: SchemaCompatibilityStrategy,
 ): void {
   const next = rootMessageOf(schema.schemaData);
-  for (const old of existing) {
-    if (strategy === "ALWAYS_COMPATIBLE") return;
-    if (strategy === "ALWAYS_INCOMPATIBLE" || strategy === "UNDEFINED") {
-      throw incompatible("Unknown SchemaCompatibilityStrategy.");
-    }
+  const check = producerCheckOf(strategy);
+  for (const old of versionsToCheck(check, existing)) {
+    if (check.alwaysFails) throw incompatible("Unknown SchemaCompatibilityStrategy.");
     const previous = rootMessageOf(old.schemaData);
     if (previous !== next) {
       throw incompatible(
@@ -131,7 +124,7 @@ function checkKeyValue(
   schema: SchemaInfo,
   strategy: SchemaCompatibilityStrategy,
 ): void {
-  if (strategy === "ALWAYS_COMPATIBLE") return;
+  if (producerCheckOf(strategy).versions === "none") return;
   const next = keyValueOf(schema);
   const previous = existing.map(keyValueOf);
   for (const { key, value } of previous) {

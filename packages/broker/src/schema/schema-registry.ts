@@ -2,10 +2,14 @@ import { type SchemaInfo, ServerError } from "@pulsewire/protocol";
 import {
   AvroSchemaError,
   avroIdentity,
+  consumerCheckOf,
   findInvalidDefault,
   formatJson,
   hasAvroDefinition,
   isSameDefinition,
+  producerCheckOf,
+  type SchemaCheck,
+  versionsToCheck,
 } from "@pulsewire/protocol/internal";
 import type { BrokerContext } from "../core/broker-context.ts";
 import { ServerFailure } from "../server-failure.ts";
@@ -21,15 +25,6 @@ import { validateSchemaData } from "./validate-schema-data.ts";
 type SchemaRegistryCore = Pick<BrokerContext, "storage" | "clock">;
 
 const MAX_CACHED_TOPICS = 10_000;
-
-/** Strategies that only require a consumer to be able to read the latest schema. */
-const READ_LATEST: ReadonlySet<SchemaCompatibilityStrategy> = new Set([
-  "BACKWARD",
-  "FORWARD",
-  "FORWARD_TRANSITIVE",
-  "FULL",
-  "UNDEFINED",
-]);
 
 /**
  * Topic schemas, backed by the metadata store. Partitions share their partitioned topic's schemas.
@@ -80,28 +75,28 @@ export class SchemaRegistry {
     const known = findEqual(existing, schema);
     if (known !== undefined) return known.version;
     if (!allowAutoUpdate) throw incompatible("Schema not found and schema auto updating is disabled.");
-    this.#check(existing, schema, strategy);
+    requireCompatible(existing, schema, producerCheckOf(strategy));
     return this.#append(schemaId, versions, schema, false, user);
   }
 
   /** Checks a consumer's schema. @throws ServerFailure IncompatibleSchema */
   checkConsumer(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
-    if (strategy === "ALWAYS_COMPATIBLE") return;
+    const check = consumerCheckOf(strategy);
+    if (check.versions === "none") return;
     const existing = this.all(topic);
     if (existing.length === 0) {
       throw incompatible(
         `Failed to add schema to an active topic with empty(BYTES) schema: new schema type ${schema.type}`,
       );
     }
-    if (READ_LATEST.has(strategy)) checkLatest(existing, schema, "BACKWARD");
-    else checkAll(existing, schema, strategy);
+    requireCompatible(existing, schema, check);
   }
 
   /** Returns why a new version would be refused, or undefined if it is compatible. */
   conflictOf(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): string | undefined {
     validateSchemaData(schema);
     try {
-      this.#check(this.all(topic), schema, strategy);
+      requireCompatible(this.all(topic), schema, producerCheckOf(strategy));
       return undefined;
     } catch (error) {
       if (error instanceof ServerFailure) return error.message;
@@ -120,14 +115,6 @@ export class SchemaRegistry {
     }
     const none: SchemaInfo = { name: schemaId, type: "NONE", schemaData: Buffer.alloc(0), properties: {} };
     return this.#append(schemaId, versions, none, true, "");
-  }
-
-  #check(existing: readonly StoredSchema[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
-    if (existing.length === 0 || strategy === "ALWAYS_COMPATIBLE") return;
-    // FULL is Pulsar's default.
-    const effectiveStrategy = strategy === "UNDEFINED" ? "FULL" : strategy;
-    if (effectiveStrategy.endsWith("_TRANSITIVE")) checkAll(existing, schema, effectiveStrategy);
-    else checkLatest(existing, schema, effectiveStrategy);
   }
 
   #append(schemaId: string, versions: StoredSchema[], schema: SchemaInfo, isDeleted: boolean, user: string): number {
@@ -166,24 +153,13 @@ function sinceTombstone(versions: readonly StoredSchema[]): readonly StoredSchem
   return last < 0 ? versions : versions.slice(last + 1);
 }
 
-function checkLatest(
-  existing: readonly StoredSchema[],
-  schema: SchemaInfo,
-  strategy: SchemaCompatibilityStrategy,
-): void {
-  const latest = existing.at(-1);
-  if (latest === undefined) return;
-  requireSameType(latest, schema);
-  if (!isSameDefinition(latest.schema, schema)) checkCompatible([latest.schema], schema, strategy);
-}
-
-function checkAll(existing: readonly StoredSchema[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
-  for (const stored of existing) requireSameType(stored, schema);
-  checkCompatible(
-    existing.map((stored) => stored.schema),
-    schema,
-    strategy,
-  );
+function requireCompatible(existing: readonly StoredSchema[], schema: SchemaInfo, check: SchemaCheck): void {
+  const compared = versionsToCheck(check, existing);
+  for (const stored of compared) requireSameType(stored, schema);
+  const others = compared
+    .map((stored) => stored.schema)
+    .filter((old) => check.versions === "all" || !isSameDefinition(old, schema));
+  if (others.length > 0) checkCompatible(others, schema, check.strategy);
 }
 
 function requireSameType({ schema: { type } }: StoredSchema, schema: SchemaInfo): void {

@@ -1,10 +1,13 @@
 // The broker compares Avro definitions, which describe a validator only roughly. The client can compare their shapes.
+
 import type { SchemaInfo } from "@pulsewire/protocol";
 import {
+  consumerCheckOf,
   isSameDefinition,
   isSegment,
   parentTopicOf,
   partitionOf,
+  producerCheckOf,
   silentLogger,
   warnOnce,
 } from "@pulsewire/protocol/internal";
@@ -35,14 +38,10 @@ export async function recheck(
   isProducer: boolean,
 ): Promise<Rechecked> {
   const { topic, producerName, consumerName, subscription, serverError, serverMessage = "" } = refusal;
-  // For a broker that names no strategy, this is what Pulsar's default checks.
-  const strategy = strategyOf(serverMessage) ?? (isProducer ? "FULL" : "BACKWARD");
-  const check: Check = {
-    isProducer,
-    backward: !strategy.startsWith("FORWARD"),
-    forward: !strategy.startsWith("BACKWARD"),
-  };
-  const allowsNoVersion = strategy === "ALWAYS_INCOMPATIBLE" || !serverMessage.includes("Unable to read schema");
+  const checkOf = isProducer ? producerCheckOf : consumerCheckOf;
+  const { strategy, versions, backward, forward, alwaysFails } = checkOf(strategyOf(serverMessage));
+  const check: Check = { isProducer, backward, forward };
+  const allowsNoVersion = alwaysFails || !serverMessage.includes("Unable to read schema");
   if (allowsNoVersion) return borrowVersion(info, latest, target, check);
   let result: Rechecked | undefined;
   for await (const registered of versionsFrom(latest, target)) {
@@ -55,7 +54,7 @@ export async function recheck(
       return { forms: [], error: new IncompatibleSchemaError(message, context) };
     }
     result ??= { forms: fit.forms(), doubt: fit.doubt };
-    if (!strategy.endsWith("_TRANSITIVE")) break;
+    if (versions !== "all") break;
   }
   return result ?? { forms: [] };
 }
