@@ -1,4 +1,10 @@
-export type { GrantAction, NamespaceDeclaration, SubscriptionDeclaration, TopicDeclaration } from "@pulsewire/client";
+export type {
+  ConsumerDeclaration,
+  GrantAction,
+  NamespaceDeclaration,
+  SubscriptionDeclaration,
+  TopicDeclaration,
+} from "@pulsewire/client";
 export { PulsarAdmin } from "./admin.ts";
 export type { Brokers, Clusters, Lookups } from "./cluster.ts";
 export type { DeclareTopicsOptions, TopicChange } from "./declare/changes.ts";

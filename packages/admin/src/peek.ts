@@ -44,7 +44,7 @@ export async function peekMessages(topic: ClassicCall, subscription: string, cou
     : await ifPermitted(topic.service, topic.name, topic.get<string[]>("/subscriptions"));
   if (listed?.includes(subscription) === false) {
     topic.service.warn(`${topic.name} has no subscription "${subscription}"; peeking from the start of the topic`);
-    path = `${topicPath(topic.name)}/examinemessage?initialPosition=earliest&messagePosition=`;
+    path = examinePath(topic.name);
   }
   const messages: PeekedMessage[] = [];
   try {
@@ -90,6 +90,21 @@ export async function readById(
 /** Returns the first message of an entry as it is stored, for a caller that needs only its metadata. */
 export async function readFirstOf(topic: ClassicCall, id: MessageId): Promise<PeekedMessage | undefined> {
   return messagesOfEntry(await readEntry(topic, entryPath(topic.name, id)), topic.partitionIndex)[0];
+}
+
+/** Returns when the first stored message was published, or undefined if the topic is empty. */
+export async function oldestPublishTime(topic: ClassicCall): Promise<number | undefined> {
+  try {
+    return messagesOfEntry(await readEntry(topic, `${examinePath(topic.name)}1`), topic.partitionIndex)[0]?.publishTime;
+  } catch (error) {
+    if (error instanceof PulsarAdminError && NO_MORE.test(error.reason)) return undefined;
+    throw error;
+  }
+}
+
+/** The position follows. */
+function examinePath(topic: string): string {
+  return `${topicPath(topic)}/examinemessage?initialPosition=earliest&messagePosition=`;
 }
 
 function entryPath(topic: string, { ledgerId, entryId }: MessageId): string {

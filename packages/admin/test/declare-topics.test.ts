@@ -81,20 +81,36 @@ describe("declareTopics", () => {
 describe("workerTopics", () => {
   const earliest = [{ name: "s", initialPosition: "Earliest" }];
   const [consume, both] = [["consume"], ["produce", "consume"]];
+  const consumers = [{ type: "Shared", subscription: "s", isDurable: true }];
 
   it("names the retry and dead letter topics after the whole topic", () => {
     expect(
       workerTopics({ topic: "orders-partition-1", subscription: "s", subscriptionInitialPosition: "Latest" }),
     ).toEqual([
-      { topic: `${ORDERS}-partition-1`, subscriptions: [{ name: "s", initialPosition: "Latest" }], actions: consume },
-      { topic: `${ORDERS}-s-RETRY`, subscriptions: earliest, actions: both },
+      {
+        topic: `${ORDERS}-partition-1`,
+        subscriptions: [{ name: "s", initialPosition: "Latest" }],
+        actions: consume,
+        consumers,
+      },
+      { topic: `${ORDERS}-s-RETRY`, subscriptions: earliest, actions: both, consumers, maxDelayMs: 8000 },
       { topic: `${ORDERS}-s-DLQ`, subscriptions: earliest, actions: both },
     ]);
   });
 
+  it.each([
+    [{ retry: { maxAttempts: 1, minDelayMs: 5000 } }, 0],
+    [{ retry: { maxAttempts: 2 } }, 0],
+    [{ retry: { maxAttempts: 20 } }, 60_000],
+    [{ deadLetter: false }, 60_000],
+    [{ deadLetter: false, retry: { onExhausted: "ack" } }, 8000],
+  ] as const)("lists the longest delay on the retry topic for %j", (options, maxDelayMs) => {
+    expect(workerTopics({ topic: "orders", subscription: "s", ...options })[1]).toMatchObject({ maxDelayMs });
+  });
+
   it("lists only the topics that the options use", () => {
     expect(workerTopics({ topics: ["orders"], subscription: "s", deadLetter: false })).toEqual([
-      { topic: ORDERS, subscriptions: earliest, actions: consume },
+      { topic: ORDERS, subscriptions: earliest, actions: consume, consumers },
     ]);
     const deadLetter = { topic: "orders", initialSubscriptionName: "hold" };
     expect(workerTopics({ topicsPattern: /a.*/, subscription: "s", deadLetter })).toEqual([
@@ -114,7 +130,7 @@ describe("workerTopics", () => {
       { topic: ORDERS, consumer: { subscriptionMode: "NonDurable" } },
       { topic: ORDERS, consumer: { subscriptionProperties: { team: "shop" } } },
     ] as const) {
-      expect(workerTopics({ ...options, subscription: "s" })[0]).toEqual({
+      expect(workerTopics({ ...options, subscription: "s" })[0]).toMatchObject({
         topic: options.topic,
         subscriptions: [],
         actions: consume,

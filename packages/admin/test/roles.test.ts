@@ -20,6 +20,7 @@ describe("the lists of the parts", () => {
         topic: `${NS}/notes`,
         actions: ["produce", "consume"],
         schema: { info: Schema.string.info },
+        producer: { hasSchema: true, isEncrypted: false },
         subscriptions: [{ name: "s", initialPosition: "Earliest" }],
       },
     ]);
@@ -27,7 +28,7 @@ describe("the lists of the parts", () => {
 
   it("lists each topic of a reader", () => {
     expect(readerTopics({ topics: ["a", "b"], startMessageId: "latest" })).toEqual(
-      ["a", "b"].map((name) => ({ topic: `${NS}/${name}`, actions: ["consume"] })),
+      ["a", "b"].map((name) => ({ topic: `${NS}/${name}`, actions: ["consume"], consumers: [{ type: "Exclusive" }] })),
     );
   });
 
@@ -44,6 +45,15 @@ describe("the lists of the parts", () => {
     const retrying = { topic: "a", subscription: "s", subscriptionType: "Shared", retryEnable: true } as const;
     expect(namesOf(consumerTopics(retrying, 2))).toEqual(["a", "a-s-RETRY", "a-s-DLQ"]);
   });
+
+  it.each([{ consumers: [{ type: "shared" }] }, { producer: { encrypted: true } }, { maxDelayMs: "1s" }])(
+    "rejects the entry %j",
+    (fields) => {
+      expect(() => topicCommands({ api: { topic: "a", ...(fields as object) } })).toThrow(
+        `api.${Object.keys(fields)[0]}`,
+      );
+    },
+  );
 
   it("rejects options from which no list follows", () => {
     expect(() => callerTopics({ replyTopic: "replies" })).toThrow(/checkRoutes/u);

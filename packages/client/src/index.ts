@@ -141,6 +141,7 @@ export type {
   TopicHealth,
 } from "./monitoring/health-report.ts";
 export type {
+  ConsumerDeclaration,
   GrantAction,
   NamespaceDeclaration,
   SubscriptionDeclaration,

@@ -1,6 +1,6 @@
 // Lists what each kind of route needs, for the file of `pulsewire apply` and for the readiness check.
 import { InvalidConfigurationError, type TopicDeclaration } from "@pulsewire/client";
-import { pageNeed, topicNeed, withSubscription } from "@pulsewire/client/internal";
+import { pageNeed, topicNeed, withProducer, withSubscription } from "@pulsewire/client/internal";
 import { invalidOption } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { knownTopics } from "./broker/chosen-topic.ts";
@@ -36,7 +36,7 @@ export function pullTopics(options: PullOptions<string | TopicDefinition>): Topi
 }
 
 export function publishNeeds(options: ResolvedPublishOptions): TopicDeclaration[] {
-  return knownTopics(options).map((topic) => topicNeed(topic, ["produce"], options.schema));
+  return knownTopics(options).map((topic) => withProducer(topicNeed(topic, ["produce"], options.schema), options));
 }
 
 export function sseNeeds(options: ResolvedSseOptions): TopicDeclaration[] {
@@ -45,7 +45,11 @@ export function sseNeeds(options: ResolvedSseOptions): TopicDeclaration[] {
 
 export function pullNeeds({ allow }: ResolvedPullOptions): TopicDeclaration[] {
   return [...allow.values()].map(({ topic, subscription, subscriptionInitialPosition = "Latest" }) =>
-    withSubscription(topicNeed(topic, ["consume"]), subscription, subscriptionInitialPosition),
+    withSubscription(
+      { ...topicNeed(topic, ["consume"]), consumers: [{ type: "Shared", subscription }] },
+      subscription,
+      subscriptionInitialPosition,
+    ),
   );
 }
 

@@ -91,20 +91,22 @@ it("lists a service's topics without creating its providers", async () => {
   onTestFinished(() => Logger.overrideLogger(false));
   const [latest, earliest] = ["Latest", "Earliest"].map((initialPosition) => [{ name: "s", initialPosition }]);
   const [consume, both] = [["consume"], ["produce", "consume"]];
+  const consumers = [{ type: "Shared", subscription: "s", isDurable: true }];
   const controlTopic = "non-persistent://a/b/s-control";
   expect(await serverTopics(App, { namespace: "a/b", subscription: "s" })).toEqual([
     {
       topic: "persistent://a/b/orders",
       subscriptions: latest,
       actions: consume,
+      consumers,
       namespaces: [{ namespace: "a/b", actions: consume }],
     },
-    { topic: "persistent://a/b/orders-s-RETRY", subscriptions: earliest, actions: both },
+    { topic: "persistent://a/b/orders-s-RETRY", subscriptions: earliest, actions: both, consumers, maxDelayMs: 8000 },
     { topic: "persistent://a/b/orders-s-DLQ", subscriptions: earliest, actions: both },
-    { topic: "persistent://a/b/prices", subscriptions: [], actions: consume },
+    { topic: "persistent://a/b/prices", subscriptions: [], actions: consume, consumers: [{ type: "Shared" }] },
     { topic: "persistent://a/b/audit-failures", subscriptions: earliest, actions: both },
-    { topic: "persistent://a/b/total", subscriptions: latest, actions: consume, controlTopic },
-    { topic: controlTopic, subscriptions: [], partitions: 1, actions: consume },
+    { topic: "persistent://a/b/total", subscriptions: latest, actions: consume, consumers, controlTopic },
+    { topic: controlTopic, subscriptions: [], partitions: 1, actions: consume, consumers: [{ type: "Exclusive" }] },
   ]);
   new Logger().log("still logging");
   expect(log.mock.calls.map(([message]) => message)).toEqual(["still logging"]);
@@ -131,8 +133,18 @@ it("lists a caller's topics in its namespace", () => {
   const declareTopics = { admin: newAdmin(), topics: [{ topic: "orders", partitions: 2 }] };
   expect(clientTopics({ namespace: "a/b", replyTopic: "replies", producers: { prices: {} }, declareTopics })).toEqual([
     { topic: "persistent://a/b/orders", partitions: 2 },
-    { topic: "persistent://a/b/prices", actions: ["produce"], replyTopic: "persistent://a/b/replies" },
-    { topic: "persistent://a/b/replies", subscriptions: ["caller"], actions: ["consume"] },
+    {
+      topic: "persistent://a/b/prices",
+      actions: ["produce"],
+      producer: { isEncrypted: false },
+      replyTopic: "persistent://a/b/replies",
+    },
+    {
+      topic: "persistent://a/b/replies",
+      subscriptions: ["caller"],
+      actions: ["consume"],
+      consumers: [{ type: "Exclusive", subscription: "caller" }],
+    },
   ]);
 });
 

@@ -138,6 +138,7 @@ it("uses a retry topic only for the handlers that can have one", async () => {
   expect(declared).toContainEqual({
     topic: "persistent://a/b/replies",
     subscriptions: ["caller"],
+    consumers: [{ type: "Exclusive", subscription: "caller" }],
     actions: ["consume"],
   });
   expect(declared[0]?.subscriptions).toEqual([{ name: "billing", initialPosition: "Earliest" }]);

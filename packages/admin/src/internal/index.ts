@@ -1,6 +1,7 @@
 // Shared with the `pulsewire` command and the embedded broker. Not part of the public API.
 
 export { describePartitions, partitionsOf } from "../paths.ts";
+export { type BrokerConfiguration, brokerDefaultOf, readBrokerConfiguration } from "../policies/broker-defaults.ts";
 export { checkPolicy, isEmptyRate, isOptional, valueTypeOf } from "../policies/check.ts";
 export { inheritedPolicy, policyInEffect, type Setting } from "../policies/in-effect.ts";
 export { policyClientOf } from "../policies/methods.ts";
@@ -12,6 +13,7 @@ export { applyChanges } from "../roles/apply-plan.ts";
 export { type ClusterChange, type ClusterPlan, type ClusterProblem, describeChange } from "../roles/cluster-change.ts";
 export { type ClusterNeeds, readCluster } from "../roles/cluster-declaration.ts";
 export { planCluster } from "../roles/plan-cluster.ts";
+export type { PolicyProblemKind } from "../roles/policy-checks/policy-check.ts";
 export { allCommandsOf, commandOf } from "../roles/topic-commands.ts";
 export { namespaceOf, wantedNamespaces } from "../roles/wanted.ts";
 export { findStranded, inspectEntry, readPartitions } from "./inspect.ts";

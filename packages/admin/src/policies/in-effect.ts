@@ -1,6 +1,7 @@
 // Owns the question of which policy is in effect. The first that is set wins: the topic's local policy, its global
 // policy, the namespace's, then the broker's default. Pulsar's `applied=true` skips the global policy, and several
 // routes ignore it.
+import { isDeepStrictEqual } from "node:util";
 import type { CallOptions } from "@pulsewire/client";
 import { PulsarAdminError } from "../errors.ts";
 import { namespacePath, parseAnyTopic } from "../paths.ts";
@@ -31,7 +32,8 @@ export async function policyInEffect(
   if (inherited.source !== "broker" && policy.topic.unset === undefined) return inherited;
   // Only the applied value shows the broker's default, or whether a topic's `false` is set.
   const value = await unlessUnsupported(client.get(policy, target, call, "?applied=true"));
-  if (value === undefined || isSameValue(policy, inherited.value, value)) return inherited;
+  if (value === undefined || isDeepStrictEqual(value, []) || isSameValue(policy, inherited.value, value))
+    return inherited;
   return { value, source: inherited.source === "broker" ? "broker" : "topic" };
 }
 
@@ -84,7 +86,7 @@ async function valueAt(
   const route = policy[client.level];
   if (route === undefined) return undefined;
   const value = await unlessUnsupported(client.get(policy, target, call, query));
-  return value === route.unset || isEmptyRate(policy, value) ? undefined : value;
+  return isDeepStrictEqual(value, route.unset) || isEmptyRate(policy, value) ? undefined : value;
 }
 
 /** A broker may have topic policies disabled, or be too old for one. */

@@ -30,7 +30,13 @@ export async function applyChanges(
     .filter(({ topic }) => kindsOf(topic).some((kind) => TOPIC_KINDS.includes(kind)))
     .map((declared) => {
       const setsCount = kindsOf(declared.topic).some((kind) => kind === "topic" || kind === "partitions");
-      return setsCount ? declared : { ...declared, partitions: undefined };
+      // A problem may have held a subscription back.
+      const isPlanned = (name: string): boolean =>
+        changes.some(
+          (change) => change.kind === "subscription" && change.target === declared.topic && change.name === name,
+        );
+      const subscriptions = new Map([...declared.subscriptions].filter(([name]) => isPlanned(name)));
+      return { ...declared, subscriptions, partitions: setsCount ? declared.partitions : undefined };
     });
   await convergeTopics(admin, changing, call, (change, declared) => onChange(fromTopicChange(change, declared)));
   // One at a time, because Pulsar fails concurrent changes to the policies of one namespace.

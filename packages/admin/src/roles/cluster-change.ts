@@ -34,6 +34,8 @@ export interface ClusterPlan {
   /** In the order in which they must be made. */
   readonly changes: ClusterChange[];
   readonly problems: ClusterProblem[];
+  /** Possible problems that the lists and the cluster do not prove. */
+  readonly warnings?: string[];
 }
 
 /** Returns the changes for a topic that does not exist. A partition is created with its partitioned topic. */

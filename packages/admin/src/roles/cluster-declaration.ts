@@ -1,4 +1,5 @@
 // Validates the lists of all roles, and joins them.
+
 import {
   type GrantAction,
   InvalidConfigurationError,
@@ -19,6 +20,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import { type Declaration, type DeclaredTopic, readDeclarations } from "../declare/declarations.ts";
 import { namespacePath, segment } from "../paths.ts";
+import { readClients } from "./entry-clients.ts";
 
 /** Lists a role's needs. Accepts entries, the results of functions such as `workerTopics()`, and promises of both. */
 export type RoleDeclaration =
@@ -90,8 +92,8 @@ export function topicNeedsOf({ roles }: Pick<ClusterNeeds, "roles">): (TopicDecl
 function grantsForRequests(roles: ClusterNeeds["roles"]): [role: string, need: TopicDeclaration][] {
   const all = topicNeedsOf({ roles });
   const grants = new Map<string, [string, TopicDeclaration]>();
-  const add = (role: string, topic: string): unknown =>
-    grants.set(JSON.stringify([role, topic]), [role, topicNeed(topic, ["produce"])]);
+  const add = (role: string, topic: string, producer?: TopicDeclaration["producer"]): unknown =>
+    grants.set(JSON.stringify([role, topic]), [role, { ...topicNeed(topic, ["produce"]), producer }]);
   for (const service of all) {
     if (service.controlTopic === undefined) continue;
     for (const { role, topic, replyTopic } of all) {
@@ -101,7 +103,7 @@ function grantsForRequests(roles: ClusterNeeds["roles"]): [role: string, need: T
         if (!isNonPersistent(replyTopic) || unstoredTopicOf(topic) !== service.topic) continue;
         add(role, service.topic);
       }
-      add(service.role, replyTopic);
+      add(service.role, replyTopic, { isEncrypted: false });
       add(role, service.controlTopic);
     }
   }
@@ -154,7 +156,17 @@ function readEntry(path: string, given: unknown, problems: OptionProblem[]): Nee
   const namespaces = entriesOf(`${path}.namespaces`, read.value("namespaces", [], Array.isArray, "an array"));
   const { subscriptions } = entry as Partial<TopicDeclaration>;
   return [
-    { ...named, schema, isExclusive, subscriptions, retentionMs, needsRetention, replyTopic, controlTopic },
+    {
+      ...named,
+      ...readClients(read),
+      schema,
+      isExclusive,
+      subscriptions,
+      retentionMs,
+      needsRetention,
+      replyTopic,
+      controlTopic,
+    },
     ...namespaces.flatMap(([inner, each]) => readEntry(inner, each, problems)),
   ];
 }

@@ -19,10 +19,10 @@ import {
   OptionReader,
   planWorker,
   producerNeed,
+  readerNeed,
   resolveCallerOptions,
   resolveConsumerOptions,
   TRANSACTION_NEED,
-  topicNeed,
 } from "@pulsewire/client/internal";
 import type { CallerOptions } from "@pulsewire/client/requests";
 import { type AnyName, invalidOption, isText, type TopicOption } from "@pulsewire/protocol/internal";
@@ -53,9 +53,9 @@ export function workerTopics<T, Name extends string = AnyName>(
  * @throws InvalidConfigurationError
  */
 export function producerTopics<T>(options: ProducerOptions<T, Topic>): TopicDeclaration[] {
-  const { initialSubscriptionName, accessMode } = options ?? {};
+  const { initialSubscriptionName, accessMode, encryptionKeys } = options ?? {};
   return topicsOf("producer options", options).map((each) =>
-    producerNeed({ ...each, initialSubscriptionName, accessMode }),
+    producerNeed({ ...each, initialSubscriptionName, accessMode, encryptionKeys }),
   );
 }
 
@@ -72,7 +72,7 @@ export function readerTopics<
     readonly schema?: Schema<any> | undefined;
   },
 >(options: Options): TopicDeclaration[] {
-  return topicsOf("reader options", options).map(({ topic, schema }) => topicNeed(topic, ["consume"], schema));
+  return topicsOf("reader options", options).map(({ topic, schema }) => readerNeed(topic, schema));
 }
 
 /**

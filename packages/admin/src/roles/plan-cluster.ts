@@ -1,20 +1,29 @@
 // Compares a cluster with what its roles need. Only reads.
+
 import type { CallOptions, SchemaInfo } from "@pulsewire/client";
-import { DEAD_LETTER_SUFFIX, isNonPersistent, RETRY_SUFFIX, withDomain } from "@pulsewire/protocol/internal";
+import { isNonPersistent, withDomain } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
+import { brokerDefaultOf, readBrokerConfiguration } from "../policies/broker-defaults.ts";
 import type { Policies } from "../policies.ts";
 import { isDenied, mapLimited, unlessMissing } from "../requests.ts";
 import type { ClusterPlan, ClusterProblem } from "./cluster-change.ts";
 import { type ClusterNeeds, topicNeedsOf } from "./cluster-declaration.ts";
+import { ClusterState } from "./cluster-state.ts";
 import { planGrant } from "./plan-grants.ts";
 import { planPolicies } from "./plan-policies.ts";
 import { planSchemas } from "./plan-schemas.ts";
 import { planTopic } from "./plan-topics.ts";
+import { checkPolicies } from "./policy-checks/check-policies.ts";
 import { isSystemNamespace, namespaceOf, ownerOf, wantedGrants, wantedNamespaces, wantedSchemas } from "./wanted.ts";
+
+const UNKNOWN_DEFAULTS =
+  "cannot read the limits that the broker sets for all namespaces. Run this as a superuser to check them.";
 
 export interface PlanOptions extends CallOptions {
   /** Whether an existing topic may get more partitions. */
   readonly addsPartitions?: boolean | undefined;
+  /** The kinds of problem that the user accepts. They hold back no change. */
+  readonly allow?: readonly string[] | undefined;
   /** Rejects if a new schema must not be registered. */
   readonly checkSchema?: ((info: SchemaInfo) => Promise<void>) | undefined;
 }
@@ -24,7 +33,9 @@ export async function planCluster(admin: PulsarAdmin, needs: ClusterNeeds, optio
   const namespaces = await mapLimited(wantedNamespaces(needs), (name) => planNamespace(admin, name, call));
   const usable = new Map(namespaces.filter(({ problems }) => problems.length === 0).map((each) => [each.name, each]));
   const policiesOf = (target: string): Policies | undefined => usable.get(namespaceOf(target))?.policies;
-  const defaults = await brokerDefaults(admin, call);
+  const broker = await readBrokerConfiguration(admin, call);
+  const cluster = new ClusterState({ admin, call, broker, policiesOf });
+  const defaults = { retention_policies: broker && brokerDefaultOf({ name: "retention" }, broker) } as Policies;
   const inheritedBy = (topic: string): Policies => {
     const own = Object.entries(policiesOf(topic) ?? {}).filter(([, value]) => Boolean(value));
     return { ...defaults, ...Object.fromEntries(own) };
@@ -44,37 +55,19 @@ export async function planCluster(admin: PulsarAdmin, needs: ClusterNeeds, optio
   const plans: Partial<ClusterPlan>[] = [
     ...namespaces,
     ...ofTopics,
-    ...(await mapLimited(schemas, async ([topic, uses]) => {
-      const untyped = inheritedBy(topic)["schema_validation_enforced"] ? untypedWriters(needs, topic) : [];
-      const { changes, problems } = await planSchemas(admin, topic, uses, options);
-      const all = [...problems, ...untyped];
-      // A new version could lock out a service that works today.
-      return { changes: all.length > 0 ? [] : changes, problems: all };
-    })),
+    ...(await mapLimited(schemas, ([topic, uses]) => planSchemas(cluster, topic, uses, options.checkSchema))),
     ...(await mapLimited(grants, (grant) => planGrant(admin, grant, policiesOf(grant.target), call))),
     ...(await mapLimited(topics, (declared) =>
       planPolicies(admin, needs, declared, isNew(declared.topic) ? inheritedBy(declared.topic) : undefined, call),
     )),
-    { problems: [...prefixProblems(needs, policiesOf), ...replyProblems(needs)] },
   ];
+  const wanted = plans.flatMap(({ changes = [] }) => changes);
+  const checked = await checkPolicies(cluster, { ...needs, topics }, wanted, options.allow ?? []);
+  plans.push(checked, { problems: replyProblems(needs), warnings: broker === undefined ? [UNKNOWN_DEFAULTS] : [] });
   return {
-    changes: plans.flatMap(({ changes = [] }) => changes),
+    changes: checked.changes,
     problems: [...new Map(plans.flatMap(({ problems = [] }) => problems).map((each) => [each.text, each])).values()],
-  };
-}
-
-/** Returns some of the broker's defaults as a namespace's policies. Only a superuser may read them. */
-async function brokerDefaults(admin: PulsarAdmin, call: CallOptions): Promise<Policies> {
-  const settings = await admin
-    .request<Record<string, string | undefined>>("GET", "/admin/v2/brokers/configuration/runtime", call)
-    .catch(() => call.signal?.throwIfAborted());
-  const numberOf = (name: string): number => Number(settings?.[name] ?? 0);
-  return {
-    schema_validation_enforced: settings?.["isSchemaValidationEnforced"] === "true",
-    retention_policies: {
-      retentionTimeInMinutes: numberOf("defaultRetentionTimeInMinutes"),
-      retentionSizeInMB: numberOf("defaultRetentionSizeInMB"),
-    },
+    warnings: [...new Set(plans.flatMap(({ warnings = [] }) => warnings))],
   };
 }
 
@@ -98,36 +91,6 @@ async function planNamespace(
     if (!isDenied(error)) throw error;
     return problem("access", `cannot inspect ${name}; use a superuser, or an admin of the tenant "${tenant}"`);
   }
-}
-
-function prefixProblems(needs: ClusterNeeds, policiesOf: (topic: string) => Policies | undefined): ClusterProblem[] {
-  return topicNeedsOf(needs).flatMap(({ role, topic, actions, subscriptions = [] }) => {
-    if (policiesOf(topic)?.["subscription_auth_mode"] !== "Prefix" || !actions?.includes("consume")) return [];
-    const names = subscriptions.map((each) => (typeof each === "string" ? each : each.name));
-    const target = namespaceOf(topic);
-    return names
-      .filter((name) => !name.startsWith(role))
-      .map((name) => ({
-        kind: "subscription",
-        target,
-        text: `${target} requires subscription names that start with the role; rename "${name}" to "${role}-${name}"`,
-      }));
-  });
-}
-
-/** Finds the roles that publish without a schema. Retries and dead letters take their topic's. */
-function untypedWriters(needs: ClusterNeeds, target: string): ClusterProblem[] {
-  if ([DEAD_LETTER_SUFFIX, RETRY_SUFFIX].some((suffix) => target.endsWith(`-${suffix}`))) return [];
-  const writers = topicNeedsOf(needs).filter(
-    (need) => ownerOf(need.topic) === target && need.actions?.includes("produce"),
-  );
-  return writers
-    .filter(({ role }) => !writers.some((other) => other.role === role && other.schema?.info))
-    .map(({ role }) => ({
-      kind: "schema",
-      target,
-      text: `${role} publishes to ${target} without a schema, which its namespace forbids once it has one; use the definition there too`,
-    }));
 }
 
 /** Finds the requests whose replies could never arrive. */

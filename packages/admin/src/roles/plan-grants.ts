@@ -9,6 +9,11 @@ import { isNamespace } from "./wanted.ts";
 interface AuthPolicies {
   readonly namespace_auth?: Permissions;
   readonly destination_auth?: Readonly<Record<string, Permissions>>;
+  readonly subscription_auth_roles?: Readonly<Record<string, readonly string[]>>;
+}
+
+export function authPoliciesOf(policies: Policies | undefined): AuthPolicies {
+  return policies?.["auth_policies"] ?? {};
 }
 
 /** @param policies those of the target's namespace, or undefined if it does not exist */
@@ -22,7 +27,7 @@ export async function planGrant(
   policies: Policies | undefined,
   call: CallOptions,
 ): Promise<Pick<ClusterPlan, "changes">> {
-  const { namespace_auth: inherited, destination_auth: byTopic } = (policies?.["auth_policies"] ?? {}) as AuthPolicies;
+  const { namespace_auth: inherited, destination_auth: byTopic } = authPoliciesOf(policies);
   const of = (permissions: Permissions | undefined): readonly AuthAction[] =>
     permissions !== undefined && Object.hasOwn(permissions, role) ? (permissions[role] ?? []) : [];
   const kept = of(isNamespace(target) ? inherited : byTopic?.[target]);

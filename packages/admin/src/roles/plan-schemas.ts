@@ -1,5 +1,6 @@
 // Goes through the steps of each producer and consumer, with requests that register nothing.
-import { type CallOptions, PulsarError, type SchemaInfo } from "@pulsewire/client";
+
+import { PulsarError, type SchemaInfo } from "@pulsewire/client";
 import {
   adapterOf,
   fromServerError,
@@ -8,28 +9,34 @@ import {
   registerSchema,
 } from "@pulsewire/client/internal";
 import { ServerError, schemaVersionFromBytes, schemaVersionToBytes, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { findIncompatibility, hasAvroDefinition, reasonOf } from "@pulsewire/protocol/internal";
-import type { PulsarAdmin } from "../admin.ts";
+import {
+  consumerCheckOf,
+  findIncompatibility,
+  hasAvroDefinition,
+  isSameDefinition,
+  producerCheckOf,
+  reasonOf,
+  type SchemaCheck,
+  unlessThrown,
+  versionsToCheck,
+} from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "../errors.ts";
 import { unlessMissing } from "../requests.ts";
 import { schemaBodyOf, schemasPath } from "../schemas.ts";
 import type { ClusterPlan } from "./cluster-change.ts";
+import type { ClusterState } from "./cluster-state.ts";
 import type { SchemaUse } from "./wanted.ts";
-
-interface SchemaPlanOptions extends CallOptions {
-  readonly checkSchema?: ((info: SchemaInfo) => Promise<void>) | undefined;
-}
 
 /** Registers each writer's schema. A reader's is only registered on a topic that would have none. */
 export async function planSchemas(
-  admin: PulsarAdmin,
+  cluster: ClusterState,
   target: string,
   uses: readonly SchemaUse[],
-  { signal, checkSchema }: SchemaPlanOptions,
+  checkSchema: ((info: SchemaInfo) => Promise<void>) | undefined,
 ): Promise<ClusterPlan> {
   const plan: ClusterPlan = { changes: [], problems: [] };
-  const stored = (await unlessMissing(admin.schemas.getAllSchemas(target, { signal }))) ?? [];
-  const versions = new PlannedVersions(admin, target, stored, { signal });
+  const stored = (await unlessMissing(cluster.admin.schemas.getAllSchemas(target, cluster.call))) ?? [];
+  const versions = new PlannedVersions(cluster, target, stored);
   const lookup = { schema: async (_: string, version?: Uint8Array) => versions.get(version) };
   const refused: SchemaInfo[] = [];
   for (const { role, info, isWriter } of uses) {
@@ -57,23 +64,24 @@ export async function planSchemas(
       report(error.message.replace(` (topic ${JSON.stringify(target)})`, ""));
     });
   }
-  return plan;
+  // A new version could lock out a service that works today.
+  if (plan.problems.length > 0) return { ...plan, changes: [] };
+  const warning = `the broker may refuse consumers that still read ${target} with its current schema; deploy them before you apply the new one`;
+  return { ...plan, warnings: (await versions.refusesCurrentReaders()) ? [warning] : [] };
 }
 
 /** A topic's stored versions, followed by those that the plan adds. The checks reject as a broker would. */
 class PlannedVersions {
-  readonly #admin: PulsarAdmin;
+  readonly #cluster: ClusterState;
   readonly #topic: string;
   readonly #stored: readonly SchemaInfo[];
   readonly #all: SchemaInfo[];
-  readonly #call: CallOptions;
 
-  constructor(admin: PulsarAdmin, topic: string, stored: readonly SchemaInfo[], call: CallOptions) {
-    this.#admin = admin;
+  constructor(cluster: ClusterState, topic: string, stored: readonly SchemaInfo[]) {
+    this.#cluster = cluster;
     this.#topic = topic;
     this.#stored = stored;
     this.#all = [...stored];
-    this.#call = call;
   }
 
   get(version?: Uint8Array): { readonly info: SchemaInfo; readonly version: Uint8Array } | undefined {
@@ -91,36 +99,52 @@ class PlannedVersions {
   }
 
   async checkWriter(form: SchemaInfo): Promise<void> {
+    const planned = this.#all.slice(this.#stored.length);
     if (this.#stored.length > 0) await this.#askBroker(form);
     // The broker cannot compare with a version that it does not have yet.
-    const planned = this.#all.slice(this.#stored.length).at(-1);
-    if (planned === undefined) return;
-    const strategy = await this.#strategy();
-    if (!strategy.startsWith("FORWARD")) this.#requireReadable(planned, form, strategy);
-    if (!strategy.startsWith("BACKWARD")) this.#requireReadable(form, planned, strategy);
+    if (planned.length > 0) this.#compare(planned, form, producerCheckOf(await this.#strategy()));
   }
 
-  /** Under most strategies, a consumer only has to read the latest version. The broker's route would check more. */
+  /** The broker's route makes the check for producers. */
   async checkReader(form: SchemaInfo): Promise<void> {
-    const latest = this.#all.at(-1);
-    if (latest === undefined || isSameSchema(latest, form)) return;
-    const strategy = await this.#strategy();
-    if (["BACKWARD_TRANSITIVE", "FULL_TRANSITIVE"].includes(strategy)) await this.checkWriter(form);
-    else if (strategy !== "ALWAYS_COMPATIBLE") this.#requireReadable(latest, form, "BACKWARD");
+    this.#compare(this.#all, form, consumerCheckOf(await this.#strategy()));
   }
 
-  /** A namespace that does not exist yet will have Pulsar's default. */
-  async #strategy(): Promise<string> {
+  /** Whether the planned versions make the broker refuse a consumer that has the latest stored one. */
+  async refusesCurrentReaders(): Promise<boolean> {
+    const current = this.#stored.at(-1);
+    if (current === undefined || current === this.#all.at(-1)) return false;
+    const check = consumerCheckOf(await this.#strategy());
+    try {
+      this.#compare(this.#all, current, check);
+      return false;
+    } catch {
+      return true;
+    }
+  }
+
+  /** The broker's answer shows its default to a tenant's admin too, but it fails if old versions conflict. */
+  async #strategy(): Promise<string | undefined> {
     const [known] = [...this.#stored.slice(-1), ...this.#all];
-    return (known && (await this.#askBroker(known).catch(() => undefined))) ?? "FULL";
+    const answer = known && (await this.#askBroker(known).catch(() => undefined));
+    return answer ?? (await this.#cluster.policy<string>("schema-compatibility", this.#topic));
+  }
+
+  #compare(versions: readonly SchemaInfo[], form: SchemaInfo, check: SchemaCheck): void {
+    for (const old of versionsToCheck(check, versions).toReversed()) {
+      if (check.versions === "latest" && isSameDefinition(old, form)) return;
+      if (check.alwaysFails) throw this.#refusal(`every comparison fails with strategy ${check.strategy}`);
+      if (check.backward) this.#requireReadable(old, form, check.strategy);
+      if (check.forward) this.#requireReadable(form, old, check.strategy);
+    }
   }
 
   /** Returns the topic's strategy. */
   async #askBroker(form: SchemaInfo): Promise<string> {
-    const request = { ...this.#call, body: schemaBodyOf(form) };
+    const request = { ...this.#cluster.call, body: schemaBodyOf(form) };
     try {
       const path = `${schemasPath(this.#topic)}/compatibility`;
-      const answer = await this.#admin.request<{ schemaCompatibilityStrategy: string }>("POST", path, request);
+      const answer = await this.#cluster.admin.request<{ schemaCompatibilityStrategy: string }>("POST", path, request);
       return answer.schemaCompatibilityStrategy;
     } catch (error) {
       if (!(error instanceof PulsarAdminError) || ![409, 422, 500].includes(error.status)) throw error;
@@ -131,11 +155,13 @@ class PlannedVersions {
 
   /** Uses the broker's words, from which the client learns which other forms to try. */
   #requireReadable(writer: SchemaInfo, reader: SchemaInfo, strategy: string): void {
-    if (strategy === "ALWAYS_COMPATIBLE") return;
     if (writer.type !== reader.type) throw this.#refusal(`the schema type is ${reader.type}, not ${writer.type}`);
     if (writer.type === "KEY_VALUE") {
       const [written, read] = [unpackKeyValueSchema(writer), unpackKeyValueSchema(reader)];
       for (const half of ["key", "value"] as const) this.#requireReadable(written[half], read[half], strategy);
+    }
+    if (writer.type === "PROTOBUF_NATIVE" && rootMessageOf(writer) !== rootMessageOf(reader)) {
+      throw this.#refusal(`the root message is ${rootMessageOf(reader)}, not ${rootMessageOf(writer)}`);
     }
     if (!hasAvroDefinition(writer) || isReadable(writer, reader)) return;
     const [written, read] = [writer, reader].map(({ schemaData }) => Buffer.from(schemaData).toString());
@@ -147,6 +173,10 @@ class PlannedVersions {
   #refusal(text: string): PulsarError {
     return fromServerError(ServerError.IncompatibleSchema, text, { topic: this.#topic });
   }
+}
+
+function rootMessageOf({ schemaData }: SchemaInfo): string | undefined {
+  return unlessThrown(() => String(JSON.parse(Buffer.from(schemaData).toString()).rootMessageTypeName));
 }
 
 /** A definition that is not Avro is left to the broker. */

@@ -52,7 +52,7 @@ export async function apply(context: Context, file: string, flags: Flags): Promi
   const { terminal, admin, signal } = context;
   const needs = await loadClusterFile(file, signal);
   let found = await compare(context, needs, flags);
-  const planned = found.changes;
+  const { changes: planned, warnings = [] } = found;
   const made = new Set<string>();
   const printed: Promise<void>[] = [];
   const onChange = (change: ClusterChange): void => {
@@ -76,7 +76,9 @@ export async function apply(context: Context, file: string, flags: Flags): Promi
     throw error;
   }
   await Promise.all(printed);
-  const problems = await allProblemsOf(context, needs, found, flags);
+  // A warning about a change is gone once the change is made.
+  const allWarnings = [...new Set([...warnings, ...(found.warnings ?? [])])];
+  const problems = await allProblemsOf(context, needs, { ...found, warnings: allWarnings }, flags);
   for (const change of found.changes) await printChange(context, change, "missing");
   for (const problem of problems) await printProblem(context, problem);
   const rest = found.changes.length === 0 ? "" : `, ${found.changes.length} still missing`;
@@ -86,18 +88,24 @@ export async function apply(context: Context, file: string, flags: Flags): Promi
   exitFor(found.changes, problems);
 }
 
-function compare(context: Context, needs: ClusterNeeds, { addPartitions }: Flags): Promise<ClusterPlan> {
+function compare(context: Context, needs: ClusterNeeds, { addPartitions, allow }: Flags): Promise<ClusterPlan> {
   const checkSchema = (info: SchemaInfo): Promise<void> => requireUsableSchema(context, info);
-  return planCluster(context.admin, needs, { addsPartitions: addPartitions, checkSchema, signal: context.signal });
+  return planCluster(context.admin, needs, {
+    addsPartitions: addPartitions,
+    allow,
+    checkSchema,
+    signal: context.signal,
+  });
 }
 
 /** Adds the policies that delete waiting messages, and leaves out what the user allows. */
 async function allProblemsOf(
   { admin, signal, terminal }: Context,
   { topics }: ClusterNeeds,
-  { changes, problems }: ClusterPlan,
+  { changes, problems, warnings = [] }: ClusterPlan,
   { allow = [] }: Flags,
 ): Promise<ClusterProblem[]> {
+  for (const text of warnings) terminal.note(`warning: ${text}`);
   const all = [...problems];
   const unreadable = [...changes, ...problems].filter(({ kind }) => ["namespace", "tenant", "access"].includes(kind));
   const holdingWork = topics.filter(({ subscriptions }) => subscriptions.size > 0).map(({ topic }) => topic);

@@ -1,6 +1,16 @@
 // Reports policies that delete work, for `doctor` and `plan`.
+
 import type { PulsarAdmin } from "@pulsewire/admin";
-import { mapLimited, policyClientOf, policyInEffect, type Setting, unlessMissing } from "@pulsewire/admin/internal";
+import {
+  type BrokerConfiguration,
+  brokerDefaultOf,
+  mapLimited,
+  policyClientOf,
+  policyInEffect,
+  readBrokerConfiguration,
+  type Setting,
+  unlessMissing,
+} from "@pulsewire/admin/internal";
 import type { CallOptions } from "@pulsewire/client";
 import { TopicName } from "@pulsewire/protocol";
 import {
@@ -12,7 +22,7 @@ import {
   withDomain,
 } from "@pulsewire/protocol/internal";
 import { codeOf, EXIT, exitCodeOf } from "../errors.ts";
-import { type BrokerConfiguration, DELETING_POLICIES, type DeletingPolicy, deletesWork } from "./deleting-policies.ts";
+import { DELETING_POLICIES, type DeletingPolicy, deletesWork } from "./deleting-policies.ts";
 import { parseTarget, type Target } from "./target.ts";
 import { formatValue } from "./value-text.ts";
 
@@ -60,10 +70,7 @@ async function check(
   const unknown: string[] = [];
   try {
     const targets = [...(await listTopics()), namespace].map(parseTarget);
-    // Only a superuser may read this, and a hosted cluster may block the route.
-    const broker = await admin
-      .request<BrokerConfiguration>("GET", "/admin/v2/brokers/configuration/runtime", newCall())
-      .catch(() => undefined);
+    const broker = await readBrokerConfiguration(admin, newCall());
     for (const deleting of DELETING_POLICIES) {
       const all = await settingsOf(admin, deleting, targets, broker, newCall);
       const own = all.filter(({ source }) => source === "topic" || source === "global");
@@ -93,7 +100,7 @@ function relatedTopics(names: readonly string[], topic: string): string[] {
 
 async function settingsOf(
   admin: PulsarAdmin,
-  { policy, defaultIn }: DeletingPolicy,
+  { policy }: DeletingPolicy,
   targets: readonly Target[],
   broker: BrokerConfiguration | undefined,
   newCall: NewCall,
@@ -109,7 +116,7 @@ async function settingsOf(
   const settings = (await mapLimited(targets, read)).flat();
   // A topic shows some of the broker's defaults to a tenant admin too.
   const shown = settings.find(({ source, value }) => source === "broker" && value !== undefined);
-  const fallback = shown?.value ?? (broker && defaultIn(broker));
+  const fallback = shown?.value ?? (broker && brokerDefaultOf(policy, broker));
   return settings.map((setting) => ({ ...setting, value: setting.value ?? fallback }));
 }
 

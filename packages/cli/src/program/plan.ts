@@ -1,5 +1,23 @@
+import type { PolicyProblemKind } from "@pulsewire/admin/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { define } from "./define.ts";
+
+const POLICY_PROBLEMS: Readonly<Record<PolicyProblemKind, true>> = {
+  backlog: true,
+  "retention-quota": true,
+  "subscription-types": true,
+  "subscription-permissions": true,
+  "wildcard-role": true,
+  "auto-subscription-creation": true,
+  "encryption-required": true,
+  "schema-validation": true,
+  "delayed-delivery": true,
+  "max-producers": true,
+  "max-consumers": true,
+  "max-consumers-per-subscription": true,
+  "max-subscriptions": true,
+  "max-topics": true,
+};
 
 /** The problems that a team may have chosen, or may solve outside the file. */
 const ALLOWABLE: readonly string[] = [
@@ -11,6 +29,7 @@ const ALLOWABLE: readonly string[] = [
   "retention",
   "replies",
   "access",
+  ...Object.keys(POLICY_PROBLEMS),
   "changes",
 ];
 
@@ -23,9 +42,8 @@ It can be TypeScript or JavaScript, and must not start the application.
 The command needs an admin of each tenant, and a superuser for transactions.`;
 
 const ALLOW = `
-Problems that --allow accepts: message-ttl, subscription-expiry,
-backlog-size-quota, backlog-age-quota, inactive-topics, retention, replies and
-access.`;
+To accept a problem that a policy causes, pass its kind to --allow. Otherwise
+"apply" leaves out the changes that would fail or stop a running service.`;
 
 function allowed(text: string, previous: readonly string[] = []): readonly string[] {
   const kinds = text.split(",");

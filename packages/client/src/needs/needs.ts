@@ -47,21 +47,45 @@ export function topicNeed(
   return { topic: name, actions, ...(schema?.info !== undefined && { schema: { info: schema.info } }) };
 }
 
-/** Lists a producer's topic. The broker checks the grant for an initial subscription even if it exists. */
+/** Lists a topic that a role publishes to. The broker checks the grant for an initial subscription even if it exists. */
+export function publishedNeed(
+  topic: string | AnyDefinition,
+  initialSubscriptionName: string | undefined,
+  schema?: Schema<unknown>,
+): TopicDeclaration {
+  const need = topicNeed(topic, initialSubscriptionName === undefined ? ["produce"] : BOTH, schema);
+  return withSubscription(need, initialSubscriptionName);
+}
+
 export function producerNeed(options: {
   readonly topic: string | AnyDefinition;
   readonly schema?: Schema<unknown> | undefined;
   readonly initialSubscriptionName?: string | undefined;
   readonly accessMode?: string | undefined;
+  readonly encryptionKeys?: readonly string[] | undefined;
 }): TopicDeclaration {
-  const { topic, schema, initialSubscriptionName: name, accessMode = "Shared" } = options;
-  const need = withSubscription(topicNeed(topic, name === undefined ? ["produce"] : BOTH, schema), name);
+  const { topic, schema, initialSubscriptionName, accessMode = "Shared", encryptionKeys = [] } = options;
+  const need = withProducer(publishedNeed(topic, initialSubscriptionName, schema), { schema, encryptionKeys });
   return accessMode === "Shared" ? need : { ...need, isExclusive: true };
+}
+
+/** Describes an entry's producer. Without `encryptionKeys`, its encryption is unknown. */
+export function withProducer(
+  need: TopicDeclaration,
+  options: { readonly schema?: Schema<unknown> | undefined; readonly encryptionKeys?: readonly string[] },
+): TopicDeclaration {
+  const { schema, encryptionKeys } = options;
+  const hasSchema = need.schema !== undefined || schema?.forTopic !== undefined;
+  return { ...need, producer: { hasSchema, ...(encryptionKeys && { isEncrypted: encryptionKeys.length > 0 }) } };
+}
+
+export function readerNeed(topic: string | AnyDefinition, schema?: Schema<unknown>): TopicDeclaration {
+  return { ...topicNeed(topic, ["consume"], schema), consumers: [{ type: "Exclusive" }] };
 }
 
 /** Lists a topic that pages read, and resume after a lost connection. */
 export function pageNeed(topic: string | AnyDefinition, actions: readonly GrantAction[]): TopicDeclaration {
-  const need = topicNeed(topic, actions);
+  const need = { ...readerNeed(topic), actions };
   return isNonPersistent(need.topic) ? need : { ...need, needsRetention: true };
 }
 

@@ -30,6 +30,14 @@ export interface TopicDeclaration<Topic = string> {
   readonly schema?: Pick<Schema<unknown>, "info"> | undefined;
   /** Whether the role's producer has exclusive access, so that the start check must not attach one of its own. */
   readonly isExclusive?: boolean | undefined;
+  /** The role's producer, which `pulsewire plan` compares with the topic's policies. A missing field means unknown. */
+  readonly producer?:
+    | { readonly hasSchema?: boolean | undefined; readonly isEncrypted?: boolean | undefined }
+    | undefined;
+  /** The role's consumers and readers, which `pulsewire plan` compares with the topic's policies. */
+  readonly consumers?: readonly ConsumerDeclaration[] | undefined;
+  /** The longest delivery delay that the role publishes with. Default 0. */
+  readonly maxDelayMs?: number | undefined;
   /** The minimum time for which the topic keeps acknowledged messages. It is rounded up to whole minutes. */
   readonly retentionMs?: number | undefined;
   /** Whether pages resume from a position, which only works while retention keeps the messages. */
@@ -40,6 +48,16 @@ export interface TopicDeclaration<Topic = string> {
   readonly controlTopic?: string | undefined;
   /** Grants on whole namespaces that the same part needs. */
   readonly namespaces?: readonly NamespaceDeclaration[] | undefined;
+}
+
+/** A consumer or reader that a role attaches to a topic. */
+export interface ConsumerDeclaration {
+  /** A reader is `Exclusive`. */
+  readonly type: "Exclusive" | "Shared" | "Failover" | "Key_Shared";
+  /** Omitted for a temporary subscription with a generated name, such as a reader's. */
+  readonly subscription?: string | undefined;
+  /** Default true, if the subscription has a name. */
+  readonly isDurable?: boolean | undefined;
 }
 
 /** Grants on a whole namespace, which topic patterns and transactions need. */

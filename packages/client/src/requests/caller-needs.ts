@@ -1,5 +1,5 @@
 import { type AnyDefinition, isNonPersistent } from "@pulsewire/protocol/internal";
-import { topicNeed } from "../needs/needs.ts";
+import { topicNeed, withProducer } from "../needs/needs.ts";
 import type { TopicDeclaration } from "../needs/topic-declaration.ts";
 import type { Destination, SettingsOf } from "./producers.ts";
 import type { ReplyTopic } from "./reply-topic.ts";
@@ -30,7 +30,8 @@ export function requestKindsOf({ routes, storeRequests }: CallerPlan): (AnyDefin
 /** Lists the topics that a caller sends to, and its reply topics. Only a service knows its control topic. */
 export function callerNeeds(plan: CallerPlan): TopicDeclaration[] {
   const needs = plan.routes.map((to): TopicDeclaration => {
-    const need = topicNeed(to.topic, ["produce"], plan.settingsOf(to.topic, to.definition).schema);
+    const { schema, encryptionKeys = [] } = plan.settingsOf(to.topic, to.definition);
+    const need = withProducer(topicNeed(to.topic, ["produce"], schema), { schema, encryptionKeys });
     const { topic, kind } = replyTopicFor(plan, to.definition);
     // A name may be that of a request too.
     if (to.definition?.kind === "topic") return need;
@@ -47,6 +48,11 @@ export function replyNeeds(plan: CallerPlan): TopicDeclaration[] {
   return requestKindsOf(plan).map((definition) => {
     const { topic, subscription } = replyTopicFor(plan, definition);
     const subscriptions = isNonPersistent(topic) ? [] : [subscription];
-    return withPartitions({ topic, subscriptions, actions: ["consume"] }, isUnstored(definition, plan.storeRequests));
+    // One instance needs no more than this. Several also share a Failover subscription.
+    const consumers = [{ type: "Exclusive", subscription: subscriptions[0] }] as const;
+    return withPartitions(
+      { topic, subscriptions, consumers, actions: ["consume"] },
+      isUnstored(definition, plan.storeRequests),
+    );
   });
 }

@@ -74,8 +74,12 @@ export class EmbeddedInstance implements OwnBroker {
       tls: authenticate,
       ...(users === undefined ? {} : { basic: { users } }),
     };
-    const { proxyRoles, ...settings } = config ?? {};
-    const roles = { superUserRoles: ["admin"], proxyRoles: proxyRoles?.toString().split(",") };
+    const { proxyRoles, authorizationAllowWildcardsMatching: wildcards, ...settings } = config ?? {};
+    const roles = {
+      superUserRoles: ["admin"],
+      proxyRoles: proxyRoles?.toString().split(","),
+      allowWildcardsMatching: wildcards === true,
+    };
     const instance = new EmbeddedInstance(folder, secret, files, hasTokens, {
       dataDir: join(folder, "data"),
       fsync: false,

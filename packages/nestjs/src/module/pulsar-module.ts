@@ -8,7 +8,7 @@ import type {
   TableViewOptions,
   TopicDeclaration,
 } from "@pulsewire/client";
-import { OperatorLog, producerNeed, topicNeed, watchTopicRefusals } from "@pulsewire/client/internal";
+import { OperatorLog, producerNeed, readerNeed, watchTopicRefusals } from "@pulsewire/client/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { PulsarConnection } from "../connection.ts";
 import { loggerOf } from "../logger.ts";
@@ -140,7 +140,7 @@ function provide(feature: PulsarFeature<string | TopicDefinition>, connection: s
 function needsOf(feature: PulsarFeature<string | TopicDefinition>): TopicDeclaration[] {
   if ("producer" in feature) return [producerNeed(feature.producer)];
   const { topic, schema } = "reader" in feature ? feature.reader : feature.tableView;
-  return [topicNeed(topic, ["consume"], schema)];
+  return [readerNeed(topic, schema)];
 }
 
 function factoryFor(

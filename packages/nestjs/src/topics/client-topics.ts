@@ -14,10 +14,13 @@ import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
 export function clientTopicsOf(options: ResolvedProxyOptions): TopicDeclaration[] {
   const listed = options.producerTopics.filter((topic) => !options.routes.some((route) => route.topic === topic));
   const routes = [...listed.map((topic) => ({ topic })), ...options.routes];
-  return [
-    ...(options.declareTopics?.topics ?? []),
-    ...callerNeeds({ ...options, routes, replyTopic: replyTopicOf(options) }),
-  ];
+  const needs = callerNeeds({ ...options, routes, replyTopic: replyTopicOf(options) }).map((need) =>
+    // The settings in `producers` also apply to a definition of that name, which brings its own schema.
+    listed.includes(need.topic) && need.producer?.hasSchema === false
+      ? { ...need, producer: { ...need.producer, hasSchema: undefined } }
+      : need,
+  );
+  return [...(options.declareTopics?.topics ?? []), ...needs];
 }
 
 /** Declares a proxy's topics once, and holds back its producers and consumers until then. */

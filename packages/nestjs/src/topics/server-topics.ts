@@ -30,7 +30,9 @@ function handlerNeeds(plans: readonly ConsumerPlan[], options: ResolvedServerOpt
 /** Returns the control topic, which only request handlers need. */
 function controlTopicsOf(plans: readonly ConsumerPlan[], options: ResolvedServerOptions): TopicDeclaration[] {
   const hasRequests = plans.some(({ request }) => request !== undefined);
-  return hasRequests ? [{ ...controlTopicDeclaration(options), actions: ["consume"] }] : [];
+  return hasRequests
+    ? [{ ...controlTopicDeclaration(options), actions: ["consume"], consumers: [{ type: "Exclusive" }] }]
+    : [];
 }
 
 /** Warns of the dead letter topics that cannot be listed. */

@@ -1,28 +1,41 @@
 import { deadLetterTopicOf, parentTopicOf, partitionNameOf, retryTopicOf } from "@pulsewire/protocol/internal";
-import { BOTH, type Need, producerNeed, topicNeed, withSubscription } from "../../needs/needs.ts";
+import { BOTH, type Need, publishedNeed, topicNeed, withSubscription } from "../../needs/needs.ts";
 import { OptionReader } from "../../options/option-reader.ts";
+import { hasGeneratedName } from "../subscription/role-prefix.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
 import { namesOf, readTopicSelection } from "./topic-selection.ts";
 
 /**
  * Lists what a consumer reads from and publishes to. The matches of a pattern are unknown, so they are left out.
+ *
+ * @param maxDelayMs the longest delay of a retry, if it is known
  */
-export function consumerNeeds(options: ConsumerOptions<unknown>, deadLetterTopics: readonly string[]): Need[] {
+export function consumerNeeds(
+  options: ConsumerOptions<unknown>,
+  deadLetterTopics: readonly string[],
+  maxDelayMs?: number,
+): Need[] {
   const { subscription, subscriptionType, subscriptionInitialPosition = "Latest", deadLetterPolicy, schema } = options;
   const selection = readTopicSelection(new OptionReader("consumer options", options));
   const topics = namesOf(selection);
+  const isDurable = options.subscriptionMode !== "NonDurable";
+  const consumers = [
+    { type: subscriptionType ?? "Exclusive", ...(!hasGeneratedName(options) && { subscription, isDurable }) },
+  ];
   // A subscription only gets its properties from the consumer that creates it.
-  const isOwnedByConsumer = options.subscriptionMode === "NonDurable" || options.subscriptionProperties !== undefined;
+  const isOwnedByConsumer = !isDurable || options.subscriptionProperties !== undefined;
   const name = isOwnedByConsumer ? undefined : subscription;
   const type = subscriptionType === "Shared" ? "QUEUE" : "STREAM";
   const needs: Need[] = topics.map((topic) =>
-    withSubscription(topicNeed(topic, ["consume"], schema), name, subscriptionInitialPosition, type),
+    withSubscription({ ...topicNeed(topic, ["consume"], schema), consumers }, name, subscriptionInitialPosition, type),
   );
   if (selection.kind === "pattern") needs.push({ namespace: selection.pattern.namespace, actions: ["consume"] });
   const retryTopic = deadLetterPolicy?.retryLetterTopic ?? (topics[0] && retryTopicOf(topics[0], subscription));
-  if (options.retryEnable && retryTopic) needs.push(withSubscription(topicNeed(retryTopic, BOTH), name));
+  if (options.retryEnable && retryTopic) {
+    needs.push(withSubscription({ ...topicNeed(retryTopic, BOTH), consumers, maxDelayMs }, name));
+  }
   const initialSubscriptionName = deadLetterPolicy?.initialSubscriptionName;
-  return [...needs, ...deadLetterTopics.map((topic) => producerNeed({ topic, initialSubscriptionName }))];
+  return [...needs, ...deadLetterTopics.map((topic) => publishedNeed(topic, initialSubscriptionName))];
 }
 
 /** @param partitions of each consumed topic. Without `retryEnable`, each partition has its own default topic. */

@@ -1,4 +1,5 @@
 import { consumerNeeds } from "../../consumer/options/consumer-needs.ts";
+import { redeliveryDelayMs } from "../../consumer/options/redelivery-backoff.ts";
 import { BOTH, type Need, TRANSACTION_NEED, topicNeed, withSubscription } from "../../needs/needs.ts";
 import { consumerOptionsOf } from "./consumer-options.ts";
 import { crashTopicOf, type HandlingPlan } from "./handling-plan.ts";
@@ -8,9 +9,19 @@ export function handlingNeeds(plan: HandlingPlan): Need[] {
   const { deadLetterTopic, options } = plan;
   const consumer = consumerOptionsOf(plan);
   const deadLetterTopics = options.deadLetter === false || deadLetterTopic === undefined ? [] : [deadLetterTopic];
-  const needs = consumerNeeds(consumer, deadLetterTopics);
+  const needs = consumerNeeds(consumer, deadLetterTopics, longestRetryDelayMs(plan));
   if (options.maxCrashes !== undefined) {
-    needs.push(withSubscription(topicNeed(crashTopicOf(plan), BOTH), consumer.subscription));
+    const { subscription } = consumer;
+    const consumers = [{ type: "Shared", subscription }, { type: "Exclusive" }] as const;
+    needs.push(withSubscription({ ...topicNeed(crashTopicOf(plan), BOTH), consumers }, subscription));
   }
   return plan.isTransactional ? [...needs, TRANSACTION_NEED] : needs;
+}
+
+/** Returns the longest delay that the broker is asked for. */
+function longestRetryDelayMs({ options: { retry, deadLetter }, maxLocalDelayMs = 0 }: HandlingPlan): number {
+  const retries =
+    deadLetter === false && retry.onExhausted === "retry" ? Number.MAX_SAFE_INTEGER : retry.maxAttempts - 1;
+  const delayMs = retries === 0 ? 0 : redeliveryDelayMs(retry, retries - 1);
+  return delayMs > maxLocalDelayMs ? delayMs : 0;
 }

@@ -123,6 +123,48 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
     expect((await admin.topics.getStats(orders)).subscriptions["s"]?.msgBacklog).toBe(1);
   });
 
+  behaviour("leaves out a subscription that would fill the backlog, unless that is allowed", async (context) => {
+    const { admin, broker } = context;
+    const { namespace, orders, run } = setUp(context);
+    await admin.namespaces.createNamespace(namespace);
+    await admin.namespaces.setRetention(namespace, { retentionTimeInMinutes: 60, retentionSizeInMB: 5 });
+    await admin.namespaces.setBacklogQuota(namespace, { limitSize: 1000, policy: "producer_exception" });
+    await admin.declareTopics([{ topic: orders }]);
+    const client = context.connect({ authentication: new TokenAuthentication(broker.token("admin")) });
+    await (await client.createProducer({ topic: orders })).send({ value: Buffer.alloc(2000) });
+    const roles =
+      '{ a: { topic: ns + "/orders", subscriptions: ["old", { name: "new", initialPosition: "Latest" }] } }';
+    expect(await run("apply", roles, "--allow", "backlog-size-quota")).toMatchObject({
+      code: 7,
+      lines: [
+        "applied subscription new on orders",
+        expect.stringMatching(/^problem backlog .*"old".*producers would stop/u),
+      ],
+    });
+    expect(await run("apply", roles, "--allow", "backlog")).toMatchObject({
+      code: 0,
+      lines: ["applied subscription old on orders"],
+    });
+  });
+
+  behaviour("warns of a full limit, and of a version that running consumers cannot read", async (context) => {
+    const { admin, broker } = context;
+    const { namespace, orders, run } = setUp(context);
+    const roles = (fields: string) =>
+      `{ api: [admin.producerTopics({ topic: orders({ ${fields} }) }), { topic: ns + "/orders", subscriptions: ["s"] }] }`;
+    await admin.namespaces.createNamespace(namespace);
+    await admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD");
+    await admin.namespaces.setMaxProducersPerTopic(namespace, 1);
+    expect((await run("apply", roles("id: text, note: text"))).stderr).not.toContain("warning");
+    await context
+      .connect({ authentication: new TokenAuthentication(broker.token("admin")) })
+      .createProducer({ topic: orders });
+    expect(await run("apply", roles("id: text"))).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/warning: .*current schema.*\nwarning: .*max-producers of 1/u),
+    });
+  });
+
   behaviour("adds partitions only with the flag", async (context) => {
     const { orders, run } = setUp(context);
     const roles = (partitions: number, more = "") =>

@@ -1,0 +1,58 @@
+import type { GrantAction, TopicDeclaration } from "@pulsewire/client";
+import type { DeclaredTopic } from "../../declare/declarations.ts";
+import type { ClusterChange } from "../cluster-change.ts";
+import type { ClusterState } from "../cluster-state.ts";
+
+/** The kinds of problem that `--allow` accepts for the policies that refuse something. */
+export type PolicyProblemKind =
+  | "backlog"
+  | "retention-quota"
+  | "subscription-types"
+  | "subscription-permissions"
+  | "wildcard-role"
+  | "auto-subscription-creation"
+  | "encryption-required"
+  | "schema-validation"
+  | "delayed-delivery"
+  | "max-producers"
+  | "max-consumers"
+  | "max-consumers-per-subscription"
+  | "max-subscriptions"
+  | "max-topics";
+
+export interface Finding {
+  readonly kind: PolicyProblemKind | "schema" | "subscription" | "partitions" | "topic" | "topic-policies";
+  /** Default: the target of the check. */
+  readonly target?: string;
+  /** Names the target, the cause and the remedy. */
+  readonly text: string;
+  /** Set if the services may work anyway. That is a warning, and no problem. */
+  readonly isUncertain?: boolean;
+  /** The changes that would fail, or would stop a running service. */
+  readonly heldBack?: readonly ClusterChange[];
+}
+
+/** The part of a plan that concerns one topic with its partitions, or one namespace. */
+export interface Scope {
+  readonly target: string;
+  readonly declared: readonly DeclaredTopic[];
+  readonly uses: readonly (TopicDeclaration & { readonly role: string })[];
+  /** For a topic, this includes the grants on its namespace. */
+  readonly changes: readonly ClusterChange[];
+}
+
+export type PolicyCheck = (scope: Scope, cluster: ClusterState) => AsyncIterable<Finding>;
+
+/** Returns the entries that apply to a partition. */
+export function onPartition<T extends { readonly topic: string }>(
+  entries: readonly T[],
+  { target }: Scope,
+  partition: string,
+): T[] {
+  return entries.filter(({ topic }) => topic === target || topic === partition);
+}
+
+/** Returns the planned grants of an action to a role. If there is one, that role is not connected yet. */
+export function missingGrants({ changes }: Scope, role: string, action: GrantAction): ClusterChange[] {
+  return changes.filter((change) => change.kind === "grant" && change.role === role && change.actions.includes(action));
+}
