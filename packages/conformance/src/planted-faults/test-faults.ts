@@ -220,6 +220,13 @@ export const TEST_FAULTS: readonly Fault[] = [
     caughtBy: "nestjs/test/abandoned-streams.test.ts",
   },
   {
+    name: "apply stops a topic's producers with a new subscription",
+    file: "admin/src/roles/apply-plan.ts",
+    find: "=> isPlanned(name)",
+    replace: "=> isPlanned(name) || name.length > 0",
+    caughtBy: "conformance/test/behaviours/least-privilege.test.ts",
+  },
+  {
     name: "a caller gets no grant on the control topic",
     file: "admin/src/roles/cluster-declaration.ts",
     find: "add(role, service.controlTopic);",
