@@ -16,7 +16,7 @@ export interface ClosingServer {
   onWork?(work: Promise<unknown>): void;
 }
 
-/** What workers, callers and other Pulsewire packages may use of a client, beyond its public methods. */
+/** The parts of a client that workers, callers and other Pulsewire packages may use, beyond its public methods. */
 export interface ClientInternals extends ProbedClient {
   readonly refusals: RetriedRefusals;
   readonly startCheck: StartCheck;

@@ -3,7 +3,7 @@ import type { PulsarClient } from "@pulsewire/client";
 /** A global symbol, because a server or proxy may come from another copy of the package. */
 export const HEALTH: unique symbol = Symbol.for("pulsewire.nestjs.healthSource");
 
-/** What a server or proxy reports to `PulsarHealthIndicator`. */
+/** The state that a server or proxy reports to `PulsarHealthIndicator`. */
 export interface HealthSource {
   /** Starts the checks that a new instance must pass once. Only a readiness probe calls it. */
   startChecks?(): void;

@@ -24,7 +24,7 @@ export interface PendingRequest {
   readonly onTimeout: (() => string | undefined)[];
   /** Whether the broker has confirmed the request. */
   isStored: boolean;
-  /** What the caller uses. Undefined for Nest's `send()`, which serves both purposes. */
+  /** The kind of reply that the caller expects. Undefined for Nest's `send()`, which serves both purposes. */
   wants: "stream" | "last reply" | undefined;
   /** The number of replies that the callback has got. */
   next: number;

@@ -82,7 +82,7 @@ export class ServerShutdown {
     this.#leftMs = Math.max(0, deadlineMs - monotonicNow());
     if (hasEnded) return;
     serverLogger.warn(
-      `timed out after ${this.#timeoutMs} ms waiting for handlers; their stored messages will be redelivered`,
+      `timed out after ${this.#timeoutMs} ms waiting for handlers; their stored messages will be redelivered, but an atMostOnce request does not run again`,
     );
     const reason = new StoppingError("the application is shutting down");
     this.#aborted.abort(reason);

@@ -246,7 +246,7 @@ onEachBroker("A reply stream", (behaviour) => {
   );
 
   behaviour(
-    "is told apart from a promise behind an interceptor, which keeps its slot",
+    "is distinguished from a promise behind an interceptor, which keeps its slot",
     async (context) => {
       const work = new Deferred<number>();
       const { request, runs, intercepted, start, caller } = setUp(context, (value) => value || work.promise);
