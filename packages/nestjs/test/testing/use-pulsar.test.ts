@@ -133,7 +133,6 @@ describe("the start of a wait", () => {
   });
 
   it("passes in real time only a few times for messages that fail once", {
-    tags: "slow",
     timeout: 20_000,
   }, async () => {
     await using service = await start("inline", 400);
