@@ -126,6 +126,10 @@ export abstract class BrokerHandle implements AsyncDisposable {
     options: WaitUntilHandledOptions = {},
   ): Promise<void> {
     const name = withBrokerErrors(() => TopicName.parse(topicNameOf(topic)));
+    if (subscription !== undefined && typeof subscription !== "string") {
+      const usage = "to pass only options, call waitUntilHandled(topic, undefined, options)";
+      throw new BrokerError("INVALID_OPTIONS", `subscription must be a string; ${usage}`);
+    }
     await waitUntilHandled(this.runtime.parts, name, subscription, options);
   }
 

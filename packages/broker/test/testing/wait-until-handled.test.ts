@@ -155,6 +155,14 @@ it("names a missing topic or subscription", async () => {
   await expect(pulsar.broker.waitUntilHandled("orders")).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
+it("rejects options in place of the subscription", async () => {
+  await start();
+  await expect(pulsar.broker.waitUntilHandled("orders", BRIEFLY as never)).rejects.toMatchObject({
+    code: "INVALID_OPTIONS",
+    message: expect.stringContaining("waitUntilHandled(topic, undefined, options)"),
+  });
+});
+
 it("keeps no reference to a closed worker", async () => {
   const { worker } = await start({ subscription: "closing" });
   const isListed = (): boolean => [...localWorkers()].some(({ subscription }) => subscription === "closing");
