@@ -32,11 +32,13 @@ interface ConnectionState {
   readonly accepted: Set<string>;
   /** Refusals that are not yet reported, by producer or consumer. */
   readonly pending: Map<string, { readonly key: string; readonly timer: Timer }>;
+  /** The reset paths, and the keys of outdated schemas, that were reported. */
+  readonly reported: Set<string>;
 }
 
 type Request = ProducerRequest | SubscribeRequest;
 
-/** Reports each refused schema once, with a code that resets its topic. */
+/** Reports a refused schema once for each connection, so that the last report is for the last program that started. */
 export class TopicResets {
   readonly #core: BrokerCore;
   readonly #report: RefusalListener;
@@ -57,25 +59,35 @@ export class TopicResets {
     if (request.schema !== undefined) accepted.add(keyOf(topic, request.schema));
   }
 
-  onRefused(topic: string, request: Request): void {
-    const { accepted, pending } = this.#stateOf(request);
+  /** Returns whether the refusal gets a code. */
+  onRefused(topic: string, request: Request): boolean {
+    const { accepted, pending, reported } = this.#stateOf(request);
     const id = idOf(request);
-    if (request.schema === undefined || pending.has(id) || !isValid(request.schema)) return;
+    if (request.schema === undefined || pending.has(id) || !isValid(request.schema)) return false;
     // Copy the bytes, which may be a view into a frame.
     const schema = { ...request.schema, schemaData: unpooledCopy(request.schema.schemaData) };
     const key = keyOf(topic, schema);
+    // An old process gets no code, which would only undo the reset.
+    const isOutdated = accepted.has(key);
+    const earlier = this.#offers.get(key);
     const timer = this.#core.clock.setTimeout(() => {
       pending.delete(id);
-      // An old process gets no code, which would only undo the reset.
-      const isOutdated = accepted.has(key);
-      if (this.#offers.has(`${isOutdated} ${key}`)) return;
-      const code = randomBytes(12).toString("hex");
-      this.#offers.set(`${isOutdated} ${key}`, { topic: TopicName.parse(topic), schema, code });
-      const [oldest = ""] = this.#offers.keys();
-      if (this.#offers.size > MAX_OFFERS) this.#offers.delete(oldest);
-      this.#report(topic, isOutdated ? undefined : `${RESET_PATH}/${code}`);
+      const wasReset = earlier !== undefined && earlier !== this.#offers.get(key);
+      if (wasReset) return;
+      const path = isOutdated ? undefined : `${RESET_PATH}/${this.#codeFor(key, topic, schema)}`;
+      if (!reported.has(path ?? key)) this.#report(topic, path);
+      reported.add(path ?? key);
     }, SETTLE_MS);
     pending.set(id, { key, timer });
+    return !isOutdated;
+  }
+
+  #codeFor(key: string, topic: string, schema: SchemaInfo): string {
+    const code = this.#offers.get(key)?.code ?? randomBytes(12).toString("hex");
+    if (!this.#offers.has(key)) this.#offers.set(key, { topic: TopicName.parse(topic), schema, code });
+    const [oldest = ""] = this.#offers.keys();
+    if (this.#offers.size > MAX_OFFERS) this.#offers.delete(oldest);
+    return code;
   }
 
   /** Resets a topic with its retry and dead letter topics, and returns their names. Returns none for an unknown code. */
@@ -113,7 +125,7 @@ export class TopicResets {
   }
 
   #stateOf({ connection }: Request): ConnectionState {
-    const state = this.#connections.get(connection) ?? { accepted: new Set(), pending: new Map() };
+    const state = this.#connections.get(connection) ?? { accepted: new Set(), pending: new Map(), reported: new Set() };
     this.#connections.set(connection, state);
     return state;
   }

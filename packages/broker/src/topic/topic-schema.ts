@@ -1,4 +1,5 @@
 import { type SchemaInfo, ServerError, schemaVersionToBytes, type TopicName } from "@pulsewire/protocol";
+import { RESET_HINT } from "@pulsewire/protocol/internal";
 import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
@@ -82,7 +83,7 @@ export class TopicSchema {
       return result;
     } catch (error) {
       const isRefusal = error instanceof ServerFailure && error.serverError === ServerError.IncompatibleSchema;
-      if (isRefusal) resets?.onRefused(this.#topic, request);
+      if (isRefusal && resets?.onRefused(this.#topic, request) === true) error.message += RESET_HINT;
       throw error;
     }
   }

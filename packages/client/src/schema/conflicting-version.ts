@@ -1,4 +1,5 @@
 import { schemaVersionFromBytes } from "@pulsewire/protocol";
+import { RESET_HINT } from "@pulsewire/protocol/internal";
 import { describeTarget } from "../connection/server-errors.ts";
 import { IncompatibleSchemaError, PulsarError } from "../errors.ts";
 import type { LookupService } from "../lookup/lookup-service.ts";
@@ -16,12 +17,13 @@ export async function withConflictingVersion(error: unknown, lookup: Pick<Lookup
   const schemaVersion = newest?.version === undefined ? undefined : schemaVersionFromBytes(newest.version);
   if (newest === undefined || schemaVersion === undefined) return error;
   const hasDefinitions = error.serverMessage?.includes("Unable to read schema") === true;
-  const reason = hasDefinitions ? message.replace(describeTarget(error), "") : message;
+  const reason = hasDefinitions ? message.replace(describeTarget(error), "") : message.replace(RESET_HINT, "");
+  const hint = error.serverMessage?.includes(RESET_HINT) === true ? RESET_HINT : "";
   // Node prints an error with its cause, and the two definitions in the broker's text would bury the conflict.
   const cause = hasDefinitions ? undefined : error;
   const serverMessage = cause?.serverMessage;
   return new IncompatibleSchemaError(
-    `the schema is incompatible with the ${newest.info.type} schema of ${topic}, version ${schemaVersion}: ${reason}`,
+    `the schema is incompatible with the ${newest.info.type} schema of ${topic}, version ${schemaVersion}: ${reason}${hint}`,
     { topic, producerName, consumerName, subscription, serverError, serverMessage, cause, schemaVersion },
   );
 }

@@ -17,7 +17,7 @@ const logger = { debug() {}, info() {}, warn() {}, error() {} };
 const connect = () => new PulsarClient({ serviceUrl: broker.serviceUrl, logger });
 const define = (name: string, shape: z.ZodRawShape) => defineTopic({ name, validator: z.object(shape) });
 const post = (url: string) => fetch(url, { method: "POST" });
-const refused = { code: "INCOMPATIBLE_SCHEMA" };
+const refused = { code: "INCOMPATIBLE_SCHEMA", message: expect.stringMatching(/development broker's output$/) };
 const old = { id: z.int(), cents: z.int() };
 
 /** Returns the URLs of the commands that were printed for the topics whose names start with `prefix`. */
@@ -123,6 +123,24 @@ it.concurrent("prints a name as text, and leaves another topic's dead letters al
   const response = await post(await until(() => commandsFor("odd $HOME \\x1b[1m")[0]));
   expect((await response.text()).match(/(?<=default\/).*/g)).toEqual(["odd $HOME \\x1b[1m"]);
   await client.subscribe({ topic: define(name, old), subscription: "billing" });
+});
+
+it.concurrent("repeats the command for a restarted program, but not after the reset", async () => {
+  const start = async (field: string) => {
+    await using client = connect();
+    await client.createWorker({ topic: define("again", { [field]: z.int() }), subscription: "billing", handler() {} });
+  };
+  await start("a");
+  for (const field of ["b", "c", "b"]) await expect(start(field)).rejects.toMatchObject(refused);
+  const url = await until(() => commandsFor("again")[2]);
+  expect(commandsFor("again")[0]).toBe(url);
+
+  await expect(start("b")).rejects.toMatchObject(refused);
+  await post(url);
+  await start("b");
+  await using client = connect();
+  await settle(client, "after-again");
+  expect(commandsFor("again").at(-1)).toBe(url);
 });
 
 it("keeps a reset in the data folder", async () => {

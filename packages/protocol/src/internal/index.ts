@@ -7,6 +7,7 @@ export { unregisteredSchema } from "../definitions/unregistered-schema.ts";
 export * from "../schema-info/compatibility-strategy.ts";
 export * from "../schema-info/definitions.ts";
 export * from "../schema-info/descriptor-fields.ts";
+export * from "../schema-info/reset-hint.ts";
 export * from "../topic/full-name.ts";
 export * from "../topic/naming.ts";
 export * from "../topic/scalable-names.ts";
