@@ -38,9 +38,6 @@ importers:
       express:
         specifier: ^4.18.0 || ^5.0.0
         version: 5.3.0(supports-color@8.1.1)
-      get-tsconfig:
-        specifier: ^4.14.3
-        version: 4.14.3
       jiti:
         specifier: 2.7.0
         version: 2.7.0
@@ -726,9 +723,6 @@ importers:
       dot-properties:
         specifier: ^1.1.2
         version: 1.1.2
-      get-tsconfig:
-        specifier: ^4.14.3
-        version: 4.14.3
       jiti:
         specifier: 2.7.0
         version: 2.7.0

@@ -7,7 +7,7 @@ import type { ClusterDeclaration } from "@pulsewire/admin";
 import { type ClusterNeeds, readCluster } from "@pulsewire/admin/internal";
 import { encodingOf, isRecord, reasonOf, systemClock, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
 import { CommandError, codeOf, EXIT } from "./errors.ts";
-import { locationOf } from "./loader/error-location.ts";
+import { reasonWithLocation } from "./loader/error-location.ts";
 import { importFile } from "./loader/import-file.ts";
 import { escapeControls } from "./terminal/escape.ts";
 
@@ -44,25 +44,20 @@ export async function loadClusterFile(file: string, signal: AbortSignal): Promis
   // The user's line may be below many frames of a library.
   Error.stackTraceLimit = Math.max(Error.stackTraceLimit, 50);
   try {
-    const load = (): Promise<ClusterNeeds> => Promise.race([uncaught, importCluster(file).then(readCluster)]);
+    const load = (): Promise<ClusterNeeds> => Promise.race([uncaught, importFile(file, readExport)]);
     const needs = await withDeadline(deadline, (either) => untilAborted(either, load));
     // After a failure the listener stays, so that only the first error is reported.
     process.off("uncaughtException", onUncaught);
     return needs;
   } catch (error) {
     signal.throwIfAborted();
-    const location = locationOf(error);
-    const reason = reasonOf(error)
-      .trim()
-      .replace(/\s*\n\s*/g, " ");
-    throw invalid(location === undefined ? reason : `${location}: ${reason}`);
+    throw invalid(reasonWithLocation(error));
   } finally {
     restore();
   }
 }
 
-async function importCluster(file: string): Promise<ClusterDeclaration> {
-  const exported = await importFile(file);
+async function readExport(exported: unknown): Promise<ClusterNeeds> {
   // A module that was compiled to CommonJS has its default export one level down.
   const cluster = await (isRecord(exported) && exported["__esModule"] === true ? exported["default"] : exported);
   if (cluster === undefined) throw new Error("it has no default export; write export default { role: [...] }");
@@ -75,7 +70,7 @@ async function importCluster(file: string): Promise<ClusterDeclaration> {
   if (isRecord(cluster) && "undefined" in cluster) {
     throw new Error('a role is named "undefined"; set the variable that holds its name');
   }
-  return cluster as ClusterDeclaration;
+  return await readCluster(cluster as ClusterDeclaration);
 }
 
 /** Ends the process if the file starts a service. That can happen after it has loaded, so the guard stays. */

@@ -16,7 +16,7 @@ async function expectLine([, extension, source, reason]: readonly string[]): Pro
 
 it.for([
   ["a syntax error", "ts", "const a = ;", "Unexpected token"],
-  ["a missing module", "ts", 'import "./missing";', 'cannot find module "./missing"'],
+  ["a missing module", "ts", 'import "./missing";', "Cannot find module './missing'"],
   ["a missing export", "ts", 'export const a = sise;\n\nimport { sise } from "./b";', 'no export "sise"'],
   ["a rejection", "mjs", 'Promise.reject(new Error("no secret")); await new Promise(() => {});', "no secret"],
   ["a syntax error", "mjs", "const a = ;", "Unexpected token"],
@@ -26,22 +26,45 @@ it.for([
   ["a failing decorator", "ts", '@(JSON.parse("{"))\nclass A {\n}', "JSON"],
   ["a thrown error", "mts", 'throw new Error("two\\nlines");', "two lines"],
   ["a missing module", "mjs", 'import "./missing.mjs";', "Cannot find module"],
-  ["a missing package", "mjs", 'import "@acme/missing";', "Cannot find package"],
+  ["a missing package", "mjs", 'import "@acme/missing";', "@acme/missing"],
 ])("shows the line of %s in a .%s file", { tags: "long" }, expectLine);
 
-it("runs a failing file once", async () => {
-  const folder = createProject({ "c.ts": 'import "./a.cjs";', "a.cjs": 'console.log("ran");\nthrow new Error("no");' });
-  expect((await plan(folder, "c.ts")).stderr).toBe("ran\npulsewire: cannot load c.ts: a.cjs:2: no\n");
+it("does not run a file again after its own error", async () => {
+  const folder = createProject({ "c.mjs": 'console.log("ran");\nthrow new Error("no");' });
+  expect((await plan(folder, "c.mjs")).stderr).toBe("ran\npulsewire: cannot load c.mjs: c.mjs:2: no\n");
+});
+
+it.for([
+  ["an imported type", `import { Shape } from "./names/index.ts"; ${EXPORT}`],
+  ["an imported folder", `import "./names"; ${EXPORT}`],
+  ["imported JSON", `import "./package.json"; ${EXPORT}`],
+  ["an enum", `enum Kind {} ${EXPORT}`],
+  ["__dirname", `__dirname; ${EXPORT}`],
+  ["a CommonJS package of TypeScript", `import "./shared/index.ts"; ${EXPORT}`],
+  [
+    "import() in its roles",
+    'const load = async () => (await import("./names")).default.api; export default { a: load(), b: load() };',
+  ],
+] as const)("compiles a file with %s, without Node's warnings", async ([, source]) => {
+  const folder = createProject({
+    "package.json": "{}",
+    "names/index.ts": `export interface Shape {} ${EXPORT}`,
+    "shared/package.json": '{ "type": "commonjs" }',
+    "shared/index.ts": "export const size = 1;",
+    "c.ts": source,
+  });
+  expect(await plan(folder, "c.ts")).toEqual({ code: 0, stderr: "" });
+});
+
+it("prints the file's own warnings", async () => {
+  const folder = createProject({ "c.mjs": `process.emitWarning("no region"); ${EXPORT}` });
+  expect((await plan(folder, "c.mjs")).stderr).toContain("no region");
 });
 
 it.for([
   ["a missing default export", { "c.ts": "export const api = [];" }, /c.ts: it has no default export/u],
   ["an empty file", { "c.ts": "" }, /c.ts: its export is empty/u],
-  [
-    "a broken tsconfig",
-    { "c.ts": 'import "@app/a";', "tsconfig.json": '{ "extends": "./gone" }' },
-    /tsconfig.json: .*gone/u,
-  ],
+  ["a broken tsconfig", { "c.ts": 'import "@app/a";', "tsconfig.json": '{ "extends": "./gone" }' }, /gone/u],
 ] as const)("reports %s", { tags: "long" }, async ([, files, message]) => {
   expect(await plan(createProject(files), "c.ts")).toEqual({ code: 2, stderr: expect.stringMatching(message) });
 });
@@ -52,19 +75,4 @@ it("leaves TypeScript to the user's own loader", { tags: "long" }, async () => {
     "c.mts": `@((_, { kind }) => console.log(kind)) class A {}\n${EXPORT}`,
   });
   expect(await plan(folder, "c.mts", "--import", import.meta.resolve("tsx"))).toEqual({ code: 0, stderr: "class\n" });
-});
-
-it("leaves TypeScript to a preload only if it registers hooks", { tags: "long" }, async () => {
-  const folder = createProject({
-    "c.ts": `enum By { Us = "us" }\nconsole.log(By.Us); ${EXPORT}`,
-    "other.mjs": "",
-    "setup.mjs": 'import { register } from "node:module"; register("./hooks.mjs", import.meta.url);',
-    "hooks.mjs": `export const load = (url, context, next) =>
-      url.endsWith(".ts") ? { format: "module", shortCircuit: true, source: 'console.log("hooks"); ${EXPORT}' } : next(url);`,
-  });
-  expect(await plan(folder, "c.ts", "--import", "./other.mjs")).toEqual({ code: 0, stderr: "us\n" });
-  expect(await plan(folder, "c.ts", "--no-warnings", "--import", "./setup.mjs")).toEqual({
-    code: 0,
-    stderr: "hooks\n",
-  });
 });

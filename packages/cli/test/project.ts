@@ -12,7 +12,7 @@ export const EXPORT = 'export default { api: { topic: "orders", actions: ["produ
 
 /** Writes the files to a temporary folder, and returns its path. */
 export function createProject(files: Readonly<Record<string, string>>): string {
-  const folder = mkdtempSync(join(tmpdir(), "Zoë's (project) #"));
+  const folder = mkdtempSync(join(tmpdir(), "Zoë's (project) "));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });

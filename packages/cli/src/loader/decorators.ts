@@ -23,6 +23,7 @@ const CONSTRUCTORS: Readonly<Record<string, string>> = {
 export function compileDecorators(
   { types, template }: typeof Babel,
   path: Babel.NodePath<Babel.types.ClassDeclaration>,
+  hasCode: (specifier: string) => boolean,
 ): void {
   const code = template.expression.ast;
   const take = (node: Node): Expression[] => {
@@ -30,7 +31,12 @@ export function compileDecorators(
     Object.assign(node, { decorators: null });
     return decorators?.map(({ expression }) => expression) ?? [];
   };
-  const typeOf = (node: Node | null | undefined): string => `__typeOf(() => ${runtimeNameOf(node)})`;
+  const typeOf = (node: Node | null | undefined): string => {
+    const name = runtimeNameOf(node);
+    const from = path.scope.getBinding(name.replace(/\..*/, ""))?.path.parent;
+    // A reference would keep the import of a module that has only declarations.
+    return from?.type === "ImportDeclaration" && !hasCode(from.source.value) ? "Object" : `__typeOf(() => ${name})`;
+  };
   const decoratorsOf = (node: Node, params: readonly Node[] | undefined, design: string): Expression | undefined => {
     const all = take(node);
     for (const [index, param] of params?.entries() ?? []) {

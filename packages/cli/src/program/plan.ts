@@ -38,7 +38,8 @@ The file's default export lists what each role needs:
 
   export default { api: publishTopics(route), billing: workerTopics(options) };
 
-It can be TypeScript or JavaScript, and must not start the application.
+It can be TypeScript or JavaScript, and needs no build: if Node cannot load it,
+the command compiles it in memory. It must not start the application.
 The command needs an admin of each tenant, and a superuser for transactions.`;
 
 const ALLOW = `
