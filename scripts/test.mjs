@@ -5,10 +5,10 @@
 //   --all-changes    like --all, but checks every generated definition change instead of a sample
 //   --only a,b       runs the build and these steps or tiers of test-runner/tiers.mjs
 //   --strict         fails instead of skipping when a tool is missing; same as PULSEWIRE_STRICT=1
-import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { CommandError } from "./lib/command-error.mjs";
+import { remove } from "./lib/files.mjs";
 import { formatSeconds, log, withProgress } from "./lib/progress.mjs";
 import { interruptedCode, runCommand } from "./lib/run-command.mjs";
 import { prepareWorkspace, throwIfInterrupted, turbo } from "./lib/workspace.mjs";
@@ -56,7 +56,7 @@ try {
   const env = { ...(await prepareWorkspace()), NODE_COMPILE_CACHE: join(repository, ".pulsewire", "compile-cache") };
   // A cached module has its imports resolved, which would go stale when a file moves.
   env.PULSEWIRE_MODULE_CACHE = join(repository, ".pulsewire", "module-cache");
-  rmSync(env.PULSEWIRE_MODULE_CACHE, { recursive: true, force: true });
+  remove(env.PULSEWIRE_MODULE_CACHE);
   await runSteps(env, !isAll);
   if (isAll && flags.only === undefined && results.failed.length === 0) {
     for (const [group, isChosen] of chosen) if (!isChosen) results.failed.push(`no step runs the tests of ${group}`);

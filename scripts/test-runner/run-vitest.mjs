@@ -1,7 +1,8 @@
 // Runs one step of `npm test` with Vitest.
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { delimiter, dirname, join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { remove } from "../lib/files.mjs";
 import { runCommand } from "../lib/run-command.mjs";
 import { throwIfInterrupted } from "../lib/workspace.mjs";
 import { repository } from "../pnpm.mjs";
@@ -27,7 +28,7 @@ const failuresOutsideTests = /⎯ (Unhandled Errors?|Failed Suites \d+) ⎯/;
 export async function runVitest(step, env, only) {
   const { name, projects, tags = [], paths = [], fileTag } = step;
   const report = join(repository, ".pulsewire", `test-results.${name}${only === undefined ? "" : ".repeat"}.json`);
-  rmSync(report, { force: true });
+  remove(report);
   const args = [
     ...(only === undefined ? [...paths, ...(fileTag === undefined ? [] : filesTagged(fileTag))] : selectAlone(only)),
     ...projects.map((project) => `--project=${project}`),
