@@ -92,14 +92,14 @@ export async function readFirstOf(topic: ClassicCall, id: MessageId): Promise<Pe
   return messagesOfEntry(await readEntry(topic, entryPath(topic.name, id)), topic.partitionIndex)[0];
 }
 
-/** Returns when the first stored message was published, or undefined if the topic is empty. */
-export async function oldestPublishTime(topic: ClassicCall): Promise<number | undefined> {
-  try {
-    return messagesOfEntry(await readEntry(topic, `${examinePath(topic.name)}1`), topic.partitionIndex)[0]?.publishTime;
-  } catch (error) {
-    if (error instanceof PulsarAdminError && NO_MORE.test(error.reason)) return undefined;
-    throw error;
-  }
+/** Returns whether the topic stores an entry that was published before a time. */
+export async function hasEntryBefore(topic: ClassicCall, time: number): Promise<boolean> {
+  const first = await readEntry(topic, `${examinePath(topic.name)}1`).catch(() => undefined);
+  if (first !== undefined) return Date.parse(String(first.headers["x-pulsar-publish-time"])) < time;
+  // Pulsar fails to return a compressed chunk or large properties. A search works, but skips what compaction removed.
+  const idAt = async (at: number): Promise<MessageId> => MessageId.of(await topic.get(`/messageid/${at}`));
+  // On Pulsar 5, the time 0 does not find the first entry.
+  return time > 0 && !(await idAt(1)).equals(await idAt(time));
 }
 
 /** The position follows. */

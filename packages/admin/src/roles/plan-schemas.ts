@@ -39,7 +39,7 @@ export async function planSchemas(
   const versions = new PlannedVersions(cluster, target, stored);
   const lookup = { schema: async (_: string, version?: Uint8Array) => versions.get(version) };
   const refused: SchemaInfo[] = [];
-  for (const { role, info, isWriter } of uses) {
+  for (const { role, info, isWriter, isReader } of uses) {
     if (refused.some((other) => isSameSchema(other, info))) continue;
     const registers = isWriter || versions.get() === undefined;
     // An untyped half of a pair takes the topic's.
@@ -50,8 +50,9 @@ export async function planSchemas(
       plan.problems.push({ kind: "schema", target, text: `${text}: ${reason}` });
     };
     const declare = async (form: SchemaInfo): Promise<void> => {
-      if (!registers) return await versions.checkReader(form);
-      if (versions.has(form)) return;
+      if (!isReader && versions.has(form)) return;
+      if (isReader || !registers) await versions.checkReader(form);
+      if (!registers) return;
       await versions.checkWriter(form);
       const reason = await checkSchema?.(form).catch(reasonOf);
       if (typeof reason === "string") return report(reason);
@@ -105,9 +106,9 @@ class PlannedVersions {
     if (planned.length > 0) this.#compare(planned, form, producerCheckOf(await this.#strategy()));
   }
 
-  /** The broker's route makes the check for producers. */
+  /** The broker's route makes the check for producers. On a topic without versions, the reader's will be the first. */
   async checkReader(form: SchemaInfo): Promise<void> {
-    this.#compare(this.#all, form, consumerCheckOf(await this.#strategy()));
+    this.#compare(this.#all.length > 0 ? this.#all : [form], form, consumerCheckOf(await this.#strategy()));
   }
 
   /** Whether the planned versions make the broker refuse a consumer that has the latest stored one. */

@@ -15,6 +15,7 @@ export interface SchemaUse {
   readonly role: string;
   readonly info: SchemaInfo;
   readonly isWriter: boolean;
+  readonly isReader: boolean;
 }
 
 const [WRITER, READER, NEITHER] = [0, 1, 2];
@@ -67,7 +68,7 @@ export function wantedSchemas(needs: ClusterNeeds): Map<string, SchemaUse[]> {
     const uses = byTopic.get(topic) ?? [];
     const isWriter = rank === WRITER;
     const isKnown = uses.some((use) => rank === NEITHER || (use.isWriter === isWriter && isSameSchema(use.info, info)));
-    if (!isKnown) byTopic.set(topic, [...uses, { role, info, isWriter }]);
+    if (!isKnown) byTopic.set(topic, [...uses, { role, info, isWriter, isReader: rank === READER }]);
   }
   return byTopic;
 }

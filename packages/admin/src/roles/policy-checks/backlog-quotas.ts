@@ -1,7 +1,7 @@
 // A backlog quota can stop a topic's producers. A new subscription at the earliest message turns all that is stored into backlog.
 import { domainOf } from "@pulsewire/protocol/internal";
 import { ClassicCall } from "../../classic-call.ts";
-import { oldestPublishTime } from "../../peek.ts";
+import { hasEntryBefore } from "../../peek.ts";
 import { policyClientOf } from "../../policies/methods.ts";
 import type { BacklogQuota } from "../../policies.ts";
 import type { TopicStats } from "../../stats.ts";
@@ -16,7 +16,8 @@ interface Measure {
   readonly limitOf: (quota: BacklogQuota) => number;
   readonly unit: string;
   readonly ofBacklog: (stats: TopicStats) => number;
-  readonly ofStorage: (stats: TopicStats, partition: string) => number | Promise<number>;
+  /** May stop measuring at the limit. */
+  readonly ofStorage: (stats: TopicStats, partition: string, limit: number) => number | Promise<number>;
 }
 
 export function checkBacklogSize(scope: Scope, cluster: ClusterState): AsyncIterable<Finding> {
@@ -37,9 +38,9 @@ export function checkBacklogAge(scope: Scope, cluster: ClusterState): AsyncItera
     unit: "seconds",
     // The broker updates the age about once a minute, so it can outlast the backlog.
     ofBacklog: (stats) => (stats.backlogSize > 0 ? Number(stats["oldestBacklogMessageAgeSeconds"] ?? 0) : 0),
-    ofStorage: async (_, partition) => {
-      const time = await oldestPublishTime(new ClassicCall(service, partition, cluster.call));
-      return time === undefined ? 0 : Math.floor((Date.now() - time) / 1000);
+    ofStorage: async (_, partition, limit) => {
+      const topic = new ClassicCall(service, partition, cluster.call);
+      return (await hasEntryBefore(topic, Date.now() - limit * 1000)) ? limit : 0;
     },
   });
 }
@@ -51,13 +52,13 @@ async function* checkBacklog(scope: Scope, cluster: ClusterState, measure: Measu
   const limit = measure.limitOf(quota);
   if (limit < 0 || quota.policy === "consumer_backlog_eviction") return;
   const describe = (amount: number): string =>
-    `a backlog of ${amount} ${measure.unit}, and its ${measure.policy} is ${limit}`;
+    `a backlog of at least ${amount} ${measure.unit}, and its ${measure.policy} is ${limit}`;
   const all = await cluster.stats(target);
   const reported = new Set<string>();
   let isFull = false;
   for (const [partition, stats] of all) {
     const names = newAtEarliest(scope, partition, all).filter((name) => !reported.has(name));
-    const stored = names.length === 0 ? -1 : await measure.ofStorage(stats, partition);
+    const stored = names.length === 0 ? -1 : await measure.ofStorage(stats, partition, limit);
     for (const name of stored >= limit ? names : []) {
       reported.add(name);
       yield {
@@ -66,11 +67,15 @@ async function* checkBacklog(scope: Scope, cluster: ClusterState, measure: Measu
         heldBack: changes.filter((change) => change.kind === "subscription" && change.name === name),
       };
     }
-    const isWritten = onPartition(uses, scope, partition).some(({ actions }) => actions?.includes("produce"));
-    if (isFull || !isWritten || measure.ofBacklog(stats) < limit) continue;
+    const writers = onPartition(uses, scope, partition).filter(({ actions }) => actions?.includes("produce"));
+    if (isFull || writers.length === 0 || measure.ofBacklog(stats) < limit) continue;
     isFull = true;
     const text = `${partition} has ${describe(measure.ofBacklog(stats))}, so it refuses producers; consume the backlog, or raise the quota`;
-    yield { kind: "backlog", text };
+    // A worker starts anyway, and consumes its own retry and crash topics.
+    const isUncertain = writers.every(({ consumers }) =>
+      consumers?.some(({ subscription }) => subscription !== undefined),
+    );
+    yield { kind: "backlog", text, isUncertain };
   }
 }
 

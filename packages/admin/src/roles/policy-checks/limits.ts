@@ -5,6 +5,7 @@ import { domainOf, isScalable } from "@pulsewire/protocol/internal";
 import type { TopicStats } from "../../stats.ts";
 import type { ClusterChange } from "../cluster-change.ts";
 import type { ClusterState } from "../cluster-state.ts";
+import { requiredGrants } from "./permissions.ts";
 import { type Finding, missingGrants, onPartition, type Scope } from "./policy-check.ts";
 
 type Limit = "max-producers" | "max-consumers" | "max-consumers-per-subscription" | "max-subscriptions";
@@ -12,6 +13,7 @@ type Limit = "max-producers" | "max-consumers" | "max-consumers-per-subscription
 /** A partition's clients, now and in the lists. */
 interface Partition extends Pick<TopicStats, "publishers">, Pick<Scope, "uses" | "declared"> {
   readonly subscriptions: ReadonlyMap<string, TopicStats["subscriptions"][string]>;
+  readonly grants: readonly ClusterChange[];
 }
 
 interface Count {
@@ -30,7 +32,7 @@ interface Client {
 export async function* checkProducerCount(scope: Scope, cluster: ClusterState): AsyncIterable<Finding> {
   if (producersOf(scope).length === 0) return;
   yield* checkLimit("max-producers", scope, cluster, (partition) => [
-    countClients(scope, "producers", "produce", producersOf(partition), partition.publishers.length),
+    countClients(partition, "producers", "produce", producersOf(partition), partition.publishers.length),
   ]);
 }
 
@@ -42,7 +44,7 @@ export async function* checkConsumerCount(scope: Scope, cluster: ClusterState): 
     return [...names].map((name) => {
       const clients = listed.filter(({ subscription }) => subscription === name);
       const connected = partition.subscriptions.get(name)?.consumers.length ?? 0;
-      return countClients(scope, `consumers of "${name}"`, "consume", clients, connected);
+      return countClients(partition, `consumers of "${name}"`, "consume", clients, connected);
     });
   };
   yield* checkLimit("max-consumers-per-subscription", scope, cluster, bySubscription);
@@ -51,7 +53,7 @@ export async function* checkConsumerCount(scope: Scope, cluster: ClusterState): 
     const connected = [...subscriptions.values()].flatMap(({ consumers }) => consumers).length;
     const isUnused = ({ subscription }: Client): boolean =>
       subscription !== undefined && !subscriptions.get(subscription)?.consumers.length;
-    return [countClients(scope, "consumers", "consume", consumersOf(partition), connected, isUnused)];
+    return [countClients(partition, "consumers", "consume", consumersOf(partition), connected, isUnused)];
   });
 }
 
@@ -69,7 +71,7 @@ export async function* checkSubscriptionCount(scope: Scope, cluster: ClusterStat
     const readers = consumers.filter(({ subscription }) => subscription === undefined);
     if (added + readers.length === 0) return [];
     const temporary = [...existing].filter(([name, { isDurable }]) => !isDurable && !names.has(name)).length;
-    const { needed, heldBack } = countClients(scope, "readers", "consume", readers, temporary);
+    const { needed, heldBack } = countClients(partition, "readers", "consume", readers, temporary);
     const named = existing.size - temporary + added;
     return [
       {
@@ -93,11 +95,12 @@ async function* checkLimit(
   const limit = isScalable(target) ? 0 : ((await cluster.policy<number>(kind, target)) ?? 0);
   if (limit <= 0) return;
   const all = await cluster.stats(target);
+  const grants = await requiredGrants(scope, cluster);
   const names = all.size > 0 ? [...all.keys()] : scope.declared.map(({ topic }) => topic);
   const counts = names.flatMap((name) => {
     const { publishers = [], subscriptions = {} } = all.get(name) ?? {};
     const listed = { uses: onPartition(scope.uses, scope, name), declared: onPartition(scope.declared, scope, name) };
-    return count({ ...listed, publishers, subscriptions: new Map(Object.entries(subscriptions)) });
+    return count({ ...listed, grants, publishers, subscriptions: new Map(Object.entries(subscriptions)) });
   });
   for (const { subject, needed, connected, heldBack } of counts) {
     if (needed > limit) {
@@ -115,14 +118,14 @@ async function* checkLimit(
 
 /** The statistics name no roles. So a listed client may be one of those connected, unless it still lacks its grant. */
 function countClients(
-  scope: Scope,
+  { grants }: Partition,
   subject: string,
   action: GrantAction,
   clients: readonly Client[],
   connected: number,
   isAbsent: (client: Client) => boolean = () => false,
 ): Count {
-  const grantsOf = ({ role }: Client): ClusterChange[] => missingGrants(scope, role, action);
+  const grantsOf = ({ role }: Client): ClusterChange[] => missingGrants(grants, role, action);
   const added = clients.filter((client) => isAbsent(client) || grantsOf(client).length > 0).length;
   const running = Math.max(clients.length - added, connected);
   // Clients that connected before the limit was set stay connected.

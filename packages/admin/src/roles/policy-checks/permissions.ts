@@ -1,6 +1,8 @@
 // The rules of Pulsar's authorization that a grant does not satisfy.
 import type { GrantAction } from "@pulsewire/client";
 import { partitionsOf } from "../../paths.ts";
+import type { AuthAction, Permissions } from "../../policies.ts";
+import type { ClusterChange } from "../cluster-change.ts";
 import type { ClusterState } from "../cluster-state.ts";
 import { authPoliciesOf } from "../plan-grants.ts";
 import { namespaceOf } from "../wanted.ts";
@@ -51,15 +53,31 @@ export async function* checkWildcardRoles(scope: Scope, cluster: ClusterState): 
     const planned = partitionsOf(target, declared.find(({ topic }) => topic === target)?.partitions ?? 0);
     const partitions = [...planned, ...(await cluster.partitions(target))].filter((name) => name !== target);
     const isCovered = (action: GrantAction): boolean => {
-      const isIn = (grants: typeof inherited): boolean =>
-        Object.entries(grants ?? {}).some(([granted, given]) => matches(granted, role) && given.includes(action));
-      const willInherit = missingGrants(scope, role, action).some((grant) => grant.target === namespace);
+      const isIn = (grants: typeof inherited): boolean => permits(grants, role, action);
+      const willInherit = missingGrants(scope.changes, role, action).some((grant) => grant.target === namespace);
       return willInherit || isIn(inherited) || partitions.every((name) => isIn(byTopic?.[name]));
     };
     if (actions.every(isCovered)) continue;
     const text = `Pulsar does not apply a grant for ${role} to the partitions of ${target}; list each role, or add an entry for the namespace ${namespace}`;
     yield { kind: "wildcard-role", text };
   }
+}
+
+/** Returns the planned grants that a role cannot connect without. It may be exempt, or match a wildcard's grant. */
+export async function requiredGrants({ target, changes }: Scope, cluster: ClusterState): Promise<ClusterChange[]> {
+  const { namespace_auth: inherited, destination_auth: byTopic } = authPoliciesOf(cluster.policiesOf(target));
+  const required: ClusterChange[] = [];
+  for (const change of changes) {
+    if (change.kind !== "grant" || (await cluster.isUnrestricted(change.role, target))) continue;
+    const isGranted = (action: AuthAction): boolean =>
+      [inherited, byTopic?.[target]].some((grants) => permits(grants, change.role, action));
+    if (!change.actions.every(isGranted)) required.push(change);
+  }
+  return required;
+}
+
+function permits(grants: Permissions | undefined, role: string, action: AuthAction): boolean {
+  return Object.entries(grants ?? {}).some(([granted, given]) => matches(granted, role) && given.includes(action));
 }
 
 function matches(pattern: string, role: string): boolean {

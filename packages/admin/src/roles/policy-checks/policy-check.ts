@@ -52,7 +52,7 @@ export function onPartition<T extends { readonly topic: string }>(
   return entries.filter(({ topic }) => topic === target || topic === partition);
 }
 
-/** Returns the planned grants of an action to a role. If there is one, that role is not connected yet. */
-export function missingGrants({ changes }: Scope, role: string, action: GrantAction): ClusterChange[] {
+/** Returns the planned grants of an action to a role. */
+export function missingGrants(changes: readonly ClusterChange[], role: string, action: GrantAction): ClusterChange[] {
   return changes.filter((change) => change.kind === "grant" && change.role === role && change.actions.includes(action));
 }

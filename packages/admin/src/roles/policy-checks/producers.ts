@@ -3,6 +3,7 @@ import { DEAD_LETTER_SUFFIX, domainOf, RETRY_SUFFIX } from "@pulsewire/protocol/
 import type { DelayedDeliveryPolicies } from "../../policies.ts";
 import { unlessMissing } from "../../requests.ts";
 import type { ClusterState } from "../cluster-state.ts";
+import { requiredGrants } from "./permissions.ts";
 import { type Finding, missingGrants, type Scope } from "./policy-check.ts";
 
 export async function* checkEncryption(scope: Scope, cluster: ClusterState): AsyncIterable<Finding> {
@@ -10,7 +11,7 @@ export async function* checkEncryption(scope: Scope, cluster: ClusterState): Asy
   for (const { role, producer } of uses) {
     if (producer === undefined || producer.isEncrypted) continue;
     if (!(await cluster.policy<boolean>("encryption-required", target))) return;
-    const grants = missingGrants(scope, role, "produce");
+    const grants = missingGrants(await requiredGrants(scope, cluster), role, "produce");
     const hasProducers = [...(await cluster.stats(target)).values()].some(({ publishers }) => publishers.length > 0);
     yield {
       kind: "encryption-required",

@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Schema } from "@pulsewire/client";
 import {
@@ -36,11 +37,49 @@ const BOTH: readonly Level[] = ["namespace", "topic"];
 const AGE = { query: { backlogQuotaType: "message_age" } };
 const ON_NAMESPACE = { level: "namespace" } as const;
 const TEXT = { schema: Schema.string };
+const CHUNKED = {
+  chunkingEnabled: true,
+  batchingEnabled: false,
+  chunkMaxMessageSizeBytes: 1000,
+  compressionType: "LZ4",
+};
 const large = producer("admin", {}, Buffer.alloc(20_000));
 const kept = entry(({ topic }) => ({ topic, subscriptions: ["archive"] }));
 const retained = (retentionMs: number): Service => entry(({ topic }) => ({ topic, retentionMs }));
 const retain = (site: Site): Promise<void> =>
   site.set("retention", { retentionTimeInMinutes: 120, retentionSizeInMB: 100 }, ON_NAMESPACE);
+
+function ageRow(title: string, first: Service): Row {
+  return {
+    title: `an age quota below ${title}`,
+    refusal: ["backlog", /backlog quota/iu],
+    bystander: producer("admin"),
+    prepare: async (site, choose) => {
+      await retain(site);
+      await site.set("backlogQuota", { limitTime: choose(1, 3600), policy: "producer_exception" }, AGE);
+      await site.run(first);
+      // Pulsar only knows the age of a closed ledger.
+      await site.admin.topics.unload(site.topic);
+      await site.run(large);
+      await sleep(choose(2000, 0));
+      return [consumer("audit", { subscriptionInitialPosition: "Earliest" })];
+    },
+  };
+}
+
+/** The listed producer already runs, although its role has no grant of its own. */
+function runningRow(title: string, role: string): Row {
+  return {
+    title: `max-producers and required encryption, with the running producer of ${title}`,
+    prepare: async (site) => {
+      await site.set("permissions/api-*", ["produce"]);
+      await site.set("maxProducersPerTopic", 1);
+      await site.set("encryptionRequired", true);
+      await site.run(producer(role, ENCRYPTED));
+      return [kept, entry(producer(role).list, role)];
+    },
+  };
+}
 
 function typeRow(title: string, type: string, needed: readonly string[], ...services: Service[]): Row {
   return {
@@ -121,20 +160,18 @@ export const POLICY_ROWS: readonly Row[] = [
       return [producer("api")];
     },
   },
+  { ...ageRow("the retained messages", large), levels: BOTH },
+  ageRow("a message in compressed chunks", producer("admin", CHUNKED, randomBytes(5000))),
   {
-    title: "an age quota below the retained messages",
-    refusal: ["backlog", /backlog quota/iu],
-    levels: BOTH,
-    bystander: producer("admin"),
-    prepare: async (site, choose) => {
-      await retain(site);
-      await site.set("backlogQuota", { limitTime: choose(1, 3600), policy: "producer_exception" }, AGE);
-      await site.run(large);
-      // Pulsar only knows the age of a closed ledger.
-      await site.admin.topics.unload(site.topic);
-      await site.run(large);
-      await sleep(choose(2000, 0));
-      return [consumer("audit", { subscriptionInitialPosition: "Earliest" })];
+    title: "a size quota that a worker's own topics exceed",
+    prepare: async (site) => {
+      const billing = worker("billing", { maxCrashes: 2 });
+      await site.apply([billing]);
+      for (const name of ["orders-billing-RETRY", "pulsewire-crashes-billing"]) {
+        await site.run(producer("admin", { topic: `${site.namespace}/${name}` }, Buffer.alloc(20_000)));
+      }
+      await site.set("backlogQuota", { limitSize: 19_000, policy: "producer_exception" });
+      return [billing];
     },
   },
   {
@@ -243,6 +280,16 @@ export const POLICY_ROWS: readonly Row[] = [
     },
   },
   {
+    title: "ALWAYS_INCOMPATIBLE, with the first schema of a topic",
+    refusal: ["schema", /ALWAYS_INCOMPATIBLE/u],
+    prepare: async (site, choose) => {
+      await site.set("schemaCompatibilityStrategy", "ALWAYS_INCOMPATIBLE");
+      // The first consumer registers the schema, and the broker refuses the next.
+      const instances = [consumer("billing", TEXT), consumer("billing", TEXT)];
+      return choose(instances, [kept, entry(({ topic }) => ({ topic, ...TEXT }))]);
+    },
+  },
+  {
     title: "a longest delay below that of a retry",
     refusal: ["delayed-delivery", /max allowed delivery delay/u],
     needsPulsar: true,
@@ -265,8 +312,11 @@ export const POLICY_ROWS: readonly Row[] = [
   },
   limitRow(...PRODUCERS, "two listed roles", 2, [kept, producer("api"), producer("import")]),
   limitRow(...PRODUCERS, "another team's producer", 2, [kept, producer("api")], [producer("admin")]),
+  runningRow("a tenant's admin", "owner"),
+  runningRow("a role that matches a wildcard", "api-1"),
   limitRow(...CONSUMERS, "a worker and a reader", 2, [worker("billing"), reader("pages")]),
   limitRow(...CONSUMERS, "another team's consumer", 2, [consumer("billing")], [other]),
+  limitRow(...CONSUMERS, "a new subscription of a role that needs no grant", 2, [consumer("owner")], [other]),
   limitRow("max-consumers-per-subscription", "maxConsumersPerSubscription", "two roles", 2, [
     consumer("eu"),
     consumer("us"),
@@ -326,7 +376,8 @@ export const DEFAULT_ROWS: readonly Row[] = [
   },
   {
     title: "transactions, in a namespace without Exclusive subscriptions",
-    refusal: ["subscription-types", /Transaction Buffer|doesn't support Exclusive/u],
+    // Pulsar 5 keeps closing the topic, without giving the client a reason.
+    refusal: ["subscription-types", /Transaction Buffer|doesn't support Exclusive|timed out/u],
     prepare: async (site, choose) => {
       await site.set("subscriptionTypesEnabled", choose(["Shared"], ["Shared", "Exclusive"]));
       const start = async (): Promise<unknown> => {
