@@ -13,7 +13,7 @@ export { applyChanges } from "../roles/apply-plan.ts";
 export { type ClusterChange, type ClusterPlan, type ClusterProblem, describeChange } from "../roles/cluster-change.ts";
 export { type ClusterNeeds, readCluster } from "../roles/cluster-declaration.ts";
 export { planCluster } from "../roles/plan-cluster.ts";
-export type { PolicyProblemKind } from "../roles/policy-checks/policy-check.ts";
+export { POLICY_PROBLEM_KINDS, type PolicyProblemKind } from "../roles/policy-checks/policy-check.ts";
 export { allCommandsOf, commandOf } from "../roles/topic-commands.ts";
 export { namespaceOf, wantedNamespaces } from "../roles/wanted.ts";
 export { findStranded, inspectEntry, readPartitions } from "./inspect.ts";

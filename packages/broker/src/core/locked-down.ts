@@ -55,9 +55,11 @@ export function tokenOf(runtime: BrokerRuntime, role: string): string {
 }
 
 async function prepare(runtime: BrokerRuntime, needs: ClusterNeeds): Promise<void> {
-  const [{ PulsarAdmin }, { applyChanges, planCluster, wantedNamespaces }, { TokenAuthentication }] = await Promise.all(
-    [import("@pulsewire/admin"), import("@pulsewire/admin/internal"), import("@pulsewire/client")],
-  );
+  const [
+    { PulsarAdmin },
+    { applyChanges, POLICY_PROBLEM_KINDS, planCluster, wantedNamespaces },
+    { TokenAuthentication },
+  ] = await Promise.all([import("@pulsewire/admin"), import("@pulsewire/admin/internal"), import("@pulsewire/client")]);
   const { catalog, config } = runtime.parts;
   const namespaces = wantedNamespaces(needs);
   for (const [tenant = ""] of namespaces.map((name) => name.split("/"))) {
@@ -66,8 +68,10 @@ async function prepare(runtime: BrokerRuntime, needs: ClusterNeeds): Promise<voi
   const authentication = new TokenAuthentication(tokenOf(runtime, SUPERUSER));
   const admin = new PulsarAdmin({ serviceUrl: runtime.endpoint(0).address.webServiceUrl, authentication });
   try {
-    const { changes, problems } = await planCluster(admin, needs, { addsPartitions: true });
-    const harmful = problems.filter(({ kind }) => !HARMLESS_PROBLEMS.includes(kind));
+    // A test may want to see a policy refuse its service.
+    const allow = [...HARMLESS_PROBLEMS, ...POLICY_PROBLEM_KINDS];
+    const { changes, problems } = await planCluster(admin, needs, { addsPartitions: true, allow });
+    const harmful = problems.filter(({ kind }) => !allow.includes(kind));
     if (harmful.length > 0) throw new Error(harmful.map(({ text }) => text).join("; "));
     await applyChanges(admin, needs, changes, {}, () => {});
     for (const name of new Set(["public/default", ...namespaces])) {

@@ -17,6 +17,7 @@ const POLICY_PROBLEMS: Readonly<Record<PolicyProblemKind, true>> = {
   "max-consumers-per-subscription": true,
   "max-subscriptions": true,
   "max-topics": true,
+  terminated: true,
 };
 
 /** The problems that a team may have chosen, or may solve outside the file. */

@@ -1,3 +1,6 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { PulsarAdmin, producerTopics } from "@pulsewire/admin";
 import { EmbeddedBroker, EmbeddedCluster } from "@pulsewire/broker";
 import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
@@ -89,4 +92,24 @@ it("warns when declareTopics() adds partitions, but not when it creates them", a
 it("has no tokens without the option", async () => {
   await using broker = await EmbeddedBroker.start();
   expect(() => broker.token("api")).toThrow(/lockedDown/u);
+});
+
+it("starts and makes every change, even if a policy would refuse a service", async ({ onTestFinished }) => {
+  const dataDir = await mkdtemp(join(tmpdir(), "locked-down-"));
+  onTestFinished(() => rm(dataDir, { recursive: true }));
+  {
+    await using earlier = await EmbeddedBroker.start({ dataDir });
+    await using admin = new PulsarAdmin({ serviceUrl: earlier.webServiceUrl });
+    await admin.topics.createNonPartitionedTopic("orders");
+    await admin.topics.terminateTopic("orders");
+    await admin.namespaces.setEncryptionRequiredStatus("public/default", true);
+  }
+  const roles = {
+    api: producerTopics({ topic: "orders" }),
+    "web-*": { topic, partitions: 2, actions: ["consume"] },
+  } as const;
+  await using broker = await EmbeddedBroker.start({ dataDir, lockedDown: roles });
+  const authentication = new TokenAuthentication(broker.token("superuser"));
+  await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl, authentication });
+  expect(await admin.topics.getPermissions("orders")).toEqual({ api: ["produce"] });
 });

@@ -4,21 +4,25 @@ import type { ClusterChange } from "../cluster-change.ts";
 import type { ClusterState } from "../cluster-state.ts";
 
 /** The kinds of problem that `--allow` accepts for the policies that refuse something. */
-export type PolicyProblemKind =
-  | "backlog"
-  | "retention-quota"
-  | "subscription-types"
-  | "subscription-permissions"
-  | "wildcard-role"
-  | "auto-subscription-creation"
-  | "encryption-required"
-  | "schema-validation"
-  | "delayed-delivery"
-  | "max-producers"
-  | "max-consumers"
-  | "max-consumers-per-subscription"
-  | "max-subscriptions"
-  | "max-topics";
+export const POLICY_PROBLEM_KINDS = [
+  "backlog",
+  "retention-quota",
+  "subscription-types",
+  "subscription-permissions",
+  "wildcard-role",
+  "auto-subscription-creation",
+  "encryption-required",
+  "schema-validation",
+  "delayed-delivery",
+  "max-producers",
+  "max-consumers",
+  "max-consumers-per-subscription",
+  "max-subscriptions",
+  "max-topics",
+  "terminated",
+] as const;
+
+export type PolicyProblemKind = (typeof POLICY_PROBLEM_KINDS)[number];
 
 export interface Finding {
   readonly kind: PolicyProblemKind | "schema" | "subscription" | "partitions" | "topic" | "topic-policies";

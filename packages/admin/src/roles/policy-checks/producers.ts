@@ -73,5 +73,8 @@ export async function* checkTermination({ target, uses }: Scope, cluster: Cluste
     cluster.admin.topics.getInternalStats(writer.topic === target ? first : writer.topic, cluster.call),
   );
   if (stats?.state !== "Terminated") return;
-  yield { kind: "topic", text: `${writer.role} publishes to ${writer.topic}, which is terminated; use another topic` };
+  yield {
+    kind: "terminated",
+    text: `${writer.role} publishes to ${writer.topic}, which is terminated; use another topic`,
+  };
 }

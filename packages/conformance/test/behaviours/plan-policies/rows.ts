@@ -294,7 +294,7 @@ export const POLICY_ROWS: readonly Row[] = [
     refusal: ["delayed-delivery", /max allowed delivery delay/u],
     needsPulsar: true,
     prepare: async (site, choose) => {
-      await site.set("delayedDelivery", { active: true, tickTime: 100, maxDeliveryDelayInMillis: choose(1500, 3000) });
+      await site.set("delayedDelivery", { active: true, tickTime: 1000, maxDeliveryDelayInMillis: choose(1500, 3000) });
       return [
         producer("api"),
         failingWorker("billing", { retry: { maxAttempts: 3, minDelayMs: 300, multiplier: 10 } }),
@@ -303,7 +303,7 @@ export const POLICY_ROWS: readonly Row[] = [
   },
   {
     title: "a terminated topic",
-    refusal: ["topic", /terminated/u],
+    refusal: ["terminated", /terminated/u],
     prepare: async (site, choose) => {
       await site.run();
       await site.admin.topics.terminateTopic(site.topic);
