@@ -84,7 +84,8 @@ async function start({ onTestFinished }: TestContext) {
     });
     return await checkRole(client, shop.cluster, role);
   };
-  const plan = async () => (await planCluster(admin, await readCluster(shop.cluster), {})).changes;
+  const plan = async (overrides = {}) =>
+    (await planCluster(admin, { ...(await readCluster(shop.cluster)), ...overrides }, {})).changes;
   const refusal = new Deferred<string>();
   const listen = (text: string): void => {
     if (/may not|not allowed|grant/u.test(text) && !text.startsWith("the cluster lacks")) refusal.resolve(text);
@@ -133,7 +134,8 @@ describe.concurrent("without one grant, the plan and the start check name it, an
       await admin.topics.grantPermission(target, role, others);
     }
 
-    context.expect(await plan()).toMatchObject([{ kind: "grant", role, target, actions: [action] }]);
+    // Inspecting the topics takes most of the time, and the grants do not depend on it.
+    context.expect(await plan({ topics: [] })).toMatchObject([{ kind: "grant", role, target, actions: [action] }]);
     const place = isNamespace ? `the namespace ${target}` : target;
     context.expect(await check(role)).toEqual([`the cluster lacks the grant "${action}" on ${place}`]);
     const stuck = refusal.then((text) => sleep(STUCK_MS, text));

@@ -12,12 +12,11 @@ export async function* checkEncryption(scope: Scope, cluster: ClusterState): Asy
     if (producer === undefined || producer.isEncrypted) continue;
     if (!(await cluster.policy<boolean>("encryption-required", target))) return;
     const grants = missingGrants(await requiredGrants(scope, cluster), role, "produce");
-    const hasProducers = [...(await cluster.stats(target)).values()].some(({ publishers }) => publishers.length > 0);
     yield {
       kind: "encryption-required",
       text: `${target} requires encryption, but the list of ${role} shows no encryptionKeys; give them to its producer, or use another namespace`,
-      // A service that already publishes may get its keys outside the file.
-      isUncertain: producer.isEncrypted === undefined || (hasProducers && grants.length === 0),
+      // A role that already has access may be running, with keys from outside the file.
+      isUncertain: producer.isEncrypted === undefined || grants.length === 0,
       heldBack: grants,
     };
   }

@@ -259,6 +259,14 @@ export const POLICY_ROWS: readonly Row[] = [
     },
   },
   {
+    title: "required encryption, for a deployed role whose keys are outside its list",
+    prepare: async (site) => {
+      await site.set("encryptionRequired", true);
+      await site.apply([kept, producer("api", ENCRYPTED)]);
+      return [kept, { ...producer("api", ENCRYPTED), list: producer("api").list }];
+    },
+  },
+  {
     title: "schema validation, with a schema that only the topic has",
     refusal: ["schema-validation", /without a schema/u],
     levels: BOTH,
