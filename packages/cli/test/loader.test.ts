@@ -56,6 +56,36 @@ it.for([
   expect(await plan(folder, "c.ts")).toEqual({ code: 0, stderr: "" });
 });
 
+it.for([
+  ["a package with the name of a JSON file", 'import a from "firebase"; const value = a + require("./firebase").b;'],
+  [
+    "the values of a barrel that exports a type",
+    'import * as all from "./barrel"; const value = Object.values(all).join("");',
+  ],
+  [
+    "a field that reads a parameter property",
+    `class Base { b = "b"; }
+    class Names extends Base {
+      both = this.a + this.b;
+      #copy = this.both;
+      constructor(private a = "a") { super(); this.value = this.#copy; }
+    }
+    class Holder { value = this.names.value; constructor(readonly names: Names) {} }
+    const { value } = new Holder(new Names());`,
+  ],
+] as const)("agrees with tsc about %s", async ([, source]) => {
+  const folder = createProject({
+    "package.json": '{ "type": "commonjs" }',
+    "tsconfig.json": '{ "compilerOptions": { "baseUrl": ".", "target": "es2021" } }',
+    "firebase.json": '{ "b": "b" }',
+    "node_modules/firebase/index.js": 'module.exports = "a";',
+    "names.ts": 'export interface Shape {} export const name = "ab";',
+    "barrel.ts": 'import { name, Shape } from "./names"; export { name, Shape };',
+    "c.ts": `${source} console.log(value); ${EXPORT}`,
+  });
+  expect(await plan(folder, "c.ts")).toEqual({ code: 0, stderr: "ab\n" });
+});
+
 it("prints the file's own warnings", async () => {
   const folder = createProject({ "c.mjs": `process.emitWarning("no region"); ${EXPORT}` });
   expect((await plan(folder, "c.mjs")).stderr).toContain("no region");

@@ -1,5 +1,5 @@
 // @module-tag quick
-// The cluster files assert for themselves, so that one process covers many rules.
+// The assertions are in the cluster files, so that one process covers many rules.
 import { readdirSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// This folder imports a user's file. Node tries first, so a project that Node can run gives the same result here.
+// Imports a user's file. Node tries first, so a project that Node can run gives the same result here.
 import { realpathSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { codeOf } from "../errors.ts";

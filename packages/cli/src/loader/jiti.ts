@@ -2,6 +2,7 @@
 import { isModuleNamespaceObject } from "node:util/types";
 import type * as Babel from "@babel/core";
 import { createJiti } from "jiti";
+import { orderFields } from "./class-fields.ts";
 import { compileDecorators, DECORATOR_HELPERS } from "./decorators.ts";
 import { addSourceMap } from "./error-location.ts";
 
@@ -38,7 +39,18 @@ function transform({ filename = "", ...options }: Parameters<Jiti["transform"]>[
     pre({ path: program }) {
       program.traverse({
         ClassDeclaration: { exit: (path) => compileDecorators(babel, path, hasCode) },
-        ImportSpecifier({ node, parent }) {
+        ClassBody: ({ node }) => orderFields(babel, node),
+        ImportDeclaration({ node: { source } }) {
+          // With `baseUrl`, jiti would take firebase.json for the package "firebase".
+          if (!/^[\w-]+$/.test(source.value) || !jiti.esmResolve(source.value, { try: true })?.endsWith(".json"))
+            return;
+          const packages = createJiti(filename, { ...OPTIONS, tsconfigPaths: false });
+          source.value = packages.esmResolve(source.value, { try: true }) ?? source.value;
+        },
+        ImportSpecifier({ node, parent, scope }) {
+          // A barrel may export a type that it imports, and `Object.values()` reads every export.
+          if (scope.getBinding(node.local.name)?.referencePaths.every((use) => use.parent.type === "ExportSpecifier"))
+            return;
           if (parent.type === "ImportDeclaration" && "name" in node.imported)
             imported.push(`${parent.source.value} ${node.imported.name}`);
         },
