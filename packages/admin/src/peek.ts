@@ -102,7 +102,7 @@ export async function hasEntryBefore(topic: ClassicCall, time: number): Promise<
   return time > 0 && !(await idAt(1)).equals(await idAt(time));
 }
 
-/** The position follows. */
+/** The caller appends the entry's position. */
 function examinePath(topic: string): string {
   return `${topicPath(topic)}/examinemessage?initialPosition=earliest&messagePosition=`;
 }

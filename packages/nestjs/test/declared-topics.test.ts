@@ -112,7 +112,7 @@ it("lists a service's topics without creating its providers", async () => {
   expect(log.mock.calls.map(([message]) => message)).toEqual(["still logging"]);
 });
 
-it("leaves the logger of an application that starts during the listing", async () => {
+it("keeps the logger of an application that starts during the listing", async () => {
   @Module({})
   class App {}
   const log = vi.fn();

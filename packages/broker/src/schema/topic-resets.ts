@@ -59,7 +59,7 @@ export class TopicResets {
     if (request.schema !== undefined) accepted.add(keyOf(topic, request.schema));
   }
 
-  /** Returns whether the refusal gets a code. */
+  /** Returns whether the broker will print a reset command, unless it accepts another form of the schema. */
   onRefused(topic: string, request: Request): boolean {
     const { accepted, pending, reported } = this.#stateOf(request);
     const id = idOf(request);

@@ -93,7 +93,7 @@ it.concurrent("prints one command that resets a topic after an edit, while the o
   await Promise.all(edits.map(editAndReset));
 });
 
-it.concurrent("prints no command for a refusal that the client overcomes", async () => {
+it.concurrent("prints no command if the broker accepts another form of the schema", async () => {
   await using client = connect();
   await client.createProducer({ topic: "tolerated-failures", schema: Schema.string });
   const kinds = [z.object({ a: z.int() }), z.object({ b: z.string() })] as const;

@@ -31,7 +31,7 @@ export async function* checkSubscriptionNames(
         kind: "subscription-permissions",
         target: namespace,
         text: `only ${permitted.toSorted().join(", ")} may use the subscription "${name}" in ${namespace}; give ${role} another name, or add it with "pulsar-admin namespaces grant-subscription-permission"`,
-        // After a rename, nobody would consume it.
+        // After a rename, it would have no consumer.
         heldBack: changes.filter((change) => change.kind === "subscription" && change.name === name),
       };
     }
@@ -46,7 +46,7 @@ export async function* checkWildcardRoles(scope: Scope, cluster: ClusterState): 
   for (const { role, actions = [] } of uses) {
     if (!/^\*|\*$/u.test(role) || actions.length === 0 || (await cluster.isUnrestricted(role, target))) continue;
     if (cluster.broker?.["authorizationAllowWildcardsMatching"] === "false") {
-      const text = `the broker matches no role with ${role}; list each role, or set authorizationAllowWildcardsMatching`;
+      const text = `the broker has wildcards turned off, so ${role} matches no role; list each role, or set authorizationAllowWildcardsMatching`;
       yield { kind: "wildcard-role", target: namespace, text };
       continue;
     }

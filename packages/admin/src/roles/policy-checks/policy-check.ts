@@ -30,7 +30,7 @@ export interface Finding {
   readonly target?: string;
   /** Names the target, the cause and the remedy. */
   readonly text: string;
-  /** Set if the services may work anyway. That is a warning, and no problem. */
+  /** Set if the services may work anyway. The plan then has a warning instead of a problem. */
   readonly isUncertain?: boolean;
   /** The changes that would fail, or would stop a running service. */
   readonly heldBack?: readonly ClusterChange[];

@@ -298,7 +298,7 @@ export const POLICY_ROWS: readonly Row[] = [
     },
   },
   {
-    title: "a longest delay below that of a retry",
+    title: "a maximum delay below the retry delay",
     refusal: ["delayed-delivery", /max allowed delivery delay/u],
     needsPulsar: true,
     prepare: async (site, choose) => {

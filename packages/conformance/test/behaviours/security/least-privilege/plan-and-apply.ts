@@ -147,23 +147,26 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
     });
   });
 
-  behaviour("warns of a full limit, and of a version that running consumers cannot read", async (context) => {
-    const { admin, broker } = context;
-    const { namespace, orders, run } = setUp(context);
-    const roles = (fields: string) =>
-      `{ api: [admin.producerTopics({ topic: orders({ ${fields} }) }), { topic: ns + "/orders", subscriptions: ["s"] }] }`;
-    await admin.namespaces.createNamespace(namespace);
-    await admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD");
-    await admin.namespaces.setMaxProducersPerTopic(namespace, 1);
-    expect((await run("apply", roles("id: text, note: text"))).stderr).not.toContain("warning");
-    await context
-      .connect({ authentication: new TokenAuthentication(broker.token("admin")) })
-      .createProducer({ topic: orders });
-    expect(await run("apply", roles("id: text"))).toMatchObject({
-      code: 0,
-      stderr: expect.stringMatching(/warning: .*current schema.*\nwarning: .*max-producers of 1/u),
-    });
-  });
+  behaviour(
+    "warns of a limit that is reached, and of a version that running consumers cannot read",
+    async (context) => {
+      const { admin, broker } = context;
+      const { namespace, orders, run } = setUp(context);
+      const roles = (fields: string) =>
+        `{ api: [admin.producerTopics({ topic: orders({ ${fields} }) }), { topic: ns + "/orders", subscriptions: ["s"] }] }`;
+      await admin.namespaces.createNamespace(namespace);
+      await admin.namespaces.setSchemaCompatibilityStrategy(namespace, "BACKWARD");
+      await admin.namespaces.setMaxProducersPerTopic(namespace, 1);
+      expect((await run("apply", roles("id: text, note: text"))).stderr).not.toContain("warning");
+      await context
+        .connect({ authentication: new TokenAuthentication(broker.token("admin")) })
+        .createProducer({ topic: orders });
+      expect(await run("apply", roles("id: text"))).toMatchObject({
+        code: 0,
+        stderr: expect.stringMatching(/warning: .*current schema.*\nwarning: .*max-producers of 1/u),
+      });
+    },
+  );
 
   behaviour("adds partitions only with the flag", async (context) => {
     const { orders, run } = setUp(context);
