@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -67,24 +67,23 @@ it("passes its own tests with the newest supported NestJS", () => {
 });
 
 function runOwnTests(project: string): void {
+  // Redirect the tests' source imports to the installed package.
+  const installed = join(project, "node_modules/@pulsewire/nestjs/dist/esm");
+  const redirects = readdirSync(installed, { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".js"))
+    .map((file) => [`src/${file.replace(/js$/u, "ts")}`, `export * from ${JSON.stringify(join(installed, file))};`]);
   const folder = createOutsideFolder(
     {
       "tsconfig.json": JSON.stringify({ compilerOptions: { experimentalDecorators: true, target: "es2022" } }),
       "vitest.config.mjs": "export default { test: { strictTags: false } };",
-      // Redirect the tests' source imports to the installed package.
-      "src/index.ts": 'export * from "@pulsewire/nestjs";',
-      "src/admin/index.ts": 'export * from "@pulsewire/nestjs/admin";',
-      "src/testing/index.ts": 'export * from "@pulsewire/nestjs/testing";',
+      ...Object.fromEntries(redirects),
     },
     project,
   );
   cpSync(fileURLToPath(new URL("../../../packages/nestjs/test", import.meta.url)), join(folder, "test"), {
     recursive: true,
-    // Skip tests that need OpenTelemetry or the package's internals.
-    filter: (file) =>
-      !/(heartbeats|keyed-batches|named-topics|nest-version|opentelemetry|reply-writer|server-health|start-gate|topic-of-pattern)\.test\.ts$/u.test(
-        file,
-      ),
+    // One needs OpenTelemetry, and the other imitates NestJS 10.
+    filter: (file) => !/(nest-version|opentelemetry)\.test\.ts$/u.test(file),
   });
   const vitest = dirname(createRequire(import.meta.url).resolve("vitest/package.json"));
   mkdirSync(join(folder, "node_modules"));
