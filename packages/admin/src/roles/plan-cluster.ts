@@ -34,6 +34,7 @@ export async function planCluster(admin: PulsarAdmin, needs: ClusterNeeds, optio
   const usable = new Map(namespaces.filter(({ problems }) => problems.length === 0).map((each) => [each.name, each]));
   const policiesOf = (target: string): Policies | undefined => usable.get(namespaceOf(target))?.policies;
   const broker = await readBrokerConfiguration(admin, call);
+  call.signal?.throwIfAborted();
   const cluster = new ClusterState({ admin, call, broker, policiesOf });
   const defaults = { retention_policies: broker && brokerDefaultOf({ name: "retention" }, broker) } as Policies;
   const inheritedBy = (topic: string): Policies => {
