@@ -1,9 +1,7 @@
 // Validates the fields of an entry that describe a role's producer and consumers.
 import type { ConsumerDeclaration, TopicDeclaration } from "@pulsewire/client";
-import type { OptionReader } from "@pulsewire/client/internal";
+import { type OptionReader, SUBSCRIPTION_TYPES } from "@pulsewire/client/internal";
 import { isRecord, isText } from "@pulsewire/protocol/internal";
-
-const TYPES: readonly unknown[] = ["Exclusive", "Shared", "Failover", "Key_Shared"];
 
 export function readClients(read: OptionReader): Pick<TopicDeclaration, "producer" | "consumers" | "maxDelayMs"> {
   const isProducer = (value: unknown): value is TopicDeclaration["producer"] =>
@@ -23,7 +21,9 @@ export function readClients(read: OptionReader): Pick<TopicDeclaration, "produce
 
 function areConsumers(value: unknown): value is readonly ConsumerDeclaration[] {
   const isConsumer = ({ type, subscription, ...rest }: Record<string, unknown>): boolean =>
-    TYPES.includes(type) && (subscription === undefined || isText(subscription)) && hasOnlyFlags(rest, "isDurable");
+    SUBSCRIPTION_TYPES.some((each) => each === type) &&
+    (subscription === undefined || isText(subscription)) &&
+    hasOnlyFlags(rest, "isDurable");
   return Array.isArray(value) && value.every((each) => isRecord(each) && isConsumer(each));
 }
 

@@ -57,7 +57,7 @@ export type ResolvedConsumerOptions<T> = Computed &
     "messageListener" | "deadLetterPolicy" | "keySharedPolicy"
   >;
 
-const SUBSCRIPTION_TYPES: readonly SubscriptionType[] = ["Exclusive", "Shared", "Failover", "Key_Shared"];
+export const SUBSCRIPTION_TYPES: readonly SubscriptionType[] = ["Exclusive", "Shared", "Failover", "Key_Shared"];
 
 export const DEFAULT_RECEIVER_QUEUE_BYTES: number = 64 * 1024 * 1024;
 

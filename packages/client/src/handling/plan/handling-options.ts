@@ -1,5 +1,6 @@
 import { type BaseOptionReader, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import type { SubscriptionType } from "../../consumer/options/consumer-options.ts";
+import { SUBSCRIPTION_TYPES } from "../../consumer/options/resolve-consumer-options.ts";
 import { type CircuitBreakerOptions, readCircuitBreaker, readMaxCrashes } from "./protection-options.ts";
 
 /**
@@ -79,7 +80,6 @@ export interface HandlingDefaults
   readonly retryMode: RetryMode;
 }
 
-const TYPES = ["Exclusive", "Shared", "Failover", "Key_Shared"] as const;
 const TYPE_BY_ORDERING = { none: "Shared", key: "Key_Shared", topic: "Failover" } as const;
 
 /** Applies defaults and records invalid options in `read`, the reader of `given`. */
@@ -89,7 +89,7 @@ export function readHandlingOptions(
   defaults: HandlingDefaults,
 ): HandlingOptions {
   const ordering = read.oneOf("ordering", ["none", "key", "topic"], "none");
-  const subscriptionType = read.oneOf("subscriptionType", TYPES, TYPE_BY_ORDERING[ordering]);
+  const subscriptionType = read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, TYPE_BY_ORDERING[ordering]);
   const isUnordered = isShared(subscriptionType) && ordering === "none";
   const position = defaults.subscriptionInitialPosition;
   read.skip("deadLetter");
