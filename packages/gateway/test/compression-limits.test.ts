@@ -11,6 +11,7 @@ it("stops compressing above a rate, and for sessions beyond half the memory limi
   onTestFinished(() => void vi.useRealTimers().resetModules());
   const open = (): WebSocket => Object.assign(new EventEmitter(), { extensions: "permessage-deflate" }) as WebSocket;
   const [first, text] = [open(), "x".repeat(300_000)];
+  expect([1023, 1024].map((length) => shouldCompress(first, text.slice(0, length)))).toEqual([false, true]);
   expect([1, 2, 3].map(() => shouldCompress(first, text))).toEqual([true, true, false]);
   let sessions = 0;
   do vi.advanceTimersByTime(100);

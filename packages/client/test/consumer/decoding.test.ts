@@ -5,7 +5,7 @@ import type { UnreadableMessage } from "../../src/consumer/consumer.ts";
 import { nth } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
-import { batch, damaged, type Entry, single, texts } from "./entries.ts";
+import { batch, damaged, type Entry, raw, single, texts } from "./entries.ts";
 
 /** Prepends broker entry metadata to an entry's payload. */
 function withBrokerEntry(entry: Entry, index: number, keepsChecksum: boolean): Uint8Array {
@@ -301,4 +301,27 @@ it("decompresses at most 64 MiB ahead of the application", async () => {
   }
   expect(consumer.queuedMessages).toBe(32);
   for (let entry = 0; entry < 34; entry++) expect((await consumer.receive()).messageId.entry).toBe(entry);
+});
+
+it.each(["subscribe", "read"] as const)("reports an entry over 256 MiB as unreadable after %s", async (open) => {
+  const broker = new FakeConsumerBroker();
+  const source: { on(name: "unreadableMessage", listener: (event: UnreadableMessage) => void): void } =
+    await broker[open]();
+  const reported = new Promise<UnreadableMessage>((resolve) => source.on("unreadableMessage", resolve));
+  broker.connection.deliver(single(0, "x", { metadata: { compression: 1, uncompressedSize: 256 * 1024 ** 2 + 1 } }));
+  expect((await reported).error.message).toContain("exceeds maxDecompressedSizeBytes (268435456)");
+});
+
+it("keeps a ZSTD entry whose input and output exceed 2000 MiB", async () => {
+  const broker = new FakeConsumerBroker();
+  const uncompressedSize = 2000 * 1024 ** 2;
+  const consumer = await broker.subscribe({ maxDecompressedSizeBytes: uncompressedSize });
+  const reported = new Promise<UnreadableMessage>((resolve) => consumer.on("unreadableMessage", resolve));
+  // 16,000 run-length blocks of 128 KiB each.
+  const frame = Buffer.from(`28b52ffd0058${"02001061".repeat(15_999)}03001061`, "hex");
+  broker.connection.deliver(raw(0, frame, { compression: 3, uncompressedSize }));
+  expect(await reported).toMatchObject({
+    error: { message: expect.stringContaining("cannot allocate") },
+    isAcknowledged: false,
+  });
 });

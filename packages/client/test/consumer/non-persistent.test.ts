@@ -1,4 +1,5 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
+import { MEMORY_ACCOUNT, MemoryBudget } from "../../src/util/memory-budget.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 
@@ -42,4 +43,21 @@ it("resumes a reader after a reconnect even though all messages share one id", a
   broker.connection.deliver(single(0, "b"), single(0, "c"));
   expect([(await reader.readNext()).value, (await reader.readNext()).value]).toEqual(["b", "c"]);
   expect(await reader.hasMessageAvailable()).toBe(false);
+});
+
+it("limits permits to a server session's share only on a persistent topic", async () => {
+  const permitsOf = async (options: object): Promise<number> => {
+    const broker = new FakeConsumerBroker();
+    const account = new MemoryBudget(1024 ** 2).open(() => {});
+    onTestFinished(() => account.close());
+    const served = { ...options, receiverQueueSize: 100, [MEMORY_ACCOUNT]: account };
+    const consumer = await broker.subscribe(served);
+    for (let entry = 0; entry < 100; entry++) {
+      broker.connection.deliver(single(entry, "x".repeat(16 * 1024)));
+      await consumer.receive();
+    }
+    return broker.connection.permits;
+  };
+  expect(await permitsOf({})).toBeLessThanOrEqual(16);
+  expect(await permitsOf({ topic })).toBeGreaterThanOrEqual(50);
 });

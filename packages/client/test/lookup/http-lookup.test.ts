@@ -295,3 +295,13 @@ it.each([500, 503])("does not reuse a connection that answered HTTP %i", async (
   await expect(lookup.lookup(TOPIC)).rejects.toThrow(`HTTP ${status}`);
   expect(await lookup.lookup(TOPIC)).toMatchObject({ logical: { host: "b1" } });
 });
+
+it("accepts a response of 128 MiB, and rejects one byte more", { tags: "long" }, async () => {
+  const requestOf = (size: number): Promise<unknown> => {
+    // An error page, because JSON of this size may exceed the memory limit.
+    answer = (_, response) => void response.writeHead(500).end(Buffer.alloc(size, "x"));
+    return lookupWith({ lookupTimeoutMs: 60_000 }).lookup(TOPIC);
+  };
+  await expect(requestOf(128 * 1024 ** 2)).rejects.toThrow("HTTP 500");
+  await expect(requestOf(128 * 1024 ** 2 + 1)).rejects.toThrow("exceeds 134217728 bytes");
+});

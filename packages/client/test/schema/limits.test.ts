@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import protobuf from "protobufjs";
+import descriptors from "protobufjs/ext/descriptor.js";
 import { expect, it } from "vitest";
 import { createProtobufScanner } from "../../src/schema/protobuf/protobuf-scanner.ts";
 import { Schema } from "../../src/schema/schema.ts";
@@ -78,4 +79,57 @@ it("encodes only the Avro decimals that it can decode, in as few bytes as possib
   expect(() => schema.encode({ a: String(largest + 1n) })).toThrow("a must be a string that fits");
   const sizes = ["0", "127", "128", "-128", "32767", "32768"].map((a) => schema.encode({ a }).length - 1);
   expect(sizes).toEqual([1, 1, 2, 1, 2, 3]);
+});
+
+it("limits an Avro value to 32 MiB, plus 1 KiB for each byte of its payload", async () => {
+  const nulls = { name: "nulls", type: { type: "array", items: "null" } };
+  const decode = (countHex: string, size: number): Promise<unknown> => {
+    const fields = [nulls, { name: "padding", type: { type: "fixed", name: "Padding", size } }];
+    return decodeField({ type: "record", name: "Padded", fields }, countHex + "00".repeat(1 + size));
+  };
+  // An item counts as 16 bytes, so these counts take 32 and 33 MiB.
+  await decode("80808002", 0);
+  await decode("80808802", 1024);
+  await expect(decode("80808802", 1000)).rejects.toThrow("the Avro value needs more");
+});
+
+const times = <T>(length: number, create: (index: number) => T): T[] => Array.from({ length }, (_, i) => create(i));
+
+it("limits an Avro definition to 30,000 types and fields", { tags: "long" }, async () => {
+  const fields = times(99, (index) => ({ name: `f${index}`, type: "int" }));
+  const load = (records: number) =>
+    Schema.avro(times(records, (index) => ({ type: "record", name: `R${index}`, fields }))).load();
+  await load(299);
+  await expect(load(301)).rejects.toThrow("more than 30000 types and fields");
+});
+
+async function protobufDecoder(message: object) {
+  const file = [{ name: "f", messageType: [{ name: "M", ...message }] }];
+  const fileDescriptorSet = Buffer.from(descriptors.FileDescriptorSet.encode({ file }).finish()).toString("base64");
+  const schemaData = Buffer.from(JSON.stringify({ fileDescriptorSet, rootMessageTypeName: "M" }));
+  return await Schema.autoConsume.forWriter?.({ name: "", type: "PROTOBUF_NATIVE", schemaData, properties: {} });
+}
+
+it("limits a Protobuf value to 100 levels of nesting", async () => {
+  const decoder = await protobufDecoder({ field: [{ name: "a", number: 1, label: 1, type: 11, typeName: ".M" }] });
+  const nested = (depth: number): Uint8Array =>
+    depth === 0
+      ? Buffer.of()
+      : protobuf.Writer.create()
+          .uint32(10)
+          .bytes(nested(depth - 1))
+          .finish();
+  expect(decoder?.decode(nested(100))).toBeDefined();
+  expect(() => decoder?.decode(nested(101))).toThrow("depth");
+});
+
+const numbered = (count: number) => times(count, (i) => ({ name: `n${i}`, number: i + 1, label: 1, type: 5 }));
+
+it.each<[string, number, number, (size: number) => object]>([
+  ["50000 declarations", 49_990, 50_000, (size) => ({ enumType: [{ name: "E", value: numbered(size) }] })],
+  ["1000 characters in a name", 1000, 1001, (size) => ({ nestedType: [{ name: "N".repeat(size) }] })],
+  ["10000000 steps to load", 3000, 3200, (size) => ({ field: numbered(size) })],
+])("limits a Protobuf definition to %s", { tags: "long" }, async (limit, below, above, create) => {
+  await protobufDecoder(create(below));
+  await expect(protobufDecoder(create(above))).rejects.toThrow(limit);
 });

@@ -2,6 +2,7 @@ import { type Schema, schemaVersionToBytes } from "@pulsewire/protocol";
 import { beforeEach, expect, it } from "vitest";
 import { ServiceNotReadyError } from "../../src/errors.ts";
 import type { TopicSchema } from "../../src/lookup/lookup-service.ts";
+import { Schema as Schemas } from "../../src/schema/schema.ts";
 import { FakeConsumerBroker, takeAll, values } from "../consumer/consumer-fixture.ts";
 import { batch, single } from "../consumer/entries.ts";
 import { nth } from "../test-kit.ts";
@@ -115,4 +116,16 @@ it("distinguishes null from an empty payload", async () => {
   broker.connection.deliver(single(0, "", { metadata: { nullValue: true } }), single(1, ""));
   const [tombstone, empty] = await takeAll(consumer);
   expect([tombstone?.value, tombstone?.isNull, empty?.value, empty?.isNull]).toEqual([null, true, "own ", false]);
+});
+
+it("delivers each message whose writer schema exceeds a limit, and throws on value access", async () => {
+  const consumer = await broker.subscribe({ schema: Schemas.autoConsume as unknown as Schema<string> });
+  broker.connection.deliver(single(0, "a", versionOf(1)), single(1, "b", versionOf(1)));
+  const schemaData = Buffer.from("[".repeat(1001) + "]".repeat(1001));
+  nth(asked, 0).answer({ info: { ...found("deep").info, schemaData }, version: undefined });
+  for (const text of ["a", "b"]) {
+    const message = await consumer.receive();
+    expect(message.data.toString()).toBe(text);
+    expect(() => message.value).toThrow("nested more than 1000 levels");
+  }
 });

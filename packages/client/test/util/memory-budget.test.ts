@@ -109,3 +109,14 @@ it("does not count a blocked event loop as a stall", async () => {
   await vi.advanceTimersByTimeAsync(2000);
   expect(evicted).toEqual(["holder"]);
 });
+
+it("divides a quarter of the budget equally, up to each account's own limit", () => {
+  const accounts = [budget.open(() => {}, 100), budget.open(() => {}, 200)];
+  expect(accounts.map(({ shareBytes }) => shareBytes)).toEqual([100, 125]);
+});
+
+it("grants large reservations up to three quarters of the budget", () => {
+  const account = open("holder", 500);
+  expect(account.reserve(251)).toBeInstanceOf(Promise);
+  expect(account.reserve(250)).toBeUndefined();
+});

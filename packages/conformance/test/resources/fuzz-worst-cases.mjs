@@ -16,6 +16,7 @@ import {
 } from "./fuzz-decoders.mjs";
 
 const { toPayload } = await internal("express", "publish/payload.js");
+const { splitBatch } = await internal("websocket", "crypto/split-batch.js");
 
 const times = (length, create) => Array.from({ length }, (_, index) => create(index));
 const nest = (depth, inner, wrap) => times(depth, (index) => index).reduce((value, index) => wrap(value, index), inner);
@@ -92,6 +93,23 @@ export const worstCases = {
   "JSON empty objects": [() => json(`[${"{},".repeat(6e6)}0]`), TOO_LARGE],
   "JSON deep arrays": [() => json(brackets(6e6)), TOO_LARGE],
   "string larger than the heap": [() => Schema.string.decode(repeat("ff", 15e7)), TOO_LARGE],
+  "UTF-16 string larger than the heap": [
+    () => consume({ ...info("STRING", ""), properties: { __charset: "UTF-16" } }, repeat("20", 15e7)),
+    TOO_LARGE,
+  ],
+  "Avro string larger than the heap": [
+    () => avro("string", Buffer.concat([longs(15e7), repeat("ff", 15e7)])),
+    TOO_LARGE,
+  ],
+  "JSON defaults that multiply": [
+    () => {
+      const item = record("Item", { b: array("int") }, { default: times(1000, () => 0) });
+      Schema.json({ definition: record("R", { a: array(item) }) }).decode(
+        Buffer.from(`{"a":[${"{},".repeat(1e5)}{}]}`),
+      );
+    },
+    TOO_LARGE,
+  ],
   "Protobuf empty messages": [
     () => proto("message M { repeated M a = 1; optional bytes b = 2; }", repeat("0a00", 25e5)),
     TOO_LARGE,
@@ -159,5 +177,6 @@ export const worstCases = {
       ),
   ],
   "WebSocket empty objects": [() => parseSessionMessage(`{"a":[${"{},".repeat(6e6)}0]}`), /JSON/],
+  "WebSocket batch of empty messages": [() => splitBatch(repeat("000000021800", 5e6), 5e6), TOO_LARGE],
   "Express deep body": [() => toPayload(JSON.parse(brackets(5e4))), /nested/],
 };

@@ -44,9 +44,9 @@ beforeAll(async () => {
 });
 afterAll(() => outside.close());
 
-function useServer(kind: string): void {
+function useServer(kind: string, heapMiB = 256): void {
   beforeAll(async () => {
-    const execArgv = ["--max-old-space-size=256", "--expose-gc"];
+    const execArgv = [`--max-old-space-size=${heapMiB}`, "--expose-gc"];
     child = fork(new URL("small-server.mjs", import.meta.url), [kind, outside.serviceUrl], { execArgv });
     urls = await nextAnswer();
     client = new PulsarClient({ serviceUrl: urls.serviceUrl, memoryLimitBytes: 0 });
@@ -249,6 +249,55 @@ describe("a small gateway", () => {
   });
 });
 
+async function pull(topic: string): Promise<{ readonly key?: string; readonly data: string }[]> {
+  const response = await fetch(`${urls.httpUrl}/pull/${topic}?max=100&waitMs=30000`, { method: "POST" });
+  return ((await response.json()) as { messages: [] }).messages;
+}
+
+/** Returns the data of a stream's first event. */
+async function firstEvent(topic: string): Promise<string | undefined> {
+  let text = "";
+  for await (const piece of (await fetch(`${urls.httpUrl}/stream/${topic}`)).body ?? []) {
+    text += Buffer.from(piece).toString();
+    const data = /^data: (.{1,200})/m.exec(text)?.[1];
+    if (data !== undefined) return data;
+  }
+  return undefined;
+}
+
+describe("the routes of a small Express app", () => {
+  useServer("express");
+
+  it("ends a pull response at 16 MiB, and leaves the rest to the next pull", async () => {
+    // JSON writes each of these keys as 3 MiB.
+    await publishBatches("full", [8, "\0".repeat(MIB / 2)]);
+    expect([(await pull("full")).length, (await pull("full")).length]).toEqual([6, 2]);
+  });
+
+  it("skips more than 5 MiB of metadata, and a chunked message over 64 MiB", async () => {
+    await publishBatches("unfit", [1, "k".repeat(5 * MIB + 1)]);
+    await using producer = await client.createProducer({
+      topic: "unfit",
+      batchingEnabled: false,
+      chunkingEnabled: true,
+    });
+    await producer.send({ value: Buffer.alloc(64 * MIB + 1) });
+    await producer.send({ value: Buffer.from("end") });
+    expect((await pull("unfit")).map(({ data }) => data.length)).toEqual([4]);
+    expect(await firstEvent("unfit")).toContain("UNREADABLE");
+  });
+});
+
+describe("the routes of an Express app with a memory limit of 1 GiB", () => {
+  useServer("express", 4096);
+
+  it("skips a message that decompresses to more than 256 MiB", async () => {
+    await publish("huge", [256 * MIB + 1, 3]);
+    expect((await pull("huge")).map(({ data }) => data.length)).toEqual([4]);
+    expect(await firstEvent("huge")).toContain("UNREADABLE");
+  });
+});
+
 describe("a small embedded broker", () => {
   useServer("broker");
 
@@ -317,8 +366,15 @@ describe("a small embedded broker", () => {
   const avro = (fields: object[], extra: object = {}): SchemaInfo => schemaOf("AVRO", { ...record(fields), ...extra });
   const field = (tag: number, bytes: Buffer): Buffer =>
     Buffer.concat([Buffer.of(8 * tag + 2, 128 | (bytes.length & 127), bytes.length >> 7), bytes]);
-  const protobuf = (name: string, unknownFields: number): SchemaInfo => {
-    const file = field(1, Buffer.concat([field(1, Buffer.from("f")), field(4, field(1, Buffer.from(name)))]));
+  const protobuf = (name: string, unknownFields: number, packageName = ""): SchemaInfo => {
+    const file = field(
+      1,
+      Buffer.concat([
+        field(1, Buffer.from("f")),
+        field(2, Buffer.from(packageName)),
+        field(4, field(1, Buffer.from(name))),
+      ]),
+    );
     const set = Buffer.concat([file, Buffer.alloc(2 * unknownFields, "1200", "hex")]);
     return schemaOf("PROTOBUF_NATIVE", {
       fileDescriptorSet: set.toString("base64"),
@@ -354,6 +410,7 @@ describe("a small embedded broker", () => {
     ["thousand Avro steps", 980, 1010, (size) => [avro([]), defaults(size)]],
     ["Protobuf fields", 249_990, 250_001, (size) => [protobuf("M", size)]],
     ["characters of a Protobuf name", 1000, 1001, (size) => [protobuf("M".repeat(size), 0)]],
+    ["characters of a Protobuf package", 1000, 1001, (size) => [protobuf("M", 0, "p".repeat(size))]],
   ])("limits the %s of a schema: accepts %i, rejects %i", async (name, below, above, create) => {
     const register = async (size: number): Promise<void> => {
       const topic = `${name.replace(/\W/g, "")}${size}`;

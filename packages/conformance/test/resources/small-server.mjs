@@ -16,6 +16,15 @@ async function start() {
   if (kind === "express") {
     const pulsar = (await import("@pulsewire/express")).createPulsar({ client, logger });
     pulsar.websocket({ authorize: () => true }).attach(server);
+    const app = (await import("express")).default();
+    const allow = ["full", "unfit", "huge"].map((topic) => ({
+      topic,
+      subscription: topic,
+      subscriptionInitialPosition: "Earliest",
+    }));
+    app.use("/pull", pulsar.pull({ allow, ackDeadlineMs: 600_000 }));
+    app.get("/stream/:topic", pulsar.sse({ topic: ({ params }) => params.topic, from: "earliest" }));
+    server.on("request", app);
   } else {
     const gateway = new (await import("@pulsewire/gateway")).WebSocketGateway({ client, logger });
     server.on("upgrade", (...upgrade) => gateway.handleUpgrade(...upgrade));

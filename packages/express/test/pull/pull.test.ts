@@ -1,5 +1,6 @@
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
+import { Deferred } from "@pulsewire/protocol/internal";
 import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import type { ExpressPulsarOptions, PullOptions } from "../../src/index.ts";
@@ -211,4 +212,19 @@ it("accepts acknowledgements while long polls are at maxPendingRequestBytes", as
   const polls = [1, 2].map(() => post(`${url}/pull/jobs?waitMs=30000`, {}));
   expect((await Promise.race(polls)).status).toBe(429);
   expect((await post(`${url}/pull/ack`, { ackIds: [] })).status).toBe(200);
+});
+
+it("limits acknowledgements in progress to a quarter of maxPendingRequestBytes", async () => {
+  const authorize = vi.fn(async () => true);
+  const { url, pull } = await servePull({ authorize }, { maxPendingRequestBytes: 1_000_000 });
+  await post(`${url}/publish`, {});
+  // Counts as more than 100,000 bytes, and a request must leave as much room as it takes.
+  const body = { ackIds: (await pull()).map(({ ackId }) => ackId), padding: "x".repeat(50_000) };
+  const allowed = new Deferred<boolean>();
+  authorize.mockReturnValueOnce(allowed.promise);
+  const acknowledgements = [1, 2].map(async () => (await post(`${url}/pull/ack`, body)).status);
+  const first = await Promise.race(acknowledgements);
+  allowed.resolve(true);
+  expect(first).toBe(429);
+  expect(await Promise.all(acknowledgements)).toContain(200);
 });

@@ -38,7 +38,7 @@ async function startServer(partitions = 0) {
     const producer = await client.createProducer({ topic, compressionType: "LZ4", batchingEnabled: false });
     for (const size of sizes) await producer.send({ value: Buffer.alloc(size), properties });
   };
-  return { url, get, pull, send };
+  return { url, topic, get, pull, send };
 }
 
 async function lengthOf(response: AsyncIterable<Buffer>): Promise<number> {
@@ -86,10 +86,11 @@ it.each(["/json", "/none", "/own", "/pull/jobs"])(
 );
 
 it("delivers a pulled message just below the memory limit, and not one above it", async () => {
-  const { pull, send } = await startServer();
+  const { topic, pull, send } = await startServer();
   await send([128 * MIB, 127 * MIB, 1]);
   expect(Math.floor((await lengthOf(await pull())) / MIB)).toBe(169);
   expect(await lengthOf(await pull())).toBeLessThan(1000);
+  await broker.topics.get(topic).waitForBacklog("jobs", 3);
 });
 
 it("holds no payloads or properties for unacknowledged messages", async () => {

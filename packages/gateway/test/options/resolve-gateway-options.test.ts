@@ -26,3 +26,7 @@ it("lists every invalid or unknown option", () => {
     }),
   );
 });
+
+it("buffers 16 MiB for a session by default", () => {
+  expect(resolveGatewayOptions({ client }).maxBufferedBytes).toBe(16 * 1024 ** 2);
+});

@@ -124,3 +124,12 @@ it.each([
     }
   }
 });
+
+it("decompresses at most 256 MiB", async () => {
+  const decryption = new MessageDecryption({ ...reading(keys.privateKey), decompress: (_type, data) => data });
+  const { payload, context } = await encrypt(Buffer.from("a"), { compressionType: "LZ4" });
+  const decrypt = (uncompressedMessageSize: number) =>
+    decryption.decrypt(payload, { ...context, uncompressedMessageSize });
+  expect(await decrypt(256 * 1024 ** 2)).toHaveLength(1);
+  await expect(decrypt(256 * 1024 ** 2 + 1)).rejects.toMatchObject({ code: "CRYPTO" });
+});

@@ -134,3 +134,19 @@ it("leaves a proxy's password out of Node's error", () => {
   expect(explained.message).toBe("no tunnel via http://proxy:3128");
   expect(inspect(explained)).not.toContain("hunter2");
 });
+
+it("reconnects at the header of a frame over 100 MiB", async () => {
+  const server = createHttpServer();
+  const service = new WebSocketServer({ server });
+  closing.push(() => service.close());
+  const connecting = once(service, "connection");
+  const producer = await connect(await listen(server), 30_000).createProducer({ topic: "t" });
+  const states: string[] = [];
+  producer.on("stateChange", ({ state }) => states.push(state));
+  const header = Buffer.from("817f0000000000000000", "hex");
+  header.writeUInt32BE(100 * 1024 ** 2 + 1, 6);
+  const [socket, request] = await connecting;
+  request.socket.write(header);
+  expect((await once(socket, "close"))[0]).toBe(1009);
+  await expect.poll(() => states, { timeout: 30_000 }).toEqual(["reconnecting", "ready"]);
+});

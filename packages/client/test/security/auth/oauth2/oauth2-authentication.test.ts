@@ -345,3 +345,11 @@ function webToken(lifeSeconds: number): string {
   const claims = { sub: "orders", iat: 1_700_000_001, exp: 1_700_000_001 + lifeSeconds };
   return `e30.${Buffer.from(JSON.stringify(claims)).toString("base64url")}.x`;
 }
+
+it("accepts a response of 1 MiB, and rejects one byte more", async () => {
+  const body = '{"access_token":"large"}'.padEnd(1024 ** 2);
+  issuer.onToken = answer(200, body);
+  expect(await tokenOf(create())).toBe("large");
+  issuer.onToken = answer(200, `${body} `);
+  await expect(tokenOf(create())).rejects.toThrow("exceeds 1048576 bytes");
+});
