@@ -1,11 +1,9 @@
 import { z } from "zod";
 
-export const rowValidator: z.ZodType<Row> = z.object({
-  key: z.string(),
-  version: z.number(),
-  at: z.date(),
-  padding: z.string(),
-});
+const fields = { key: z.string(), version: z.coerce.number(), at: z.date(), padding: z.string() };
+/** The deploy allows longer notes. */
+export const oldValidator: z.ZodType<Row> = z.object({ ...fields, note: z.string().min(1).max(5).optional() });
+export const newValidator: z.ZodType<Row> = z.object({ ...fields, note: z.string().min(1).max(50).optional() });
 
 export interface Row {
   /** Starts with the row's channels, as in `c1+c4/17`. */
@@ -14,17 +12,22 @@ export interface Row {
   readonly version: number;
   readonly at: Date;
   readonly padding: string;
+  /** Set only in a row that the old definition rejects. */
+  readonly note?: string | undefined;
 }
 
 /** A message on the topic. A deletion is its key's last change, and an invalid message its key's only one. */
 export interface Change {
-  readonly kind: "row" | "deletion" | "invalid";
+  /** Only the new definition accepts a `newer` row. An `invalid` value names its channels, and a `corrupt` one does not. */
+  readonly kind: "row" | "newer" | "deletion" | "invalid" | "corrupt";
   readonly key: string;
   readonly version: number;
 }
 
 /** The key of an extra row in each snapshot, whose version says when it was read. */
 export const CLOCK = "clock";
+/** The key of a row that no definition accepts, and that never changes. */
+export const INVALID_ROW = "c0/imported";
 
 export function channelsOf(key: string): string[] {
   return key.split("/")[0]?.match(/[^+]+/g) ?? [];
@@ -41,8 +44,9 @@ export class Database {
   /** Each key's changes, in order. */
   readonly changes: Map<string, Change[]> = new Map();
 
-  write(key: string, padding = ""): Row {
-    const row = { key, version: this.record("row", key), at: new Date(this.version), padding };
+  write(key: string, padding = "", note?: string): Row {
+    const version = this.record(note === undefined ? "row" : "newer", key);
+    const row = { key, version, at: new Date(version), padding, note };
     this.rows.set(key, row);
     return row;
   }
@@ -64,6 +68,13 @@ export class Database {
   }
 
   snapshot(channels: readonly string[]): Row[] {
-    return [{ key: CLOCK, version: this.version, at: new Date(0), padding: "" }, ...this.rowsOf(channels)];
+    const clock = { key: CLOCK, version: this.version, at: new Date(0), padding: "" };
+    const invalid = isVisible(INVALID_ROW, channels) ? [{ ...clock, key: INVALID_ROW, note: "" }] : [];
+    return [clock, ...invalid, ...this.rowsOf(channels)].map(asFromDriver);
   }
+}
+
+/** pg and postgres.js return NULL as null, int8 as a string and bytea as a Buffer, whatever type the query claims. */
+function asFromDriver(row: Row): Row {
+  return { ...row, version: String(row.version), note: row.note ?? null, hash: Buffer.from(row.key) } as unknown as Row;
 }

@@ -26,18 +26,24 @@ export class Outbox {
     await Promise.all(Array.from({ length: count }, () => this.#changeOne("x".repeat(paddingBytes))));
   }
 
-  async create(channels: readonly string[], padding = ""): Promise<void> {
+  async create(channels: readonly string[], padding = "", note?: string): Promise<void> {
     const { database, producer } = this.#parts;
     const key = this.#newKey(channels);
-    await this.#publish(producer, key, database.write(key, padding));
+    await this.#publish(producer, key, database.write(key, padding, note));
+  }
+
+  /** Creates a row in `c1` that only the new definition accepts. */
+  createNewer(): Promise<void> {
+    return this.create(["c1"], "", "a longer note");
   }
 
   /** Publishes an invalid message in `c0` or in no channel, so that most pages must not notice any. */
   async publishInvalid(): Promise<void> {
     const { database, dice, rawProducer } = this.#parts;
     const key = this.#newKey(dice.pick([["c0"], []]));
-    database.record("invalid", key);
-    await this.#publish(rawProducer, key, Buffer.from(dice.pick(["{", '{"key":"c1/1"}'])));
+    const kind = dice.pick(["invalid", "corrupt"]);
+    database.record(kind, key);
+    await this.#publish(rawProducer, key, Buffer.from(kind === "corrupt" ? "{" : JSON.stringify({ key })));
   }
 
   /** Runs an action while no message is pending. An unload could otherwise store one twice. */

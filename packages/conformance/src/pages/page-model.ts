@@ -1,4 +1,4 @@
-import { type Change, CLOCK, channelsOf, type Database, isVisible, type Row } from "./database.ts";
+import { type Change, CLOCK, channelsOf, type Database, INVALID_ROW, isVisible, type Row } from "./database.ts";
 import type { Settings } from "./settings.ts";
 
 /** `followEvents` with or without `onSnapshot`, or a client that behaves like an `EventSource`. */
@@ -22,6 +22,9 @@ export class PageModel {
   #connections = 0;
   #invalidGaps = 0;
   #needsSnapshot = false;
+  #hasGapSinceSnapshot = false;
+  /** The versions of all messages so far. */
+  readonly #versions = new Set<number>();
 
   constructor(kind: PageKind, database: Database, settings: Settings) {
     this.#kind = kind;
@@ -59,6 +62,7 @@ export class PageModel {
     const next = this.#nextDue(key);
     if (next !== undefined && next.version < version) this.fail(`got ${name}, but missed version ${next.version}`);
     this.#received.set(key, version);
+    this.#versions.add(version);
     if (row === null) this.#shown.delete(key);
     else if (version > (this.#shown.get(key) ?? 0)) this.#shown.set(key, version);
   }
@@ -69,15 +73,23 @@ export class PageModel {
     if (rows.some(({ key }) => !isVisible(key, this.channels))) this.fail("got a snapshot of another channel");
     // A page may also get one once it is 100 histories behind.
     const canResume = this.#settings.hasRetention && 100 * this.#settings.maxHistoryMessages > this.#database.version;
-    if (canResume && !this.#needsSnapshot && this.#ownGaps === 0) this.fail("got a snapshot although it could resume");
+    const hasReason = this.#needsSnapshot || this.#ownGaps > 0 || isVisible(INVALID_ROW, this.channels);
+    if (canResume && !hasReason) this.fail("got a snapshot although it could resume");
     this.#needsSnapshot = false;
+    this.#hasGapSinceSnapshot = false;
     this.#shown = new Map(rows.map(({ key, version }) => [key, version]));
     this.#startOver(clock?.version ?? 0);
   }
 
   onGap(code: string): void {
     this.trace.push(`gap ${code} at ${this.#database.version}`);
-    if (this.#kind === "snapshots") this.fail(`got the gap ${code} in place of a snapshot`);
+    if (this.#kind === "snapshots") {
+      const hasNewer = this.#unsendable(this.channels).some(({ kind }) => kind === "newer");
+      const mayLackRow = hasNewer || isVisible(INVALID_ROW, this.channels);
+      if (code !== "INVALID_VALUE" || !mayLackRow) this.fail(`got the gap ${code} in place of a snapshot`);
+      this.#hasGapSinceSnapshot = true;
+      return;
+    }
     if (code === "INVALID_VALUE") {
       const own = this.#ownGaps;
       this.#invalidGaps += 1;
@@ -94,18 +106,28 @@ export class PageModel {
     this.trace.push(`FAULT: ${fault}`);
   }
 
-  /** Returns something that the page still has to get, or undefined if it is up to date. */
-  lacks(): string | undefined {
+  /**
+   * Returns something that the page still has to get, or undefined if it is up to date.
+   *
+   * @param isAllNew whether the page and every server have the new definition. Until then, a gap can replace a newer row.
+   */
+  lacks(isAllNew: boolean): string | undefined {
     if (this.#connections === 0) return "a connection";
     for (const key of this.#database.changes.keys()) {
       const next = this.#nextDue(key);
       if (next !== undefined) return `${key}@${next.version}`;
     }
     if (this.#kind !== "snapshots") {
-      const invalid = this.#unsendable(this.channels).find((change) => this.#isDue(change));
-      return invalid && this.#invalidGaps === 0 ? `the gap for ${invalid.key}` : undefined;
+      const missed = this.#unsendable(this.channels).filter(
+        (each) => this.#isDue(each) && !this.#versions.has(each.version),
+      );
+      return missed.length > this.#invalidGaps ? `a gap for one of ${missed.map(({ key }) => key).join()}` : undefined;
     }
-    const rows = this.#database.rowsOf(this.channels);
+    if (isVisible(INVALID_ROW, this.channels) && !this.#hasGapSinceSnapshot) return `the gap for ${INVALID_ROW}`;
+    const mayLackNewer = !isAllNew && this.#hasGapSinceSnapshot;
+    const rows = this.#database
+      .rowsOf(this.channels)
+      .filter(({ key, note }) => !mayLackNewer || note === undefined || this.#shown.has(key));
     const stale = rows.find(({ key, version }) => this.#shown.get(key) !== version);
     if (stale !== undefined) return `the row ${stale.key}@${stale.version}`;
     return rows.length === this.#shown.size ? undefined : "a deletion";
@@ -137,11 +159,14 @@ export class PageModel {
     return kind === "row" || (kind === "deletion" && this.#kind !== "plain");
   }
 
-  /** Returns the changes that are a gap for this page. With `filterNull`, a plain client gets deletions as `null`. */
+  /** Returns the changes that can be a gap for this page. With `filterNull`, a plain client gets deletions as `null`. */
   #unsendable(channels: readonly string[]): Change[] {
     const { hasOfKey, hasFilter } = this.#settings;
-    const isGap = (change: Change): boolean => change.kind === "invalid" || (!this.#isSent(change) && !hasFilter);
-    const changes = hasOfKey ? [...this.#database.changes.values()].flat() : [];
+    const isGap = (change: Change): boolean => {
+      if (change.kind === "newer" || change.kind === "invalid") return true;
+      return hasOfKey && (change.kind === "corrupt" || (!this.#isSent(change) && !hasFilter));
+    };
+    const changes = [...this.#database.changes.values()].flat();
     return changes.filter((change) => isGap(change) && isVisible(change.key, channels));
   }
 }

@@ -9,6 +9,8 @@ export interface Page {
   readonly name: string;
   readonly kind: PageKind;
   readonly model: PageModel;
+  /** Whether the page has the old definition. */
+  readonly isOld: boolean;
   /** The channels that the next connection asks for, in its token. */
   channels: readonly string[];
 }

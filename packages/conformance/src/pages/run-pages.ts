@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import type { BrokerUnderTest } from "../broker/broker-adapter.ts";
 import type { BehaviourContext } from "../suite/behaviour-context.ts";
-import { Database, rowValidator } from "./database.ts";
+import { Database, newValidator, oldValidator } from "./database.ts";
 import { Dice } from "./dice.ts";
 import { type Instance, startInstance } from "./instance.ts";
 import { startLoadBalancer } from "./load-balancer.ts";
@@ -21,7 +21,7 @@ type Context = BehaviourContext<BrokerUnderTest>;
 
 /**
  * Many pages follow their channels while rows change, connections are cut and servers restart. The seed decides the
- * settings and the steps, but not their timing.
+ * settings and the steps, but not their timing. With an even seed, old and new servers run side by side until the end.
  *
  * @throws if a page gets what it must not, or does not end up to date
  */
@@ -29,7 +29,8 @@ export async function runPages(context: Context, seed: number): Promise<void> {
   const dice = new Dice(seed);
   const settings = chooseSettings(dice);
   const partitions = await createTopic(context, settings);
-  const topic = defineTopic({ name: context.topic, validator: rowValidator });
+  const topic = defineTopic({ name: context.topic, validator: newValidator });
+  const oldTopic = defineTopic({ name: context.topic, validator: oldValidator });
   const database = new Database();
   const client = context.connect({ backoff: { initialMs: 5, maxMs: 50 } });
   const producer = await client.createProducer({ topic, batchingEnabled: settings.isBatched });
@@ -44,13 +45,15 @@ export async function runPages(context: Context, seed: number): Promise<void> {
   const toBroker = await context.startProxy();
   const printed = new Set<string>();
   const { serviceUrl } = toBroker;
-  const application = { serviceUrl, topic, database, outbox, settings, dice: dice.fork(), printed };
+  const application = { serviceUrl, database, outbox, settings, dice: dice.fork(), printed };
   const instances: Instance[] = [];
   context.onEnd(() => Promise.all(instances.map(({ shutdown }) => shutdown())));
   const balancer = await startLoadBalancer(dice.fork());
   context.onEnd(() => balancer.close());
+  let isDeployed = seed % 2 === 1;
   const addInstance = async (): Promise<void> => {
-    const instance = await startInstance(application);
+    const isOld = !isDeployed && instances.length % 2 === 0;
+    const instance = await startInstance({ ...application, topic: isOld ? oldTopic : topic });
     instances.push(instance);
     balancer.ports.push(instance.port);
   };
@@ -70,23 +73,26 @@ export async function runPages(context: Context, seed: number): Promise<void> {
   const join = (): void => {
     const kind = dice.oneIn(6) ? "plain" : settings.hasSnapshot && !dice.oneIn(3) ? "snapshots" : "messages";
     const model = new PageModel(kind, database, settings);
+    const isOld = kind !== "plain" && dice.oneIn(5);
     const page: Page = {
-      name: `page ${pages.length} (${kind})`,
+      name: `page ${pages.length} (${kind}${isOld ? ", old" : ""})`,
+      isOld,
       kind,
       model,
       channels: chooseChannels(dice, settings),
     };
     pages.push(page);
-    void visit(page, { url: balancer.url, topic, dice: dice.fork(), signal });
+    void visit(page, { url: balancer.url, topic: isOld ? oldTopic : topic, dice: dice.fork(), signal });
   };
+  const lackOf = (page: Page | undefined): string | undefined => page?.model.lacks(isDeployed && !page.isOld);
   const catchUp = async (): Promise<void> => {
     let [awaited, deadline] = ["", 0];
     for (;;) {
-      const late = pages.find(({ model }) => model.lacks() !== undefined);
+      const late = pages.find((page) => lackOf(page) !== undefined);
       // On a busy machine a page is slow, but only one that has lost a message stops.
-      const next = `${late?.name} ${late?.model.lacks()}`;
+      const next = `${late?.name} ${lackOf(late)}`;
       if (next !== awaited) [awaited, deadline] = [next, performance.now() + CATCH_UP_MS];
-      if (performance.now() > deadline) late?.model.fail(`still lacks ${late.model.lacks()}`);
+      if (performance.now() > deadline) late?.model.fail(`still lacks ${lackOf(late)}`);
       const failed = pages.find(({ model }) => model.faults.length > 0);
       if (failed !== undefined) throw new Error(explain(failed, settings, log, printed));
       if (late === undefined) return;
@@ -107,6 +113,7 @@ export async function runPages(context: Context, seed: number): Promise<void> {
     burst: [4, () => send(outbox.change(60))],
     "large rows": [1, () => send(outbox.change(3, 70_000))],
     invalid: [4, () => send(outbox.publishInvalid())],
+    "newer row": [4, () => send(outbox.createNewer())],
     join: [8, () => [join(), join(), join()]],
     "new channels": [6, () => Object.assign(dice.pick(pages), { channels: chooseChannels(dice, settings) })],
     "cut some": [8, () => balancer.cutSome()],
@@ -129,8 +136,13 @@ export async function runPages(context: Context, seed: number): Promise<void> {
     await steps[name]?.[1]();
     await sleep(dice.below(30));
   }
-  await Promise.all(sending);
+  await Promise.all([...sending, outbox.createNewer()]);
   await catchUp();
+  if (!isDeployed) {
+    isDeployed = true;
+    log.push(`end of the deploy at ${database.version}`);
+    for (let count = 0; count < settings.instances; count++) await replaceOldest(false);
+  }
   // Shows that every stream is still alive, and brings out late duplicates.
   await Promise.all(Array.from({ length: settings.channels }, (_, index) => outbox.create([`c${index}`])));
   await catchUp();

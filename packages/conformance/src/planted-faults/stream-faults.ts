@@ -1,6 +1,7 @@
 import type { Fault } from "./fault.ts";
 
 const CHANNELS = "express/test/sse/channels.test.ts";
+const INVALID_VALUES = "express/test/sse/invalid-values.test.ts";
 const SNAPSHOTS = "express/test/sse/snapshots.test.ts";
 
 /** Faults in the channels and snapshots of event streams. */
@@ -43,8 +44,29 @@ export const STREAM_FAULTS: readonly Fault[] = [
   {
     name: "a page's position passes a gap before it has the new snapshot",
     file: "express/src/sse/event-stream.ts",
-    find: 'this.#feed.id === "" ? "" : id;',
-    replace: "id;",
+    find: "return this.#feed.id;",
+    replace: "return id;",
     caughtBy: SNAPSHOTS,
+  },
+  {
+    name: "a page still lacks a row after it has moved to a server that accepts the row",
+    file: "express/src/sse/snapshot-feed.ts",
+    find: "snapshot.invalidRows === 0",
+    replace: "true",
+    caughtBy: INVALID_VALUES,
+  },
+  {
+    name: "each invalid message makes a page repeat its query",
+    file: "express/src/sse/snapshot-feed.ts",
+    find: "if (waitMs > 0)",
+    replace: "if (waitMs > MAX_PAUSE_MS)",
+    caughtBy: INVALID_VALUES,
+  },
+  {
+    name: "a page gets the data of a message whose channel came from an invalid value",
+    file: "express/src/sse/event-data.ts",
+    find: "    rejected.add(message);",
+    replace: "",
+    caughtBy: INVALID_VALUES,
   },
 ];

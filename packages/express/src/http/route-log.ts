@@ -38,6 +38,11 @@ export class RouteLog extends OperatorLog {
     this.skipped(`${what}, ${id} of ${topic}`, reason, { topic, messageId: id });
   }
 
+  /** Has its own limit, so that invalid messages cannot hide a row. */
+  skippedRows(what: string, reason: unknown, fields: Readonly<Record<string, unknown>>): void {
+    this.failure("incomplete snapshot", "PULSEWIRE_SKIPPED_MESSAGE", escaped(what), reason, { level: "warn", fields });
+  }
+
   /** @param what such as "an event stream of news" */
   evicted(what: string): void {
     const remedy = "raise --max-old-space-size, or allow fewer streams";

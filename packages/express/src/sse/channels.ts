@@ -1,18 +1,20 @@
-import type { Message, Schema } from "@pulsewire/client";
-import { isPromise, isText, warnOnce } from "@pulsewire/protocol/internal";
+import type { Message } from "@pulsewire/client";
+import { type DefinitionParts, isPromise, isText, warnOnce } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
-import { MAX_EVENT_BYTES, sizeOf } from "./event-data.ts";
+import { hasNullValue, isRejected, MAX_EVENT_BYTES, sizeOf } from "./event-data.ts";
 import { Gap } from "./gaps.ts";
 import { ParsedValues } from "./parsed-values.ts";
 import type { SseChannels } from "./sse-options.ts";
 import type { FeedItem } from "./stream-feed.ts";
+import { unvalidated } from "./unvalidated-message.ts";
 
 /** Undefined stands for all: an item for every page, or a page on a route without channels. */
 export type Channels = readonly string[] | undefined;
 
 const NO_CHANNELS: readonly string[] = [];
+const NO_VALUE = "it has no value, so it needs a key and channels.ofKey";
 const NAMES = "a string or a list of strings";
 
 export function overlap(one: Channels, other: Channels): boolean {
@@ -42,8 +44,8 @@ export class ChannelRules {
     throw new HttpProblem(403, "FORBIDDEN", "This request has no channel.");
   }
 
-  /** Never throws. @param schema set for a topic definition */
-  ofItem(item: FeedItem, schema: Schema<unknown> | undefined): Channels {
+  /** Never throws. */
+  ofItem(item: FeedItem, definition: DefinitionParts | undefined): Channels {
     const { log } = this.#callbacks;
     if (item instanceof Gap) {
       // A deletion by the broker may concern anyone, but one user's bad message is not another's gap.
@@ -52,36 +54,57 @@ export class ChannelRules {
       return NO_CHANNELS;
     }
     try {
-      return this.#ofMessage(item, schema);
+      return this.#ofMessage(item, definition);
     } catch (error) {
       log.skippedMessage("an event stream found no channel for a message", item, error);
       return NO_CHANNELS;
     } finally {
-      if (schema !== undefined) ParsedValues.shared.add(item);
+      if (definition !== undefined) ParsedValues.shared.add(item);
     }
   }
 
-  #ofMessage(message: Message<unknown>, schema: Schema<unknown> | undefined): readonly string[] {
+  #ofMessage(message: Message<unknown>, definition: DefinitionParts | undefined): readonly string[] {
     const { of, ofKey } = this.#given;
-    const fault = schema === undefined ? undefined : faultOf(message);
-    const hasValue = fault === undefined && !message.isNull;
-    if (!hasValue && ofKey !== undefined && message.key !== undefined) {
-      const names = namesIn("channels.ofKey", ofKey(message.key, message));
-      if (names.length > 0 || message.isNull) return names;
+    const fault = definition && faultOf(message);
+    if (definition !== undefined && fault !== undefined) return this.#ofInvalid(message, definition, fault);
+    if (hasNullValue(message, definition?.schema)) {
+      if (ofKey !== undefined && message.key !== undefined) {
+        const names = this.#ofKey(message);
+        if (names.length > 0 || message.isNull) return names;
+      }
+      if (definition !== undefined) throw NO_VALUE;
     }
-    if (fault !== undefined) throw fault;
     return namesIn("channels.of", of(message));
+  }
+
+  /** Returns the channels that get a gap. The value may be a real change, from a server with a newer definition. */
+  #ofInvalid(message: Message<unknown>, definition: DefinitionParts, fault: unknown): readonly string[] {
+    const { of } = this.#given;
+    let names = this.#ofKey(message);
+    try {
+      if (names.length === 0) names = namesIn("channels.of", of(unvalidated(message, definition)));
+    } catch {
+      // `of` is written for valid values, so the fault is the better reason.
+    }
+    if (names.length === 0) throw fault;
+    this.#callbacks.log.skippedMessage("an event stream skipped an invalid message", message, fault);
+    return names;
+  }
+
+  #ofKey(message: Message<unknown>): readonly string[] {
+    const { ofKey } = this.#given;
+    return message.key === undefined ? NO_CHANNELS : namesIn("channels.ofKey", ofKey?.(message.key, message));
   }
 }
 
-/** Returns why a message of a definition has no value for `of`. */
+/** Returns why no page can get the value of a definition's message. */
 function faultOf(message: Message<unknown>): unknown {
   if (sizeOf(message) > MAX_EVENT_BYTES) return new Gap("TOO_LARGE").detail;
-  try {
-    return message.value === null ? "it has no value, so it needs a key and channels.ofKey" : undefined;
-  } catch (error) {
-    return error;
-  }
+  let fault: unknown;
+  isRejected(message, (error) => {
+    fault = error;
+  });
+  return fault;
 }
 
 /** Copies a list, because it may be part of a value that is released or changed. */

@@ -15,14 +15,26 @@ const MIN_REMEMBERED_BYTES = 1024;
 /** The clients of a shared reader validate and encode each message once. */
 const defined = new WeakMap<Message<unknown>, Buffer | Gap>();
 
-/** Whether a message has no value, or one that its definition reads as null. */
+/** A rejection is final. Such a message's channels come from an unchecked value, so no page may get its data. */
+const rejected = new WeakSet<Message<unknown>>();
+
+/** Whether a message's definition rejects its value. @param onRejected called once for each message */
+export function isRejected(message: Message<unknown>, onRejected: (error: unknown) => void): boolean {
+  if (rejected.has(message)) return true;
+  try {
+    if (!defined.has(message) && !message.isNull && sizeOf(message) <= MAX_EVENT_BYTES) void message.value;
+    return false;
+  } catch (error) {
+    rejected.add(message);
+    onRejected(error);
+    return true;
+  }
+}
+
+/** Whether a message has no value, or one that its definition reads as null. Check `isRejected` first. */
 export function hasNullValue(message: Message<unknown>, schema: Schema<unknown> | undefined): boolean {
   if (message.isNull || schema === undefined || defined.has(message)) return message.isNull;
-  try {
-    return sizeOf(message) <= MAX_EVENT_BYTES && message.value === null;
-  } catch {
-    return false;
-  }
+  return sizeOf(message) <= MAX_EVENT_BYTES && message.value === null;
 }
 
 /** Like `data.length`, without creating a view of the payload. */

@@ -8,8 +8,9 @@ import { Gap } from "./gaps.ts";
 import { type MessageEventParts, MessageEvents } from "./message-events.ts";
 import type { StreamStart } from "./open-reader.ts";
 import { PartitionKeys } from "./partition-keys.ts";
-import { Snapshot, SnapshotFeed } from "./snapshot-feed.ts";
-import { HISTORY_CHANGED, type StreamFeed } from "./stream-feed.ts";
+import { SnapshotFeed } from "./snapshot-feed.ts";
+import { Snapshot } from "./snapshots.ts";
+import { type FeedItem, HISTORY_CHANGED, type StreamFeed } from "./stream-feed.ts";
 
 /** Abort reason for a normal end: a disconnect, the maximum age or a shutdown. */
 export const ENDING: unique symbol = Symbol("ending");
@@ -138,22 +139,20 @@ export class EventStream {
     this.#parts.ending.signal.throwIfAborted();
     const item = await this.#feed.next();
     if (item === undefined) return false;
-    const { id } = this.#feed;
+    let { id } = this.#feed;
     this.#isSending = true;
     try {
-      if (item instanceof Snapshot) {
-        this.#messages.hold(item.data);
-        await this.#write(id, formatSnapshot(id, item.data));
-      } else {
+      if (item instanceof Snapshot) await this.#sendSnapshot(id, item);
+      else {
         const event = item instanceof Gap ? item : await this.#messages.of(id, item);
-        if (event !== undefined) await (event instanceof Gap ? this.#sendGap(id, event) : this.#write(id, event));
+        if (event instanceof Gap) id = await this.#sendGap(id, event, item);
+        else if (event !== undefined) await this.#write(id, event);
       }
     } finally {
       this.#messages.release();
     }
     this.#isSending = false;
-    // The position must not pass a gap before the snapshot that replaces it has been sent.
-    this.#passed = this.#feed.id === "" ? "" : id;
+    this.#passed = id;
     return true;
   }
 
@@ -168,17 +167,33 @@ export class EventStream {
     this.#sentId = id;
   }
 
-  async #sendGap(id: string, gap: Gap): Promise<void> {
+  async #sendSnapshot(id: string, { data, invalidRows }: Snapshot): Promise<void> {
+    this.#messages.hold(data);
+    await this.#write(id, formatSnapshot(id, data));
+    if (invalidRows === 0) return;
+    const detail = `The snapshot leaves out ${invalidRows} invalid ${invalidRows === 1 ? "row" : "rows"}.`;
+    await this.#write(id, [formatGap(id, { code: "INVALID_VALUE", detail })]);
+  }
+
+  /** Resolves with the position after the gap. */
+  async #sendGap(id: string, gap: Gap, item: FeedItem): Promise<string> {
     const { callbacks, topics, start } = this.#parts;
     const isForeignId = start.kind === "resume" && !PartitionKeys.occurIn(start.id);
     if (gap.code === "TOO_LARGE" || gap.code === "UNREADABLE") {
       const what = `${this.#name} skipped a message before the event id ${id}`;
       callbacks.log.skipped(what, gap.detail, { topics, id });
     }
-    if (this.#feed instanceof SnapshotFeed) return this.#feed.requireSnapshot();
+    if (this.#feed instanceof SnapshotFeed) {
+      const isBadMessage = item instanceof Gap ? item.code === "UNREADABLE" : !item.isNull;
+      if (isBadMessage) this.#feed.scheduleSnapshot();
+      else this.#feed.requireSnapshot();
+      // Unlike `id`, this does not let the page resume without that snapshot.
+      return this.#feed.id;
+    }
     // An id from another library is a supported way to start, so only clients that ask get an event.
     const isEvent = gap.code !== "UNKNOWN_POSITION" || !isForeignId || this.#hasPositionEvents;
     await this.#events.write(isEvent ? formatGap(id, gap) : `${formatComment(gap.detail)}\n`);
+    return id;
   }
 
   #isTurnOver(): boolean {

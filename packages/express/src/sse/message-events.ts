@@ -3,7 +3,7 @@ import { MemoryBudget } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import type { Callbacks } from "../http/callbacks.ts";
-import { definedData, hasNullValue, mappedData, payloadData } from "./event-data.ts";
+import { definedData, hasNullValue, isRejected, mappedData, payloadData } from "./event-data.ts";
 import { formatEvent, formatNull } from "./event-text.ts";
 import { Gap } from "./gaps.ts";
 import { type HeldBytes, holdBytes } from "./held-bytes.ts";
@@ -44,6 +44,9 @@ export class MessageEvents {
     const event = eventProperty === undefined ? undefined : message.properties[eventProperty];
     this.hold(message.data);
     this.#limitValue(message);
+    if (schema !== undefined && isRejected(message, (error) => this.#printInvalid(message, error))) {
+      return new Gap("INVALID_VALUE");
+    }
     if (this.#sendsNull() && hasNullValue(message, schema)) return this.#ofNull(id, event, message);
     const defined = this.#definedData(message);
     if (defined instanceof Gap) return defined;
@@ -100,13 +103,17 @@ export class MessageEvents {
 
   /** Returns undefined without a definition. Ending the stream at an invalid message would resume at the same one. */
   #definedData(message: Message<unknown>): Buffer | Gap | undefined {
-    const { schema, callbacks } = this.#parts;
+    const { schema } = this.#parts;
     try {
       return schema && definedData(message, schema);
     } catch (error) {
-      callbacks.log.skippedMessage("an event stream skipped an invalid message", message, error);
+      this.#printInvalid(message, error);
       return new Gap("INVALID_VALUE");
     }
+  }
+
+  #printInvalid(message: Message<unknown>, error: unknown): void {
+    this.#parts.callbacks.log.skippedMessage("an event stream skipped an invalid message", message, error);
   }
 
   async #map(

@@ -1,18 +1,13 @@
 import { createHash } from "node:crypto";
 import { isPersistent } from "../broker/topic-name.ts";
 import type { StreamStart } from "./open-reader.ts";
-import type { Page, Snapshots } from "./snapshots.ts";
+import type { Page, Snapshot, Snapshots } from "./snapshots.ts";
 import type { FeedItem, StreamFeed } from "./stream-feed.ts";
 import type { SwitchingFeed } from "./switching-feed.ts";
 
-/** A page's current state, as the data of its event. */
-export class Snapshot {
-  readonly data: Buffer;
-
-  constructor(data: Buffer) {
-    this.data = data;
-  }
-}
+/** The pause between the snapshots that bad messages cause. It doubles while they keep coming. */
+const FIRST_PAUSE_MS = 1000;
+const MAX_PAUSE_MS = 30_000;
 
 /** The feed of a page that gets snapshots. It has no position while one is due, so the page cannot resume without it. */
 export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {
@@ -21,6 +16,12 @@ export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {
   readonly #snapshots: Snapshots;
   readonly #suffix: string;
   #isDue: boolean;
+  /** A page that lacks a row or a message must not resume, because its next server may accept that value. */
+  #isComplete = true;
+  #pauseMs = 0;
+  #pauseEndMs = Number.NEGATIVE_INFINITY;
+  /** Set while a snapshot waits for the end of the pause. */
+  #timer: NodeJS.Timeout | undefined;
 
   private constructor(source: SwitchingFeed, page: Page, snapshots: Snapshots, suffix: string, isDue: boolean) {
     this.#source = source;
@@ -48,7 +49,7 @@ export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {
   }
 
   get id(): string {
-    return this.#isDue ? "" : this.#source.id + this.#suffix;
+    return this.#isDue ? "" : this.#source.id + (this.#isComplete ? this.#suffix : "");
   }
 
   get isAtGap(): boolean {
@@ -60,22 +61,41 @@ export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {
     this.#isDue = true;
   }
 
+  /** Like `requireSnapshot`, but limits the queries that a run of bad messages causes. Messages continue meanwhile. */
+  scheduleSnapshot(): void {
+    this.#isComplete = false;
+    if (this.#timer !== undefined) return;
+    const nowMs = performance.now();
+    const waitMs = this.#pauseEndMs - nowMs;
+    this.#pauseMs = waitMs < -MAX_PAUSE_MS ? FIRST_PAUSE_MS : Math.min(2 * this.#pauseMs, MAX_PAUSE_MS);
+    this.#pauseEndMs = Math.max(nowMs, this.#pauseEndMs) + this.#pauseMs;
+    if (waitMs > 0) this.#timer = setTimeout(() => this.#source.interrupt(), waitMs);
+    else this.requireSnapshot();
+  }
+
   whenReady(): Promise<void> | undefined {
     return this.#isDue ? undefined : this.#source.whenReady();
   }
 
   next(): Promise<FeedItem | Snapshot | undefined> {
-    return this.#isDue ? this.#load() : this.#source.next();
+    if (this.#isDue) return this.#load();
+    const next = this.#source.next();
+    // A page does not reconnect after the end of its topic.
+    return this.#timer === undefined ? next : next.then<FeedItem | Snapshot>((item) => item ?? this.#load());
   }
 
   close(): Promise<void> {
+    clearTimeout(this.#timer);
     return this.#source.close();
   }
 
   async #load(): Promise<Snapshot> {
-    const data = await this.#snapshots.load(this.#page, () => this.#source.restart());
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    const snapshot = await this.#snapshots.load(this.#page, () => this.#source.restart());
     this.#isDue = false;
-    return new Snapshot(data);
+    this.#isComplete = snapshot.invalidRows === 0;
+    return snapshot;
   }
 }
 

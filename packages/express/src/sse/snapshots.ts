@@ -1,19 +1,32 @@
-import type { Schema } from "@pulsewire/client";
 import { Limiter } from "@pulsewire/client/internal";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, untilAborted } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
-import { isJsonSchema } from "../broker/route-topic.ts";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
-import { toJsonText } from "../http/json-text.ts";
 import { MAX_EVENT_BYTES } from "./event-data.ts";
 import type { FeedClient } from "./feed-cursor.ts";
+import { nameOfRow, textOfRow } from "./snapshot-rows.ts";
 import type { SnapshotOptions } from "./sse-options.ts";
+
+const MAX_PRINTED_ROWS = 10;
+const TOO_LARGE = `exceeds the limit of ${MAX_EVENT_BYTES} bytes for an event`;
 
 export interface Page extends FeedClient {
   readonly request: Request;
   readonly topics: readonly string[];
-  /** Set for a topic definition. */
-  readonly schema: Schema<unknown> | undefined;
+  readonly definition: DefinitionParts | undefined;
+}
+
+/** A page's current state. */
+export class Snapshot {
+  /** The data of its event: a JSON array of each row's text. */
+  readonly data: Buffer;
+  /** The number of rows that it leaves out. */
+  readonly invalidRows: number;
+
+  constructor(data: Buffer, invalidRows: number) {
+    this.data = data;
+    this.invalidRows = invalidRows;
+  }
 }
 
 /** Loads a route's snapshots, a few at a time, because a deploy can bring all pages at once. */
@@ -28,12 +41,8 @@ export class Snapshots {
     this.#callbacks = callbacks;
   }
 
-  /**
-   * Resolves with the data of a snapshot event: a JSON array of each value's text.
-   *
-   * @param notePosition runs just before the route's callback
-   */
-  async load(page: Page, notePosition: () => Promise<void>): Promise<Buffer> {
+  /** @param notePosition runs just before the route's callback */
+  async load(page: Page, notePosition: () => Promise<void>): Promise<Snapshot> {
     await this.#turns.acquire(1, page.signal);
     try {
       await notePosition();
@@ -47,39 +56,41 @@ export class Snapshots {
     return untilAborted(page.signal, () => loading);
   }
 
-  async #query({ request, channels = [], schema }: Page): Promise<Buffer> {
+  async #query(page: Page): Promise<Snapshot> {
+    const { request, channels = [] } = page;
     try {
-      return encode(await this.#callbacks.wait("snapshot", this.#load(request, [...channels])), schema);
+      return this.#encode(await this.#callbacks.wait("snapshot", this.#load(request, [...channels])), page);
     } catch (cause) {
       // An error with a 4xx status would pass for the caller's mistake, and not be printed.
       throw new Error("could not load a snapshot", { cause });
     }
   }
-}
 
-function encode(values: unknown, schema: Schema<unknown> | undefined): Buffer {
-  if (!Array.isArray(values)) throw new TypeError(wrongResult("snapshot", "an array", values));
-  const texts: string[] = [];
-  let bytes = 0;
-  for (const value of values) {
-    const text = JSON.stringify(textOf(value, schema));
-    bytes += Buffer.byteLength(text) + 1;
-    if (bytes > MAX_EVENT_BYTES)
-      throw new RangeError(`the snapshot exceeds the limit of ${MAX_EVENT_BYTES} bytes for an event`);
-    texts.push(text);
+  #encode(rows: unknown, { definition, topics, channels }: Page): Snapshot {
+    if (!Array.isArray(rows)) throw new TypeError(wrongResult("snapshot", "an array", rows));
+    const texts: string[] = [];
+    const names: string[] = [];
+    let firstError: unknown;
+    let bytes = 0;
+    for (const [index, row] of rows.entries()) {
+      try {
+        const text = JSON.stringify(textOfRow(row, definition));
+        const size = Buffer.byteLength(text) + 1;
+        if (size > MAX_EVENT_BYTES) throw new RangeError(`the row ${TOO_LARGE}`);
+        bytes += size;
+        texts.push(text);
+      } catch (error) {
+        firstError ??= error;
+        if (names.length < MAX_PRINTED_ROWS) names.push(nameOfRow(row, index, definition));
+      }
+      if (bytes > MAX_EVENT_BYTES) throw new RangeError(`the snapshot ${TOO_LARGE}`);
+    }
+    const invalidRows = rows.length - texts.length;
+    if (invalidRows > 0) {
+      const owner = channels === undefined ? "" : ` for ${channels.join(", ").slice(0, 200)}`;
+      const what = `a snapshot of ${topics.join(", ")}${owner} left out ${invalidRows} of ${rows.length} rows`;
+      this.#callbacks.log.skippedRows(`${what} (${names.join("; ")})`, firstError, { topics });
+    }
+    return new Snapshot(Buffer.from(`[${texts.join()}]`), invalidRows);
   }
-  return Buffer.from(`[${texts.join()}]`);
-}
-
-/** Returns the data that an event would have if the value were published. */
-function textOf(given: unknown, schema: Schema<unknown> | undefined): string {
-  let value = given;
-  if (schema !== undefined) {
-    const payload = schema.encode(given);
-    value = isJsonSchema(schema) ? payload : schema.decode(payload);
-  }
-  if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.length).toString();
-  const text = typeof value === "string" ? value : toJsonText(value);
-  if (text === undefined) throw new TypeError(wrongResult("snapshot", "strings or JSON values", value));
-  return text;
 }

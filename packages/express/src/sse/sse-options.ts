@@ -101,11 +101,14 @@ export interface SseChannels<Received = Message<Uint8Array>> {
   /**
    * Returns a message's channels, or undefined for none. It runs once for all pages, and must not be async. If it throws
    * or returns anything else, the server prints that, and no page gets the message.
+   *
+   * If the definition rejects a value and `ofKey` gives no channel, `value` is the stored JSON, not validated. The
+   * channels that it returns then get a gap or a snapshot, and never the message.
    */
   readonly of: (message: Received) => ChannelNames | undefined;
   /**
    * Takes the place of `of` for a message that has a key but no valid value, such as a deletion. Without it, the server
-   * prints such a message of a definition, and no page hears of it.
+   * prints a deletion on a definition's topic, and no page gets it.
    */
   readonly ofKey?: ((key: string, message: Message<unknown>) => ChannelNames | undefined) | undefined;
   /**
@@ -134,7 +137,9 @@ export interface SharedSseOptions<Topic = string, Received = Message<Uint8Array>
    * in place of any gap. Neither `channels` nor `filter` applies to it, and it cannot be combined with `map`.
    *
    * It must include every change that has been published, so commit a change before you publish it. The messages that
-   * follow it may be older. If it throws or has an invalid value, the server prints that, and the page tries again.
+   * follow it may be older. If it throws, the server prints that, and the page tries again.
+   *
+   * Rows are read as consumers read stored values. The server leaves out an invalid row, logs it and sends a gap.
    *
    * @param channels the result of `channels.for`, or an empty list
    */

@@ -1,6 +1,6 @@
 import type { Logger, PulsarClient } from "@pulsewire/client";
 import { SharedFeeds, type SharedHistory, type SharedLease } from "@pulsewire/client/internal";
-import { topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
+import { partsOf, topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import { fixedTopicsOf, knownTopics, originOf, topicsChooser } from "../broker/chosen-topic.ts";
@@ -150,7 +150,8 @@ class SseRoute {
     if (start.kind === "resume" && this.#ended.has(topics, start.id)) response.status(204).end();
     else if (request.method === "HEAD") response.status(200).type("text/event-stream").end();
     else {
-      const feed = await this.#open(chosen, start, { request, topics, schema, channels, signal });
+      const definition = partsOf(chosen[0]);
+      const feed = await this.#open(chosen, start, { request, topics, definition, channels, signal });
       const { callbacks } = this.#parts;
       return { feed, request, response, topics, schema, start, ending, options: this.#options, callbacks };
     }
@@ -195,12 +196,12 @@ class SseRoute {
   }
 
   #share(chosen: readonly RouteTopic[], history: SharedHistory): Promise<SharedTopic> {
-    const schema = schemaOf(chosen);
+    const definition = partsOf(chosen[0]);
     const rules = this.#channels;
     return SharedTopic.open({
       topics: chosen.map(topicNameOf),
       history,
-      channelsOf: (item) => rules?.ofItem(item, schema),
+      channelsOf: (item) => rules?.ofItem(item, definition),
       read: (start, signal, isShared) => this.#read(chosen, start, signal, isShared),
     });
   }

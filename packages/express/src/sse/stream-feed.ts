@@ -22,6 +22,8 @@ export interface StreamFeed<Item = FeedItem> {
   whenReady?(): Promise<void> | undefined;
   /** Resolves with undefined at the end of a terminated topic. Rejects on abort or a reader error. */
   next(): Promise<Item | undefined>;
+  /** Makes `next` reject with the reason. */
+  stop?(reason: unknown): void;
   close(): Promise<void>;
 }
 
@@ -40,6 +42,7 @@ export class ReaderFeed implements StreamFeed {
   readonly #opened: OpenedReader;
   readonly #isShared: boolean;
   readonly #signal: AbortSignal;
+  readonly #stopped: AbortController = new AbortController();
   readonly #stopListening: () => void;
   /** Ends a pending read when something other than a message happens. */
   #reading: AbortController = new AbortController();
@@ -56,13 +59,12 @@ export class ReaderFeed implements StreamFeed {
     this.#isShared = isShared;
     this.#opened = opened;
     this.positions = opened.positions;
-    const broken = new AbortController();
-    watchRefusals(opened.reader, (error) => broken.abort(error));
+    watchRefusals(opened.reader, (error) => this.stop(error));
     opened.reader.on("historyChange", () => {
       // A new reader needs every partition too.
-      this.#ending ??= untilReconnected(opened.reader).then(() => broken.abort(HISTORY_CHANGED));
+      this.#ending ??= untilReconnected(opened.reader).then(() => this.stop(HISTORY_CHANGED));
     });
-    this.#signal = anySignal(signal, broken.signal);
+    this.#signal = anySignal(signal, this.#stopped.signal);
     if (opened.isUnknownPosition) this.#pending.push(new Gap("UNKNOWN_POSITION"));
     this.#lost = [...opened.lost];
     const interrupt = (): void => this.#reading.abort(INTERRUPTED);
@@ -131,6 +133,10 @@ export class ReaderFeed implements StreamFeed {
     );
     // A disconnect or a new message leaves the check undecided. A start time has no id to check.
     return !signal.aborted && (isComplete || this.positions.hasTimes);
+  }
+
+  stop(reason: unknown): void {
+    this.#stopped.abort(reason);
   }
 
   close(): Promise<void> {

@@ -26,6 +26,7 @@ export class SwitchingFeed implements StreamFeed {
   #catchUp: CatchUp | undefined;
   /** Set until the client has waited for such a reader. */
   #waitsAt: Resume | undefined;
+  #isInterrupted = false;
 
   private constructor(lease: SharedLease<SharedTopic>, client: CatchUpClient) {
     this.#lease = lease;
@@ -83,6 +84,7 @@ export class SwitchingFeed implements StreamFeed {
 
   async next(): Promise<FeedItem | undefined> {
     for (;;) {
+      if (this.#isInterrupted) return new Gap("FELL_BEHIND");
       const source = this.#source;
       try {
         const item = await (source instanceof ReaderFeed ? this.#readOwn(source) : source.next());
@@ -100,8 +102,15 @@ export class SwitchingFeed implements StreamFeed {
     }
   }
 
+  /** Makes `next` return a gap until `restart`, even if it is already waiting. */
+  interrupt(): void {
+    this.#isInterrupted = true;
+    this.#source.stop?.(TOO_FAR_BEHIND);
+  }
+
   /** Skips to the latest event. */
   restart(): Promise<void> {
+    this.#isInterrupted = false;
     this.#leave();
     return this.#moveTo(LATEST);
   }

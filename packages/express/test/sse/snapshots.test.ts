@@ -173,7 +173,6 @@ it("limits the snapshots that load at a time, including those whose page has lef
 
 it.each([
   [() => Promise.reject(Object.assign(new Error("no database"), { status: 404 })), "no database"],
-  [() => [{ user: "ada", n: "one" }], "could not load a snapshot: .*n"],
   [() => ({ rows: [] }), "must return an array"],
 ])("prints why a snapshot failed, and ends the stream without a position (%#)", async (snapshot, reason) => {
   const { connect, lines } = await start({ snapshot: snapshot as never, maxConcurrentSnapshots: 1 });

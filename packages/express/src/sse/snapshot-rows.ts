@@ -1,0 +1,90 @@
+import { isDeepStrictEqual } from "node:util";
+import { isDate, isMap, isSet } from "node:util/types";
+import type { Schema } from "@pulsewire/client";
+import { schemaOfDefinition } from "@pulsewire/client/internal";
+import { type DefinitionParts, fillMissing, formatJson, isOwnException, parseJson } from "@pulsewire/protocol/internal";
+import { hasValidator, isJsonSchema } from "../broker/route-topic.ts";
+import { wrongResult } from "../http/callbacks.ts";
+import { toJsonText } from "../http/json-text.ts";
+import { findLeaf } from "../publish/find-leaf.ts";
+
+const ID_COLUMNS = ["id", "_id", "uuid", "key"];
+const MAX_ID_LENGTH = 100;
+
+/** Returns the data that an event would have for a row of a snapshot. @throws if the row is invalid */
+export function textOfRow(row: unknown, definition: DefinitionParts | undefined): string {
+  const value = definition === undefined ? row : definedRow(row, definition);
+  if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.length).toString();
+  const text = typeof value === "string" ? value : toJsonText(value);
+  if (text === undefined) throw new TypeError(wrongResult("snapshot", "strings or JSON values", value));
+  return text;
+}
+
+/** Identifies a row in the log. Its other columns may be private. */
+export function nameOfRow(row: unknown, index: number, definition: DefinitionParts | undefined): string {
+  const ids = new Map(ID_COLUMNS.map((name) => [name, attempt(() => Object(row)[name]?.toString())]));
+  const key = attempt(() => definition?.encodeWithKey?.({ encode: () => new Uint8Array() }, row).key);
+  if (key !== undefined) ids.set("key", key);
+  const names = [...ids].flatMap(([name, id]) =>
+    typeof id === "string" ? `${name} "${id.slice(0, MAX_ID_LENGTH)}"` : [],
+  );
+  return [`index ${index}`, ...names].join(", ");
+}
+
+function definedRow(row: unknown, definition: DefinitionParts): unknown {
+  const schema = schemaOfDefinition(definition);
+  if (!isJsonSchema(schema)) return schema.decode(schema.encode(row));
+  let payload: Uint8Array;
+  try {
+    payload = schema.encode(row);
+  } catch (error) {
+    if (!canReadAsStored(row, error)) throw error;
+    return readAsStored(row, schema);
+  }
+  // Encoding has stripped the old columns that whenMissing reads.
+  const filled = attempt(() => (lacksFields(row, definition) ? readAsStored(row, schema) : undefined));
+  return filled === undefined ||
+    isDeepStrictEqual(
+      schema.decode(filled),
+      attempt(() => schema.decode(payload)),
+    )
+    ? payload
+    : filled;
+}
+
+/** Returns the JSON of what a consumer reads. The row's own JSON may have columns that a page must not see. */
+function readAsStored(row: unknown, schema: Schema<unknown>): Uint8Array {
+  const value = schema.decode(Buffer.from(formatJson(row)));
+  const json = formatJson(value);
+  const payload = Buffer.from(json);
+  // A validator need not accept its own output, but a page must read the same value.
+  return hasValidator(schema) && formatJson(schema.decode(payload)) === json ? payload : schema.encode(value);
+}
+
+function lacksFields(row: unknown, { whenMissing }: DefinitionParts): boolean {
+  if (whenMissing === undefined) return false;
+  const stored = parseJson(formatJson(row), "unsafe");
+  const before = formatJson(stored);
+  return formatJson(fillMissing(stored, whenMissing)) !== before;
+}
+
+/** Whether the validator rejected the row, and JSON would not hide the reason. */
+function canReadAsStored(row: unknown, error: unknown): boolean {
+  // A transform may throw on null.
+  if (isOwnException(error)) return true;
+  const { issues }: { readonly issues?: readonly { readonly path: readonly PropertyKey[] }[] } = Object(error);
+  const valueAt = (path: readonly PropertyKey[]): unknown => path.reduce((parent, key) => Object(parent)[key], row);
+  return issues?.every(({ path }) => findLeaf(valueAt(path), isEmptyInJson) === undefined) === true;
+}
+
+function isEmptyInJson(leaf: unknown): boolean {
+  return typeof leaf === "number" || isDate(leaf) ? !Number.isFinite(Number(leaf)) : isMap(leaf) || isSet(leaf);
+}
+
+function attempt<T>(get: () => T): T | undefined {
+  try {
+    return get();
+  } catch {
+    return undefined;
+  }
+}

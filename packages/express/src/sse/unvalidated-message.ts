@@ -1,0 +1,23 @@
+import type { Message } from "@pulsewire/client";
+import { type DefinitionParts, fillMissing, parseJson, planOf } from "@pulsewire/protocol/internal";
+import { payloadData } from "./event-data.ts";
+import { Gap } from "./gaps.ts";
+
+/** Returns a view of a message whose `value` is the stored JSON. Reading `value` throws if there is none. */
+export function unvalidated(message: Message<unknown>, definition: DefinitionParts): Message<unknown> {
+  let value: unknown;
+  return new Proxy(message, {
+    get(target, name) {
+      if (name !== "value") return Reflect.get(target, name);
+      value ??= storedValue(target, definition);
+      return value;
+    },
+  });
+}
+
+function storedValue(message: Message<unknown>, { validator, whenMissing }: DefinitionParts): unknown {
+  const data = payloadData(message);
+  if (data instanceof Gap) throw new RangeError(data.detail);
+  const value = fillMissing(parseJson(data.toString(), "unsafe"), whenMissing);
+  return (validator && planOf(validator).restore?.(value)) ?? value;
+}
