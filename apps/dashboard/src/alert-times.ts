@@ -10,6 +10,7 @@ export function readAlertTimes(from: number, onAlert: (at: number) => void, sign
   followEvents(`/api/alerts?from=${new Date(from).toISOString()}`, {
     topic: alertsTopic,
     signal,
+    pauseWhenHidden: true,
     onMessage: ({ value }) => value && onAlert(value.at),
   }).catch(reportError);
 }

@@ -27,6 +27,7 @@ function render(): void {
 
 followEvents("/my/orders", {
   topic: updatesTopic,
+  pauseWhenHidden: true,
   onSnapshot(snapshot) {
     orders.clear();
     snapshot.forEach(upsert);

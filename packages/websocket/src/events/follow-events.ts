@@ -1,13 +1,14 @@
 import { type BackoffOptions, MAX_TIMER_MS, onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
-import { NotSupportedError, PulsarError } from "../errors.ts";
-import { onOnline } from "../session/online.ts";
+import { NotConnectedError, NotSupportedError, PulsarError } from "../errors.ts";
+import { onPageEvent } from "../session/page-events.ts";
 import { RetryPolicy } from "../session/retry-policy.ts";
 import { createSessionId } from "../session/session-id.ts";
 import { TokenFallback } from "../session/token-fallback.ts";
 import { Connection } from "./connection.ts";
 import { deliver } from "./deliver.ts";
 import { checkOptions, type FollowEventsOptions } from "./follow-options.ts";
+import { Pause } from "./pause.ts";
 import { SNAPSHOT_EVENT } from "./stream-parser.ts";
 
 const MAX_BACKOFF_MS = 10_000;
@@ -37,7 +38,7 @@ export async function followEvents<Value>(url: string | URL, options: FollowEven
 }
 
 async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Promise<void> {
-  const { signal, onSnapshot, onStateChange } = options;
+  const { signal, onSnapshot, onStateChange, pauseWhenHidden } = options;
   let retryMs = 1000;
   let timeouts = 0;
   // The second try also helps without a token function, because a cookie may have been renewed.
@@ -49,7 +50,14 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
   const key = createSessionId();
   let id = options.lastEventId ?? "";
   let interrupt = (): void => {};
-  const listeners = [onAbort(signal, () => interrupt()), onOnline(() => interrupt())];
+  let onPause = (): void => {};
+  const pause = new Pause(() => {
+    interrupt();
+    onPause();
+  });
+  const listeners = [onAbort(signal, () => interrupt()), onPageEvent("online", () => interrupt())];
+  // Any other stream first needs a position, or it would miss everything until the tab is shown.
+  if (pauseWhenHidden && (onSnapshot || id !== "")) pause.includeHidden();
   try {
     onStateChange?.({ state: "connecting" });
     for (let attempt = 0; !signal?.aborted; attempt += 1) {
@@ -58,6 +66,16 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
       const interrupted = new Promise<void>((resolve) => {
         interrupt = () => resolve(connection.close());
       });
+      if (pause.isActive) {
+        await interrupted;
+        continue;
+      }
+      let paused: Promise<void> | undefined;
+      // Reports at once, because a handler may be running. An error from the callback is thrown after that handler.
+      onPause = () => {
+        paused ??= isReady && !connection.failure ? reportPause(options) : Promise.resolve();
+        paused.catch(() => {});
+      };
       query.set("positionEvents", "true");
       if (onSnapshot) query.set("snapshots", "true");
       query.set("pulsewireStream", `${key}.${attempt}`);
@@ -75,6 +93,7 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
         }
         if (signal?.aborted) return;
         id = event.id ?? id;
+        if (pauseWhenHidden) pause.includeHidden();
         await deliver(event, id, options);
       }
       const { failure } = connection;
@@ -84,6 +103,10 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
       const announcedMs = connection.parser.retryMs ?? retryMs;
       if (isReady || announcedMs !== retryMs) retries.reset(backoffOf(announcedMs));
       retryMs = announcedMs;
+      if (paused !== undefined) {
+        await paused;
+        continue;
+      }
       const retry = retries.onFailure(failure.error, failure.isForeign);
       if (retry === undefined) throw failure.error;
       onStateChange?.({ state: "reconnecting", error: failure.error });
@@ -92,8 +115,14 @@ async function follow<Value>(url: URL, options: FollowEventsOptions<Value>): Pro
       clearTimeout(timer);
     }
   } finally {
+    pause.close();
     for (const remove of listeners) remove();
   }
+}
+
+async function reportPause<Value>({ signal, onStateChange }: FollowEventsOptions<Value>): Promise<void> {
+  if (signal?.aborted) return;
+  onStateChange?.({ state: "reconnecting", error: new NotConnectedError("paused until the page is shown") });
 }
 
 /** Returns a backoff that starts at the route's `retryMs`. */

@@ -41,6 +41,11 @@ export interface FollowEventsOptions<Value = string> {
   readonly credentials?: "omit" | "same-origin" | "include" | undefined;
   /** Resumes after the message with this `id`. By default the stream starts at the route's `from`. Omit it with `onSnapshot`. */
   readonly lastEventId?: string | null | undefined;
+  /**
+   * Disconnects while the tab is hidden, and catches up when it is shown. Over HTTP/1.1, six open streams block all other
+   * requests to a site. Has no effect in a worker or in Node. Default false.
+   */
+  readonly pauseWhenHidden?: boolean | undefined;
   /** Closes the stream. */
   readonly signal?: AbortSignal | undefined;
   /** Called for each message, in order. The next one waits for a returned promise. An error fails the stream. */
@@ -53,7 +58,7 @@ export interface FollowEventsOptions<Value = string> {
   readonly onSnapshot?: ((values: Value[]) => unknown) | undefined;
   /** Called like `onMessage`, where messages may be missing. By default, a gap logs a warning. */
   readonly onGap?: ((gap: EventGap) => unknown) | undefined;
-  /** Called when the state changes, and with `reconnecting` after each failed attempt. */
+  /** Called when the state changes, and with `reconnecting` after each failed attempt or on a pause. */
   readonly onStateChange?: ((change: StateChange) => void) | undefined;
 }
 
@@ -70,6 +75,7 @@ export function checkOptions(url: string | URL, options: unknown): URL {
   if (read.has("onSnapshot") && Object(options).lastEventId) {
     read.reject("lastEventId", "omitted with onSnapshot, because a page that resumes gets no snapshot");
   }
+  check("pauseWhenHidden", (value) => typeof value === "boolean", "true or false");
   read.object<AbortSignal>("signal", ["addEventListener"]);
   read.required("onMessage", undefined, isFunction, "a function");
   for (const name of ["onSnapshot", "onGap", "onStateChange"]) check(name, isFunction, "a function");

@@ -13,8 +13,8 @@ import {
 import type { Schema } from "../schema/schema.ts";
 import type { Socket, SocketEnd, SocketEvents } from "../socket/socket.ts";
 import { KeepAlive } from "./keep-alive.ts";
-import { onOnline } from "./online.ts";
 import { openSocket } from "./open-socket.ts";
+import { onFreeze, onPageEvent } from "./page-events.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import type { SessionEnvironment } from "./session-environment.ts";
 import { describeService, errorOfEnd, type SessionKind } from "./session-errors.ts";
@@ -89,7 +89,7 @@ export class Session {
   readonly #opening: Deferred<void> = new Deferred<void>().ignoreRejection();
   #state: State = { kind: "connecting", attempt: { timer: undefined, socket: undefined } };
   #lastError: PulsarError | undefined;
-  #stopWatchingNetwork: (() => void) | undefined;
+  #pageListeners: (() => void)[] = [];
   /** The longest time that this process blocked its event loop, and so answered no ping. */
   #blockedMs = 0;
   /** Selects the service URL, so that each failure moves on to the next one. */
@@ -218,7 +218,13 @@ export class Session {
       this.fail(new SchemaSerializationError("failed to load the schema", { ...this.#link.errorContext, cause }));
     }
     if (this.state !== "connecting") return;
-    this.#stopWatchingNetwork = onOnline(() => this.#onOnline());
+    this.#pageListeners = [
+      // A connection or an attempt from the previous network would only time out.
+      onPageEvent("online", () => this.#replaceConnection("the network changed")),
+      // Chromium answers pings for a frozen or cached page, which would keep its messages, subscription or producer name.
+      // The next attempt waits for a timer, and so until the page runs again.
+      onFreeze(() => this.#replaceConnection("the page was frozen")),
+    ];
     this.#attempt("connecting", 0);
   }
 
@@ -351,11 +357,10 @@ export class Session {
     attempt.socket?.terminate();
   }
 
-  /** A connection or an attempt from the previous network would only time out. */
-  #onOnline(): void {
+  #replaceConnection(reason: string): void {
     if (!("attempt" in this.#state)) return;
     this.#retries.reset();
-    this.#onFailure(this.#state.attempt, new NotConnectedError("the network changed", this.#link.errorContext));
+    this.#onFailure(this.#state.attempt, new NotConnectedError(reason, this.#link.errorContext));
   }
 
   #onOpenTimeout(): void {
@@ -393,7 +398,7 @@ export class Session {
     const previous = this.#state;
     if ("attempt" in previous) this.#environment.clock.clearTimeout(previous.attempt.timer);
     if (previous.kind === "ready") previous.keepAlive.stop();
-    if (!("attempt" in next)) this.#stopWatchingNetwork?.();
+    if (!("attempt" in next)) for (const remove of this.#pageListeners) remove();
     this.#state = next;
     if (next.kind !== previous.kind) this.#link.onStateChange({ state: next.kind, error });
   }

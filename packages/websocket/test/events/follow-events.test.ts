@@ -1,7 +1,8 @@
 import { inspect } from "node:util";
 import { defineTopic } from "@pulsewire/protocol/topics";
-import { afterEach, beforeEach, expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
 import { type FollowEventsOptions, followEvents } from "../../src/events/index.ts";
+import { FakePage } from "../util/fake-page.ts";
 
 const ADDRESS = "http://127.0.0.1/news?from=earliest";
 const START = "retry: 3000\nid: start\nevent: pulsewire-position\ndata: \n\n";
@@ -29,11 +30,8 @@ interface SentRequest {
 }
 
 /** Follows a fake server, which responds only when the test does. */
-async function setUp(options: Partial<FollowEventsOptions> = {}) {
+async function setUp(options: Partial<FollowEventsOptions> = {}, page = new FakePage()) {
   const requests: SentRequest[] = [];
-  const online = new Set<() => void>();
-  vi.stubGlobal("addEventListener", (_: string, listener: () => void) => online.add(listener));
-  vi.stubGlobal("removeEventListener", (_: string, listener: () => void) => online.delete(listener));
   vi.stubGlobal("fetch", ({ searchParams }: URL, init: RequestInit) => {
     const [id, query] = [searchParams.get("lastEventId"), Object.fromEntries(searchParams)];
     return new Promise((respond) => requests.push({ id, query, init, respond }));
@@ -63,11 +61,11 @@ async function setUp(options: Partial<FollowEventsOptions> = {}) {
     return write;
   };
   const goOnline = () => {
-    for (const listener of online) listener();
+    page.emit("online");
     return advance();
   };
   await advance();
-  return { requests, seen, states, closing, done, online, respond, open, goOnline };
+  return { requests, seen, states, closing, done, page, respond, open, goOnline };
 }
 
 it.each([START, "retry: 3000\nid: start\n\n"])("replaces a silent connection at its start: %j", async (start) => {
@@ -280,11 +278,11 @@ it("fails with a handler's error", async () => {
 });
 
 it.each(["connecting", "ready", "reconnecting"])("leaves nothing behind when closed while %s", async (state) => {
-  const { open, respond, closing, done, states, online } = await setUp();
+  const { open, respond, closing, done, states, page } = await setUp();
   if (state !== "connecting") await (state === "ready" ? open() : respond(502));
   closing.abort();
   await advance();
-  expect([await done, states.at(-1), online.size, vi.getTimerCount()]).toEqual([undefined, "closed", 0, 0]);
+  expect([await done, states.at(-1), page.listeners.size, vi.getTimerCount()]).toEqual([undefined, "closed", 0, 0]);
 });
 
 it("delivers nothing after the signal aborts", async () => {
@@ -451,4 +449,124 @@ it("keeps a URL's password and query out of its error", async () => {
   const error = await followEvents("http://user:secret@127.0.0.1/news?token=secret", { onMessage() {} }).catch(String);
   expect(error).toContain("127.0.0.1/news");
   expect(error).not.toMatch(/user|secret/);
+});
+
+const HOUR_MS = 3_600_000;
+const PAUSED = "reconnecting NOT_CONNECTED";
+
+describe.each([
+  ["in the back/forward cache", {}, (page: FakePage, isAway: boolean) => page.emit(isAway ? "pagehide" : "pageshow")],
+  ["hidden", { pauseWhenHidden: true }, (page: FakePage, isAway: boolean) => page.setHidden(isAway)],
+])("a page that is %s", (_, options, setAway) => {
+  it("has no connection, and then resumes at once after its last whole event", async () => {
+    const { page, open, requests, states, seen, goOnline } = await setUp(options);
+    await open(`${START}id: 1\ndata: a\n\nid: 2\ndata: b`);
+    setAway(page, true);
+    expect(requests[0]?.init.signal?.aborted).toBe(true);
+    await goOnline();
+    await advance(HOUR_MS);
+    expect(requests).toHaveLength(1);
+    setAway(page, false);
+    await advance();
+    expect([requests[1]?.id, states]).toEqual(["1", ["connecting", "ready", PAUSED]]);
+    await open("id: 2\ndata: b\n\n");
+    expect([seen, states.at(-1)]).toEqual([["a", "b"], "ready"]);
+  });
+
+  it.each(["token call", "request", "snapshot", "backoff"])("starts over if it was in a %s", async (step) => {
+    const onSnapshot = vi.fn();
+    const token = vi.fn(async () => "a");
+    if (step === "token call") token.mockReturnValueOnce(new Promise((resolve) => setTimeout(resolve, 500, "a")));
+    const { page, open, respond, requests, states } = await setUp({ ...options, token, onSnapshot });
+    if (step === "snapshot") await open(snapshot("1", "old").slice(0, -4));
+    if (step === "backoff") await respond(502);
+    const before = [requests.length, ...states];
+    setAway(page, true);
+    await advance(HOUR_MS);
+    expect([requests.length, ...states]).toEqual(before);
+    expect(requests.filter(({ init }) => !init.signal?.aborted)).toEqual([]);
+    setAway(page, false);
+    await advance();
+    await open(snapshot("2", "new"));
+    expect([requests.at(-1)?.id, onSnapshot.mock.calls]).toEqual([null, [[["new"]]]]);
+  });
+
+  it("reports the pause during a handler, and resumes after that handler", async () => {
+    const onMessage = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 1000)));
+    const { page, open, requests, states } = await setUp({ ...options, onMessage });
+    await open(`${START}id: 1\ndata: a\n\nid: 2\ndata: b\n\n`);
+    for (const isAway of [true, false, true, false]) setAway(page, isAway);
+    await advance(999);
+    expect([requests.length, states]).toEqual([1, ["connecting", "ready", PAUSED]]);
+    await advance(1);
+    expect([requests[1]?.id, onMessage.mock.calls.length]).toEqual(["1", 1]);
+  });
+
+  it("closes on an abort, and removes its listeners", async () => {
+    const { page, open, closing, states } = await setUp(options);
+    await open();
+    setAway(page, true);
+    await advance();
+    closing.abort();
+    await advance();
+    expect([states.at(-1), page.listeners.size, vi.getTimerCount()]).toEqual(["closed", 0, 0]);
+  });
+
+  it("reports nothing once it is closed, even if a handler is still running", async () => {
+    const { page, open, closing, done, states } = await setUp({ ...options, onMessage: never });
+    await open(`${START}data: a\n\n`);
+    closing.abort();
+    await done;
+    setAway(page, true);
+    expect(states.at(-1)).toBe("closed");
+  });
+
+  it("fails if onStateChange throws on the pause", async () => {
+    const onStateChange = vi.fn();
+    const { page, open, done } = await setUp({ ...options, onStateChange });
+    await open();
+    onStateChange.mockImplementationOnce(() => JSON.parse(""));
+    setAway(page, true);
+    expect([await done, page.listeners.size]).toEqual([expect.any(SyntaxError), 0]);
+  });
+});
+
+it.each([
+  ["by default", {}, false],
+  ["in a worker", { pauseWhenHidden: true }, true],
+])("keeps listening while hidden %s", async (_, options, isWorker) => {
+  const { page, open, seen, states } = await setUp(options, new FakePage({ isWorker }));
+  const write = await open();
+  page.emit("pageshow");
+  page.setHidden(true);
+  await write("data: a\n\n");
+  expect([seen, states]).toEqual([["a"], ["connecting", "ready"]]);
+});
+
+it.each([{ onSnapshot() {} }, { lastEventId: "1" }])(
+  "connects once a background tab is shown, with %o",
+  async (options) => {
+    const page = new FakePage({ isHidden: true });
+    const { requests, states } = await setUp({ ...options, pauseWhenHidden: true }, page);
+    page.emit("pageshow");
+    await advance(HOUR_MS);
+    expect([requests, states]).toEqual([[], ["connecting"]]);
+    page.setHidden(false);
+    await advance();
+    expect(requests).toHaveLength(1);
+  },
+);
+
+it("gets a position before it pauses in a background tab", async () => {
+  const { page, open, requests, states } = await setUp({ pauseWhenHidden: true }, new FakePage({ isHidden: true }));
+  await open();
+  expect([requests[0]?.init.signal?.aborted, states.at(-1)]).toEqual([true, PAUSED]);
+  page.setHidden(false);
+  await advance();
+  expect(requests[1]?.id).toBe("start");
+});
+
+it("rejects a pauseWhenHidden that is not a boolean", async () => {
+  const { done } = await setUp({ pauseWhenHidden: "false" as never });
+  expect(String(await done)).toContain("pauseWhenHidden");
 });

@@ -1,7 +1,7 @@
-import { getEventListeners } from "node:events";
 import { SERVER_DENIED, silentLogger } from "@pulsewire/protocol/internal";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { ClientOptions } from "../../src/options/client-options.ts";
+import { FakePage } from "../util/fake-page.ts";
 import { FakeService, type FakeSession } from "../util/fake-service.ts";
 
 const topic = "orders";
@@ -51,19 +51,32 @@ it("replaces a silent connection after 45 s, with the same session id", async ()
 });
 
 it("replaces a connection or an attempt when the browser is back online", async () => {
-  const page = new EventTarget();
-  vi.stubGlobal("addEventListener", page.addEventListener.bind(page));
-  vi.stubGlobal("removeEventListener", page.removeEventListener.bind(page));
-  onTestFinished(() => void vi.unstubAllGlobals());
+  const page = new FakePage();
   const { service, consumer } = await subscribe(true);
   for (let count = 0; count < 3; count++) {
-    page.dispatchEvent(new Event("online"));
+    page.emit("online");
     await nextAttempt(service, 100);
     expect(service.sessions.at(-2)?.end).toBe("dropped by the client");
   }
   await consumer.close();
-  expect(getEventListeners(page, "online")).toEqual([]);
+  expect(page.listeners.size).toBe(0);
 });
+
+it.each([{}, { backoff: { initialMs: 1 } }])(
+  "disconnects after a page's own freeze listeners, until timers run: %o",
+  async (options) => {
+    const page = new FakePage();
+    const { service, consumer, first, changes } = await subscribe(true, options);
+    page.document.addEventListener("freeze", () => changes.push(`still ${consumer.state}`));
+    page.emit("pagehide");
+    page.setHidden(true);
+    page.emit("freeze");
+    expect(await service.next()).toBe(first);
+    expect(first.end).toBe("dropped by the client");
+    await acceptInBrowser(await nextAttempt(service, 100));
+    expect(changes).toEqual(["still ready", "reconnecting NOT_CONNECTED", "ready"]);
+  },
+);
 
 it.each([
   ["a dead session holds the subscription", (_: FakeService, session: FakeSession) => session.refuse(409)],
