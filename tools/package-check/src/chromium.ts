@@ -12,6 +12,8 @@ const chromiumFlags = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  "--no-proxy-server",
+  "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
 ];
 
 const executablePath = process.env["PULSEWIRE_CHROMIUM"] || findProgram(...names);
@@ -23,7 +25,13 @@ export function skipNote(otherProblems: readonly string[] = []): string {
   return problems.length === 0 || isStrict() ? "" : ` (skipped: ${problems.join("; ")})`;
 }
 
-export async function openBrowser(flags: readonly string[] = []): Promise<Browser> {
+export function chromiumOptions(flags: readonly string[]): { executablePath: string; args: string[] } {
   if (executablePath === undefined) throw new Error(notFound);
-  return await chromium.launch({ executablePath, args: [...chromiumFlags, ...flags] });
+  return { executablePath, args: [...chromiumFlags, ...flags] };
+}
+
+export async function openBrowser(flags: readonly string[] = []): Promise<Browser> {
+  // Users have the back/forward cache, which keeps a page's connections open after a link.
+  const ignoreDefaultArgs = ["--disable-back-forward-cache"];
+  return await chromium.launch({ ...chromiumOptions(flags), ignoreDefaultArgs });
 }

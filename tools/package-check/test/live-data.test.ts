@@ -1,22 +1,31 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Page } from "playwright-core";
+import type { Page } from "puppeteer-core";
 import { expect, it, onTestFinished } from "vitest";
-import { openBrowser, skipNote } from "../src/chromium.ts";
+import { browsers } from "../src/browsers.ts";
 import { useEmptyFolder } from "../src/combined-package.ts";
 import { Guide } from "../src/guide.ts";
 import { watchRegistry } from "../src/registry.ts";
 import { ShellCommand, shell } from "../src/shell.ts";
 
 const root = useEmptyFolder();
-const skipped = skipNote();
+const skipped = browsers.findLast((browser) => browser.skipped)?.skipped ?? "";
 
-const expectTasks = (page: Page, titles: string[]): Promise<void> =>
-  expect
-    .poll(async () => (await page.getByRole("listitem").allTextContents()).sort(), { timeout: 60_000 })
-    .toEqual(titles);
+async function expectTexts(page: Page, selector: string, texts: string[]): Promise<void> {
+  const read = `[...document.querySelectorAll("${selector}")].map((element) => element.textContent).sort()`;
+  await expect.poll(() => page.evaluate(read), { timeout: 60_000 }).toEqual(texts);
+}
 
-it.skipIf(skipped !== "")(`works as printed, from an empty folder${skipped}`, { timeout: 600_000 }, async () => {
+/** Shows a user's tab in each browser, which hides the other user's. */
+async function expectTasks(pages: Page[], titles: string[]): Promise<void> {
+  for (const page of pages) {
+    await page.bringToFront();
+    await expectTexts(page, "p", ["ready"]);
+    await expectTexts(page, "li", titles);
+  }
+}
+
+it.skipIf(skipped !== "")(`works as printed in Chromium and Firefox${skipped}`, { timeout: 600_000 }, async () => {
   await using registry = await watchRegistry();
   // StrictMode runs each effect twice only in development.
   const guide = await Guide.open("docs/live-data.md", root, { ...registry.settings, NODE_ENV: "development" });
@@ -25,24 +34,28 @@ it.skipIf(skipped !== "")(`works as printed, from an empty folder${skipped}`, { 
   expect(guide.files).toEqual(["topics.ts", "server.ts", "main.jsx", "index.html"]);
   await guide.checkTypes();
 
-  const browser = await openBrowser();
-  onTestFinished(() => browser.close());
-  const errors: Error[] = [];
-  const open = async (user: string): Promise<Page> => {
-    const page = await browser.newPage();
-    page.on("pageerror", (error) => errors.push(error));
-    await page.goto(new RegExp(`<(http:\\S+=${user})>`, "u").exec(adding)?.[1] ?? expect.unreachable("no link"));
-    await page.getByText("ready").waitFor();
-    return page;
-  };
-  const [ada, bob] = [await open("ada"), await open("bob")];
+  const errors: unknown[] = [];
+  const [ada, bob]: [Page[], Page[]] = [[], []];
+  for (const { open } of browsers) {
+    const browser = await open();
+    onTestFinished(() => browser.close());
+    for (const [user, pages] of Object.entries({ ada, bob })) {
+      const page = await browser.newPage();
+      page.on("pageerror", (error) => errors.push(error));
+      await page.goto(new RegExp(`<(http:\\S+=${user})>`, "u").exec(adding)?.[1] ?? expect.unreachable("no link"));
+      await expectTasks([page], []);
+      pages.push(page);
+    }
+  }
+  // These tabs are hidden now.
+  for (const page of ada) await expectTexts(page, "p", ["reconnecting"]);
 
   await guide.follow(adding);
   await expectTasks(ada, ["Buy milk", "Call Grace"]);
   await expectTasks(bob, ["Fix the bike"]);
   await guide.follow(deleting);
   await expectTasks(ada, ["Call Grace"]);
-  await ada.reload();
+  for (const page of ada) await page.reload();
   await expectTasks(ada, ["Call Grace"]);
 
   // A late event does not bring back a task that the snapshot had as deleted.
@@ -62,7 +75,7 @@ it.skipIf(skipped !== "")(`works as printed, from an empty folder${skipped}`, { 
   const server = guide.terminals.at(-1) ?? expect.unreachable("no server");
   server.interrupt();
   await server.result;
-  await ada.getByText("reconnecting").waitFor();
+  for (const page of ada) await expectTexts(page, "p", ["reconnecting"]);
   const restarted = new ShellCommand(startServer, guide.cwd, guide.settings);
   guide.terminals.push(restarted);
   await restarted.waitFor("listening");
@@ -70,7 +83,7 @@ it.skipIf(skipped !== "")(`works as printed, from an empty folder${skipped}`, { 
   await expectTasks(ada, ["<b>Call</b> Alan", "Buy milk"]);
   await expectTasks(bob, ["Sell the bike"]);
 
-  expect((await fetch(new URL("/tasks", ada.url()))).status).toBe(401);
+  expect((await fetch(new URL("/tasks", ada[0]?.url()))).status).toBe(401);
   expect(errors).toEqual([]);
   expect(await guide.stop()).not.toMatch(/error|warning/iu);
   expect(registry.requestsForUs).toEqual([]);

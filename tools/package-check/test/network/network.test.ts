@@ -32,7 +32,8 @@ describe.skipIf(skipped !== "")(`a page behind nginx${skipped}`, () => {
     topics = new Topics(broker);
     sharedSite = new Site(broker.serviceUrl);
     await sharedSite.start();
-    browser = await openBrowser();
+    // Each site makes its own certificate.
+    browser = await openBrowser(["--ignore-certificate-errors"]);
     freezableBrowser = await openFreezableBrowser();
   });
 
@@ -46,12 +47,13 @@ describe.skipIf(skipped !== "")(`a page behind nginx${skipped}`, () => {
 
   async function startVisit({
     site = sharedSite,
+    isHttp2 = false,
     pages = browser,
     sessions = allSessions,
     token = "fetched" as TokenSource,
   } = {}): Promise<Visit> {
     // Loading all pages at once would starve the scenarios that have started.
-    const opening = lastStart.then(() => Tab.open(pages, site.url, "sessions.html"));
+    const opening = lastStart.then(() => Tab.open(pages, isHttp2 ? site.http2Url : site.url, "sessions.html"));
     lastStart = opening;
     const visit = new Visit(await opening);
     await visit.start(topics, sessions, token);
@@ -88,6 +90,14 @@ describe.skipIf(skipped !== "")(`a page behind nginx${skipped}`, () => {
       },
     );
 
+    it.concurrent("replaces a silently dropped HTTP/2 connection within a minute", async () => {
+      await using visit = await startVisit({ isHttp2: true });
+      visit.tab.dropSilently();
+      visit.keepPublishing();
+      await visit.catchUp(MINUTE_MS);
+      await visit.expectNothingLost({ maySendsTimeOut: true });
+    });
+
     it.concurrent("has its sessions closed within a minute if it vanishes", async () => {
       await using visit = await startVisit({ sessions: allSessions.filter(({ kind }) => kind !== "stream") });
       visit.tab.proxy.refuse(true);
@@ -108,6 +118,14 @@ describe.skipIf(skipped !== "")(`a page behind nginx${skipped}`, () => {
       await visit.catchUp(AT_ONCE_MS);
       await visit.expectNothingLost();
     });
+  });
+
+  it.concurrent("follows more than six streams over HTTP/2", async () => {
+    const stream = allSessions.find(({ name }) => name === "stream") ?? expect.fail("no stream");
+    const sessions = Array.from({ length: 8 }, (_, index) => ({ ...stream, name: `stream-${index}` }));
+    await using visit = await startVisit({ isHttp2: true, sessions });
+    expect(await visit.tab.page.evaluate("performance.getEntriesByType('navigation')[0].nextHopProtocol")).toBe("h2");
+    await visit.expectNothingLost();
   });
 
   it.concurrent("keeps idle connections open", async () => {

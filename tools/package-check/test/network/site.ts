@@ -9,6 +9,7 @@ import { appFolder, buildPages } from "./pages.ts";
 /** nginx in front of two Express servers, each in its own process. */
 export class Site implements Disposable {
   url = "";
+  http2Url = "";
   readonly #serviceUrl: string;
   readonly #folder = mkdtempSync(join(tmpdir(), "pulsewire-site-"));
   readonly #servers = new Map<number, ShellCommand>();
@@ -29,9 +30,10 @@ export class Site implements Disposable {
   async start({ isSticky = true } = {}): Promise<void> {
     await buildPages(this.#folder);
     while (this.#servers.size < 2) await this.#startServer(await freePort());
-    const port = await freePort();
-    this.url = `http://127.0.0.1:${port}`;
-    this.#nginx = runNginx(this.#folder, port, this.serverPorts, isSticky);
+    const [http1, http2] = await Promise.all([freePort(), freePort()]);
+    this.url = `http://127.0.0.1:${http1}`;
+    this.http2Url = `https://127.0.0.1:${http2}`;
+    this.#nginx = await runNginx(this.#folder, { http1, http2 }, this.serverPorts, isSticky);
     await Promise.race([
       vi.waitFor(() => fetch(this.url, { method: "HEAD" }), 30_000),
       this.#nginx.result.then(({ output }) => expect.fail(`nginx exited:\n${output}`)),
