@@ -34,7 +34,7 @@ async function startSite() {
   pulsar.websocket({ authorize: () => true }).attach(server);
   await once(server, "listening");
   const shutDown = pulsar.gracefulShutdown(server, { signals: [], timeoutMs: 1000 });
-  onTestFinished(async () => void (await shutDown()));
+  onTestFinished(() => shutDown());
   const countConsumers = async (): Promise<number> =>
     Object.values((await admin.topics.getStats("news")).subscriptions).flatMap(({ consumers }) => consumers).length;
   return {

@@ -19,7 +19,7 @@ if (query.has("stream")) {
   const consumer = await client.subscribe({ topic: "news", subscription: "page" });
   const reader = await client.createReader({ topic: "news", startMessageId: "earliest" });
   const producer = await client.createProducer({ topic: "visits", name: "page" });
-  const send = ({ type }) => producer.send({ value: new TextEncoder().encode(type) });
+  const send = ({ type }) => void producer.send({ value: new TextEncoder().encode(type) });
   addEventListener("pagehide", send);
   document.addEventListener("freeze", send);
   Object.assign(status, { state: "ready", read: [] });
