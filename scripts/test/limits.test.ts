@@ -126,6 +126,10 @@ const TESTS: Record<string, Record<string, [string, ...string[]]>> = {
   "WebSocket message, client": {
     [WORST_CASES]: ["WebSocket empty objects"],
     "websocket/test/socket/node-socket.test.ts": ["reconnects at the header of a frame over 100 MiB"],
+    "websocket/test/session/large-messages.test.ts": [
+      "reconnects once the parts of a message exceed the memory limit",
+      "reconnects instead of parsing a message over the memory limit that starts with %s",
+    ],
   },
   "HTTP request, embedded broker": {
     [SERVERS]: ["limits an HTTP request to 16 KiB of headers and 4 MiB of body"],

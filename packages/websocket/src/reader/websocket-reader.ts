@@ -6,7 +6,7 @@ import {
   readCallOptions,
   TypedEmitter,
 } from "@pulsewire/protocol/internal";
-import { formatConsumerCommand, parseSessionMessage } from "@pulsewire/protocol/websocket";
+import { formatConsumerCommand, parseBoundedJson, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import { EndOfTopicRequests } from "../consumer/end-of-topic-requests.ts";
 import { Arrival, type Message, ReceivedMessage } from "../consumer/message.ts";
 import { MessageQueue, type ReceiveOptions } from "../consumer/message-queue.ts";
@@ -130,7 +130,7 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
 
   onText(text: string): void {
     if (text.startsWith('{"report"')) {
-      const { report } = JSON.parse(text) as ReaderReportJson;
+      const { report } = parseBoundedJson(text) as ReaderReportJson;
       this.#hasReports = true;
       if (report.countsConfirms) this.#unconfirmed ??= 0;
       if (report.needsPositions) this.session.send(JSON.stringify({ startAfter: this.#position.lastIds }));
@@ -139,10 +139,10 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
     }
     if (text.startsWith('{"skipped"')) {
       if (!this.#hasReports) this.#report({ gap: "UNREADABLE" });
-      this.#emitter.emit("skipped", (JSON.parse(text) as { skipped: string[] }).skipped);
+      this.#emitter.emit("skipped", (parseBoundedJson(text) as { skipped: string[] }).skipped);
     }
     if (text.startsWith('{"startAfter"')) {
-      this.#position.pin((JSON.parse(text) as { startAfter: string[] }).startAfter);
+      this.#position.pin((parseBoundedJson(text) as { startAfter: string[] }).startAfter);
       return;
     }
     const received = parseSessionMessage(text);

@@ -1,3 +1,4 @@
+import { maxDecodedBytes } from "@pulsewire/protocol/internal";
 import { LAST_PART_PREFIX, PART_PREFIX } from "@pulsewire/protocol/websocket";
 import type { Socket, SocketEvents, SocketPlatform, SocketRequest } from "../socket/socket.ts";
 
@@ -23,7 +24,8 @@ export function openSocket(
       if (!isConfirmed) events.onOpen();
       isConfirmed = true;
       events.onPong();
-      if (text.startsWith(PART_PREFIX)) {
+      // JSON counts at three bytes per character. A part beyond the limit is passed on, and fails as invalid.
+      if (text.startsWith(PART_PREFIX) && 3 * parts.length <= maxDecodedBytes()) {
         parts += text.slice(1);
       } else if (!isProbeAnswered && text.startsWith('{"endOfTopic"')) {
         // These answers are matched by order, so this one would be taken for that of a later request.
