@@ -54,7 +54,7 @@ export async function startInstance(application: Application): Promise<Instance>
     topic,
     channels: {
       of: ({ value }) => simplest(channelsOf(value.key)),
-      ofKey: settings.hasOfKey ? (key) => simplest(channelsOf(key)) : undefined,
+      ofKey: settings.hasOfKey ? ofKey : undefined,
       for: (request) => simplest(request.headers.authorization?.replace("Bearer ", "").split(",") ?? []),
     },
     ...(settings.hasSnapshot && { snapshot, maxConcurrentSnapshots }),
@@ -67,6 +67,11 @@ export async function startInstance(application: Application): Promise<Instance>
   const server = createServer(express().get("/", route));
   const shutdown = pulsar.gracefulShutdown(server, { signals: [] });
   return { port: (await listen(server)).port, shutdown };
+}
+
+/** Leaves the newer rows, which are in `c1`, to `channels.of`. */
+function ofKey(key: string, { isNull }: { readonly isNull: boolean }): string | string[] | undefined {
+  return !isNull && key.startsWith("c1/") ? undefined : simplest(channelsOf(key));
 }
 
 function simplest(channels: string[]): string | string[] | undefined {

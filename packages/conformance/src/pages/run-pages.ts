@@ -21,7 +21,7 @@ type Context = BehaviourContext<BrokerUnderTest>;
 
 /**
  * Many pages follow their channels while rows change, connections are cut and servers restart. The seed decides the
- * settings and the steps, but not their timing. With an even seed, old and new servers run side by side until the end.
+ * settings and the steps, but not their timing. With every third seed, old and new servers run side by side until the end.
  *
  * @throws if a page gets what it must not, or does not end up to date
  */
@@ -50,7 +50,7 @@ export async function runPages(context: Context, seed: number): Promise<void> {
   context.onEnd(() => Promise.all(instances.map(({ shutdown }) => shutdown())));
   const balancer = await startLoadBalancer(dice.fork());
   context.onEnd(() => balancer.close());
-  let isDeployed = seed % 2 === 1;
+  let isDeployed = seed % 3 !== 0;
   const addInstance = async (): Promise<void> => {
     const isOld = !isDeployed && instances.length % 2 === 0;
     const instance = await startInstance({ ...application, topic: isOld ? oldTopic : topic });

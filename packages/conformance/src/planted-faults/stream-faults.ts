@@ -59,7 +59,7 @@ export const STREAM_FAULTS: readonly Fault[] = [
     name: "each invalid message makes a page repeat its query",
     file: "express/src/sse/snapshot-feed.ts",
     find: "if (waitMs > 0)",
-    replace: "if (waitMs > MAX_PAUSE_MS)",
+    replace: "if (waitMs > Number.MAX_VALUE)",
     caughtBy: INVALID_VALUES,
   },
   {
