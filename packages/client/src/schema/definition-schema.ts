@@ -20,14 +20,17 @@ const schemas = new WeakMap<DefinitionParts, Schema<unknown>>();
  * @throws InvalidConfigurationError if JSON cannot store the validator's values
  */
 export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
-  const { validator, avroDefinition, whenMissing } = parts;
+  const { validator, maxValidationBytes, avroDefinition, whenMissing } = parts;
   if (validator === undefined) return parts.schema;
   let schema = schemas.get(parts);
   if (schema === undefined) {
     schema =
       avroDefinition === false
-        ? unregisteredSchema(validator, planOf, whenMissing)
-        : jsonSchema({ validator, definition: avroDefinition as JsonSchemaOptions["definition"] }, whenMissing);
+        ? unregisteredSchema({ validator, maxValidationBytes }, planOf, whenMissing)
+        : jsonSchema(
+            { validator, maxValidationBytes, definition: avroDefinition as JsonSchemaOptions["definition"] },
+            whenMissing,
+          );
     schemas.set(parts, schema);
   }
   return schema;

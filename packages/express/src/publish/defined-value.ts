@@ -80,11 +80,12 @@ function encodeGiven(value: unknown, json: Uint8Array, parts: DefinitionParts): 
 }
 
 function encodeBody(body: Uint8Array, parts: DefinitionParts): Encoded {
-  const { validator, whenMissing, schema } = parts;
+  const { validator, maxValidationBytes, whenMissing, schema } = parts;
   if (validator === undefined) return encode(schema.decode(body), parts);
   const json = decoder.decode(body);
   // Unlike a consumer, this does not take a rejected null for a missing field. In a body, it may have been NaN.
-  const value = validatingParser(validator, "unsafe", { refusesNullsIn: () => () => true }, planOf)(json, whenMissing);
+  const rules = { refusesNullsIn: () => () => true };
+  const value = validatingParser({ validator, maxValidationBytes }, "unsafe", rules, planOf)(json, whenMissing);
   const plan = planOf(validator);
   if (!plan.isPure) {
     // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.

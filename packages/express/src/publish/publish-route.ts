@@ -175,7 +175,8 @@ class PublishRoute {
     else value = body === "raw" ? rawBody(request) : parsedBody(request);
     if (body === "json" && mayBeRounded(request)) warnOnce(logger, "PULSEWIRE_ROUNDED_INTEGER", ROUNDED);
     if (typeof topic !== "string") requireExact(value, request);
-    if (validate !== undefined) value = await validated(validate, value, invalidStatus, callbacks);
+    if (validate !== undefined)
+      value = await validated(validate, value, invalidStatus, callbacks, partsOf(topic)?.maxValidationBytes);
     const content = await (typeof topic === "string"
       ? this.#namedContent(request, value)
       : this.#definedContent(request, value, topic));

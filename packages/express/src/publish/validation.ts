@@ -1,10 +1,7 @@
 import { PulsarError } from "@pulsewire/client";
-import { isOwnException } from "@pulsewire/protocol/internal";
+import { firstIssuesOf, MAX_ISSUES_LENGTH, TooCostlyError, validateWithinLimit } from "@pulsewire/protocol/internal";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
-
-/** A small body can have thousands of issues that each repeat one long key. */
-const MAX_ERRORS_LENGTH = 64 * 1024;
 
 /** A single validation error. */
 export interface ValidationIssue {
@@ -29,15 +26,18 @@ export async function validated(
   value: unknown,
   status: 400 | 422,
   callbacks: Callbacks,
+  maxBytes: number | undefined,
 ): Promise<unknown> {
   let result: unknown;
   try {
     result = await callbacks.wait(
       "validate",
-      "~standard" in validator ? validator["~standard"].validate(value) : validator(value),
+      "~standard" in validator ? validateWithinLimit(validator, value, maxBytes) : validator(value),
     );
   } catch (cause) {
-    throw cause instanceof RangeError && cause.message.includes("call stack") ? nestedTooDeeply(cause) : cause;
+    if (cause instanceof RangeError && cause.message.includes("call stack")) throw nestedTooDeeply(cause);
+    if (!(cause instanceof TooCostlyError)) throw cause;
+    result = { issues: cause.issues };
   }
   const fields: { readonly value?: unknown; readonly issues?: unknown } = Object(result);
   if (fields.issues === undefined && "value" in fields) return fields.value;
@@ -63,10 +63,8 @@ export function schemaMismatch(cause: unknown): HttpProblem {
 
 /** Returns the issues in a schema's error, or in the client's error that wraps it. */
 export function errorsOf(cause: unknown): readonly object[] | undefined {
-  const error = PulsarError.isPulsarError(cause) ? cause.cause : cause;
-  const issues: unknown = Reflect.get(Object(error), "issues");
-  // The issues of a ZodError from inside a transform may describe something other than the body.
-  return Array.isArray(issues) && !isOwnException(error) ? toErrors(issues) : undefined;
+  const issues = firstIssuesOf(PulsarError.isPulsarError(cause) ? cause.cause : cause);
+  return issues && toErrors(issues);
 }
 
 /** Body parsers accept deeper nesting than recursive code can handle. */
@@ -81,7 +79,7 @@ function toErrors(issues: readonly ValidationIssue[]): readonly object[] {
     const error = toError(issue);
     errors.push(error);
     length += JSON.stringify(error).length;
-    if (length >= MAX_ERRORS_LENGTH) break;
+    if (length >= MAX_ISSUES_LENGTH) break;
   }
   return errors;
 }

@@ -24,6 +24,7 @@ interface GivenOptions
   readonly key?: KeyOf;
   readonly reply?: StandardValidator;
   readonly storeRequests?: boolean;
+  readonly maxValidationBytes?: number;
 }
 
 const encoder = new TextEncoder();
@@ -61,6 +62,7 @@ export function defineRequest(options: object): AnyDefinition {
 
 function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefinition {
   const { schema, validator, avroDefinition, whenMissing, key, keyGroups, reply, storeRequests } = options;
+  const { maxValidationBytes } = options;
   const isRequest = kind === "request";
   const known = [
     "name",
@@ -69,6 +71,7 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
     "validator",
     "avroDefinition",
     "whenMissing",
+    "maxValidationBytes",
     ...(isRequest ? ["reply", "storeRequests"] : ["schema"]),
   ];
   for (const name in options) {
@@ -85,17 +88,22 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
     check("schema", schema, (validator ?? avroDefinition) === undefined, "omitted with validator or avroDefinition");
     check("whenMissing", whenMissing, whenMissing === undefined, "omitted with schema");
   }
+  if (maxValidationBytes !== undefined) {
+    check("maxValidationBytes", maxValidationBytes, schema === undefined, "omitted with schema");
+    check("maxValidationBytes", maxValidationBytes, maxValidationBytes > 0, "a positive number");
+  }
   if (storeRequests !== undefined)
     check("storeRequests", storeRequests, typeof storeRequests === "boolean", "a boolean");
   checkWhenMissing("whenMissing", whenMissing, "an object", []);
   const parts: DefinitionParts = {
-    schema: schema ?? jsonSchema("validator", validator, whenMissing),
+    schema: schema ?? jsonSchema("validator", validator, maxValidationBytes, whenMissing),
     validator,
+    maxValidationBytes,
     avroDefinition: avroDefinition ?? (isRequest && takesNoInput(validator) ? false : undefined),
     whenMissing,
     encodeWithKey: key && keyedEncode(key),
     keyGroups,
-    reply: isRequest ? jsonSchema("reply", reply) : undefined,
+    reply: isRequest ? jsonSchema("reply", reply, maxValidationBytes) : undefined,
     storeRequests,
   };
   const parse = (json: string): unknown => parts.schema.decode(encoder.encode(json));
@@ -118,10 +126,11 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
 function jsonSchema(
   option: string,
   validator: StandardValidator | undefined,
+  maxValidationBytes: number | undefined,
   whenMissing?: WhenMissing,
 ): Schema<unknown> {
   check(option, validator, validator !== undefined && isValidator(validator), "a Standard Schema validator");
-  return unregisteredSchema(validator, undefined, whenMissing);
+  return unregisteredSchema({ validator, maxValidationBytes }, undefined, whenMissing);
 }
 
 /** Such a request has no schema to register. Zod and Valibot name a validator's type. */

@@ -27,6 +27,7 @@ export interface DefinitionParts {
   /** The definition's own schema, or a JSON schema that validates but registers nothing. */
   readonly schema: Schema<unknown>;
   readonly validator: StandardValidator | undefined;
+  readonly maxValidationBytes?: number | undefined;
   readonly avroDefinition: object | string | false | undefined;
   /** The option as it was given. It may contain itself. */
   readonly whenMissing: WhenMissing | undefined;

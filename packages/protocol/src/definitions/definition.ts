@@ -98,6 +98,11 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
    * It runs on reading, before validation, and never on `send()`. It does not apply to the reply of a request.
    */
   readonly whenMissing?: WhenMissing<OutputOf<V>> | undefined;
+  /**
+   * The estimated memory that the issues of one value may take. Beyond it, validation stops and the value counts as
+   * invalid. Default 32 MiB plus 1 KiB per character of the value's JSON, up to the memory limit for one value.
+   */
+  readonly maxValidationBytes?: number | undefined;
   /** Never set it. The text appears in the compiler's error. */
   readonly schema?: 'omitted; pass a validator as "validator"' | undefined;
 }

@@ -1,7 +1,7 @@
 import type { Schema } from "../schema-info/schema.ts";
 import { validatingEncode } from "../validation/json-codec.ts";
 import type { Planner } from "../validation/json-plan.ts";
-import type { StandardValidator } from "../validation/standard-schema.ts";
+import type { Validation } from "../validation/standard-schema.ts";
 import { validatingParser } from "../validation/validating-parser.ts";
 import type { WhenMissing } from "../validation/when-missing.ts";
 
@@ -10,14 +10,14 @@ const decoder = new TextDecoder();
 
 /** Returns a JSON schema that validates, but registers nothing with the broker. */
 export function unregisteredSchema(
-  validator: StandardValidator,
+  validation: Validation,
   planOf?: Planner,
   whenMissing?: WhenMissing,
 ): Schema<unknown> {
-  const parse = validatingParser(validator, "unsafe", undefined, planOf);
+  const parse = validatingParser(validation, "unsafe", undefined, planOf);
   return {
     info: undefined,
-    encode: validatingEncode(validator, parse, (json) => encoder.encode(json), planOf),
+    encode: validatingEncode(validation, parse, (json) => encoder.encode(json), planOf),
     decode: (data) => parse(decoder.decode(data), whenMissing),
   };
 }

@@ -1,6 +1,6 @@
 // The JSON form of validated values, for every client.
 import { OPAQUE, type Planner } from "./json-plan.ts";
-import type { StandardValidator } from "./standard-schema.ts";
+import type { Validation } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
 
 /** The `encode` of a schema with a validator. */
@@ -15,13 +15,13 @@ export interface ValidatingEncode {
  * @param planOf requires that `parse` keeps the digits of large integers
  */
 export function validatingEncode(
-  validator: StandardValidator,
+  validation: Validation,
   parse: (json: string) => unknown,
   toBytes: (json: string) => Uint8Array,
   planOf?: Planner,
 ): ValidatingEncode {
   const withOutput: ValidatingEncode["withOutput"] = (value) => {
-    const { json, output } = validatedJson(validator, value, parse, planOf?.(validator) ?? OPAQUE);
+    const { json, output } = validatedJson(validation, value, parse, planOf?.(validation.validator) ?? OPAQUE);
     return { payload: toBytes(json), output };
   };
   return Object.assign((value: unknown) => withOutput(value).payload, { withOutput });

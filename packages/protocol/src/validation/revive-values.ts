@@ -1,7 +1,7 @@
 // JSON has no dates and only one kind of number. A validator's issues show where it expected something else.
-import { type Fields, valueAt } from "./fields.ts";
+import { type Fields, isContainer } from "./fields.ts";
+import { pathOf, type ValidationIssue } from "./issues.ts";
 import { isLeftOut } from "./optional-nulls.ts";
-import { pathOf, type ValidationIssue } from "./standard-schema.ts";
 
 /** The fields that Zod, Valibot and ArkType add to an issue. All but `expected` hold the issues of a union's branches. */
 interface DetailedIssue extends ValidationIssue {
@@ -13,11 +13,14 @@ interface DetailedIssue extends ValidationIssue {
 
 const DATE_TIME = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
-type Path = readonly (string | number)[];
+/** A field or an array item that exists. */
+interface Place {
+  readonly parent: Fields;
+  readonly key: string | number;
+}
 
 /** The replacement that resolves an issue, or undefined if there is none. */
-type Revival = { readonly parent: Fields; readonly key: string; readonly value: unknown } | undefined;
-type RevivalAt = (path: Path, expected: string) => Revival;
+type Revival = (Place & { readonly value: unknown }) | undefined;
 
 /** Returns the replacement for a rejected field, or undefined if there is none. */
 export type Replace = (parent: Fields, key: string, expected: string) => unknown;
@@ -29,45 +32,64 @@ export type Replace = (parent: Fields, key: string, expected: string) => unknown
  * @returns whether anything changed
  */
 export function replaceRejected(root: { value: unknown }, issues: readonly DetailedIssue[], replace: Replace): boolean {
-  const revivalAt: RevivalAt = (path, expected) => {
-    const keys = ["value", ...path];
-    const key = `${keys.pop()}`;
-    const parent: Fields = Object(valueAt(root, keys));
-    const value = Object.hasOwn(parent, key) ? replace(parent, key, expected) : undefined;
-    return value === undefined ? undefined : { parent, key, value };
-  };
-  const revivals = revivalsOf(revivalAt, issues, []).filter((revival) => revival !== undefined);
-  for (const { parent, key, value } of revivals) parent[key] = value;
-  return revivals.length > 0;
-}
+  const top: Place = { parent: root, key: "value" };
+  // The branches of a recursive Zod union share their issues, so visiting each use would take exponential time.
+  const unions = new Map<object, Revival[]>();
 
-function revivalsOf(revivalAt: RevivalAt, issues: readonly DetailedIssue[], base: Path): Revival[] {
-  return Array.from(issues).flatMap((issue) => {
-    const path = [...base, ...pathOf(issue)];
-    // Other libraries give only a message, so any ISO 8601 time that they reject is tried as a date.
-    const guess = "code" in issue ? undefined : `date ${issue.message}`.toLowerCase();
-    const { expected = guess, errors = [], issues: relative = [], unionErrors = [] } = issue;
-    const own = revivalAt(path, typeof expected === "string" ? expected : "");
-    if (own !== undefined) return [own];
+  function revivalsOf(list: readonly DetailedIssue[], base: Place): Revival[] {
+    const found: Revival[] = [];
+    for (const issue of list) {
+      const place = placeOf(issue, base);
+      const value = place && replace(place.parent, `${place.key}`, expectedBy(issue));
+      const branches = place && (issue.errors ?? issue.issues ?? issue.unionErrors);
+      if (place && value !== undefined) found.push({ ...place, value });
+      else if (!place || !branches) found.push(undefined);
+      else {
+        const closest = unions.get(branches) ?? closestBranch(issue, place);
+        unions.set(branches, closest);
+        for (const revival of closest) found.push(revival);
+      }
+    }
+    return found;
+  }
+
+  /** One branch's date may be another's string, so only the closest branch is revived. */
+  function closestBranch({ errors = [], issues = [], unionErrors = [] }: DetailedIssue, union: Place): Revival[] {
     // Valibot mixes the issues of all branches. Nulls wait, because the right branch may only lack its dates.
-    const mixed = revivalsOf(revivalAt, relative, path);
+    const mixed = revivalsOf(issues, union);
     // The paths of Zod 4 and Valibot start at the union, and those of Zod 3 and ArkType at the root.
     const branches = [
       withoutNulls(mixed).some(Boolean) ? withoutNulls(mixed) : mixed,
       ...errors.map((branch) =>
-        Array.isArray(branch)
-          ? revivalsOf(revivalAt, branch, path)
-          : revivalsOf(revivalAt, [branch as DetailedIssue], []),
+        Array.isArray(branch) ? revivalsOf(branch, union) : revivalsOf([branch as DetailedIssue], top),
       ),
-      ...unionErrors.map((branch) => revivalsOf(revivalAt, branch.issues, [])),
-    ].filter((branch) => branch.some((revival) => revival !== undefined));
-    // One branch's date may be another's string, so only the closest branch is revived.
-    return (
-      branches.sort((a, b) => unresolved(a) - unresolved(b) || nulls(a) - nulls(b) || a.length - b.length)[0] ?? [
-        undefined,
-      ]
-    );
-  });
+      ...unionErrors.map((branch) => revivalsOf(branch.issues, top)),
+    ].filter((branch) => branch.some(Boolean));
+    branches.sort((a, b) => unresolved(a) - unresolved(b) || nulls(a) - nulls(b) || a.length - b.length);
+    return branches[0] ?? [undefined];
+  }
+
+  const revivals = revivalsOf(issues, top).filter((revival) => revival !== undefined);
+  for (const { parent, key, value } of revivals) parent[key] = value;
+  return revivals.length > 0;
+}
+
+/** Follows an issue's path through parsed JSON. It never reaches a prototype. */
+function placeOf(issue: ValidationIssue, base: Place): Place | undefined {
+  let { parent, key } = base;
+  for (const step of pathOf(issue)) {
+    const value = parent[key];
+    if (!isContainer(value) || !Object.hasOwn(value, step)) return undefined;
+    parent = value;
+    key = step;
+  }
+  return { parent, key };
+}
+
+function expectedBy(issue: DetailedIssue): string {
+  // Other libraries give only a message, so any ISO 8601 time that they reject is tried as a date.
+  const { expected = "code" in issue ? "" : `date ${issue.message}`.toLowerCase() } = issue;
+  return typeof expected === "string" ? expected : "";
 }
 
 function unresolved(revivals: readonly Revival[]): number {

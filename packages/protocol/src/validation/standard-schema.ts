@@ -1,6 +1,7 @@
 // The subset of https://standardschema.dev used here. Zod, Valibot, ArkType and others implement it.
 import { isPromise } from "../internal/is-promise.ts";
-import { InvalidValueError, type ValueIssue } from "./invalid-value.ts";
+import { TooCostlyError, validateWithinLimit } from "./cost/validation-limit.ts";
+import { invalidValue, type ValidationIssue } from "./issues.ts";
 import { ownException } from "./own-exceptions.ts";
 
 /** A Standard Schema validator. */
@@ -17,14 +18,15 @@ export interface StandardValidator<Input = unknown, Output = Input> {
   };
 }
 
+/** A validator with its limit. */
+export interface Validation {
+  readonly validator: StandardValidator;
+  readonly maxValidationBytes?: number | undefined;
+}
+
 export type ValidationResult<Output = unknown> =
   | { readonly value: Output; readonly issues?: undefined }
   | { readonly issues: readonly ValidationIssue[] };
-
-export interface ValidationIssue {
-  readonly message: string;
-  readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
-}
 
 /** ArkType's validators are functions. */
 export function isValidator(value: unknown): boolean {
@@ -40,22 +42,29 @@ export type InputOf<V extends StandardValidator> = NonNullable<V["~standard"]["t
 /**
  * Validates a value and returns the validator's output, e.g. with defaults applied.
  *
- * @throws TypeError listing every issue, or what {@link resultOf} throws
+ * @throws TypeError with the issues, or what {@link resultOf} throws
  */
-export function validate<Output>(validator: StandardValidator<unknown, Output>, value: unknown): Output {
-  return outputOf(resultOf(validator, value));
+export function validate<Output>(
+  validator: StandardValidator<unknown, Output>,
+  value: unknown,
+  maxBytes?: number,
+): Output {
+  const result = resultOf(validator, value, maxBytes);
+  if (result.issues === undefined) return result.value;
+  throw invalidValue(result.issues, () => result.issues);
 }
 
-/** @throws the validator's own exception, or TypeError if it is asynchronous (`message.value` is a getter) */
+/** @throws TooCostlyError, the validator's own exception, or TypeError if it is asynchronous (`message.value` is a getter) */
 export function resultOf<Output>(
   validator: StandardValidator<unknown, Output>,
   value: unknown,
+  maxBytes?: number,
 ): ValidationResult<Output> {
   const standard = validator["~standard"];
   const { vendor } = standard;
   let hint = "";
   try {
-    const result = standard.validate(value);
+    const result = validateWithinLimit(validator, value, maxBytes);
     if (!isPromise(result)) return result;
     result.catch(() => {});
     if (vendor === "zod") {
@@ -65,27 +74,8 @@ export function resultOf<Output>(
       hint = ". Or one of its refinements or transforms has thrown";
     }
   } catch (error) {
+    if (error instanceof TooCostlyError) throw error;
     if (!/synchronous parse/i.test(Object(error).message)) throw ownException(error);
   }
   throw new TypeError(`the ${vendor} validator is asynchronous, but schemas require a synchronous one${hint}`);
-}
-
-/** @throws TypeError listing every issue */
-export function outputOf<Output>(result: ValidationResult<Output>): Output {
-  if (result.issues === undefined) return result.value;
-  const issues = Array.from(result.issues, toIssue);
-  throw new InvalidValueError(issues.map(textOf).join("; "), issues);
-}
-
-export function toIssue(issue: ValidationIssue): ValueIssue {
-  return { message: issue.message, path: pathOf(issue) };
-}
-
-export function pathOf({ path = [] }: ValidationIssue): ValueIssue["path"] {
-  const keys = Array.from(path, (part) => (typeof part === "object" ? part.key : part));
-  return keys.map((key) => (typeof key === "number" ? key : String(key)));
-}
-
-function textOf({ message, path }: ValueIssue): string {
-  return path.length === 0 ? message : `${path.join(".")}: ${message}`;
 }

@@ -1,10 +1,11 @@
 import { formatJson, parseJson } from "../internal/json.ts";
+import { TooCostlyError } from "./cost/validation-limit.ts";
 import { isContainer } from "./fields.ts";
 import { InvalidValueError } from "./invalid-value.ts";
 import { type JsonPlan, survives } from "./json-plan.ts";
 import { eachField, hasCoercedNull, looksCoerced } from "./optional-nulls.ts";
 import { isOwnException } from "./own-exceptions.ts";
-import { type StandardValidator, validate } from "./standard-schema.ts";
+import { type Validation, validate } from "./standard-schema.ts";
 
 /** A consumer may refuse longer JSON for its size, which only reading it back shows. */
 export const MAX_UNPROVEN_LENGTH = 1_000_000;
@@ -22,14 +23,14 @@ interface ValidatedJson {
  * @throws TypeError if the value is invalid, or if a consumer would reject it or transform it a second time
  */
 export function validatedJson(
-  validator: StandardValidator,
+  validation: Validation,
   value: unknown,
   read: (json: string) => unknown,
   plan: JsonPlan,
 ): ValidatedJson {
-  const known = plan.isPure ? toJson(validator, value) : undefined;
+  const known = plan.isPure ? toJson(validation, value) : undefined;
   if (known && known.json.length <= MAX_UNPROVEN_LENGTH && survives(plan, known.output, value)) return known;
-  const result = provenJson(validator, value, read, known);
+  const result = provenJson(validation, value, read, known);
   if (!hasCoercedNull(value, result.output)) return result;
   // Sends what a consumer would make of these nulls, instead of 0 or 1970.
   const stored = parseJson(result.json);
@@ -49,14 +50,14 @@ export function validatedJson(
   }
 }
 
-function toJson(validator: StandardValidator, value: unknown): ValidatedJson {
-  const output = validate(validator, value);
+function toJson({ validator, maxValidationBytes }: Validation, value: unknown): ValidatedJson {
+  const output = validate(validator, value, maxValidationBytes);
   return { json: formatJson(output), output };
 }
 
 /** Proves that a consumer reads the same value. @param known the result, if the value is already validated */
 function provenJson(
-  validator: StandardValidator,
+  validation: Validation,
   value: unknown,
   read: (json: string) => unknown,
   known?: ValidatedJson,
@@ -64,7 +65,7 @@ function provenJson(
   // Taken first, because a transform may change its argument.
   const input = tryJson(() => value);
   const isPlain = input !== undefined && isPlainJson(value);
-  const { json, output } = known ?? toJson(validator, value);
+  const { json, output } = known ?? toJson(validation, value);
   // A consumer parses what was just validated.
   if (isPlain && json === input) return { json, output };
   const received = formatJson(readBack(json, read));
@@ -73,7 +74,8 @@ function provenJson(
     const path = findChange(JSON.parse(json), JSON.parse(received), JSON.parse(repeated));
     return path && (path.join(".") || "the value");
   };
-  const revalidate = (): string => tryJson(() => validate(validator, value)) ?? json;
+  const revalidate = (): string =>
+    tryJson(() => validate(validation.validator, value, validation.maxValidationBytes)) ?? json;
   const transformed = changeAgainst((input && tryJson(() => read(input))) ?? revalidate());
   if (transformed !== undefined) {
     throw new TypeError(
@@ -94,7 +96,7 @@ function readBack(json: string, read: (json: string) => unknown): unknown {
     return read(json);
   } catch (error) {
     const isInvalid = error instanceof InvalidValueError;
-    if (!isInvalid && !isOwnException(error)) throw error;
+    if (error instanceof TooCostlyError || (!isInvalid && !isOwnException(error))) throw error;
     const advice = "use JSON types, dates and bigints, and transform before send()";
     const message = `a consumer could not read it from JSON (${(error as Error).message}); ${advice}`;
     throw isInvalid ? new InvalidValueError(message, error.issues) : new TypeError(message, { cause: error });

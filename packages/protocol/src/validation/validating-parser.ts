@@ -1,18 +1,14 @@
 // Reads JSON with a validator, and repairs what JSON or another client could not write as the validator expects it.
 import { type JsonBigints, parseJson } from "../internal/json.ts";
 import { replaceInUnions } from "./arktype-unions.ts";
+import { TooCostlyError } from "./cost/validation-limit.ts";
 import type { ValueIssue } from "./invalid-value.ts";
+import { invalidValue, pathOf, type ValidationIssue } from "./issues.ts";
 import type { Planner } from "./json-plan.ts";
 import { copyOf, hasCoercedNull, nullTrial, type RefusesNulls, withoutSuspects } from "./optional-nulls.ts";
 import { type Replace, replaceRejected, revive } from "./revive-values.ts";
-import {
-  outputOf,
-  resultOf,
-  type StandardValidator,
-  toIssue,
-  type ValidationIssue,
-  type ValidationResult,
-} from "./standard-schema.ts";
+import type { Validation } from "./standard-schema.ts";
+import { resultOf, type ValidationResult } from "./standard-schema.ts";
 import { fillMissing, type WhenMissing } from "./when-missing.ts";
 
 /** A round repairs any number of values, but can expose further issues, such as a date inside a default. */
@@ -21,7 +17,7 @@ const MAX_ROUNDS = 12;
 /** What the caller knows about the fields, beyond the validator. */
 interface FieldRules {
   /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
-  repair?(value: unknown, issues: readonly ValueIssue[]): boolean;
+  repair?(value: unknown, paths: readonly ValueIssue["path"][]): boolean;
   refusesNullsIn(value: unknown): RefusesNulls;
 }
 
@@ -30,14 +26,14 @@ interface FieldRules {
  * for a missing field.
  */
 export function validatingParser(
-  validator: StandardValidator,
+  { validator, maxValidationBytes }: Validation,
   integers: JsonBigints,
   rules?: FieldRules,
   planOf?: Planner,
 ): (json: string, whenMissing?: WhenMissing) => unknown {
   // The issues reveal the dates and bigints that the plan does not know.
   const check = (value: unknown): ValidationResult =>
-    resultOf(validator, planOf?.(validator).restore?.(value) ?? value);
+    resultOf(validator, planOf?.(validator).restore?.(value) ?? value, maxValidationBytes);
 
   /** @param known the result for the value as it is stored */
   function repair(value: unknown, hasNull: boolean, whenMissing?: WhenMissing, known?: ValidationResult): unknown {
@@ -50,15 +46,21 @@ export function validatingParser(
       const apply = (replace: Replace): boolean =>
         (mayHideIssues && replaceInUnions(validator, root, replace)) || replaceRejected(root, issues, replace);
       return (
-        apply(convert) || rules?.repair?.(root.value, Array.from(issues, toIssue)) || apply(putBack) || endProbes()
+        apply(convert) ||
+        rules?.repair?.(root.value, Array.from(issues, pathOf)) ||
+        (hasNull && apply(putBack)) ||
+        endProbes()
       );
     };
+    const recheck = (): ValidationResult => check(copyOf(fillMissing(root.value, whenMissing, true)));
+    const findIssues = (): ValidationResult["issues"] => recheck().issues;
     let accepted: { readonly value: unknown; readonly fieldCount: number } | undefined;
     try {
       for (let round = 0; ; round++) {
-        const result = (round === 0 && known) || check(copyOf(fillMissing(root.value, whenMissing, true)));
+        const result = (round === 0 && known) || recheck();
         if (result.issues && round < MAX_ROUNDS && resolve(result.issues, round)) continue;
-        const output = outputOf(result);
+        if (result.issues) throw invalidValue(result.issues, findIssues);
+        const output = result.value;
         if (!hasNull) return output;
         const { fieldCount, isValid, hasChanged } = review(output);
         // Without a coerced field, the value matched another branch of a union.
@@ -82,7 +84,7 @@ export function validatingParser(
       const isFinal = !result.issues && !(hasNull && hasCoercedNull(input, result.value));
       return isFinal ? result.value : repair(parse(), hasNull, whenMissing, result);
     } catch (error) {
-      if (!hasNull) throw error;
+      if (!hasNull || error instanceof TooCostlyError) throw error;
       try {
         const value = parse();
         const read = (each: unknown): unknown => repair(each, true, whenMissing);

@@ -1,5 +1,5 @@
 // Validates the payloads of a definition that the client's producers and consumers do not: replies, nulls and missing input.
-import { type DefinitionParts, isOwnException, partsOf, validate } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, firstIssuesOf, isOwnException, partsOf, validate } from "@pulsewire/protocol/internal";
 import { SchemaSerializationError } from "../../errors.ts";
 import { failureMessageOf } from "../../faults/failure-reason.ts";
 import type { Message } from "../../message.ts";
@@ -10,9 +10,9 @@ import { PROPERTIES } from "./properties.ts";
 
 const NULL = Buffer.from("null");
 
-/** Whether a validator rejected a value. The error's class may be from another copy of the protocol package. */
+/** Whether a validator rejected a value. */
 export function isInvalidValue(error: unknown): error is Error {
-  return Array.isArray(Object(error).issues) && !isOwnException(error);
+  return firstIssuesOf(error) !== undefined;
 }
 
 /** Returns an event's or request's value. A handler's type only includes null if the validator accepts it. */

@@ -41,9 +41,9 @@ export class JsonDefaults {
    * Changes only the fields that a validator rejected, since its own defaults and optional fields take precedence.
    * Returns whether it changed any.
    */
-  repair(value: unknown, issues: readonly ValueIssue[]): boolean {
+  repair(value: unknown, paths: readonly ValueIssue["path"][]): boolean {
     this.#addedBytes = 0;
-    return issues.filter(({ path }) => this.#repair(this.#schema, value, path, 0)).length > 0;
+    return paths.filter((path) => this.#repair(this.#schema, value, path, 0)).length > 0;
   }
 
   /** Returns a test for the maps in a value that cannot hold null. Unlike an optional field, an entry is never unset. */

@@ -1,6 +1,7 @@
 import {
   type AvroSchema,
   formatJson,
+  invalidOption,
   isValidator,
   parseJson,
   parseLenientJson,
@@ -61,6 +62,8 @@ export interface JsonSchemaOptions {
    * number. To give a date or bigint a fallback, coerce it: `z.coerce.date().catch(…)`.
    */
   readonly validator?: StandardValidator | undefined;
+  /** Limits the memory for the issues of one value, like the option of `defineTopic()`. */
+  readonly maxValidationBytes?: number | undefined;
   /**
    * Whether to reject a value on send if it does not match the definition. Default false.
    *
@@ -81,7 +84,12 @@ export function jsonSchema<T>(
   whenMissing?: WhenMissing,
 ): Schema<T> {
   checkValidatorPlace(options);
-  const { definition, validator, bigints = true, validate: isChecked = false } = options;
+  const { definition, validator, maxValidationBytes, bigints = true, validate: isChecked = false } = options;
+  if (maxValidationBytes !== undefined && !(maxValidationBytes > 0)) {
+    const problem = invalidOption("maxValidationBytes", maxValidationBytes, "a positive number");
+    throw new InvalidConfigurationError("JSON schema", [problem]);
+  }
+  const validation = validator && { validator, maxValidationBytes };
   const { info, output = info, failure } = declarationOf(definition ?? undefined, validator, whenMissing);
   if (isChecked && info === undefined) {
     throw new InvalidConfigurationError("JSON schema", [
@@ -92,9 +100,9 @@ export function jsonSchema<T>(
       },
     ]);
   }
-  if (validator !== undefined && failure !== undefined) {
+  if (validation !== undefined && failure !== undefined) {
     const unregistered = bigints
-      ? unregisteredSchema(validator, planOf, whenMissing)
+      ? unregisteredSchema(validation, planOf, whenMissing)
       : jsonSchema({ ...options, definition: false });
     return markUndescribed(unregistered as Schema<T>, failure);
   }
@@ -107,7 +115,7 @@ export function jsonSchema<T>(
     return value;
   };
   const read: ReturnType<typeof validatingParser> =
-    validator === undefined ? fill : validatingParser(validator, integers, defaults, planOf);
+    validation === undefined ? fill : validatingParser(validation, integers, defaults, planOf);
   const toBytes = (json: string): Uint8Array => {
     // Checks what consumers will see: serialising turns a Date into a string and NaN into null.
     if (isChecked && schema !== undefined) checkValue(schema, parseJson(json, "unsafe"), "json");
@@ -121,9 +129,9 @@ export function jsonSchema<T>(
     // Apache Pulsar never responds to a producer with such a definition.
     ...(info !== undefined && invalidType === "record" ? { load: async () => parseOwnDefinition(info) } : {}),
     encode:
-      validator === undefined
+      validation === undefined
         ? (value) => toBytes(formatJson(value))
-        : validatingEncode(validator, read, toBytes, bigints ? planOf : undefined),
+        : validatingEncode(validation, read, toBytes, bigints ? planOf : undefined),
     decode: (data) => {
       try {
         return read(textOf(data), whenMissing) as T;

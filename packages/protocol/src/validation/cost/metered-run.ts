@@ -1,0 +1,99 @@
+// Weighs the issues of Zod and Valibot as each schema returns them, and stops the validator at the limit.
+import { isPromise } from "../../internal/is-promise.ts";
+import { type Budget, ISSUE_BYTES, STEP_BYTES } from "./budget.ts";
+import { withWrappedSchemas } from "./wrap-schemas.ts";
+
+interface Issue {
+  readonly path?: readonly unknown[];
+  /** The options of a Zod enum, which its message lists. */
+  readonly values?: readonly unknown[];
+}
+
+/** The argument or the result of a schema. Only Zod 3 has `status` and `path`. */
+interface Payload extends Issue {
+  issues?: Issue[];
+  readonly status?: string;
+}
+
+/** In a recursive schema, Zod keeps a copy of each issue for every level above it. */
+const COPY_BYTES = 176;
+const SLOT_BYTES = 8;
+/** Only a list has more parts, and the issues of its first items already keep the application's code from running. */
+const MAX_FAILED_SKIPS = 500;
+/** The stack must have room for this many arguments after each so many schemas. */
+const STACK_RESERVE = { slots: 8192, schemas: 32 } as const;
+
+/** @throws the budget's error, or RangeError if the call stack is nearly full */
+export function runMetered<T>(validator: object, budget: Budget, run: () => T): T {
+  let heldBytes = 0;
+  let totalBytes = 0;
+  let heldIssues = 0;
+  // One entry for each running schema.
+  const bytesAtStart: number[] = [];
+  const issuesAtStart: number[] = [];
+  let safeDepth = 4 * STACK_RESERVE.schemas;
+  let skips = 0;
+  let failure: unknown;
+
+  function before(input: Payload): Payload | undefined {
+    if (bytesAtStart.length >= safeDepth) {
+      safeDepth += STACK_RESERVE.schemas;
+      failure ??= stackOverflow();
+    }
+    if (failure) return stop(input, skips++ < MAX_FAILED_SKIPS);
+    bytesAtStart.push(heldBytes);
+    issuesAtStart.push(heldIssues);
+    return undefined;
+  }
+
+  function after(result: Payload, input: Payload, context: unknown): Payload {
+    const bytesBefore = bytesAtStart.pop() ?? 0;
+    const issuesBefore = issuesAtStart.pop() ?? 0;
+    const counted = heldIssues - issuesBefore;
+    // Zod 3 only says whether a schema has issues.
+    const { issues, status = "valid" } = result;
+    const count = issues?.length ?? (status === "valid" ? 0 : counted || 1);
+    if (count > 0) {
+      const bytes =
+        Math.max(0, count - counted) * (ISSUE_BYTES + STEP_BYTES * (input.path?.length ?? 0)) +
+        bytesPerLevel(issues ?? [], context);
+      heldBytes += bytes;
+      totalBytes += bytes;
+      failure ??= budget(heldBytes, totalBytes);
+    } else {
+      // A union or a fallback has discarded the issues of its parts, if they had any.
+      heldBytes = bytesBefore;
+    }
+    heldIssues = issuesBefore + count;
+    if (!failure) return result;
+    skips = 0;
+    return isPromise(result) ? result : stop(input, true);
+  }
+
+  function stop(input: Payload, isInvalid: boolean): Payload {
+    // After an exception, Zod 4 would never free its partial output.
+    if (!("_zod" in validator)) throw failure;
+    input.issues = isInvalid ? [{ code: "custom", message: "stopped" } as Issue] : [];
+    return input;
+  }
+
+  const result = withWrappedSchemas(validator, { before, after }, run);
+  if (!failure) return result;
+  if (isPromise(result)) result.catch(() => {});
+  throw failure;
+}
+
+/** Each level extends or copies the paths of all issues below it. */
+function bytesPerLevel(issues: readonly Issue[], context: unknown): number {
+  let bytes = "~memo" in Object(context) ? COPY_BYTES * issues.length : 0;
+  for (const { path, values } of issues) bytes += SLOT_BYTES * ((path?.length ?? 0) + (values?.length ?? 0));
+  return bytes;
+}
+
+function stackOverflow(): unknown {
+  try {
+    return Reflect.apply(() => undefined, undefined, new Array(STACK_RESERVE.slots));
+  } catch (error) {
+    return error;
+  }
+}

@@ -1,0 +1,83 @@
+// A validator collects every issue with its path, so a few kilobytes of invalid JSON can exhaust the heap.
+import { formatJson } from "../../internal/json.ts";
+import { maxDecodedBytes } from "../../limits/decoded-size.ts";
+import { isContainer } from "../fields.ts";
+import { InvalidValueError } from "../invalid-value.ts";
+import { weighArkTypeIssues } from "./arktype-issues.ts";
+import type { Budget } from "./budget.ts";
+import { runMetered } from "./metered-run.ts";
+
+const MIB = 1024 * 1024;
+/** The default limit grows with the length of the value's JSON. */
+const HELD = { base: 32 * MIB, perCharacter: 1024 } as const;
+/** The issues of a union's other branches are freed, so they only cost time. */
+const TOTAL = { base: 64 * MIB, perCharacter: 16 * 1024 } as const;
+
+/** A value within both limits is cheap even if all of it is invalid. */
+const SMALL_ITEMS = 512;
+const SMALL_DEPTH = 6;
+
+/** It has one issue, so that callers treat the value like any other invalid one. */
+export class TooCostlyError extends InvalidValueError {}
+
+/**
+ * Calls a Standard Schema validator, and returns its result.
+ *
+ * @throws TooCostlyError, or what the validator throws
+ */
+export function validateWithinLimit<Result>(
+  validator: { readonly "~standard": { readonly vendor?: string; readonly validate: (value: unknown) => Result } },
+  value: unknown,
+  maxBytes?: number,
+): Result {
+  const standard = validator["~standard"];
+  if (!isContainer(value) || itemsLeft(value, SMALL_ITEMS, SMALL_DEPTH) >= 0) return standard.validate(value);
+  const budget = budgetFor(value, maxBytes);
+  if (standard.vendor !== "arktype") return runMetered(validator, budget, () => standard.validate(value));
+  const refusal = budget(weighArkTypeIssues(validator, value));
+  if (refusal) throw refusal;
+  return standard.validate(value);
+}
+
+function budgetFor(value: unknown, maxBytes: number | undefined): Budget {
+  let length: number | undefined;
+  return (heldBytes, totalBytes = heldBytes) => {
+    // Few values get far enough to need their length.
+    if (totalBytes <= (maxBytes ?? HELD.base)) return undefined;
+    length ??= lengthOf(value);
+    const limit = maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
+    if (heldBytes <= limit && totalBytes <= TOTAL.base + TOTAL.perCharacter * length) return undefined;
+    const message =
+      "the value has too many issues, or too deeply nested ones, " +
+      `to validate within the limit of ${limit} bytes (maxValidationBytes)`;
+    return new TooCostlyError(message, [{ message, path: [] }]);
+  };
+}
+
+function lengthOf(value: unknown): number {
+  try {
+    return formatJson(value).length;
+  } catch {
+    return 0;
+  }
+}
+
+/** Returns a negative number as soon as a value has too many array items and fields, or too many levels. */
+function itemsLeft(value: Record<string, unknown>, items: number, levels: number): number {
+  if (levels === 0 || ArrayBuffer.isView(value)) return -1;
+  let left = items;
+  if (Array.isArray(value)) {
+    left -= value.length;
+    for (let index = 0; index < value.length && left >= 0; index++) {
+      const item = value[index];
+      if (isContainer(item)) left = itemsLeft(item, left, levels - 1);
+    }
+    return left;
+  }
+  for (const key in value) {
+    if (--left < 0) break;
+    const field = value[key];
+    if (isContainer(field)) left = itemsLeft(field, left, levels - 1);
+  }
+  return left;
+}

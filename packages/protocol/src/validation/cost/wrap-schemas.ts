@@ -1,0 +1,120 @@
+// Zod and Valibot have no hook for an issue. But each schema in a validator runs through one method, which can be wrapped.
+import { type Fields, isContainer } from "../fields.ts";
+
+/** Two calls instead of one around the schema, which would take more of the call stack. */
+interface Hooks<Payload> {
+  /** Returns a result if the schema must not run. */
+  before(input: Payload): Payload | undefined;
+  after(result: Payload, input: Payload, context: unknown): Payload;
+}
+
+/** A lazy schema may build new schemas for each value. They must not stay in memory. */
+const MAX_CHANGES = 4096;
+/** As a field, such a schema has few issues, which are counted with its object's. */
+const SCALAR = /^(?:string|number|boolean|bigint|date|enum|picklist|literal)$/;
+const PASS_THROUGH = /^(?:optional|nullable|default|readonly|lazy)$/;
+
+/**
+ * Wraps the schemas in a validator while `run` runs. Each is wrapped when its parent first runs, because a recursive
+ * validator may have no end. Does nothing for another library.
+ */
+export function withWrappedSchemas<T, Payload>(validator: object, { before, after }: Hooks<Payload>, run: () => T): T {
+  const changes: (() => void)[] = [];
+  const wrapped = new Set<Fields>();
+  const undo = (count: number): void => {
+    while (changes.length > count) changes.pop()?.();
+  };
+
+  function replace(owner: Fields, key: string, method: unknown): void {
+    const original = owner[key];
+    const isOwn = Object.hasOwn(owner, key);
+    if (Reflect.set(owner, key, method))
+      changes.push(() => (isOwn ? Reflect.set(owner, key, original) : delete owner[key]));
+  }
+
+  function wrap(given: Fields): void {
+    const schema = innermost(given);
+    if (wrapped.has(schema)) return;
+    wrapped.add(schema);
+    const owner = Object(schema["_zod"] ?? schema);
+    const key = owner !== schema ? "run" : "~run" in schema ? "~run" : "_parse";
+    // The method of "zod/compile" would replace the wrapper.
+    const method = owner[key].__originalRun ?? owner[key];
+    // Zod replaces its `parse` with a faster one on the first call.
+    const isParse = method === owner.parse;
+    let state: "new" | "entered" | "restored" = "new";
+    changes.push(() => {
+      wrapped.delete(schema);
+      state = "restored";
+    });
+    replace(owner, key, function (this: unknown, input: Payload, context: unknown) {
+      // A schema that was built meanwhile may have copied this method.
+      if (state === "restored") return method.call(this, input, context);
+      const count = changes.length;
+      if (state === "new") {
+        state = "entered";
+        changes.push(() => (state = "new"));
+        wrapParts(schema);
+      }
+      const result =
+        before(input) ?? after((isParse ? owner.parse : method).call(this, input, context), input, context);
+      if (changes.length > MAX_CHANGES) undo(count);
+      return result;
+    });
+  }
+
+  function wrapParts(schema: Fields): void {
+    const zod = schema["_zod"] as Fields | undefined;
+    const definition = (zod?.["def"] ?? schema["_def"] ?? schema) as Fields;
+    const { getter, shape, entries } = definition;
+    if (zod && getter) wrap(zod["innerType"] as Fields);
+    else if (typeof getter === "function") {
+      replace(definition, "getter", (input: unknown) => {
+        const inner = getter(input);
+        wrap(inner);
+        return inner;
+      });
+    }
+    // Zod 3 builds a shape on demand.
+    const fields = typeof shape === "function" ? Object(schema)._getCached().shape : (shape ?? entries ?? {});
+    for (const field of Object.values(fields)) if (isSchema(field) && !isScalar(innermost(field))) wrap(field);
+    for (const key in definition) {
+      // Reading this would call the application's function.
+      if (key === "defaultValue") continue;
+      const part = definition[key];
+      if (isSchema(part)) wrap(part);
+      else if (Array.isArray(part) && isSchema(part[0])) {
+        for (const each of part) if (isSchema(each)) wrap(each);
+        // Zod's union of one option keeps that option's original method.
+        if (part.length === 1) wrapParts(part[0]);
+      }
+    }
+  }
+
+  try {
+    if (isSchema(validator)) wrapParts(validator);
+    return run();
+  } finally {
+    undo(0);
+  }
+}
+
+/** Recognizes Zod 4, Valibot and Zod 3. */
+function isSchema(value: unknown): value is Fields {
+  return (
+    isContainer(value) &&
+    ("_zod" in value ? "run" in Object(value["_zod"]) : value["kind"] === "schema" || "_parse" in value)
+  );
+}
+
+function isScalar(schema: Fields): boolean {
+  const { type, pipe } = Object(schema["_zod"]).def ?? schema;
+  return SCALAR.test(type) && !pipe?.slice(1).some(isSchema);
+}
+
+/** Skips the schemas of Zod 4 that only pass on another's issues. */
+function innermost(schema: Fields): Fields {
+  const zod = Object(schema["_zod"]);
+  if (!PASS_THROUGH.test(zod.def?.type) || zod.def.checks?.length) return schema;
+  return innermost(zod.def.innerType ?? zod.innerType);
+}

@@ -1,0 +1,61 @@
+// Turns a validator's issues into an error of bounded size.
+import { InvalidValueError, type ValueIssue } from "./invalid-value.ts";
+
+export interface ValidationIssue {
+  readonly message: string;
+  readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
+}
+
+/** The characters of the issues that an error holds, and that a publish route returns. */
+export const MAX_ISSUES_LENGTH: number = 64 * 1024;
+/** Leaves room for the count within a dead letter's reason, which has 1000 characters. */
+const MAX_TEXT_LENGTH = 800;
+const MAX_PART_LENGTH = 380;
+const MAX_LISTED = 10;
+
+/** @param findAgain returns the same issues, so that the error need not hold them all */
+export function invalidValue(
+  issues: readonly ValidationIssue[],
+  findAgain: () => readonly ValidationIssue[] | undefined,
+): InvalidValueError {
+  const first: ValueIssue[] = [];
+  for (let length = 0; first.length < issues.length && length < MAX_ISSUES_LENGTH; ) {
+    const issue = toIssue(issues[first.length] as ValidationIssue);
+    first.push(issue);
+    length += `${issue.message}`.length + 1;
+    for (const key of issue.path) length += typeof key === "string" ? key.length + 1 : 2;
+  }
+  const findAll = first.length < issues.length ? () => Array.from(findAgain() ?? first, toIssue) : undefined;
+  return new InvalidValueError(summaryOf(first, issues.length), first, findAll);
+}
+
+export function toIssue(issue: ValidationIssue): ValueIssue {
+  return { message: issue.message, path: pathOf(issue) };
+}
+
+export function pathOf({ path = [] }: ValidationIssue): ValueIssue["path"] {
+  const keys: (string | number)[] = [];
+  for (const part of path) {
+    const key = typeof part === "object" ? part.key : part;
+    keys.push(typeof key === "number" ? key : String(key));
+  }
+  return keys;
+}
+
+function summaryOf(first: readonly ValueIssue[], count: number): string {
+  const texts = first.slice(0, MAX_LISTED).map(textOf);
+  while (texts.join("; ").length > MAX_TEXT_LENGTH) texts.pop();
+  const rest = count - texts.length;
+  if (rest > 0) texts.push(`and ${rest} more ${rest === 1 ? "issue" : "issues"}`);
+  return texts.join("; ");
+}
+
+function textOf({ message, path }: ValueIssue): string {
+  return (path.length === 0 ? [`${message}`] : [path.join("."), `${message}`]).map(shortened).join(": ");
+}
+
+/** A path or a message may quote the value. The end of a path names the field. */
+function shortened(text: string): string {
+  const half = MAX_PART_LENGTH / 2;
+  return text.length > MAX_PART_LENGTH ? `${text.slice(0, half)}…${text.slice(-half)}` : text;
+}
