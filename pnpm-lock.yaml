@@ -386,6 +386,9 @@ importers:
       '@pulsewire/websocket':
         specifier: workspace:*
         version: link:../../packages/websocket
+      arktype:
+        specifier: 3.0.7
+        version: 3.0.7
       avsc:
         specifier: 5.7.9
         version: 5.7.9
@@ -404,6 +407,9 @@ importers:
       tsx:
         specifier: 4.23.15
         version: 4.23.15
+      valibot:
+        specifier: 1.6.0
+        version: 1.6.0(typescript@7.0.2)
       zod:
         specifier: 4.6.7
         version: 4.6.7

@@ -6,6 +6,8 @@ export interface ValidationIssue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
 
+type Step = NonNullable<ValidationIssue["path"]>[number];
+
 /** The characters of the issues that an error holds, and that a publish route returns. */
 export const MAX_ISSUES_LENGTH: number = 64 * 1024;
 /** Leaves room for the count within a dead letter's reason, which has 1000 characters. */
@@ -29,17 +31,19 @@ export function invalidValue(
   return new InvalidValueError(summaryOf(first, issues.length), first, findAll);
 }
 
-export function toIssue(issue: ValidationIssue): ValueIssue {
+function toIssue(issue: ValidationIssue): ValueIssue {
   return { message: issue.message, path: pathOf(issue) };
 }
 
 export function pathOf({ path = [] }: ValidationIssue): ValueIssue["path"] {
-  const keys: (string | number)[] = [];
-  for (const part of path) {
-    const key = typeof part === "object" ? part.key : part;
-    keys.push(typeof key === "number" ? key : String(key));
-  }
+  const keys: (string | number)[] = new Array(path.length);
+  for (let at = 0; at < path.length; at++) keys[at] = keyOf(path[at] as Step);
   return keys;
+}
+
+export function keyOf(step: Step): string | number {
+  const key = typeof step === "object" ? step.key : step;
+  return typeof key === "number" || typeof key === "string" ? key : String(key);
 }
 
 function summaryOf(first: readonly ValueIssue[], count: number): string {

@@ -172,10 +172,14 @@ export function eachField(
   }
 }
 
+/** Runs for every value with a null, so it avoids the callbacks and the key lists of {@link eachField}. */
 export function hasCoercedNull(input: unknown, output: unknown): boolean {
-  let isFound = false;
-  eachField(input, output, (parent, key, result) => {
-    isFound ||= parent[key] === null && looksCoerced(result[key]);
-  });
-  return isFound;
+  if (input === output || !isContainer(input) || !isContainer(output)) return false;
+  if (Array.isArray(input)) return input.some((item, index) => hasCoercedNull(item, output[index]));
+  for (const key in input) {
+    const field = input[key];
+    if (typeof field !== "object" || !Object.hasOwn(input, key)) continue;
+    if (field === null ? looksCoerced(output[key]) : hasCoercedNull(field, output[key])) return true;
+  }
+  return false;
 }

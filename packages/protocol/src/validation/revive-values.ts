@@ -1,10 +1,12 @@
 // JSON has no dates and only one kind of number. A validator's issues show where it expected something else.
 import { type Fields, isContainer } from "./fields.ts";
-import { pathOf, type ValidationIssue } from "./issues.ts";
+import { keyOf, type ValidationIssue } from "./issues.ts";
 import { isLeftOut } from "./optional-nulls.ts";
 
-/** The fields that Zod, Valibot and ArkType add to an issue. All but `expected` hold the issues of a union's branches. */
+/** The fields that Zod, Valibot and ArkType add to an issue. The lists hold the issues of a union's branches. */
 interface DetailedIssue extends ValidationIssue {
+  readonly code?: string;
+  readonly kind?: string;
   readonly expected?: unknown;
   readonly errors?: readonly (DetailedIssue | readonly DetailedIssue[])[];
   readonly issues?: readonly DetailedIssue[];
@@ -74,10 +76,27 @@ export function replaceRejected(root: { value: unknown }, issues: readonly Detai
   return revivals.length > 0;
 }
 
+/**
+ * Whether a field is missing or has a type that no revival corrects. Only the library's own checks count, because a
+ * refinement may object to a field on account of another.
+ */
+export function isWrongType(issue: DetailedIssue, root: unknown): boolean {
+  const { kind, code = kind, issues } = issue;
+  const isTypeCheck =
+    code === "invalid_type"
+      ? issue.message.startsWith("Invalid input: expected")
+      : /^(?:schema|domain|required)$/.test(`${code}`);
+  if (!isTypeCheck || issues) return false;
+  const place = placeOf(issue, { parent: { root }, key: "root" });
+  const value = place?.parent[place.key];
+  return typeof value !== "object" && revive(value, expectedBy(issue)) === undefined;
+}
+
 /** Follows an issue's path through parsed JSON. It never reaches a prototype. */
 function placeOf(issue: ValidationIssue, base: Place): Place | undefined {
   let { parent, key } = base;
-  for (const step of pathOf(issue)) {
+  for (const part of issue.path ?? []) {
+    const step = keyOf(part);
     const value = parent[key];
     if (!isContainer(value) || !Object.hasOwn(value, step)) return undefined;
     parent = value;

@@ -2,11 +2,10 @@
 import { type JsonBigints, parseJson } from "../internal/json.ts";
 import { replaceInUnions } from "./arktype-unions.ts";
 import { TooCostlyError } from "./cost/validation-limit.ts";
-import type { ValueIssue } from "./invalid-value.ts";
-import { invalidValue, pathOf, type ValidationIssue } from "./issues.ts";
+import { invalidValue, type ValidationIssue } from "./issues.ts";
 import type { Planner } from "./json-plan.ts";
 import { copyOf, hasCoercedNull, nullTrial, type RefusesNulls, withoutSuspects } from "./optional-nulls.ts";
-import { type Replace, replaceRejected, revive } from "./revive-values.ts";
+import { isWrongType, type Replace, replaceRejected, revive } from "./revive-values.ts";
 import type { Validation } from "./standard-schema.ts";
 import { resultOf, type ValidationResult } from "./standard-schema.ts";
 import { fillMissing, type WhenMissing } from "./when-missing.ts";
@@ -17,7 +16,7 @@ const MAX_ROUNDS = 12;
 /** What the caller knows about the fields, beyond the validator. */
 interface FieldRules {
   /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
-  repair?(value: unknown, paths: readonly ValueIssue["path"][]): boolean;
+  repair?(value: unknown, issues: readonly ValidationIssue[]): boolean;
   refusesNullsIn(value: unknown): RefusesNulls;
 }
 
@@ -41,16 +40,12 @@ export function validatingParser(
     const { leaveOut, putBack, endProbes, review } = nullTrial(root, rules?.refusesNullsIn(value));
     const convert: Replace = (parent, key, expected) => leaveOut(parent, key) ?? revive(parent[key], expected);
     const resolve = (issues: readonly ValidationIssue[], round: number): boolean => {
+      const isAsStored = round === 0 && known !== undefined;
       const mayHideIssues =
         validator["~standard"].vendor === "arktype" && (round > 0 || issues.some((issue) => "errors" in issue));
       const apply = (replace: Replace): boolean =>
         (mayHideIssues && replaceInUnions(validator, root, replace)) || replaceRejected(root, issues, replace);
-      return (
-        apply(convert) ||
-        rules?.repair?.(root.value, Array.from(issues, pathOf)) ||
-        (hasNull && apply(putBack)) ||
-        endProbes()
-      );
+      return apply(convert) || rules?.repair?.(root.value, issues) || (!isAsStored && apply(putBack)) || endProbes();
     };
     const recheck = (): ValidationResult => check(copyOf(fillMissing(root.value, whenMissing, true)));
     const findIssues = (): ValidationResult["issues"] => recheck().issues;
@@ -79,12 +74,17 @@ export function validatingParser(
     const parse = (): unknown => fillMissing(parseJson(json, integers), whenMissing);
     const input = parse();
     const hasNull = whenMissing !== undefined || json.includes("null");
+    let isHopeless = false;
     try {
       const result = check(input);
-      const isFinal = !result.issues && !(hasNull && hasCoercedNull(input, result.value));
-      return isFinal ? result.value : repair(parse(), hasNull, whenMissing, result);
+      if (!result.issues && !(hasNull && hasCoercedNull(input, result.value))) return result.value;
+      const first = result.issues?.[0];
+      isHopeless = first !== undefined && isWrongType(first, input) && !rules?.repair?.(input, [first]);
+      // The validator may have changed its input. That does no harm if the repair only removes false issues.
+      return repair(isHopeless ? input : parse(), hasNull, whenMissing, result);
     } catch (error) {
-      if (!hasNull || error instanceof TooCostlyError) throw error;
+      // A pure validator names every null that it rejects.
+      if (!hasNull || isHopeless || error instanceof TooCostlyError || planOf?.(validator).isPure) throw error;
       try {
         const value = parse();
         const read = (each: unknown): unknown => repair(each, true, whenMissing);

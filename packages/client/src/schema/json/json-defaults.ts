@@ -1,7 +1,14 @@
 // Gives JSON values from older versions of a schema the fields that they lack.
 import { checkDecodedSize, HEAP_BYTES } from "@pulsewire/protocol";
-import type { ValueIssue } from "@pulsewire/protocol/internal";
-import { type AvroField, type AvroRecord, type AvroSchema, formatJson, parseJson } from "@pulsewire/protocol/internal";
+import type { ValidationIssue, ValueIssue } from "@pulsewire/protocol/internal";
+import {
+  type AvroField,
+  type AvroRecord,
+  type AvroSchema,
+  formatJson,
+  parseJson,
+  pathOf,
+} from "@pulsewire/protocol/internal";
 import { type Fields, fieldOf, hasType, isObject } from "../avro/avro-values.ts";
 import { defaultValue } from "../avro/default-value.ts";
 
@@ -41,9 +48,10 @@ export class JsonDefaults {
    * Changes only the fields that a validator rejected, since its own defaults and optional fields take precedence.
    * Returns whether it changed any.
    */
-  repair(value: unknown, paths: readonly ValueIssue["path"][]): boolean {
+  repair(value: unknown, issues: readonly ValidationIssue[]): boolean {
+    if (this.#fillable.size === 0) return false;
     this.#addedBytes = 0;
-    return paths.filter((path) => this.#repair(this.#schema, value, path, 0)).length > 0;
+    return Array.from(issues).filter((issue) => this.#repair(this.#schema, value, pathOf(issue), 0)).length > 0;
   }
 
   /** Returns a test for the maps in a value that cannot hold null. Unlike an optional field, an entry is never unset. */

@@ -28,7 +28,8 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   let heldBytes = 0;
   let totalBytes = 0;
   let heldIssues = 0;
-  // One entry for each running schema.
+  let depth = 0;
+  // The counts when each running schema started.
   const bytesAtStart: number[] = [];
   const issuesAtStart: number[] = [];
   let safeDepth = 4 * STACK_RESERVE.schemas;
@@ -36,19 +37,19 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   let failure: unknown;
 
   function before(input: Payload): Payload | undefined {
-    if (bytesAtStart.length >= safeDepth) {
+    if (depth >= safeDepth) {
       safeDepth += STACK_RESERVE.schemas;
       failure ??= stackOverflow();
     }
     if (failure) return stop(input, skips++ < MAX_FAILED_SKIPS);
-    bytesAtStart.push(heldBytes);
-    issuesAtStart.push(heldIssues);
+    bytesAtStart[depth] = heldBytes;
+    issuesAtStart[depth++] = heldIssues;
     return undefined;
   }
 
   function after(result: Payload, input: Payload, context: unknown): Payload {
-    const bytesBefore = bytesAtStart.pop() ?? 0;
-    const issuesBefore = issuesAtStart.pop() ?? 0;
+    const bytesBefore = bytesAtStart[--depth] ?? 0;
+    const issuesBefore = issuesAtStart[depth] ?? 0;
     const counted = heldIssues - issuesBefore;
     // Zod 3 only says whether a schema has issues.
     const { issues, status = "valid" } = result;

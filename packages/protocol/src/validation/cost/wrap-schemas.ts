@@ -71,7 +71,7 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     else if (typeof getter === "function") {
       replace(definition, "getter", (input: unknown) => {
         const inner = getter(input);
-        wrap(inner);
+        if (!wrapped.has(inner)) wrap(inner);
         return inner;
       });
     }
@@ -114,7 +114,7 @@ function isScalar(schema: Fields): boolean {
 
 /** Skips the schemas of Zod 4 that only pass on another's issues. */
 function innermost(schema: Fields): Fields {
-  const zod = Object(schema["_zod"]);
-  if (!PASS_THROUGH.test(zod.def?.type) || zod.def.checks?.length) return schema;
+  const zod = Object(schema)._zod;
+  if (!zod || !PASS_THROUGH.test(zod.def.type) || zod.def.checks?.length) return schema;
   return innermost(zod.def.innerType ?? zod.innerType);
 }

@@ -1,0 +1,111 @@
+// Compares decoding with the validator alone, for valid and invalid values in three libraries.
+import { strictEqual } from "node:assert";
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
+import { Schema } from "@pulsewire/client";
+import type { StandardValidator } from "@pulsewire/protocol/internal";
+import { scope } from "arktype";
+import * as v from "valibot";
+import { z } from "zod";
+import { median, publishResults } from "./results.ts";
+
+const { values: flags } = parseArgs({
+  options: { rounds: { type: "string", default: "15" }, baseline: { type: "string" }, write: { type: "boolean" } },
+});
+const WARM_UP_ROUNDS = 3;
+const ROUND_MS = 40;
+
+const zodThread: z.ZodType = z.object({
+  author: z.string(),
+  text: z.string(),
+  get replies() {
+    return z.array(zodThread);
+  },
+});
+const valibotThread: v.GenericSchema = v.object({
+  author: v.string(),
+  text: v.string(),
+  replies: v.array(v.lazy(() => valibotThread)),
+});
+
+const LIBRARIES: Record<string, Record<"table" | "thread", StandardValidator>> = {
+  Zod: {
+    table: z.object({ rows: z.array(z.object({ sku: z.string(), cents: z.int(), note: z.string().nullable() })) }),
+    thread: zodThread,
+  },
+  Valibot: {
+    table: v.object({ rows: v.array(v.object({ sku: v.string(), cents: v.number(), note: v.nullable(v.string()) })) }),
+    thread: valibotThread,
+  },
+  ArkType: scope({
+    row: { sku: "string", cents: "number.integer", note: "string | null" },
+    table: { rows: "row[]" },
+    thread: { author: "string", text: "string", replies: "thread[]" },
+  }).export(),
+};
+
+function table(length: number): string {
+  const row = (index: number): object => ({ sku: `A-${index}`, cents: index * 7, note: index % 3 ? "boxed" : null });
+  return JSON.stringify({ rows: Array.from({ length }, (_, index) => row(index)) });
+}
+
+function thread(depth: number): object {
+  const replies = Array.from({ length: depth }, (_, index) => thread(index));
+  return { author: `user-${depth}`, text: "I agree with this. ".repeat(1 + (depth % 4)), replies };
+}
+
+const comments = JSON.stringify(thread(9));
+const VALUES: readonly (readonly [name: string, kind: "table" | "thread", json: string, isValid: boolean])[] = [
+  ["5 valid rows", "table", table(5), true],
+  ["5,000 valid rows", "table", table(5000), true],
+  ["512 valid comments", "thread", comments, true],
+  ["5,000 rows with other field names", "table", table(5000).replace(/sku|cents|note/g, "$&_"), false],
+  ["10,000 empty rows", "table", JSON.stringify({ rows: Array(10_000).fill({}) }), false],
+  ["512 comments without an author", "thread", comments.replaceAll("author", "by"), false],
+  ["5,000 rows, one of them wrong", "table", table(5000).replace('"A-2500"', "0"), false],
+];
+
+/** Returns whether the value is valid. */
+type Check = (data: Buffer) => boolean;
+
+function withSchema(schemas: typeof Schema, validator: StandardValidator): Check {
+  const schema = schemas.json({ validator });
+  return (data) => {
+    try {
+      return schema.decode(data) !== undefined;
+    } catch {
+      return false;
+    }
+  };
+}
+
+function alone(validator: StandardValidator): Check {
+  // ArkType finds its issues only when they are read.
+  return (data) => !Object(validator["~standard"].validate(JSON.parse(data.toString()))).issues?.length;
+}
+
+function milliseconds(check: Check, data: Buffer): number {
+  const start = performance.now();
+  let count = 0;
+  for (; performance.now() - start < ROUND_MS; count++) check(data);
+  return (performance.now() - start) / count;
+}
+
+const earlier: typeof Schema | undefined =
+  flags.baseline &&
+  (await import(`${pathToFileURL(resolve(flags.baseline, "packages/client/dist/esm/index.js"))}`)).Schema;
+const rows = [`| Value | ${Object.keys(LIBRARIES).join(" | ")} |`, "| --- | ---: | ---: | ---: |"];
+for (const [name, kind, json, isValid] of VALUES) {
+  const data = Buffer.from(json);
+  const ratios = Object.values(LIBRARIES).map(({ [kind]: validator }) => {
+    const ours = withSchema(Schema, validator);
+    const other = earlier ? withSchema(earlier, validator) : alone(validator);
+    for (const check of [ours, other]) strictEqual(check(data), isValid);
+    const length = WARM_UP_ROUNDS + Number(flags.rounds);
+    const rounds = Array.from({ length }, () => milliseconds(ours, data) / milliseconds(other, data));
+    return median(rounds.slice(WARM_UP_ROUNDS)).toFixed(2);
+  });
+  rows.push(`| ${name} | ${ratios.join(" | ")} |`);
+}
+await publishResults(new URL("../README.md", import.meta.url), "validation-cost", rows.join("\n"), flags.write);
