@@ -1,4 +1,4 @@
-import { formatServiceHost, schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
+import { formatServiceHost, parseBoundedJson, schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
 import { classicNameOf, isIssuerOutage, restPathOf, withDeadline } from "@pulsewire/protocol/internal";
 import type { BrokerAddress } from "../connection/broker-address.ts";
 import { describeTarget } from "../connection/server-errors.ts";
@@ -107,12 +107,13 @@ export class HttpLookup extends BaseLookup implements LookupService {
 
 function parse(body: string, { topic, host }: LookupCall): unknown {
   try {
-    return JSON.parse(body);
+    return parseBoundedJson(body);
   } catch (cause) {
-    throw new LookupError(
-      `the response from ${formatServiceHost(host)} is not valid JSON; check that it is a broker's web port`,
-      { topic, cause },
-    );
+    const problem =
+      cause instanceof RangeError
+        ? `is too large: ${cause.message}`
+        : "is not valid JSON; check that it is a broker's web port";
+    throw new LookupError(`the response from ${formatServiceHost(host)} ${problem}`, { topic, cause });
   }
 }
 

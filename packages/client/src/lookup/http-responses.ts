@@ -1,4 +1,5 @@
 // How a broker's web service redirects and reports errors. Shared by HTTP lookups and the admin client.
+import { parseBoundedJson } from "@pulsewire/protocol";
 import { LookupError } from "../errors.ts";
 import type { HttpResponse } from "../security/http-exchange.ts";
 
@@ -36,7 +37,7 @@ function redirected(from: URL, { location }: HttpResponse, topic: string | undef
 export function reasonIn(body: string): string {
   try {
     // Errors from Apache Pulsar's web server, such as an incompatible schema, have a message instead of a reason.
-    const { message, reason = message } = JSON.parse(body) as Readonly<Record<string, unknown>>;
+    const { message, reason = message } = parseBoundedJson(body) as Readonly<Record<string, unknown>>;
     if (typeof reason === "string") return reason;
   } catch {
     // Not JSON, so use the raw body.

@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { TLSSocket } from "node:tls";
+import { maxDecodedBytes } from "@pulsewire/protocol";
 import { systemClock } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { HttpLookup } from "../../src/lookup/http-lookup.ts";
@@ -304,4 +305,12 @@ it("accepts a response of 128 MiB, and rejects one byte more", { tags: "long" },
   };
   await expect(requestOf(128 * 1024 ** 2)).rejects.toThrow("HTTP 500");
   await expect(requestOf(128 * 1024 ** 2 + 1)).rejects.toThrow("exceeds 134217728 bytes");
+});
+
+it("rejects a response whose JSON exceeds the memory limit", { tags: "long" }, async () => {
+  answer = (_, response) => void response.end(`[${"{},".repeat(maxDecodedBytes() / 80)}0]`);
+  await expect(lookupWith({ lookupTimeoutMs: 60_000 }).lookup(TOPIC)).rejects.toMatchObject({
+    code: "LOOKUP",
+    message: expect.stringContaining("memory limit"),
+  });
 });

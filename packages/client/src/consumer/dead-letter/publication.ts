@@ -1,5 +1,5 @@
 // Carries the facts of a message's first publish through the retry topic, where each copy has its own.
-import { MessageId } from "@pulsewire/protocol";
+import { MessageId, parseBoundedJson } from "@pulsewire/protocol";
 import {
   DEAD_LETTER_SUFFIX,
   isScalable,
@@ -48,7 +48,7 @@ function recordedIn(copy: Message<unknown>): Publication | undefined {
   const text = properties[PUBLICATION_PROPERTY];
   if (text === undefined) return undefined;
   try {
-    const fields: Record<string, unknown> = JSON.parse(text);
+    const fields = parseBoundedJson(text) as Record<string, unknown>;
     const { id, topic, publishTime, producerName, sequenceId, replicatedFrom: cluster } = fields;
     if (id === undefined || id !== storedIdentityOf(copy.topic, properties)) return undefined;
     if (typeof topic !== "string" || typeof publishTime !== "number" || typeof producerName !== "string")

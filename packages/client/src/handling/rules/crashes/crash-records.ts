@@ -1,3 +1,5 @@
+import { parseBoundedJson } from "@pulsewire/protocol";
+
 /** A process's note about an entry. It is withdrawn once the work has ended, so one that stays shows a crash. */
 export type Mark = `${string}|${Activity}`;
 
@@ -21,7 +23,7 @@ const MAX_AGE_MS = 24 * 3_600_000;
 /** Returns undefined for anything else, such as the plain counts of earlier releases. */
 export function parseCrashRecord(text: string): CrashRecord | undefined {
   try {
-    const record = JSON.parse(text) as CrashRecord;
+    const record = parseBoundedJson(text) as CrashRecord;
     const { process, version, writtenAt, marks, asks = [] } = record;
     const hasLists = Array.isArray(marks) && Array.isArray(asks);
     const hasTexts = hasLists && [process, ...marks, ...asks].every((each) => typeof each === "string");
