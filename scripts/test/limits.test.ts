@@ -72,9 +72,17 @@ const TESTS: Record<string, Record<string, [string, ...string[]]>> = {
   "Avro value, relative to its payload": {
     [SCHEMAS]: ["limits an Avro value to 32 MiB, plus 1 KiB for each byte of its payload"],
   },
+  "[Issues of a validator](#validation)": {
+    "client/test/schema/validation-limit.test.ts": ["weighs depth, and reads the value with a higher limit"],
+    "conformance/test/resources/costly-values.test.ts": [
+      "stops %s on costly values, and not on large ones",
+      "keeps routes, the gateway, workers, NestJS and requests running with %s",
+    ],
+  },
   "Nesting of an Avro value, or of JSON with a validator or with defaults in a recursive definition": {
     [WORST_CASES]: ["Avro deep list"],
     [SCHEMAS]: ["decodes a long Avro linked list"],
+    "client/test/schema/validation-limit.test.ts": ["reports JSON that is too deep for %s"],
   },
   "Nesting of a Protobuf value": { [SCHEMAS]: ["limits a Protobuf value to 100 levels of nesting"] },
   "Avro decimal": {

@@ -1,4 +1,4 @@
-import { isSchemaType, type MessageMetadata, type SchemaInfo } from "@pulsewire/protocol";
+import { isSchemaType, type MessageMetadata, parseBoundedJson, type SchemaInfo } from "@pulsewire/protocol";
 import { storedIdentityOf } from "../message-identity.ts";
 
 /** Holds the writer schema of a retry or dead letter whose topic rejects that schema. */
@@ -11,7 +11,7 @@ export function formatSchemaProperty({ type, schemaData, properties }: SchemaInf
 /** Returns undefined for an invalid value, which any producer can set. */
 function parseSchemaProperty(text: string): SchemaInfo | undefined {
   try {
-    const { type, definitionBase64, properties } = JSON.parse(text);
+    const { type, definitionBase64, properties } = Object(parseBoundedJson(text));
     const strings = [type, definitionBase64, ...Object.values(properties)];
     if (strings.some((value) => typeof value !== "string") || !isSchemaType(type)) return undefined;
     if (type.startsWith("AUTO")) return undefined;

@@ -1,4 +1,5 @@
 import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
+import { TooCostlyError } from "@pulsewire/protocol/internal";
 import { HttpProblem } from "./http-problem.ts";
 
 /** In seconds. */
@@ -50,7 +51,9 @@ export function problemOf(error: unknown, members?: Readonly<Record<string, unkn
   const template = PROBLEMS[error.code];
   if (template === undefined) return undefined;
   const [status, detail, headers] = template;
-  return new HttpProblem(status, error.code, detail, { headers, members, cause: error });
+  // Unlike other errors of a schema, this one quotes nothing of the value.
+  const text = error.cause instanceof TooCostlyError ? `${detail} Reason: ${error.cause.message}.` : detail;
+  return new HttpProblem(status, error.code, text, { headers, members, cause: error });
 }
 
 /** No broker serves the request. Nothing was sent. */

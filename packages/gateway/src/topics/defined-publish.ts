@@ -5,7 +5,7 @@ import { exceededJsonLimit } from "./json-items.ts";
 
 /** Our workers and NestJS handlers act on these, for example by replying to the topic that one names. */
 const RESERVED_PROPERTY = /^(?:pw-|PULSEWIRE_)/;
-/** A value can have thousands of issues. */
+/** A custom schema's error may have any length. */
 const MAX_REASON_LENGTH = 1000;
 
 /**

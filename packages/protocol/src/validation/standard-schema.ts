@@ -49,9 +49,17 @@ export function validate<Output>(
   value: unknown,
   maxBytes?: number,
 ): Output {
-  const result = resultOf(validator, value, maxBytes);
+  return outputOf(() => resultOf(validator, value, maxBytes));
+}
+
+/**
+ * @param run runs again if a caller reads more issues than the error holds
+ * @throws TypeError with the issues
+ */
+export function outputOf<Output>(run: () => ValidationResult<Output>): Output {
+  const result = run();
   if (result.issues === undefined) return result.value;
-  throw invalidValue(result.issues, () => result.issues);
+  throw invalidValue(result.issues, () => run().issues);
 }
 
 /** @throws TooCostlyError, the validator's own exception, or TypeError if it is asynchronous (`message.value` is a getter) */

@@ -2,12 +2,11 @@
 import { type JsonBigints, parseJson } from "../internal/json.ts";
 import { replaceInUnions } from "./arktype-unions.ts";
 import { TooCostlyError } from "./cost/validation-limit.ts";
-import { invalidValue, type ValidationIssue } from "./issues.ts";
+import type { ValidationIssue } from "./issues.ts";
 import type { Planner } from "./json-plan.ts";
 import { copyOf, hasCoercedNull, nullTrial, type RefusesNulls, withoutSuspects } from "./optional-nulls.ts";
 import { isWrongType, type Replace, replaceRejected, revive } from "./revive-values.ts";
-import type { Validation } from "./standard-schema.ts";
-import { resultOf, type ValidationResult } from "./standard-schema.ts";
+import { outputOf, resultOf, type Validation, type ValidationResult } from "./standard-schema.ts";
 import { fillMissing, type WhenMissing } from "./when-missing.ts";
 
 /** A round repairs any number of values, but can expose further issues, such as a date inside a default. */
@@ -35,7 +34,12 @@ export function validatingParser(
     resultOf(validator, planOf?.(validator).restore?.(value) ?? value, maxValidationBytes);
 
   /** @param known the result for the value as it is stored */
-  function repair(value: unknown, hasNull: boolean, whenMissing?: WhenMissing, known?: ValidationResult): unknown {
+  function repair(
+    value: unknown,
+    hasNull: boolean,
+    whenMissing?: WhenMissing,
+    known?: ValidationResult,
+  ): ValidationResult {
     const root = { value };
     const { leaveOut, putBack, endProbes, review } = nullTrial(root, rules?.refusesNullsIn(value));
     const convert: Replace = (parent, key, expected) => leaveOut(parent, key) ?? revive(parent[key], expected);
@@ -47,53 +51,58 @@ export function validatingParser(
         (mayHideIssues && replaceInUnions(validator, root, replace)) || replaceRejected(root, issues, replace);
       return apply(convert) || rules?.repair?.(root.value, issues) || (!isAsStored && apply(putBack)) || endProbes();
     };
-    const recheck = (): ValidationResult => check(copyOf(fillMissing(root.value, whenMissing, true)));
-    const findIssues = (): ValidationResult["issues"] => recheck().issues;
     let accepted: { readonly value: unknown; readonly fieldCount: number } | undefined;
     try {
       for (let round = 0; ; round++) {
-        const result = (round === 0 && known) || recheck();
+        const result = (round === 0 && known) || check(copyOf(fillMissing(root.value, whenMissing, true)));
         if (result.issues && round < MAX_ROUNDS && resolve(result.issues, round)) continue;
-        if (result.issues) throw invalidValue(result.issues, findIssues);
-        const output = result.value;
-        if (!hasNull) return output;
-        const { fieldCount, isValid, hasChanged } = review(output);
+        if (result.issues || !hasNull) return accepted ?? result;
+        const { fieldCount, isValid, hasChanged } = review(result.value);
         // Without a coerced field, the value matched another branch of a union.
-        if (accepted && fieldCount < accepted.fieldCount) return accepted.value;
-        if (!hasChanged || (isValid && round >= MAX_ROUNDS)) return output;
-        if (isValid) accepted = { value: output, fieldCount };
+        if (accepted && fieldCount < accepted.fieldCount) return accepted;
+        if (!hasChanged || (isValid && round >= MAX_ROUNDS)) return result;
+        if (isValid) accepted = { value: result.value, fieldCount };
       }
     } catch (error) {
       // Only leaving out a coerced null caused this error.
-      if (accepted) return accepted.value;
+      if (accepted) return accepted;
       throw error;
     }
   }
 
-  return (json, whenMissing) => {
+  /** Returns undefined unless the value is valid without some of its coerced nulls. */
+  function rescue(parse: () => unknown, whenMissing?: WhenMissing): ValidationResult | undefined {
+    // A pure validator names every null that it rejects.
+    if (planOf?.(validator).isPure) return undefined;
+    try {
+      const value = parse();
+      const read = (each: unknown): unknown => outputOf(() => repair(each, true, whenMissing));
+      return withoutSuspects(value, check, read, rules?.refusesNullsIn(value));
+    } catch {
+      // The first failure describes the value as it is stored.
+      return undefined;
+    }
+  }
+
+  function resultFor(json: string, whenMissing?: WhenMissing): ValidationResult {
     const parse = (): unknown => fillMissing(parseJson(json, integers), whenMissing);
     const input = parse();
     const hasNull = whenMissing !== undefined || json.includes("null");
-    let isHopeless = false;
     try {
-      const result = check(input);
-      if (!result.issues && !(hasNull && hasCoercedNull(input, result.value))) return result.value;
-      const first = result.issues?.[0];
-      isHopeless = first !== undefined && isWrongType(first, input) && !rules?.repair?.(input, [first]);
-      // The validator may have changed its input. That does no harm if the repair only removes false issues.
-      return repair(isHopeless ? input : parse(), hasNull, whenMissing, result);
+      const stored = check(input);
+      if (!stored.issues && !(hasNull && hasCoercedNull(input, stored.value))) return stored;
+      const first = stored.issues?.[0];
+      // Such a value stays invalid, and the repair only removes false issues. So it can use the input that the validator had.
+      if (first && isWrongType(first, input) && !rules?.repair?.(input, [first]))
+        return repair(input, hasNull, whenMissing, stored);
+      const repaired = repair(parse(), hasNull, whenMissing, stored);
+      return (repaired.issues && hasNull && rescue(parse, whenMissing)) || repaired;
     } catch (error) {
-      // A pure validator names every null that it rejects.
-      if (!hasNull || isHopeless || error instanceof TooCostlyError || planOf?.(validator).isPure) throw error;
-      try {
-        const value = parse();
-        const read = (each: unknown): unknown => repair(each, true, whenMissing);
-        const found = withoutSuspects(value, check, read, rules?.refusesNullsIn(value));
-        if (found) return found.value;
-      } catch {
-        // The first error describes the value as it is stored.
-      }
+      const rescued = hasNull && !(error instanceof TooCostlyError) && rescue(parse, whenMissing);
+      if (rescued) return rescued;
       throw error;
     }
-  };
+  }
+
+  return (json, whenMissing) => outputOf(() => resultFor(json, whenMissing));
 }

@@ -1,6 +1,7 @@
 // Stores a shape in a property of an Avro definition, which brokers keep and other clients ignore. Topics store this
 // format, so a change to it needs another property. docs/reference/schema-compatibility.md describes it.
 
+import { parseBoundedJson } from "@pulsewire/protocol";
 import { type AvroSchema, avroIdentity } from "@pulsewire/protocol/internal";
 import { crypto } from "../../util/on-demand.cjs";
 import { type Container, isSameShape, numberContainers, PRESENCES, SCALARS, type Shape } from "./shape.ts";
@@ -46,7 +47,7 @@ export function takeShape(root: AvroSchema): Shape | undefined {
   if (typeof text !== "string") return undefined;
   Object.assign(holderOf(root), { props });
   try {
-    const stored: Stored = JSON.parse(text);
+    const stored: Stored = Object(parseBoundedJson(text));
     // A user may have copied the definition and edited its fields.
     return stored.checksum === checksumOf(root) ? parseShape(stored) : undefined;
   } catch {

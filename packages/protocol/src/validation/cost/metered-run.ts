@@ -88,7 +88,8 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
 function bytesPerLevel(issues: readonly Issue[], context: unknown): number {
   let bytes = "~memo" in Object(context) ? COPY_BYTES * issues.length : 0;
   for (const { path, values } of issues) bytes += SLOT_BYTES * ((path?.length ?? 0) + (values?.length ?? 0));
-  return bytes;
+  // An array in a field is a level too, but is not wrapped.
+  return 2 * bytes;
 }
 
 function stackOverflow(): unknown {

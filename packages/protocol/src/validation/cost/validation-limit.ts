@@ -50,7 +50,10 @@ function budgetFor(value: unknown, maxBytes: number | undefined): Budget {
     const message =
       "the value has too many issues, or too deeply nested ones, " +
       `to validate within the limit of ${limit} bytes (maxValidationBytes)`;
-    return new TooCostlyError(message, [{ message, path: [] }]);
+    const error = new TooCostlyError(message, [{ message, path: [] }]);
+    // Until its stack is read, an error keeps the functions in it, and through them the value.
+    void error.stack;
+    return error;
   };
 }
 

@@ -10,7 +10,6 @@ interface Hooks<Payload> {
 
 /** A lazy schema may build new schemas for each value. They must not stay in memory. */
 const MAX_CHANGES = 4096;
-/** As a field, such a schema has few issues, which are counted with its object's. */
 const SCALAR = /^(?:string|number|boolean|bigint|date|enum|picklist|literal)$/;
 const PASS_THROUGH = /^(?:optional|nullable|default|readonly|lazy)$/;
 
@@ -21,6 +20,7 @@ const PASS_THROUGH = /^(?:optional|nullable|default|readonly|lazy)$/;
 export function withWrappedSchemas<T, Payload>(validator: object, { before, after }: Hooks<Payload>, run: () => T): T {
   const changes: (() => void)[] = [];
   const wrapped = new Set<Fields>();
+  const visited = new Set<Fields>();
   const undo = (count: number): void => {
     while (changes.length > count) changes.pop()?.();
   };
@@ -63,7 +63,18 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     });
   }
 
+  /** A field's own few issues are counted with its object's, which saves time. */
+  function wrapField(given: Fields): void {
+    const field = innermost(given);
+    const { type, pipe } = Object(field["_zod"]).def ?? field;
+    if (type === "array") wrapParts(field);
+    else if (!SCALAR.test(type) || pipe?.slice(1).some(isSchema)) wrap(field);
+  }
+
   function wrapParts(schema: Fields): void {
+    if (visited.has(schema)) return;
+    visited.add(schema);
+    changes.push(() => visited.delete(schema));
     const zod = schema["_zod"] as Fields | undefined;
     const definition = (zod?.["def"] ?? schema["_def"] ?? schema) as Fields;
     const { getter, shape, entries } = definition;
@@ -71,13 +82,13 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     else if (typeof getter === "function") {
       replace(definition, "getter", (input: unknown) => {
         const inner = getter(input);
-        if (!wrapped.has(inner)) wrap(inner);
+        wrapParts(inner);
         return inner;
       });
     }
     // Zod 3 builds a shape on demand.
     const fields = typeof shape === "function" ? Object(schema)._getCached().shape : (shape ?? entries ?? {});
-    for (const field of Object.values(fields)) if (isSchema(field) && !isScalar(innermost(field))) wrap(field);
+    for (const field of Object.values(fields)) if (isSchema(field)) wrapField(field);
     for (const key in definition) {
       // Reading this would call the application's function.
       if (key === "defaultValue") continue;
@@ -105,11 +116,6 @@ function isSchema(value: unknown): value is Fields {
     isContainer(value) &&
     ("_zod" in value ? "run" in Object(value["_zod"]) : value["kind"] === "schema" || "_parse" in value)
   );
-}
-
-function isScalar(schema: Fields): boolean {
-  const { type, pipe } = Object(schema["_zod"]).def ?? schema;
-  return SCALAR.test(type) && !pipe?.slice(1).some(isSchema);
 }
 
 /** Skips the schemas of Zod 4 that only pass on another's issues. */

@@ -1,0 +1,144 @@
+import { inspect } from "node:util";
+import { type InvalidValueError, partsOf, type StandardValidator } from "@pulsewire/protocol/internal";
+import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
+import { type } from "arktype";
+import * as v from "valibot";
+import { describe, expect, it, vi } from "vitest";
+import { z } from "zod";
+import * as mini from "zod/mini";
+import { z as z3 } from "zod/v3";
+import { Schema } from "../../src/index.ts";
+import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
+
+const LIMIT = "limit of 100000 bytes (maxValidationBytes)";
+const maxValidationBytes = 100_000;
+const rowsOf = (length: number, row: unknown) => ({ rows: Array.from({ length }, () => structuredClone(row)) });
+const bytesOf = (value: unknown) => Buffer.from(JSON.stringify(value));
+const chain = (depth: number, fields = "") => `{${fields}"replies":[`.repeat(depth) + "]}".repeat(depth);
+
+function errorOf(run: () => unknown): InvalidValueError {
+  try {
+    run();
+  } catch (error) {
+    return error as InvalidValueError;
+  }
+  throw new Error("nothing was thrown");
+}
+
+const Row = z.object({ id: z.union([z.boolean(), z.number()]) });
+const Table = z.object({ rows: z.array(Row) });
+const valibotRow = () => v.object({ id: v.union([v.boolean(), v.number()]) });
+const arkRow = type({ id: "boolean | number" });
+
+describe.each<[string, StandardValidator]>([
+  ["Zod", Table],
+  ["Zod with wrappers", z.lazy(() => z.object({ rows: z.array(Row).min(1).optional() }).refine(Boolean))],
+  ["a Zod union of one", z.union([Table])],
+  ["a Zod record", z.preprocess((value) => value, z.record(z.string(), z.tuple([Row], Row)))],
+  ["compiled Zod", z.compile(Table)],
+  ["Zod Mini", mini.object({ rows: mini.array(mini.object({ id: mini.number() })) })],
+  ["Zod 3", z3.object({ rows: z3.array(z3.object({ id: z3.union([z3.boolean(), z3.number()]) })) })],
+  ["Valibot", v.object({ rows: v.pipe(v.array(valibotRow()), v.minLength(1)) })],
+  ["lazy Valibot", v.lazy(() => v.object({ rows: v.array(v.lazy(valibotRow)) }))],
+  ["ArkType", type({ rows: arkRow.array() })],
+  ["an ArkType union", type({ rows: arkRow.array().or("null") })],
+])("%s", (_, validator) => {
+  const schema = Schema.json({ validator, definition: false, maxValidationBytes });
+
+  it("stops at the limit, in both directions", () => {
+    expect(() => schema.decode(bytesOf(rowsOf(600, {})))).toThrow(LIMIT);
+    expect(() => schema.encode(rowsOf(600, {}))).toThrow(LIMIT);
+  });
+
+  it("accepts a large valid value, and names its one wrong field", () => {
+    const table = rowsOf(2000, { id: 1 });
+    expect(schema.decode(schema.encode(table))).toEqual(table);
+    table.rows.push({});
+    expect(() => schema.decode(bytesOf(table))).toThrow(/^rows\.2000\.id: [^;]+$/);
+  });
+});
+
+it("weighs depth, and reads the value with a higher limit", () => {
+  const validator: z.ZodType = z.object({ at: z.date(), replies: z.array(z.lazy(() => validator)) });
+  const json = chain(40, '"at":"2030-01-31T12:00:00.000Z",');
+  expect(() => defineTopic({ name: "t", validator, maxValidationBytes }).parse(json)).toThrow(LIMIT);
+  expect(JSON.stringify(defineTopic({ name: "t", validator, maxValidationBytes: 1e7 }).parse(json))).toBe(json);
+  const invalid = chain(250);
+  const limit = 32 * 1024 ** 2 + 1024 * invalid.length;
+  expect(() => defineTopic({ name: "t", validator }).parse(invalid)).toThrow(`limit of ${limit} bytes`);
+});
+
+it("applies a definition's limit to its schemas and to replies", () => {
+  const options = { name: "t", validator: Table, maxValidationBytes };
+  const schemas = [
+    schemaOfDefinition(partsOf(defineTopic(options))),
+    schemaOfDefinition(partsOf(defineTopic({ ...options, avroDefinition: false }))),
+    partsOf(defineRequest({ ...options, reply: Table })).reply,
+  ];
+  for (const schema of schemas) expect(() => schema?.decode(bytesOf(rowsOf(600, {})))).toThrow(LIMIT);
+});
+
+it.each([0, Number.NaN])("rejects a limit of %d", (maxValidationBytes) => {
+  expect(() => defineTopic({ name: "t", validator: Table, maxValidationBytes })).toThrow("a positive number");
+  expect(() => Schema.json({ validator: Table, maxValidationBytes })).toThrow("a positive number");
+});
+
+it("leaves the validator as it was, also after an exception", () => {
+  const row = v.object({ id: v.pipe(v.string(), v.transform(BigInt)) });
+  const before = { ...row };
+  const schema = Schema.json({ validator: v.object({ rows: v.array(row) }), definition: false });
+  expect(() => schema.decode(bytesOf(rowsOf(600, { id: "x" })))).toThrow(SyntaxError);
+  expect(row).toEqual(before);
+});
+
+it("gives the application's code no unchecked value after a stop", () => {
+  const refine = vi.fn(() => true);
+  const validator = z.union([Table, z.object({ other: z.string() })]).refine(refine);
+  const schema = Schema.json({ validator, definition: false, maxValidationBytes });
+  expect(() => schema.decode(bytesOf(rowsOf(2000, {})))).toThrow(LIMIT);
+  expect(refine).not.toHaveBeenCalled();
+});
+
+it("visits the shared issues of a recursive union once", () => {
+  const group = (op: string) => z.object({ op: z.literal(op), replies: z.array(z.lazy(() => validator)) });
+  const validator: z.ZodType = z.union([group("and"), group("or")]);
+  expect(() => defineTopic({ name: "t", validator }).parse(chain(60))).toThrow("Invalid input");
+});
+
+it("lists ten issues in the text, and all only when they are read", () => {
+  const error = errorOf(() => Schema.json({ validator: Table }).decode(bytesOf(rowsOf(5000, {}))));
+  expect(error.message).toMatch(/^rows\.0\.id: .*; rows\.9\.id: Invalid input; and 4990 more issues$/);
+  expect(inspect(error).length + JSON.stringify(error).length).toBeLessThan(4000);
+  expect(error.issues).toHaveLength(5000);
+  expect(error.issues.at(-1)).toEqual({ message: "Invalid input", path: ["rows", 4999, "id"] });
+});
+
+it("shortens a key and a value that an issue quotes", () => {
+  const topic = defineTopic({ name: "t", validator: v.record(v.string(), v.number()) });
+  const { message } = errorOf(() => topic.parse(JSON.stringify({ ["k".repeat(1e4)]: "v".repeat(1e4), b: "" })));
+  expect(message).toMatch(/^k+…k+: Invalid type.*v…v+"; and 1 more issue$/);
+  expect(message.length).toBeLessThan(850);
+});
+
+it.each<[string, StandardValidator]>([
+  ["Zod", z.object({ id: z.string().trim(), note: z.string().nullable() })],
+  ["Valibot", v.object({ id: v.string(), note: v.nullable(v.string()) })],
+  ["ArkType", type({ id: "string", note: "string | null" })],
+])("calls %s once for a value of the wrong type", (_, validator) => {
+  const schema = Schema.json({ validator });
+  const validate = vi.spyOn(validator["~standard"], "validate");
+  expect(() => schema.decode(bytesOf({ id: 1, note: null }))).toThrow("id: ");
+  expect(validate).toHaveBeenCalledOnce();
+});
+
+const Thread: z.ZodType = z.object({ replies: z.array(z.lazy(() => Thread)) });
+const fields = [{ name: "replies", type: { type: "array", items: "Thread" }, default: [] }];
+
+it.each([
+  ["a validator", { validator: Thread }],
+  ["defaults", { definition: JSON.stringify({ type: "record", name: "Thread", fields }) }],
+])("reports JSON that is too deep for %s", (_, options) => {
+  const schema = Schema.json(options);
+  expect(JSON.stringify(schema.decode(Buffer.from(chain(500))))).toBe(chain(500));
+  expect(() => schema.decode(Buffer.from(chain(50_000)))).toThrow("nested too deeply");
+});
