@@ -84,7 +84,12 @@ it.each([0, Number.NaN])("rejects a limit of %d", (maxValidationBytes) => {
 });
 
 it("leaves the validator as it was, also after an exception", () => {
-  const row = v.object({ id: v.pipe(v.string(), v.transform(BigInt)) });
+  const row = v.object({
+    id: v.pipe(
+      v.string(),
+      v.transform((id) => `${BigInt(id)}`),
+    ),
+  });
   const before = { ...row };
   const schema = Schema.json({ validator: v.object({ rows: v.array(row) }), definition: false });
   expect(() => schema.decode(bytesOf(rowsOf(600, { id: "x" })))).toThrow(SyntaxError);
@@ -135,10 +140,9 @@ const Thread: z.ZodType = z.object({ replies: z.array(z.lazy(() => Thread)) });
 const fields = [{ name: "replies", type: { type: "array", items: "Thread" }, default: [] }];
 
 it.each([
-  ["a validator", { validator: Thread }],
-  ["defaults", { definition: JSON.stringify({ type: "record", name: "Thread", fields }) }],
-])("reports JSON that is too deep for %s", (_, options) => {
-  const schema = Schema.json(options);
+  ["a validator", Schema.json({ validator: Thread })],
+  ["defaults", Schema.json({ definition: JSON.stringify({ type: "record", name: "Thread", fields }) })],
+])("reports JSON that is too deep for %s", (_, schema) => {
   expect(JSON.stringify(schema.decode(Buffer.from(chain(500))))).toBe(chain(500));
   expect(() => schema.decode(Buffer.from(chain(50_000)))).toThrow("nested too deeply");
 });
