@@ -94,7 +94,7 @@ function milliseconds(check: Check, data: Buffer): number {
 
 const earlier: typeof Schema | undefined =
   flags.baseline &&
-  (await import(`${pathToFileURL(resolve(flags.baseline, "packages/client/dist/esm/index.js"))}`)).Schema;
+  (await import(pathToFileURL(resolve(flags.baseline, "packages/client/dist/esm/index.js")).href)).Schema;
 const rows = [`| Value | ${Object.keys(LIBRARIES).join(" | ")} |`, "| --- | ---: | ---: | ---: |"];
 for (const [name, kind, json, isValid] of VALUES) {
   const data = Buffer.from(json);

@@ -36,9 +36,8 @@ function toIssue(issue: ValidationIssue): ValueIssue {
 }
 
 export function pathOf({ path = [] }: ValidationIssue): ValueIssue["path"] {
-  const keys: (string | number)[] = new Array(path.length);
-  for (let at = 0; at < path.length; at++) keys[at] = keyOf(path[at] as Step);
-  return keys;
+  // ArkType's paths are a subclass of Array.
+  return [...path].map(keyOf);
 }
 
 export function keyOf(step: Step): string | number {

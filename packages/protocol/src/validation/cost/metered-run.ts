@@ -94,7 +94,7 @@ function bytesPerLevel(issues: readonly Issue[], context: unknown): number {
 
 function stackOverflow(): unknown {
   try {
-    return Reflect.apply(() => undefined, undefined, new Array(STACK_RESERVE.slots));
+    return Reflect.apply(() => undefined, undefined, { length: STACK_RESERVE.slots });
   } catch (error) {
     return error;
   }

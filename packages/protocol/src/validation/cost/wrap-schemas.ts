@@ -4,8 +4,8 @@ import { type Fields, isContainer } from "../fields.ts";
 /** Two calls instead of one around the schema, which would take more of the call stack. */
 interface Hooks<Payload> {
   /** Returns a result if the schema must not run. */
-  before(input: Payload): Payload | undefined;
-  after(result: Payload, input: Payload, context: unknown): Payload;
+  readonly before: (input: Payload) => Payload | undefined;
+  readonly after: (result: Payload, input: Payload, context: unknown) => Payload;
 }
 
 /** A lazy schema may build new schemas for each value. They must not stay in memory. */
