@@ -4,11 +4,12 @@ import { type Fields, isContainer } from "../fields.ts";
 import { ISSUE_BYTES, STEP_BYTES } from "./budget.ts";
 
 /** ArkType skips a valid item faster, but asking it at every level would take quadratic time. */
-const MAX_SKIP_DEPTH = 4;
+const MAX_SKIP_DEPTH = 3;
 
 /** Returns the estimated heap bytes of a value's issues. */
 export function weighArkTypeIssues(validator: object, root: unknown): number {
-  const branches = new Map<ArkNode, readonly Structure[]>();
+  const arrays = new Map<ArkNode, readonly Structure[]>();
+  const objects = new Map<ArkNode, readonly Structure[]>();
   let total = 0;
 
   function visit(node: ArkNode, value: unknown, issueBytes: number, depth: number): void {
@@ -17,26 +18,39 @@ export function weighArkTypeIssues(validator: object, root: unknown): number {
       if (!node.allows(value)) total += issueBytes;
       return;
     }
-    for (const { key, optional } of structure.props) if (!optional && !(key in value)) total += issueBytes;
-    for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
-      const part = nodeAt(structure, key);
-      // Each issue spells out its path.
-      const bytes = issueBytes + STEP_BYTES + (typeof key === "string" ? key.length : 0);
-      if (part === undefined) total += structure.undeclared === "reject" ? bytes : 0;
-      else if (!(typeof key === "number" && depth < MAX_SKIP_DEPTH && part.allows(value[key])))
-        visit(part, value[key], bytes, depth + 1);
+    const partBytes = issueBytes + STEP_BYTES;
+    const { props, index, undeclared } = structure;
+    for (const { key, value: part, optional } of props) {
+      if (key in value) visit(part, value[key], partBytes, depth + 1);
+      else if (!optional) total += partBytes;
+    }
+    if (Array.isArray(value)) {
+      value.forEach((item, at) => {
+        const part = nodeAt(structure, at);
+        if (part && !(depth < MAX_SKIP_DEPTH && part.allows(item))) visit(part, item, partBytes, depth + 1);
+      });
+    } else if (index || undeclared === "reject") {
+      for (const key of Object.keys(value)) {
+        if (props.some((prop) => prop.key === key)) continue;
+        const part = nodeAt(structure, key);
+        // An issue spells out its path, and such a key can have any length.
+        if (part) visit(part, value[key], partBytes + key.length, depth + 1);
+        else if (undeclared === "reject") total += partBytes + key.length;
+      }
     }
   }
 
   function closestBranch(node: ArkNode, value: Fields): Structure | undefined {
-    let all = branches.get(node);
-    if (all === undefined) {
-      all = branchesOf(node).flatMap(({ structure }) => structure ?? []);
-      branches.set(node, all);
+    const isArray = Array.isArray(value);
+    const known = isArray ? arrays : objects;
+    let branches = known.get(node);
+    if (branches === undefined) {
+      const all = branchesOf(node).flatMap(({ structure }) => structure ?? []);
+      branches = all.filter(({ sequence }) => isArray === (sequence !== undefined));
+      known.set(node, branches);
     }
-    const kin = all.filter(({ sequence }) => Array.isArray(value) === (sequence !== undefined));
-    if (kin.length < 2) return kin[0];
-    return kin.find((branch) => fits(branch, value)) ?? kin.find((branch) => hasLiterals(branch, value));
+    if (branches.length < 2) return branches[0];
+    return branches.find((branch) => fits(branch, value)) ?? branches.find((branch) => hasLiterals(branch, value));
   }
 
   try {
