@@ -2,7 +2,14 @@ import { isDeepStrictEqual } from "node:util";
 import { isDate, isMap, isSet } from "node:util/types";
 import type { Schema } from "@pulsewire/client";
 import { schemaOfDefinition } from "@pulsewire/client/internal";
-import { type DefinitionParts, fillMissing, formatJson, isOwnException, parseJson } from "@pulsewire/protocol/internal";
+import {
+  type DefinitionParts,
+  fillMissing,
+  formatJson,
+  isContainer,
+  isOwnException,
+  parseJson,
+} from "@pulsewire/protocol/internal";
 import { hasValidator, isJsonSchema } from "../broker/route-topic.ts";
 import { wrongResult } from "../http/callbacks.ts";
 import { toJsonText } from "../http/json-text.ts";
@@ -54,7 +61,9 @@ function definedRow(row: unknown, definition: DefinitionParts): unknown {
 
 /** Returns the JSON of what a consumer reads. The row's own JSON may have columns that a page must not see. */
 function readAsStored(row: unknown, schema: Schema<unknown>): Uint8Array {
-  const value = schema.decode(Buffer.from(formatJson(row)));
+  const value = schema.decode(Buffer.from(jsonOf(row)));
+  const kept = binaryColumns(row).filter(([name]) => Object.hasOwn(Object(value), name));
+  if (kept.length > 0) return schema.encode({ ...Object(value), ...Object.fromEntries(kept) });
   const json = formatJson(value);
   const payload = Buffer.from(json);
   // A validator need not accept its own output, but a page must read the same value.
@@ -63,15 +72,28 @@ function readAsStored(row: unknown, schema: Schema<unknown>): Uint8Array {
 
 function lacksFields(row: unknown, { whenMissing }: DefinitionParts): boolean {
   if (whenMissing === undefined) return false;
-  const stored = parseJson(formatJson(row), "unsafe");
+  const stored = parseJson(jsonOf(row), "unsafe");
   const before = formatJson(stored);
   return formatJson(fillMissing(stored, whenMissing)) !== before;
+}
+
+/** Has `{}` for each binary column. JSON would list every byte, although the validator usually strips the column. */
+function jsonOf(row: unknown): string {
+  const placeholders = binaryColumns(row).map(([name]) => [name, {}]);
+  return formatJson(placeholders.length === 0 ? row : { ...Object(row), ...Object.fromEntries(placeholders) });
+}
+
+function binaryColumns(row: unknown): [string, unknown][] {
+  if (!isContainer(row) || Array.isArray(row) || "toJSON" in row) return [];
+  return Object.entries(row).filter(([, column]) => column instanceof Uint8Array);
 }
 
 /** Whether the validator rejected the row, and JSON would not hide the reason. */
 function canReadAsStored(row: unknown, error: unknown): boolean {
   // A transform may throw on null.
   if (isOwnException(error)) return true;
+  // Reading a long list of issues runs the validator again.
+  if (findLeaf(row, isEmptyInJson) === undefined) return "issues" in Object(error);
   const { issues }: { readonly issues?: readonly { readonly path: readonly PropertyKey[] }[] } = Object(error);
   const valueAt = (path: readonly PropertyKey[]): unknown => path.reduce((parent, key) => Object(parent)[key], row);
   return issues?.every(({ path }) => findLeaf(valueAt(path), isEmptyInJson) === undefined) === true;

@@ -1,7 +1,7 @@
 import { Schema } from "@pulsewire/client";
 import { partsOf } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { z } from "zod";
 import { nameOfRow, textOfRow } from "../../src/sse/snapshot-rows.ts";
 
@@ -27,6 +27,7 @@ it.each<[string, z.ZodType, unknown, string | undefined]>([
   ["a bigint as a number", z.int(), 7n, "7"],
   ["int4 as a bigint", z.bigint(), 7, "7"],
   ["numeric as a number", z.coerce.number(), "1.50", "1.5"],
+  ["bytea as a coerced string", z.coerce.string(), Buffer.from("a"), '"a"'],
   ["numeric as a string", z.string(), "1.50", '"1.50"'],
   [
     "jsonb",
@@ -74,6 +75,32 @@ it("writes a valid row as a publisher does, if a page can fill its missing field
     whenMissing: { note: () => "none" },
   });
   expect(textOfRow({ id: 1 }, partsOf(topic))).toBe('{"id":1}');
+});
+
+it.each([null, undefined, "a"])("never converts a stripped binary column to JSON, with the note %s", (given) => {
+  const whenMissing = { hasPhoto: ({ photo }: { photo: unknown }) => Boolean(photo) };
+  const validator = z.object({ hasPhoto: z.boolean().optional(), note });
+  const photo = Object.assign(Buffer.from("a"), { toJSON: vi.fn() });
+  const text = textOfRow({ note: given, photo }, partsOf(defineTopic({ name: "t", validator, whenMissing })));
+  expect(JSON.parse(text)).toEqual({ hasPhoto: true, note: given ?? undefined });
+  expect(photo.toJSON).not.toHaveBeenCalled();
+});
+
+it("keeps hiding the columns that a row's toJSON hides", () => {
+  const row = { note: null, hash: Buffer.from("secret"), toJSON: () => ({ hash: "hidden" }) };
+  const topic = defineTopic({ name: "t", validator: z.looseObject({ note }) });
+  expect(textOfRow(row, partsOf(topic))).toBe('{"hash":"hidden"}');
+});
+
+it("validates a row with many issues no more often than a row with one", () => {
+  const runsFor = (length: number): number => {
+    const check = vi.fn(() => true);
+    const validator = z.object({ id: z.int().refine(check), items: z.array(z.string()) });
+    const row = { id: 1, items: Array(length).fill(true) };
+    expect(() => textOfRow(row, partsOf(defineTopic({ name: "t", validator })))).toThrow(/items/);
+    return check.mock.calls.length;
+  };
+  expect(runsFor(2000)).toBe(runsFor(1));
 });
 
 it("names a row without its other columns, even if its key function throws", () => {
