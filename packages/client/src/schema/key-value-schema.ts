@@ -6,7 +6,7 @@ import {
   unpackKeyValue,
   unpackKeyValueSchema,
 } from "@pulsewire/protocol";
-import { InvalidValueError, invalidOption } from "@pulsewire/protocol/internal";
+import { InvalidValueError, invalidOption, type ValueIssue } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { expectedSchema, isSchema } from "./is-schema.ts";
 import { halfInfo, keyValueInfo } from "./key-value-info.ts";
@@ -65,10 +65,8 @@ function encodePart<T>(name: "key" | "value", schema: Schema<T>, part: T | null)
     return part === null ? null : schema.encode(part);
   } catch (error) {
     if (!(error instanceof InvalidValueError)) throw error;
-    throw new InvalidValueError(
-      error.message,
-      error.issues.map(({ message, path }) => ({ message, path: [name, ...path] })),
-    );
+    const inPart = ({ message, path }: ValueIssue): ValueIssue => ({ message, path: [name, ...path] });
+    throw new InvalidValueError(error.message, error.firstIssues.map(inPart), () => error.issues.map(inPart));
   }
 }
 

@@ -110,6 +110,78 @@ it("visits the shared issues of a recursive union once", () => {
   expect(() => defineTopic({ name: "t", validator }).parse(chain(60))).toThrow("Invalid input");
 });
 
+it("reports no restored date beside a null in a required field", () => {
+  const topic = defineTopic({ name: "t", validator: v.object({ id: v.string(), at: v.date() }) });
+  expect(() => topic.parse('{"id":null,"at":"2030-01-31T12:00:00.000Z"}')).toThrow(/^id: [^;]+null$/);
+});
+
+const OPERATORS = ["and", "or", "not"];
+const zodFilter: z.ZodType = z.union(
+  OPERATORS.map((op) => z.object({ op: z.literal(op), rows: z.array(z.lazy(() => zodFilter)) })),
+);
+const zod3Group = (op: string) => z3.object({ op: z3.literal(op), rows: z3.array(zod3Filter) });
+const zod3Filter: z3.ZodType = z3.lazy(() => z3.union([zod3Group("and"), zod3Group("or"), zod3Group("not")]));
+const valibotFilter: v.GenericSchema = v.lazy(() =>
+  v.union(OPERATORS.map((op) => v.object({ op: v.literal(op), rows: v.array(valibotFilter) }))),
+);
+
+it.each<[string, StandardValidator]>([
+  ["Zod", zodFilter],
+  ["Zod 3", zod3Filter],
+  ["Valibot", valibotFilter],
+])("limits a small value in a recursive union of %s", (_, validator) => {
+  const topic = defineTopic({ name: "t", validator, maxValidationBytes });
+  expect(() => topic.parse(JSON.stringify(rowsOf(50, {})))).toThrow(LIMIT);
+  const valid = { op: "or", ...rowsOf(50, { op: "not", rows: [] }) };
+  expect(topic.parse(JSON.stringify(valid))).toEqual(valid);
+});
+
+it("accepts a list whose items match the last branch of a wide union", () => {
+  const validator = v.array(v.union(Array.from({ length: 100 }, (_, code) => v.literal(code))));
+  expect(defineTopic({ name: "t", validator }).parse(JSON.stringify(Array(5000).fill(99)))).toHaveLength(5000);
+});
+
+it("weighs the options that an issue of Zod 3 lists", () => {
+  const validator = z3.array(z3.enum(["a", "b".repeat(5000)]));
+  const json = JSON.stringify([...Array(600).fill("a"), ...Array(50).fill("c")]);
+  expect(() => defineTopic({ name: "t", validator, maxValidationBytes }).parse(json)).toThrow(LIMIT);
+});
+
+const longKey = { ["k".repeat(100_000)]: [0, 0] };
+const lists = { type: "map", values: { type: "array", items: "string" } };
+const avro = Schema.avro({ type: "record", name: "R", fields: [{ name: "lists", type: lists }] });
+await avro.load();
+
+it("limits a few issues below a long key", () => {
+  const topic = defineTopic({ name: "t", validator: type({ "[string]": "string[]" }), maxValidationBytes });
+  expect(() => topic.parse(JSON.stringify(longKey))).toThrow(LIMIT);
+});
+
+const unreadable = z.object({ rows: z.array(z.string().transform(Number)) });
+
+it.each<[string, () => unknown, number]>([
+  ["one long issue", () => Schema.json({ validator: z.strictObject({}) }).decode(bytesOf(longKey)), 1],
+  ["Avro", () => avro.encode({ lists: longKey }), 2],
+  [
+    "a key/value schema",
+    () =>
+      Schema.keyValue(Schema.string, Schema.json({ validator: Table })).encode({
+        key: "",
+        value: rowsOf(5000, {}) as never,
+      }),
+    5000,
+  ],
+  [
+    "an unreadable output",
+    () => Schema.json({ validator: unreadable, definition: false }).encode(rowsOf(5000, "1") as never),
+    5000,
+  ],
+])("keeps the log short for %s", (_, run, count) => {
+  const error = errorOf(run);
+  expect(error.message.length + JSON.stringify(error).length).toBeLessThan(2000);
+  expect(error.issues).toHaveLength(count);
+});
+
 it("lists ten issues in the text, and all only when they are read", () => {
   const error = errorOf(() => Schema.json({ validator: Table }).decode(bytesOf(rowsOf(5000, {}))));
   expect(error.message).toMatch(/^rows\.0\.id: .*; rows\.9\.id: Invalid input; and 4990 more issues$/);
@@ -129,11 +201,15 @@ it.each<[string, StandardValidator]>([
   ["Zod", z.object({ id: z.string().trim(), note: z.string().nullable() })],
   ["Valibot", v.object({ id: v.string(), note: v.nullable(v.string()) })],
   ["ArkType", type({ id: "string", note: "string | null" })],
-])("calls %s once for a value of the wrong type", (_, validator) => {
+  ["Zod 3", z3.object({ id: z3.string(), note: z3.string().nullable() })],
+])("calls %s once for a value of the wrong type, and twice for a null in a required field", (_, validator) => {
   const schema = Schema.json({ validator });
   const validate = vi.spyOn(validator["~standard"], "validate");
   expect(() => schema.decode(bytesOf({ id: 1, note: null }))).toThrow("id: ");
   expect(validate).toHaveBeenCalledOnce();
+  validate.mockClear();
+  expect(() => schema.decode(bytesOf({ id: null, note: null }))).toThrow(/^id: (?:.*null|must be a string$)/);
+  expect(validate).toHaveBeenCalledTimes(2);
 });
 
 const Thread: z.ZodType = z.object({ replies: z.array(z.lazy(() => Thread)) });

@@ -15,7 +15,7 @@ export * from "../topic/scalable-names.ts";
 export { TooCostlyError, validateWithinLimit } from "../validation/cost/validation-limit.ts";
 export { isContainer } from "../validation/fields.ts";
 export * from "../validation/invalid-value.ts";
-export { MAX_ISSUES_LENGTH, pathOf, type ValidationIssue } from "../validation/issues.ts";
+export { pathOf, shortened, type ValidationIssue } from "../validation/issues.ts";
 export * from "../validation/json-codec.ts";
 export { isOwnException } from "../validation/own-exceptions.ts";
 export { payloadOfOutput } from "../validation/payload-of-output.ts";

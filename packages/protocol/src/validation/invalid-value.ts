@@ -7,16 +7,31 @@ export interface ValueIssue {
   readonly path: readonly (string | number)[];
 }
 
+/** The characters of the issues that an error holds, and that a publish route returns. */
+export const MAX_ISSUES_LENGTH: number = 64 * 1024;
+
+export function issueLength({ message, path }: ValueIssue): number {
+  let length = `${message}`.length + 1;
+  for (const key of path) length += typeof key === "string" ? key.length + 1 : 2;
+  return length;
+}
+
 export class InvalidValueError extends TypeError {
   declare readonly issues: readonly ValueIssue[];
   readonly #firstIssues: readonly ValueIssue[];
 
-  /** @param findAll is given if there are more issues than an error should hold in memory, or a logger should print */
-  constructor(message: string, firstIssues: readonly ValueIssue[], findAll?: () => readonly ValueIssue[]) {
+  /** @param findAll is only used if the first issues reach {@link MAX_ISSUES_LENGTH} */
+  constructor(
+    message: string,
+    firstIssues: readonly ValueIssue[],
+    findAll: () => readonly ValueIssue[] = () => firstIssues,
+  ) {
     super(message);
     this.#firstIssues = firstIssues;
     let all: readonly ValueIssue[] | undefined;
-    if (findAll === undefined) this.issues = firstIssues;
+    const length = firstIssues.reduce((sum, issue) => sum + issueLength(issue), 0);
+    // A logger prints only enumerable properties.
+    if (length < MAX_ISSUES_LENGTH) this.issues = firstIssues;
     else Object.defineProperty(this, "issues", { get: () => (all ??= findAll()) });
   }
 

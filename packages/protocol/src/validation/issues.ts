@@ -1,5 +1,5 @@
 // Turns a validator's issues into an error of bounded size.
-import { InvalidValueError, type ValueIssue } from "./invalid-value.ts";
+import { InvalidValueError, issueLength, MAX_ISSUES_LENGTH, type ValueIssue } from "./invalid-value.ts";
 
 export interface ValidationIssue {
   readonly message: string;
@@ -8,8 +8,6 @@ export interface ValidationIssue {
 
 type Step = NonNullable<ValidationIssue["path"]>[number];
 
-/** The characters of the issues that an error holds, and that a publish route returns. */
-export const MAX_ISSUES_LENGTH: number = 64 * 1024;
 /** Leaves room for the count within a dead letter's reason, which has 1000 characters. */
 const MAX_TEXT_LENGTH = 800;
 const MAX_PART_LENGTH = 380;
@@ -24,8 +22,7 @@ export function invalidValue(
   for (let length = 0; first.length < issues.length && length < MAX_ISSUES_LENGTH; ) {
     const issue = toIssue(issues[first.length] as ValidationIssue);
     first.push(issue);
-    length += `${issue.message}`.length + 1;
-    for (const key of issue.path) length += typeof key === "string" ? key.length + 1 : 2;
+    length += issueLength(issue);
   }
   const findAll = first.length < issues.length ? () => Array.from(findAgain() ?? first, toIssue) : undefined;
   return new InvalidValueError(summaryOf(first, issues.length), first, findAll);
@@ -58,7 +55,7 @@ function textOf({ message, path }: ValueIssue): string {
 }
 
 /** A path or a message may quote the value. The end of a path names the field. */
-function shortened(text: string): string {
+export function shortened(text: string): string {
   const half = MAX_PART_LENGTH / 2;
   return text.length > MAX_PART_LENGTH ? `${text.slice(0, half)}…${text.slice(-half)}` : text;
 }

@@ -136,6 +136,10 @@ function isProbe(value: unknown): boolean {
   return typeof value === "function";
 }
 
+export function isRejected(value: unknown): boolean {
+  return value === REJECTED;
+}
+
 export function isLeftOut(value: unknown): boolean {
   return typeof value === "symbol";
 }

@@ -79,17 +79,23 @@ export function replaceRejected(root: { value: unknown }, issues: readonly Detai
 /**
  * Whether a field is missing or has a type that no revival corrects. Only the library's own checks count, because a
  * refinement may object to a field on account of another.
+ *
+ * @param isFinal whether no other repair applies to the field's value
  */
-export function isWrongType(issue: DetailedIssue, root: unknown): boolean {
+export function isWrongType(
+  issue: DetailedIssue,
+  root: unknown,
+  isFinal = (value: unknown): boolean => typeof value !== "object",
+): boolean {
   const { kind, code = kind, issues } = issue;
   const isTypeCheck =
     code === "invalid_type"
-      ? issue.message.startsWith("Invalid input: expected")
+      ? /^(?:Invalid input: expected|Expected \w+, received|Required$)/.test(issue.message)
       : /^(?:schema|domain|required)$/.test(`${code}`);
   if (!isTypeCheck || issues) return false;
   const place = placeOf(issue, { parent: { root }, key: "root" });
   const value = place?.parent[place.key];
-  return typeof value !== "object" && revive(value, expectedBy(issue)) === undefined;
+  return isFinal(value) && revive(value, expectedBy(issue)) === undefined;
 }
 
 /** Follows an issue's path through parsed JSON. It never reaches a prototype. */

@@ -99,7 +99,9 @@ function readBack(json: string, read: (json: string) => unknown): unknown {
     if (error instanceof TooCostlyError || (!isInvalid && !isOwnException(error))) throw error;
     const advice = "use JSON types, dates and bigints, and transform before send()";
     const message = `a consumer could not read it from JSON (${(error as Error).message}); ${advice}`;
-    throw isInvalid ? new InvalidValueError(message, error.issues) : new TypeError(message, { cause: error });
+    throw isInvalid
+      ? new InvalidValueError(message, error.firstIssues, () => error.issues)
+      : new TypeError(message, { cause: error });
   }
 }
 

@@ -6,6 +6,7 @@ import {
   formatJson,
   InvalidValueError,
   StepBudget,
+  shortened,
   type ValueIssue,
 } from "@pulsewire/protocol/internal";
 import { shown } from "../primitive/primitive-schema.ts";
@@ -31,7 +32,7 @@ export function checkValue(schema: AvroSchema, value: unknown, encoding: Encodin
   const texts: string[] = [];
   const issues = checker.mismatches.map(({ path, expected, found }) => {
     const message = `must be ${describe(expected, encoding)}`;
-    texts.push(`${path.join(".") || "the value"} ${message}, got ${shown(found)}`);
+    texts.push(`${shortened(path.join(".")) || "the value"} ${message}, got ${shown(found)}`);
     return { message, path };
   });
   throw new InvalidValueError(texts.join("; "), issues);

@@ -9,10 +9,11 @@ interface Issue {
   readonly values?: readonly unknown[];
 }
 
-/** The argument or the result of a schema. Only Zod 3 has `status` and `path`. */
+/** The argument or the result of a schema. Only Zod 3 has `status`, `path` and `parent`. */
 interface Payload extends Issue {
   issues?: Issue[];
   readonly status?: string;
+  readonly parent?: { readonly common: { readonly issues: readonly { message?: string; expected?: string }[] } };
 }
 
 /** In a recursive schema, Zod keeps a copy of each issue for every level above it. */
@@ -56,8 +57,7 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
     const count = issues?.length ?? (status === "valid" ? 0 : counted || 1);
     if (count > 0) {
       const bytes =
-        Math.max(0, count - counted) * (ISSUE_BYTES + STEP_BYTES * (input.path?.length ?? 0)) +
-        bytesPerLevel(issues ?? [], context);
+        Math.max(0, count - counted) * (ISSUE_BYTES + zod3Bytes(input)) + bytesPerLevel(issues ?? [], context);
       heldBytes += bytes;
       totalBytes += bytes;
       failure ??= budget(heldBytes, totalBytes);
@@ -82,6 +82,12 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   if (!failure) return result;
   if (isPromise(result)) result.catch(() => {});
   throw failure;
+}
+
+/** Zod 3 builds an issue's path and texts at once, and both texts may list the options of an enum. */
+function zod3Bytes({ path, parent }: Payload): number {
+  const issue = parent?.common.issues.at(-1);
+  return STEP_BYTES * (path?.length ?? 0) + (issue?.message?.length ?? 0) + (issue?.expected?.length ?? 0);
 }
 
 /** Each level extends or copies the paths of all issues below it. */

@@ -6,12 +6,13 @@ import { InvalidValueError } from "../invalid-value.ts";
 import { weighArkTypeIssues } from "./arktype-issues.ts";
 import type { Budget } from "./budget.ts";
 import { runMetered } from "./metered-run.ts";
+import { hasNestedUnions } from "./nested-unions.ts";
 
 const MIB = 1024 * 1024;
 /** The default limit grows with the length of the value's JSON. */
 const HELD = { base: 32 * MIB, perCharacter: 1024 } as const;
 /** The issues of a union's other branches are freed, so they only cost time. */
-const TOTAL = { base: 64 * MIB, perCharacter: 16 * 1024 } as const;
+const TOTAL = { base: 1024 * MIB, perCharacter: 16 * 1024 } as const;
 
 /** A value within both limits is cheap even if all of it is invalid. */
 const SMALL_ITEMS = 512;
@@ -31,7 +32,8 @@ export function validateWithinLimit<Result>(
   maxBytes?: number,
 ): Result {
   const standard = validator["~standard"];
-  if (!isContainer(value) || itemsLeft(value, SMALL_ITEMS, SMALL_DEPTH) >= 0) return standard.validate(value);
+  const levels = hasNestedUnions(validator) ? 1 : SMALL_DEPTH;
+  if (!isContainer(value) || itemsLeft(value, SMALL_ITEMS, levels) >= 0) return standard.validate(value);
   const budget = budgetFor(value, maxBytes);
   if (standard.vendor !== "arktype") return runMetered(validator, budget, () => standard.validate(value));
   const refusal = budget(weighArkTypeIssues(validator, value));
@@ -45,8 +47,10 @@ function budgetFor(value: unknown, maxBytes: number | undefined): Budget {
     // Few values get far enough to need their length.
     if (totalBytes <= (maxBytes ?? HELD.base)) return undefined;
     length ??= lengthOf(value);
-    const limit = maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
-    if (heldBytes <= limit && totalBytes <= TOTAL.base + TOTAL.perCharacter * length) return undefined;
+    const heldLimit = maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
+    const totalLimit = Math.max(heldLimit, TOTAL.base + TOTAL.perCharacter * length);
+    if (heldBytes <= heldLimit && totalBytes <= totalLimit) return undefined;
+    const limit = heldBytes > heldLimit ? heldLimit : totalLimit;
     const message =
       "the value has too many issues, or too deeply nested ones, " +
       `to validate within the limit of ${limit} bytes (maxValidationBytes)`;
@@ -78,7 +82,9 @@ function itemsLeft(value: Record<string, unknown>, items: number, levels: number
     return left;
   }
   for (const key in value) {
-    if (--left < 0) break;
+    // ArkType 2 copies a key for each issue below it.
+    left -= 1 + (key.length >> 5);
+    if (left < 0) break;
     const field = value[key];
     if (isContainer(field)) left = itemsLeft(field, left, levels - 1);
   }

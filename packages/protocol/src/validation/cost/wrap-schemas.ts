@@ -76,8 +76,8 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     visited.add(schema);
     changes.push(() => visited.delete(schema));
     const zod = schema["_zod"] as Fields | undefined;
-    const definition = (zod?.["def"] ?? schema["_def"] ?? schema) as Fields;
-    const { getter, shape, entries } = definition;
+    const definition = definitionOf(schema);
+    const { getter } = definition;
     if (zod && getter) wrap(zod["innerType"] as Fields);
     else if (typeof getter === "function") {
       replace(definition, "getter", (input: unknown) => {
@@ -86,9 +86,7 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
         return inner;
       });
     }
-    // Zod 3 builds a shape on demand.
-    const fields = typeof shape === "function" ? Object(schema)._getCached().shape : (shape ?? entries ?? {});
-    for (const field of Object.values(fields)) if (isSchema(field)) wrapField(field);
+    for (const field of Object.values(shapeOf(schema))) if (isSchema(field)) wrapField(field);
     for (const key in definition) {
       // Reading this would call the application's function.
       if (key === "defaultValue") continue;
@@ -111,11 +109,21 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
 }
 
 /** Recognizes Zod 4, Valibot and Zod 3. */
-function isSchema(value: unknown): value is Fields {
+export function isSchema(value: unknown): value is Fields {
   return (
     isContainer(value) &&
     ("_zod" in value ? "run" in Object(value["_zod"]) : value["kind"] === "schema" || "_parse" in value)
   );
+}
+
+export function definitionOf(schema: Fields): Fields {
+  return (schema["_zod"] as { def: Fields } | undefined)?.def ?? (schema["_def"] as Fields | undefined) ?? schema;
+}
+
+export function shapeOf(schema: Fields): object {
+  const { shape, entries } = definitionOf(schema);
+  // Zod 3 builds a shape on demand.
+  return typeof shape === "function" ? Object(schema)._getCached().shape : (shape ?? entries ?? {});
 }
 
 /** Skips the schemas of Zod 4 that only pass on another's issues. */

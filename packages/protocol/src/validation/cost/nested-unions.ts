@@ -1,0 +1,56 @@
+// A plain union of Zod or Valibot runs every branch to its end, so nested unions multiply the issues of a tiny value.
+import type { Fields } from "../fields.ts";
+import { definitionOf, isSchema, shapeOf } from "./wrap-schemas.ts";
+
+/** Below either, the issues of a small value fit into any heap. */
+const MIN_BRANCHES = 3;
+const MIN_UNIONS = 3;
+/** A lazy schema may build new schemas without end. */
+const MAX_SCHEMAS = 4096;
+
+const known: WeakMap<object, boolean> = /* @__PURE__ */ new WeakMap();
+
+/** Whether a validator has plain unions of objects within each other, as a recursive union does. */
+export function hasNestedUnions(validator: object): boolean {
+  let found = known.get(validator);
+  if (found === undefined) {
+    found = isSchema(validator) && search(validator);
+    known.set(validator, found);
+  }
+  return found;
+}
+
+function search(validator: Fields): boolean {
+  let schemas = new Set([validator]);
+  for (let level = 0; level < MIN_UNIONS; level++) {
+    const branches = new Set<Fields>();
+    for (const schema of schemas) {
+      if (schemas.size + branches.size > MAX_SCHEMAS) break;
+      const { type, typeName = type, discriminator } = definitionOf(schema);
+      const parts = partsOf(schema);
+      const isUnion = (typeName === "union" || typeName === "ZodUnion") && !discriminator;
+      const target = isUnion && parts.filter(mayBeObject).length >= MIN_BRANCHES ? branches : schemas;
+      for (const part of parts) target.add(part);
+    }
+    schemas = branches;
+  }
+  return schemas.size > 0;
+}
+
+/** The other keys belong to tuples, lazy schemas, refinements and transforms. */
+function mayBeObject(schema: Fields): boolean {
+  return ["shape", "entries", "items", "getter", "schema", "in"].some((key) => key in definitionOf(schema));
+}
+
+function partsOf(schema: Fields): Fields[] {
+  const definition = definitionOf(schema);
+  const { getter, innerType } = definition;
+  try {
+    // Reading all of a wrapper's definition would call the application's function for a default.
+    const inner = typeof getter === "function" ? getter() : innerType;
+    return (inner ? [inner] : [definition, shapeOf(schema)].flatMap(Object.values).flat()).filter(isSchema);
+  } catch {
+    // Valibot's getter may need a value.
+    return [];
+  }
+}
