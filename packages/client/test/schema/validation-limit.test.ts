@@ -157,7 +157,7 @@ it("limits a few issues below a long key", () => {
   expect(() => topic.parse(JSON.stringify(longKey))).toThrow(LIMIT);
 });
 
-const unreadable = z.object({ rows: z.array(z.string().transform(Number)) });
+const unreadable: StandardValidator = z.object({ rows: z.array(z.string().transform(Number)) });
 
 it.each<[string, () => unknown, number]>([
   ["one long issue", () => Schema.json({ validator: z.strictObject({}) }).decode(bytesOf(longKey)), 1],

@@ -4,6 +4,9 @@ import { type Budget, ISSUE_BYTES, STEP_BYTES } from "./budget.ts";
 import { withWrappedSchemas } from "./wrap-schemas.ts";
 
 interface Issue {
+  readonly message?: string;
+  readonly expected?: string;
+  readonly unionErrors?: readonly unknown[];
   readonly path?: readonly unknown[];
   /** The options of a Zod enum, which its message lists. */
   readonly values?: readonly unknown[];
@@ -13,7 +16,7 @@ interface Issue {
 interface Payload extends Issue {
   issues?: Issue[];
   readonly status?: string;
-  readonly parent?: { readonly common: { readonly issues: readonly { message?: string; expected?: string }[] } };
+  readonly parent?: { readonly common: { readonly issues: readonly Issue[] } };
 }
 
 /** In a recursive schema, Zod keeps a copy of each issue for every level above it. */
@@ -57,7 +60,9 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
     const count = issues?.length ?? (status === "valid" ? 0 : counted || 1);
     if (count > 0) {
       const bytes =
-        Math.max(0, count - counted) * (ISSUE_BYTES + zod3Bytes(input)) + bytesPerLevel(issues ?? [], context);
+        Math.max(0, count - counted) * ISSUE_BYTES +
+        zod3Bytes(input, count > counted) +
+        bytesPerLevel(issues ?? [], context);
       heldBytes += bytes;
       totalBytes += bytes;
       failure ??= budget(heldBytes, totalBytes);
@@ -84,10 +89,12 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   throw failure;
 }
 
-/** Zod 3 builds an issue's path and texts at once, and both texts may list the options of an enum. */
-function zod3Bytes({ path, parent }: Payload): number {
+/** An issue of Zod 3 has its whole path, two texts that may list an enum's options, and an Error for each branch. */
+function zod3Bytes({ path, parent }: Payload, isNew: boolean): number {
   const issue = parent?.common.issues.at(-1);
-  return STEP_BYTES * (path?.length ?? 0) + (issue?.message?.length ?? 0) + (issue?.expected?.length ?? 0);
+  if (!issue || !path || !(isNew || issue.path?.length === path.length)) return 0;
+  const { message = "", expected, unionErrors = [] } = issue;
+  return STEP_BYTES * path.length + message.length + (expected?.length ?? 0) + ISSUE_BYTES * unionErrors.length;
 }
 
 /** Each level extends or copies the paths of all issues below it. */
