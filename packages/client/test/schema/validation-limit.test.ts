@@ -96,6 +96,20 @@ it("leaves the validator as it was, also after an exception", () => {
   expect(row).toEqual(before);
 });
 
+it("leaves a schema as it was if a refinement validates with it too", () => {
+  const part = v.object({});
+  const before = { ...part };
+  const table = v.object({ rows: v.array(v.object({ part })) });
+  const inner = defineTopic({ name: "inner", validator: table });
+  const json = JSON.stringify(rowsOf(600, { part: {} }));
+  const validator = v.pipe(
+    v.object({ table: v.optional(table) }),
+    v.check(() => Boolean(inner.parse(json))),
+  );
+  defineTopic({ name: "outer", validator }).parse(JSON.stringify({ table: { rows: [] }, ...rowsOf(600, 0) }));
+  expect(part).toEqual(before);
+});
+
 it("gives the application's code no unchecked value after a stop", () => {
   const refine = vi.fn(() => true);
   const validator = z.union([Table, z.object({ other: z.string() })]).refine(refine);

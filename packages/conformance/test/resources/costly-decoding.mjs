@@ -32,8 +32,6 @@ for (let count = 0; count < 3; count++) {
       (error) => errors.push(error) > 0,
     );
 }
-// A background compilation may hold the last validation for a moment.
-for (let tries = 0; tries < 20 && (await heapBytes()) >= 50e6; ) tries++;
 ok((await heapBytes()) < 50e6, `${errors.length} errors hold their values or all their issues`);
 
 // Some libraries need the limit for these, and others do not.

@@ -34,19 +34,25 @@ export function validateWithinLimit<Result>(
   const standard = validator["~standard"];
   const levels = hasNestedUnions(validator) ? 1 : SMALL_DEPTH;
   if (!isContainer(value) || itemsLeft(value, SMALL_ITEMS, levels) >= 0) return standard.validate(value);
-  const budget = budgetFor(value, maxBytes);
-  if (standard.vendor !== "arktype") return runMetered(validator, budget, () => standard.validate(value));
-  const refusal = budget(weighArkTypeIssues(validator, value));
-  if (refusal) throw refusal;
-  return standard.validate(value);
+  const held: { value: unknown } = { value };
+  const budget = budgetFor(held, maxBytes);
+  try {
+    if (standard.vendor !== "arktype") return runMetered(validator, budget, () => standard.validate(value));
+    const refusal = budget(weighArkTypeIssues(validator, value));
+    if (refusal) throw refusal;
+    return standard.validate(value);
+  } finally {
+    // V8 may keep the budget for a while, and the next value needs the memory.
+    held.value = undefined;
+  }
 }
 
-function budgetFor(value: unknown, maxBytes: number | undefined): Budget {
+function budgetFor(held: { readonly value: unknown }, maxBytes: number | undefined): Budget {
   let length: number | undefined;
   return (heldBytes, totalBytes = heldBytes) => {
     // Few values get far enough to need their length.
     if (totalBytes <= (maxBytes ?? HELD.base)) return undefined;
-    length ??= lengthOf(value);
+    length ??= lengthOf(held.value);
     const heldLimit = maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
     const totalLimit = Math.max(heldLimit, TOTAL.base + TOTAL.perCharacter * length);
     if (heldBytes <= heldLimit && totalBytes <= totalLimit) return undefined;

@@ -13,12 +13,15 @@ const MAX_CHANGES = 4096;
 const SCALAR = /^(?:string|number|boolean|bigint|date|enum|picklist|literal)$/;
 const PASS_THROUGH = /^(?:optional|nullable|default|readonly|lazy)$/;
 
+/** One stack, because a refinement may validate with the same schemas, and changes must be undone in reverse order. */
+const changes: (() => void)[] = [];
+
 /**
  * Wraps the schemas in a validator while `run` runs. Each is wrapped when its parent first runs, because a recursive
  * validator may have no end. Does nothing for another library.
  */
 export function withWrappedSchemas<T, Payload>(validator: object, { before, after }: Hooks<Payload>, run: () => T): T {
-  const changes: (() => void)[] = [];
+  const start = changes.length;
   const wrapped = new Set<Fields>();
   const visited = new Set<Fields>();
   const undo = (count: number): void => {
@@ -104,7 +107,7 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     if (isSchema(validator)) wrapParts(validator);
     return run();
   } finally {
-    undo(0);
+    undo(start);
   }
 }
 
