@@ -64,6 +64,7 @@ const VALUES: readonly (readonly [name: string, kind: "table" | "thread", json: 
   ["10,000 empty rows", "table", JSON.stringify({ rows: Array(10_000).fill({}) }), false],
   ["512 comments without an author", "thread", comments.replaceAll("author", "by"), false],
   ["5,000 rows, one of them wrong", "table", table(5000).replace('"A-2500"', "0"), false],
+  ["5,000 rows with a required field null", "table", table(5000).replace(/"A-\d+"/g, "null"), false],
 ];
 
 /** Returns whether the value is valid. */

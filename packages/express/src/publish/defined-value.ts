@@ -2,16 +2,15 @@ import { isDate } from "node:util/types";
 import { type EncodedValue, schemaOfDefinition } from "@pulsewire/client/internal";
 import {
   type DefinitionParts,
-  fillMissing,
   formatJson,
   isOwnException,
+  lacksFields,
   parseJson,
   partsOf,
   payloadOfOutput,
   planOf,
   type ValidatingEncode,
   validatingParser,
-  type WhenMissing,
 } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { isJsonSchema } from "../broker/route-topic.ts";
@@ -111,10 +110,6 @@ function encodeIfValid(value: unknown, parts: DefinitionParts): Encoded | undefi
     if (errorsOf(error) !== undefined) return undefined;
     throw error;
   }
-}
-
-function lacksFields(json: string, whenMissing: WhenMissing): boolean {
-  return formatJson(fillMissing(parseJson(json), whenMissing)) !== json;
 }
 
 function lacksJsonForm(leaf: unknown): boolean {

@@ -4,11 +4,10 @@ import type { Schema } from "@pulsewire/client";
 import { schemaOfDefinition } from "@pulsewire/client/internal";
 import {
   type DefinitionParts,
-  fillMissing,
   formatJson,
   isContainer,
   isOwnException,
-  parseJson,
+  lacksFields,
 } from "@pulsewire/protocol/internal";
 import { hasValidator, isJsonSchema } from "../broker/route-topic.ts";
 import { wrongResult } from "../http/callbacks.ts";
@@ -48,15 +47,14 @@ function definedRow(row: unknown, definition: DefinitionParts): unknown {
     if (!canReadAsStored(row, error)) throw error;
     return readAsStored(row, schema);
   }
+  const { whenMissing } = definition;
   // Encoding has stripped the old columns that whenMissing reads.
-  const filled = attempt(() => (lacksFields(row, definition) ? readAsStored(row, schema) : undefined));
-  return filled === undefined ||
-    isDeepStrictEqual(
-      schema.decode(filled),
-      attempt(() => schema.decode(payload)),
-    )
-    ? payload
-    : filled;
+  const filled = attempt(() =>
+    whenMissing && lacksFields(jsonOf(row), whenMissing) ? readAsStored(row, schema) : undefined,
+  );
+  if (filled === undefined) return payload;
+  const unfilled = attempt(() => schema.decode(payload));
+  return isDeepStrictEqual(schema.decode(filled), unfilled) ? payload : filled;
 }
 
 /** Returns the JSON of what a consumer reads. The row's own JSON may have columns that a page must not see. */
@@ -68,13 +66,6 @@ function readAsStored(row: unknown, schema: Schema<unknown>): Uint8Array {
   const payload = Buffer.from(json);
   // A validator need not accept its own output, but a page must read the same value.
   return hasValidator(schema) && formatJson(schema.decode(payload)) === json ? payload : schema.encode(value);
-}
-
-function lacksFields(row: unknown, { whenMissing }: DefinitionParts): boolean {
-  if (whenMissing === undefined) return false;
-  const stored = parseJson(jsonOf(row), "unsafe");
-  const before = formatJson(stored);
-  return formatJson(fillMissing(stored, whenMissing)) !== before;
 }
 
 /** Has `{}` for each binary column. JSON would list every byte, although the validator usually strips the column. */

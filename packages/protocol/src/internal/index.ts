@@ -22,7 +22,7 @@ export { payloadOfOutput } from "../validation/payload-of-output.ts";
 export { toDate } from "../validation/revive-values.ts";
 export * from "../validation/standard-schema.ts";
 export { validatingParser } from "../validation/validating-parser.ts";
-export { fillMissing, type WhenMissing } from "../validation/when-missing.ts";
+export { fillMissing, lacksFields, type WhenMissing } from "../validation/when-missing.ts";
 export { planOf } from "../validation/zod-plan.ts";
 export * from "./any-signal.ts";
 export * from "./as-buffer.ts";

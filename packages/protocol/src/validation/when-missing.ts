@@ -68,6 +68,13 @@ export function fillMissing(stored: unknown, whenMissing: WhenMissing | undefine
   return stored;
 }
 
+/** Whether {@link fillMissing} would add a field. */
+export function lacksFields(json: string, whenMissing: WhenMissing): boolean {
+  const stored = parseJson(json, "unsafe");
+  const before = formatJson(stored);
+  return formatJson(fillMissing(stored, whenMissing)) !== before;
+}
+
 /** Copies an object, because reading changes it in place. NaN stays, so that it cannot pass for null. */
 function asStored(value: unknown): unknown {
   return isContainer(value) ? parseJson(formatJson(value), "unsafe") : value;
