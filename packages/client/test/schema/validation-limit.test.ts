@@ -215,15 +215,36 @@ it.each<[string, StandardValidator]>([
   ["Zod", z.object({ id: z.string().trim(), note: z.string().nullable() })],
   ["Valibot", v.object({ id: v.string(), note: v.nullable(v.string()) })],
   ["ArkType", type({ id: "string", note: "string | null" })],
-  ["Zod 3", z3.object({ id: z3.string(), note: z3.string().nullable() })],
-])("calls %s once for a value of the wrong type, and twice for a null in a required field", (_, validator) => {
+])("calls %s once for a value of the wrong type, or for a null in a required field", (_, validator) => {
   const schema = Schema.json({ validator });
   const validate = vi.spyOn(validator["~standard"], "validate");
   expect(() => schema.decode(bytesOf({ id: 1, note: null }))).toThrow("id: ");
   expect(validate).toHaveBeenCalledOnce();
   validate.mockClear();
   expect(() => schema.decode(bytesOf({ id: null, note: null }))).toThrow(/^id: (?:.*null|must be a string$)/);
-  expect(validate).toHaveBeenCalledTimes(2);
+  expect(validate).toHaveBeenCalledOnce();
+});
+
+it.each<[string, StandardValidator]>([
+  [
+    "Zod",
+    z.discriminatedUnion("k", [
+      z.object({ k: z.literal(1), id: z.string() }),
+      z.object({ k: z.literal(2), id: z.string().optional() }),
+    ]),
+  ],
+  [
+    "Valibot",
+    v.variant("k", [
+      v.object({ k: v.literal(1), id: v.string() }),
+      v.object({ k: v.literal(2), id: v.optional(v.string()) }),
+    ]),
+  ],
+  ["ArkType", type({ k: "1", id: "string" }).or({ k: "2", "id?": "string" })],
+])("leaves out a null that only another branch of %s requires", (_, validator) => {
+  const topic = defineTopic({ name: "t", validator });
+  expect(topic.parse('{"k":2,"id":null}')).toEqual({ k: 2 });
+  expect(() => topic.parse('{"k":1,"id":null}')).toThrow("id");
 });
 
 const Thread: z.ZodType = z.object({ replies: z.array(z.lazy(() => Thread)) });

@@ -136,10 +136,6 @@ function isProbe(value: unknown): boolean {
   return typeof value === "function";
 }
 
-export function isRejected(value: unknown): boolean {
-  return value === REJECTED;
-}
-
 export function isLeftOut(value: unknown): boolean {
   return typeof value === "symbol";
 }

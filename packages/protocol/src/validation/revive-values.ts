@@ -79,23 +79,21 @@ export function replaceRejected(root: { value: unknown }, issues: readonly Detai
 /**
  * Whether a field is missing or has a type that no revival corrects. Only the library's own checks count, because a
  * refinement may object to a field on account of another.
- *
- * @param isFinal whether no other repair applies to the field's value
  */
-export function isWrongType(
-  issue: DetailedIssue,
-  root: unknown,
-  isFinal = (value: unknown): boolean => typeof value !== "object",
-): boolean {
+export function isWrongType(issue: DetailedIssue, root: unknown): boolean {
   const { kind, code = kind, issues } = issue;
   const isTypeCheck =
     code === "invalid_type"
       ? /^(?:Invalid input: expected|Expected \w+, received|Required$)/.test(issue.message)
       : /^(?:schema|domain|required)$/.test(`${code}`);
   if (!isTypeCheck || issues) return false;
+  const value = rejectedValue(issue, root);
+  return typeof value !== "object" && revive(value, expectedBy(issue)) === undefined;
+}
+
+export function rejectedValue(issue: ValidationIssue, root: unknown): unknown {
   const place = placeOf(issue, { parent: { root }, key: "root" });
-  const value = place?.parent[place.key];
-  return isFinal(value) && revive(value, expectedBy(issue)) === undefined;
+  return place?.parent[place.key];
 }
 
 /** Follows an issue's path through parsed JSON. It never reaches a prototype. */

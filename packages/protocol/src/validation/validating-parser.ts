@@ -1,12 +1,13 @@
 // Reads JSON with a validator, and repairs what JSON or another client could not write as the validator expects it.
+
 import { type JsonBigints, parseJson } from "../internal/json.ts";
 import { replaceInUnions } from "./arktype-unions.ts";
 import { TooCostlyError } from "./cost/validation-limit.ts";
-import { isContainer } from "./fields.ts";
 import type { ValidationIssue } from "./issues.ts";
 import type { Planner } from "./json-plan.ts";
-import { copyOf, hasCoercedNull, isRejected, nullTrial, type RefusesNulls, withoutSuspects } from "./optional-nulls.ts";
-import { isWrongType, type Replace, replaceRejected, revive } from "./revive-values.ts";
+import { copyOf, hasCoercedNull, nullTrial, type RefusesNulls, withoutSuspects } from "./optional-nulls.ts";
+import { requiredFields } from "./required-field.ts";
+import { isWrongType, type Replace, rejectedValue, replaceRejected, revive } from "./revive-values.ts";
 import { outputOf, resultOf, type Validation, type ValidationResult } from "./standard-schema.ts";
 import { fillMissing, type WhenMissing } from "./when-missing.ts";
 
@@ -18,14 +19,6 @@ interface FieldRules {
   /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
   repair?(value: unknown, issues: readonly ValidationIssue[]): boolean;
   refusesNullsIn(value: unknown): RefusesNulls;
-}
-
-/** The first validation of a value. */
-interface Stored {
-  readonly result: ValidationResult;
-  readonly parse: () => unknown;
-  /** Set once a field is invalid both with its null and without it. */
-  lacksRequiredField?: boolean;
 }
 
 /**
@@ -42,34 +35,30 @@ export function validatingParser(
   const check = (value: unknown): ValidationResult =>
     resultOf(validator, planOf?.(validator).restore?.(value) ?? value, maxValidationBytes);
 
-  function repair(value: unknown, hasNull: boolean, whenMissing?: WhenMissing, stored?: Stored): ValidationResult {
+  /** @param known the result for the value as it is stored */
+  function repair(
+    value: unknown,
+    hasNull: boolean,
+    whenMissing?: WhenMissing,
+    known?: ValidationResult,
+  ): ValidationResult {
     const root = { value };
     const { leaveOut, putBack, endProbes, review } = nullTrial(root, rules?.refusesNullsIn(value));
     const convert: Replace = (parent, key, expected) => leaveOut(parent, key) ?? revive(parent[key], expected);
-    let known = stored?.result;
     const resolve = (issues: readonly ValidationIssue[], round: number): boolean => {
-      const isAsStored = known !== undefined;
-      known = undefined;
+      const isAsStored = round === 0 && known !== undefined;
       const mayHideIssues =
         validator["~standard"].vendor === "arktype" && (round > 0 || issues.some((issue) => "errors" in issue));
       const apply = (replace: Replace): boolean =>
         (mayHideIssues && replaceInUnions(validator, root, replace)) || replaceRejected(root, issues, replace);
-      if (apply(convert) || rules?.repair?.(root.value, issues)) return true;
-      const isRequired = issues[0] !== undefined && isWrongType(issues[0], root.value, isRejected);
-      if (isAsStored || !apply(putBack)) return endProbes();
-      if (stored && isRequired) {
-        stored.lacksRequiredField = true;
-        if (isSameJson(root.value, stored.parse())) known = stored.result;
-      }
-      return true;
+      return apply(convert) || rules?.repair?.(root.value, issues) || (!isAsStored && apply(putBack)) || endProbes();
     };
     let accepted: { readonly value: unknown; readonly fieldCount: number } | undefined;
     try {
       for (let round = 0; ; round++) {
-        const result = known ?? check(copyOf(fillMissing(root.value, whenMissing, true)));
+        const result = (round === 0 && known) || check(copyOf(fillMissing(root.value, whenMissing, true)));
         if (result.issues && round < MAX_ROUNDS && resolve(result.issues, round)) continue;
         if (result.issues || !hasNull) return accepted ?? result;
-        known = undefined;
         const { fieldCount, isValid, hasChanged } = review(result.value);
         // Without a coerced field, the value matched another branch of a union.
         if (accepted && fieldCount < accepted.fieldCount) return accepted;
@@ -102,15 +91,19 @@ export function validatingParser(
     const input = parse();
     const hasNull = whenMissing !== undefined || json.includes("null");
     try {
-      const result = check(input);
-      if (!result.issues && !(hasNull && hasCoercedNull(input, result.value))) return result;
-      const stored: Stored = { result, parse };
-      const first = result.issues?.[0];
-      // Such a value stays invalid, and the repair only removes false issues. So it can use the input that the validator had.
-      if (first && isWrongType(first, input) && !rules?.repair?.(input, [first]))
-        return repair(input, hasNull, whenMissing, stored);
+      const stored = check(input);
+      if (!stored.issues && !(hasNull && hasCoercedNull(input, stored.value))) return stored;
+      const { issues = [] } = stored;
+      const isRequired = requiredFields(validator);
+      const isRequiredNull = (issue: ValidationIssue): boolean =>
+        hasNull && !whenMissing && rejectedValue(issue, input) === null && isRequired(issue);
+      const first = issues[0];
+      if (first && (isRequiredNull(first) || isWrongType(first, input)) && !rules?.repair?.(input, [first])) {
+        // The value stays invalid, and a repair only removes false issues. So it can use the input that the validator had.
+        return issues.every(isRequiredNull) ? stored : repair(input, hasNull, whenMissing, stored);
+      }
       const repaired = repair(parse(), hasNull, whenMissing, stored);
-      return (repaired.issues && hasNull && !stored.lacksRequiredField && rescue(parse, whenMissing)) || repaired;
+      return (repaired.issues && hasNull && rescue(parse, whenMissing)) || repaired;
     } catch (error) {
       const rescued = hasNull && !(error instanceof TooCostlyError) && rescue(parse, whenMissing);
       if (rescued) return rescued;
@@ -119,10 +112,4 @@ export function validatingParser(
   }
 
   return (json, whenMissing) => outputOf(() => resultFor(json, whenMissing));
-}
-
-function isSameJson(a: unknown, b: unknown): boolean {
-  if (!isContainer(a) || !isContainer(b)) return a === b;
-  const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => isSameJson(a[key], b[key]));
 }

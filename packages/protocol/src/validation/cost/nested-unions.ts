@@ -1,6 +1,6 @@
 // A plain union of Zod or Valibot runs every branch to its end, so nested unions multiply the issues of a tiny value.
 import type { Fields } from "../fields.ts";
-import { definitionOf, isSchema, shapeOf } from "./wrap-schemas.ts";
+import { definitionOf, isSchema, shapeOf } from "../schema-nodes.ts";
 
 /** Below either, the issues of a small value fit into any heap. */
 const MIN_BRANCHES = 3;

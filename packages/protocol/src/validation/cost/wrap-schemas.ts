@@ -1,5 +1,6 @@
 // Zod and Valibot have no hook for an issue. But each schema in a validator runs through one method, which can be wrapped.
-import { type Fields, isContainer } from "../fields.ts";
+import type { Fields } from "../fields.ts";
+import { definitionOf, isSchema, shapeOf } from "../schema-nodes.ts";
 
 /** Two calls instead of one around the schema, which would take more of the call stack. */
 interface Hooks<Payload> {
@@ -109,24 +110,6 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
   } finally {
     undo(start);
   }
-}
-
-/** Recognizes Zod 4, Valibot and Zod 3. */
-export function isSchema(value: unknown): value is Fields {
-  return (
-    isContainer(value) &&
-    ("_zod" in value ? "run" in Object(value["_zod"]) : value["kind"] === "schema" || "_parse" in value)
-  );
-}
-
-export function definitionOf(schema: Fields): Fields {
-  return (schema["_zod"] as { def: Fields } | undefined)?.def ?? (schema["_def"] as Fields | undefined) ?? schema;
-}
-
-export function shapeOf(schema: Fields): object {
-  const { shape, entries } = definitionOf(schema);
-  // Zod 3 builds a shape on demand.
-  return typeof shape === "function" ? Object(schema)._getCached().shape : (shape ?? entries ?? {});
 }
 
 /** Skips the schemas of Zod 4 that only pass on another's issues. */

@@ -1,0 +1,75 @@
+// Tells a required field from the validator's structure. That saves the validations in which its null is left out on trial.
+import { type ArkNode, branchesOf } from "./arktype-nodes.ts";
+import type { Fields } from "./fields.ts";
+import { keyOf, type ValidationIssue } from "./issues.ts";
+import { definitionOf, isSchema, shapeOf } from "./schema-nodes.ts";
+
+/** Stands for every index of an array. */
+const ITEM = 0;
+type Key = string | typeof ITEM;
+
+/** The schemas that may apply at a path. Undefined stands for one whose structure is unknown. */
+interface Position {
+  readonly schemas: readonly unknown[];
+  readonly isRequired: boolean;
+  readonly next: Map<Key, Position>;
+}
+
+type Part = { readonly schema: unknown; readonly isRequired: boolean };
+
+const UNKNOWN: readonly Part[] = [{ schema: undefined, isRequired: false }];
+const REQUIRED = /^(?:string|number|boolean|bigint|date|enum|picklist|array|object)$/;
+
+/** Returns a test for the issues that name a field which cannot be missing. If in doubt, it says no. */
+export function requiredFields(validator: object): (issue: ValidationIssue) => boolean {
+  const root: Position = { schemas: [validator], isRequired: false, next: new Map() };
+  return ({ path = [] }) => {
+    let position = root;
+    for (const step of path) {
+      const name = keyOf(step);
+      const key = typeof name === "number" ? ITEM : name;
+      position = position.next.get(key) ?? advance(position, key);
+    }
+    return position.isRequired;
+  };
+}
+
+function advance({ schemas, next }: Position, key: Key): Position {
+  const parts = schemas.flatMap((schema) =>
+    isSchema(schema) ? partsAt(schema, key) : arkTypePartsAt(Object(schema), key),
+  );
+  const position = {
+    schemas: [...new Set(parts.map(({ schema }) => schema))],
+    isRequired: parts.length > 0 && parts.every(({ isRequired }) => isRequired),
+    next: new Map(),
+  };
+  next.set(key, position);
+  return position;
+}
+
+function partsAt(schema: Fields, key: Key): readonly Part[] {
+  const { type, innerType, wrapped, element, item, options, discriminator, unionFallback } = definitionOf(schema);
+  if (type === "optional" || type === "nullable" || type === "nullish")
+    return partsAt((innerType ?? wrapped) as Fields, key);
+  // The issue comes from a branch that has the field.
+  if (type === "variant" || (discriminator && !unionFallback))
+    return (options as Fields[]).flatMap((option) => partsAt(option, key));
+  if (type === "array") return [{ schema: element ?? item, isRequired: false }];
+  if (type !== "object" || definitionOf(schema)["catchall"]) return UNKNOWN;
+  const field: unknown = Object(shapeOf(schema))[key];
+  if (!isSchema(field)) return [];
+  const { type: fieldType } = definitionOf(field);
+  return [
+    { schema: field, isRequired: typeof fieldType === "string" && REQUIRED.test(fieldType) && !("fallback" in field) },
+  ];
+}
+
+function arkTypePartsAt(node: ArkNode, key: Key): readonly Part[] {
+  const branches = Array.isArray(node.branches) ? branchesOf(node).filter(({ kind }) => kind !== "unit") : [];
+  if (branches.length === 0) return UNKNOWN;
+  return branches.flatMap(({ structure }) => {
+    if (structure?.sequence) return { schema: structure.sequence.element, isRequired: false };
+    const field = structure?.props.find((prop) => prop.key === key);
+    return field ? { schema: field.value, isRequired: !field.optional } : UNKNOWN;
+  });
+}

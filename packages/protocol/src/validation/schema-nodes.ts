@@ -1,0 +1,20 @@
+// Reads the schemas within a Zod or Valibot validator.
+import { type Fields, isContainer } from "./fields.ts";
+
+/** Recognizes Zod 4, Valibot and Zod 3. */
+export function isSchema(value: unknown): value is Fields {
+  return (
+    isContainer(value) &&
+    ("_zod" in value ? "run" in Object(value["_zod"]) : value["kind"] === "schema" || "_parse" in value)
+  );
+}
+
+export function definitionOf(schema: Fields): Fields {
+  return (schema["_zod"] as { def: Fields } | undefined)?.def ?? (schema["_def"] as Fields | undefined) ?? schema;
+}
+
+export function shapeOf(schema: Fields): object {
+  const { shape, entries } = definitionOf(schema);
+  // Zod 3 builds a shape on demand.
+  return typeof shape === "function" ? Object(schema)._getCached().shape : (shape ?? entries ?? {});
+}
