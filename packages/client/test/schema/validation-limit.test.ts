@@ -1,5 +1,10 @@
 import { inspect } from "node:util";
-import { type InvalidValueError, partsOf, type StandardValidator } from "@pulsewire/protocol/internal";
+import {
+  type InvalidValueError,
+  partsOf,
+  type StandardValidator,
+  validateWithinLimit,
+} from "@pulsewire/protocol/internal";
 import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
 import { type } from "arktype";
 import * as v from "valibot";
@@ -127,6 +132,17 @@ it("visits the shared issues of a recursive union once", () => {
 it("reports no restored date beside a null in a required field", () => {
   const topic = defineTopic({ name: "t", validator: v.object({ id: v.string(), at: v.date() }) });
   expect(() => topic.parse('{"id":null,"at":"2030-01-31T12:00:00.000Z"}')).toThrow(/^id: [^;]+null$/);
+});
+
+it("reads the default for a coerced null that fails a check", () => {
+  const validator = z.object({ quantity: z.coerce.number().min(1).default(5) });
+  expect(Schema.json({ validator }).decode(bytesOf({ quantity: null }))).toEqual({ quantity: 5 });
+});
+
+it("calls an asynchronous getter only with the value", async () => {
+  const getter = vi.fn(async () => v.object({}));
+  await validateWithinLimit(v.lazyAsync(getter), { rows: [] });
+  expect(getter.mock.calls).toEqual([[{ rows: [] }]]);
 });
 
 const OPERATORS = ["and", "or", "not"];

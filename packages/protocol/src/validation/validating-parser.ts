@@ -74,8 +74,6 @@ export function validatingParser(
 
   /** Returns undefined unless the value is valid without some of its coerced nulls. */
   function rescue(parse: () => unknown, whenMissing?: WhenMissing): ValidationResult | undefined {
-    // A pure validator names every null that it rejects.
-    if (planOf?.(validator).isPure) return undefined;
     try {
       const value = parse();
       const read = (each: unknown): unknown => outputOf(() => repair(each, true, whenMissing));

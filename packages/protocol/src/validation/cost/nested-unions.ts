@@ -44,7 +44,9 @@ function mayBeObject(schema: Fields): boolean {
 
 function partsOf(schema: Fields): Fields[] {
   const definition = definitionOf(schema);
-  const { getter, innerType } = definition;
+  const { getter, innerType, async } = definition;
+  // Without a value, Valibot's asynchronous getter could cause an unhandled rejection.
+  if (getter && async) return [];
   try {
     // Reading all of a wrapper's definition would call the application's function for a default.
     const inner = typeof getter === "function" ? getter() : innerType;
