@@ -263,6 +263,11 @@ it.each<[string, StandardValidator]>([
   expect(() => topic.parse('{"k":1,"id":null}')).toThrow("id");
 });
 
+it("leaves out a null in an ArkType tuple with a morph", () => {
+  const validator = type([{ "note?": "string" }, { cents: "string.numeric.parse" }]);
+  expect(defineTopic({ name: "t", validator }).parse('[{"note":null},{"cents":"1"}]')).toEqual([{}, { cents: 1 }]);
+});
+
 const Thread: z.ZodType = z.object({ replies: z.array(z.lazy(() => Thread)) });
 const fields = [{ name: "replies", type: { type: "array", items: "Thread" }, default: [] }];
 

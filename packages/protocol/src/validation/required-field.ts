@@ -25,10 +25,15 @@ export function requiredFields(validator: object): (issue: ValidationIssue) => b
   const root: Position = { schemas: [validator], isRequired: false, next: new Map() };
   return ({ path = [] }) => {
     let position = root;
-    for (const step of path) {
-      const name = keyOf(step);
-      const key = typeof name === "number" ? ITEM : name;
-      position = position.next.get(key) ?? advance(position, key);
+    try {
+      for (const step of path) {
+        const name = keyOf(step);
+        const key = typeof name === "number" ? ITEM : name;
+        position = position.next.get(key) ?? advance(position, key);
+      }
+    } catch {
+      // ArkType cannot give one element type for a tuple with morphs.
+      return false;
     }
     return position.isRequired;
   };
