@@ -278,3 +278,9 @@ it.each([
   expect(JSON.stringify(schema.decode(Buffer.from(chain(500))))).toBe(chain(500));
   expect(() => schema.decode(Buffer.from(chain(50_000)))).toThrow("nested too deeply");
 });
+
+it("leaves out a coerced null that a preprocess copies into another field", () => {
+  const fields = z.object({ id: z.string().optional(), rank: z.coerce.number().min(1).optional() });
+  const validator = z.preprocess((old) => ({ id: Object(old).key, rank: Object(old).key }), fields);
+  expect(Schema.json({ validator, definition: false }).decode(bytesOf({ key: null }))).toEqual({});
+});

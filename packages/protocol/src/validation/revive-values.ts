@@ -86,7 +86,8 @@ export function isWrongType(issue: DetailedIssue, root: unknown): boolean {
     code === "invalid_type"
       ? /^(?:Invalid input: expected|Expected \w+, received|Required$)/.test(issue.message)
       : /^(?:schema|domain|required)$/.test(`${code}`);
-  if (!isTypeCheck || issues) return false;
+  // A preprocess may have moved the null from another field.
+  if (!isTypeCheck || issues || issue.message.endsWith("received null")) return false;
   const value = rejectedValue(issue, root);
   return typeof value !== "object" && revive(value, expectedBy(issue)) === undefined;
 }

@@ -74,6 +74,9 @@ export function validatingParser(
 
   /** Returns undefined unless the value is valid without some of its coerced nulls. */
   function rescue(parse: () => unknown, whenMissing?: WhenMissing): ValidationResult | undefined {
+    // Such a validator coerces nothing.
+    const plan = planOf?.(validator);
+    if (plan?.isPure && plan.check === undefined) return undefined;
     try {
       const value = parse();
       const read = (each: unknown): unknown => outputOf(() => repair(each, true, whenMissing));

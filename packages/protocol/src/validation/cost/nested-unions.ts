@@ -27,7 +27,7 @@ function search(validator: Fields): boolean {
     for (const schema of schemas) {
       if (schemas.size + branches.size > MAX_SCHEMAS) break;
       const { type, typeName = type, discriminator } = definitionOf(schema);
-      const parts = partsOf(schema);
+      const parts = schemasIn(schema);
       const isUnion = (typeName === "union" || typeName === "ZodUnion") && !discriminator;
       const target = isUnion && parts.filter(mayBeObject).length >= MIN_BRANCHES ? branches : schemas;
       for (const part of parts) target.add(part);
@@ -42,7 +42,7 @@ function mayBeObject(schema: Fields): boolean {
   return ["shape", "entries", "items", "getter", "schema", "in"].some((key) => key in definitionOf(schema));
 }
 
-function partsOf(schema: Fields): Fields[] {
+function schemasIn(schema: Fields): Fields[] {
   const definition = definitionOf(schema);
   const { getter, innerType, async } = definition;
   // Without a value, Valibot's asynchronous getter could cause an unhandled rejection.
