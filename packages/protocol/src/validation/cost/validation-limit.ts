@@ -18,6 +18,10 @@ const TOTAL = { base: 1024 * MIB, perCharacter: 16 * 1024 } as const;
 const SMALL_ITEMS = 512;
 const SMALL_DEPTH = 6;
 
+interface Validator<Result> {
+  readonly "~standard": { readonly vendor?: string; readonly validate: (value: unknown) => Result };
+}
+
 /** It has one issue, so that callers treat the value like any other invalid one. */
 export class TooCostlyError extends InvalidValueError {}
 
@@ -26,14 +30,14 @@ export class TooCostlyError extends InvalidValueError {}
  *
  * @throws TooCostlyError, or what the validator throws
  */
-export function validateWithinLimit<Result>(
-  validator: { readonly "~standard": { readonly vendor?: string; readonly validate: (value: unknown) => Result } },
-  value: unknown,
-  maxBytes?: number,
-): Result {
-  const standard = validator["~standard"];
+export function validateWithinLimit<Result>(validator: Validator<Result>, value: unknown, maxBytes?: number): Result {
   const levels = hasNestedUnions(validator) ? 1 : SMALL_DEPTH;
-  if (!isContainer(value) || itemsLeft(value, SMALL_ITEMS, levels) >= 0) return standard.validate(value);
+  const isSmall = !isContainer(value) || itemsLeft(value, SMALL_ITEMS, levels) >= 0;
+  return isSmall ? validator["~standard"].validate(value) : validateLarge(validator, value, maxBytes);
+}
+
+function validateLarge<Result>(validator: Validator<Result>, value: unknown, maxBytes: number | undefined): Result {
+  const standard = validator["~standard"];
   const held: { value: unknown } = { value };
   const budget = budgetFor(held, maxBytes);
   try {
