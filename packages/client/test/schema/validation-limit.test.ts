@@ -264,7 +264,7 @@ it.each<[string, StandardValidator]>([
 });
 
 it("leaves out a null in an ArkType tuple with a morph", () => {
-  const validator = type([{ "note?": "string" }, { cents: "string.numeric.parse" }]);
+  const validator: StandardValidator = type([{ "note?": "string" }, { cents: "string.numeric.parse" }]);
   expect(defineTopic({ name: "t", validator }).parse('[{"note":null},{"cents":"1"}]')).toEqual([{}, { cents: 1 }]);
 });
 
