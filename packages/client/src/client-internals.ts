@@ -1,6 +1,7 @@
 import { silentLogger, systemClock, warnOnce } from "@pulsewire/protocol/internal";
 import type { RefusalListener, RetriedRefusals } from "./core/retried-refusals.ts";
 import type { PulsarError } from "./errors.ts";
+import type { GeoReplication } from "./geo-replication.ts";
 import type { CheckReadinessOptions, ReadinessReport } from "./monitoring/health-report.ts";
 import { checkCluster, type ProbedClient } from "./readiness/check-readiness.ts";
 import { ReadinessRegister } from "./readiness/register.ts";
@@ -20,6 +21,9 @@ export interface ClosingServer {
 export interface ClientInternals extends ProbedClient {
   readonly refusals: RetriedRefusals;
   readonly startCheck: StartCheck;
+  readonly geoReplication: GeoReplication | undefined;
+  /** Whether the client has a `serviceUrlProvider`. */
+  readonly canFailOver: boolean;
   /** `listenersDone` aborts just before a closing client closes its producers. */
   readonly shutdown: ProbedClient["shutdown"] & { readonly listenersDone: AbortSignal };
   /** Leaves the client open. Resolves once the handlers have ended, and returns undefined if there are no workers. */

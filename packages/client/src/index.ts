@@ -114,6 +114,7 @@ export {
   ControlledClusterFailover,
   type ControlledClusterFailoverOptions,
 } from "./failover/controlled-cluster-failover.ts";
+export type { GeoReplication } from "./geo-replication.ts";
 export { DeadLetterError, RetryLaterError } from "./handling/calls/control-errors.ts";
 export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "./handling/plan/handling-options.ts";
 export type { CircuitBreakerOptions, ProtectionOptions } from "./handling/plan/protection-options.ts";

@@ -32,7 +32,8 @@ type Properties = Message<unknown>["properties"];
 
 /**
  * Returns the id that a worker's handler gets as `context.id`: 32 hexadecimal digits, unique across topics. Unlike
- * `messageId`, it stays the same through retries, dead-lettering and replay.
+ * `messageId`, it stays the same through retries, dead-lettering and replay. It is also the same in every cluster, if the
+ * publisher has supplied it or has `geoReplication`.
  *
  * A supplied or copied id travels in the `PULSEWIRE_ID` property, with the topic that it is valid for. `send()` drops
  * that name from `properties`, so callers of Express routes and the gateway cannot set an id. Other clients do not know
@@ -73,6 +74,18 @@ export function storedIdentityOf(topic: string, properties: Properties): string 
 /** Returns the id for a publisher's key. Keys of different kinds never share an id. @param topic a full name */
 export function identityOfKey(kind: "publisher" | "request", topic: string, key: string): string {
   return digest([kind, wholeTopicOf(topic), key]);
+}
+
+let randomDigits = "";
+
+export function randomIdentity(): string {
+  // One call for each id would cost more than the rest of a send.
+  randomDigits ||= crypto()
+    .randomBytes(ID_LENGTH * 128)
+    .toString("hex");
+  const id = randomDigits.slice(0, ID_LENGTH);
+  randomDigits = randomDigits.slice(ID_LENGTH);
+  return id;
 }
 
 /** Returns the value of {@link IDENTITY_PROPERTY}. @param topic the full name that the message is sent to */

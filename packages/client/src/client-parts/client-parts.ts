@@ -15,6 +15,7 @@ import type { ClusterLinkOptions } from "../failover/cluster-link.ts";
 import { ClusterSwitch } from "../failover/cluster-switch.ts";
 import { askOnNewConnections, probeCluster } from "../failover/probe-cluster.ts";
 import { createEmitter } from "../faults/background-faults.ts";
+import type { GeoReplication } from "../geo-replication.ts";
 import { connectionClosed, connectionOpened } from "../monitoring/channels.ts";
 import { ReadinessRegister } from "../readiness/register.ts";
 import { StartCheck } from "../readiness/start-check.ts";
@@ -93,6 +94,7 @@ export class ClientParts implements ClientInternals {
       forceClose: forceClose.signal,
       clusterEpoch: () => clusters.epoch,
       serviceUrl: () => clusters.serviceUrl,
+      geoReplication: this.geoReplication,
       createProducer,
       closedTopics: this.#options.closedTopicCheckEnabled ? new ClosedTopicCheck(clock) : undefined,
       onHistoryChange: (change) => this.emitter.emit("historyChange", change),
@@ -131,6 +133,14 @@ export class ClientParts implements ClientInternals {
       update: (service) => this.switchTo(service),
       probe: (service, signal) => probeCluster(service, this.#linkOptions, signal),
     });
+  }
+
+  get geoReplication(): GeoReplication | undefined {
+    return this.#options.geoReplication;
+  }
+
+  get canFailOver(): boolean {
+    return this.#options.serviceUrlProvider !== undefined;
   }
 
   closeWorkers(timeoutMs: number, server: ClosingServer): Promise<unknown> | undefined {

@@ -11,6 +11,7 @@ import {
   silentLogger,
 } from "@pulsewire/protocol/internal";
 import { isDefaultLogger } from "../faults/default-logger.ts";
+import type { GeoReplication } from "../geo-replication.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { type Authentication, noAuthentication } from "../security/auth/authentication.ts";
 import { readTlsOptions, type TlsOptions } from "../security/tls/tls-options.ts";
@@ -94,6 +95,17 @@ export interface ClientSettings extends ProxyOptions {
   readonly connectionMaxIdleMs?: number | undefined;
   /** Appended to the client version shown in broker statistics. At most 64 characters. None by default. */
   readonly description?: string | undefined;
+  /**
+   * Says that the client's topics are replicated to other clusters, and how the application uses them. None by default.
+   *
+   * - `standby`: one cluster is active, and another can take over. Durable subscriptions are replicated, with their
+   *   retries and dead letters.
+   * - `independent`: each region handles every event, and keeps its retries and dead letters to itself.
+   *
+   * With either, each message that the client sends has the same `context.id` in every cluster, and a NestJS service
+   * skips the requests that were sent to another cluster.
+   */
+  readonly geoReplication?: GeoReplication | undefined;
   /** The advertised listener to connect to. By default the broker chooses. */
   readonly listenerName?: string | undefined;
   /** `console`, a pino logger or similar. Without one, refusals and probable mistakes become process warnings. */
@@ -139,7 +151,7 @@ export interface ClientSettings extends ProxyOptions {
 export interface ResolvedClientOptions
   extends Resolved<
     Omit<ClientSettings, "authentication" | "tls" | keyof ProxyOptions>,
-    "description" | "listenerName"
+    "description" | "listenerName" | "geoReplication"
   > {
   /** The initial cluster and its credentials. */
   readonly target: ServiceTarget;
@@ -187,6 +199,7 @@ export function resolveClientOptions(given: ClientOptions): ResolvedClientOption
     connectionsPerBroker: options.integer("connectionsPerBroker", { default: 1, min: 1 }),
     connectionMaxIdleMs: options.integer("connectionMaxIdleMs", { default: 60_000, min: 0, max: MAX_TIMER_MS }),
     description: options.value("description", undefined, isDescription, "a string of 1 to 64 characters"),
+    geoReplication: options.oneOf("geoReplication", ["standby", "independent"], undefined),
     listenerName: options.text("listenerName"),
     proxy: readProxyOptions(options),
     logger: readLogger(options),

@@ -1,4 +1,5 @@
 import type { BackoffOptions, Clock, Logger, Random } from "@pulsewire/protocol/internal";
+import type { GeoReplication } from "../geo-replication.ts";
 import type { LookupService, TopicConnector } from "../lookup/lookup-service.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
@@ -27,6 +28,7 @@ export interface ClientContext {
   readonly memoryLimiter: Limiter;
   /** Changes on a cluster switch, because message ids are only meaningful within one cluster. */
   readonly clusterEpoch?: () => number;
+  readonly geoReplication?: GeoReplication | undefined;
   /** The current service URL, without credentials. */
   readonly serviceUrl?: () => string;
   /** Aborted when the client's `close()` stops waiting for anything. */

@@ -3,7 +3,7 @@ import { toInt64 } from "@pulsewire/protocol";
 import { type Clock, reasonOf } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
-import { formatIdentity, IDENTITY_PROPERTY, identityOfKey, isIdentity } from "../message-identity.ts";
+import { formatIdentity, IDENTITY_PROPERTY, identityOfKey, isIdentity, randomIdentity } from "../message-identity.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { type ValueEncryptionFields, valueEncryptionFields } from "../security/crypto/encrypted-value.ts";
 import type { OriginalEntry } from "../security/crypto/frame-encryption.ts";
@@ -17,6 +17,12 @@ export const MESSAGE_OVERHEAD_BYTES = 256;
 
 /** The special cluster name that disables replication. */
 const NO_REPLICATION: readonly string[] = ["__local__"];
+
+/**
+ * Apache Pulsar adds this property to a replicated entry, and deduplicates by it. If a new message forwards it, the next
+ * cluster drops that message or later ones as duplicates.
+ */
+const REPLICATION_POSITION_PROPERTY = "__MSG_PROP_REPL_SOURCE_POSITION";
 
 const EMPTY = new Uint8Array(0);
 
@@ -258,7 +264,7 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
     // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away, which beats Object.keys()
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     // Properties may come from another message or from an HTTP or WebSocket caller.
-    if (key === IDENTITY_PROPERTY) continue;
+    if (key === IDENTITY_PROPERTY || key === REPLICATION_POSITION_PROPERTY) continue;
     const value = properties[key];
     if (typeof value !== "string") throw invalid(`properties.${key}`, value, "a string");
     pairs ??= [];
@@ -268,15 +274,26 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
   outgoing.properties = pairs;
 }
 
-/** Stores the id that the publisher chose, if any. @param topic a full name @throws InvalidMessageError */
-export function setIdentity<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, topic: string): void {
+/**
+ * Stores the id that the publisher chose. A replicated message always needs one, because its position differs between clusters.
+ *
+ * @param topic a full name
+ * @throws InvalidMessageError
+ */
+export function setIdentity<T>(
+  outgoing: OutgoingMessage,
+  message: ProducerMessage<T>,
+  topic: string,
+  isReplicated: boolean,
+): void {
   const { idempotencyKey: key, messageIdentity } = message;
-  if (key === undefined && messageIdentity === undefined) return;
+  if (key === undefined && messageIdentity === undefined && !isReplicated) return;
   if (key !== undefined) {
     if (typeof key !== "string" || key === "") throw invalid("idempotencyKey", key, "a non-empty string");
     if (messageIdentity !== undefined) throw invalid("idempotencyKey", key, "omitted when messageIdentity is set");
   }
-  const id = key === undefined ? messageIdentity : identityOfKey("publisher", topic, key);
+  const chosen = key === undefined ? messageIdentity : identityOfKey("publisher", topic, key);
+  const id = chosen === undefined ? randomIdentity() : chosen;
   if (!isIdentity(id)) throw invalid("messageIdentity", id, "an id from context.id or identityOf()");
   const value = formatIdentity(id, topic);
   outgoing.properties = [...(outgoing.properties ?? []), { key: IDENTITY_PROPERTY, value }];

@@ -45,7 +45,7 @@ export function prepareMessage<T, V>(
   if (message.properties?.[SCHEMA_PROPERTY] !== undefined && options.findAcceptedSchema === undefined) {
     outgoing.properties = outgoing.properties?.filter(({ key }) => key !== SCHEMA_PROPERTY);
   }
-  setIdentity(outgoing, message, options.topic);
+  setIdentity(outgoing, message, options.topic, context.geoReplication !== undefined);
   const original = options.encryption?.original;
   if (original !== undefined) outgoing.original = original;
   const batcher = options.batcher as MessageBatcher<unknown> | undefined;

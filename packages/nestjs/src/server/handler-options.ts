@@ -102,6 +102,11 @@ export interface PulsarConsumerOptions extends ProtectionOptions {
    * Events are not affected. Default false.
    */
   readonly atMostOnce?: boolean | undefined;
+  /**
+   * Also answers the requests that were sent to another cluster, and replicated to this one. Set it if the service does
+   * not run in its callers' region. Default false if the client has `geoReplication`, and otherwise true.
+   */
+  readonly acceptReplicatedRequests?: boolean | undefined;
 }
 
 /** Options for `@PulsarEvent` and `@PulsarRequest`, or extras for `@EventPattern` and `@MessagePattern`. */
@@ -154,6 +159,7 @@ export const CONSUMER_OPTIONS: readonly string[] = Object.keys({
   consumer: true,
   broadcast: true,
   atMostOnce: true,
+  acceptReplicatedRequests: true,
   circuitBreaker: true,
   maxCrashes: true,
   shareWork: true,

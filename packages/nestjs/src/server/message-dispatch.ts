@@ -6,6 +6,7 @@ import {
   decodePayload,
   decodeValue,
   type HandlerStatistics,
+  internalsOf,
   isFinal,
   type MessageStatistics,
   newScope,
@@ -145,12 +146,23 @@ export class MessageDispatch implements Dispatch {
     return this.#handleEvent(handlers[0] as EventRegistration, message, delivery, payloads[0]);
   }
 
-  /** Keeps expired requests from using up the rate limit. */
-  screen(message: Message<unknown>): Promise<Outcome | undefined> | undefined {
+  /** Skips the requests of other regions, and keeps expired ones from using up the rate limit. */
+  screen(message: Message<unknown>): Outcome | Promise<Outcome | undefined> | undefined {
+    if (this.#isForOtherRegion(message)) {
+      this.#services.reports.onReplicatedRequest(message);
+      return SKIPPED;
+    }
     const { request, options } = this.#plan;
     if (request === undefined || options.maxMessagesPerSecond === undefined) return undefined;
     const expired = message.properties[PROPERTIES.kind] === "req" && this.#services.deadlines.isExpired(message);
     return expired === false ? undefined : Promise.resolve(expired).then((isExpired) => this.#skipIf(isExpired));
+  }
+
+  /** The service decides this, because a caller cannot know whether a service runs in its own region. */
+  #isForOtherRegion(message: Message<unknown>): boolean {
+    if (message.replicatedFrom === undefined || message.properties[PROPERTIES.kind] !== "req") return false;
+    const hasRegions = internalsOf(this.#services.client)?.geoReplication !== undefined;
+    return !(this.#plan.options.acceptReplicatedRequests ?? !hasRegions);
   }
 
   /** Shutdown can interrupt the check, and the request must then stay in the backlog. */
@@ -165,7 +177,10 @@ export class MessageDispatch implements Dispatch {
   }
 
   onDropped(messages: readonly Message<unknown>[]): Promise<unknown> {
-    return failDropped(messages, this.#services);
+    return failDropped(
+      messages.filter((message) => !this.#isForOtherRegion(message)),
+      this.#services,
+    );
   }
 
   flush(isUrgent: boolean): void {

@@ -192,7 +192,9 @@ function checkHandler(read: OptionReader, isEvent: boolean, options: ResolvedCon
   for (const option of ["filter", "batch", "transactional"]) {
     if (!isEvent && read.has(option)) read.reject(option, "omitted for request handlers");
   }
-  if (isEvent && read.has("atMostOnce")) read.reject("atMostOnce", "omitted for event handlers");
+  for (const option of ["atMostOnce", "acceptReplicatedRequests"]) {
+    if (isEvent && read.has(option)) read.reject(option, "omitted for event handlers");
+  }
   if (read.has("filter")) {
     const filter = read.nested("filter");
     filter.required("property", "", isString, "a string");

@@ -7,7 +7,10 @@ import type { PulsarConsumerOptions } from "./handler-options.ts";
 import type { ServerDefaults } from "./server-defaults.ts";
 
 export type ResolvedConsumerOptions = HandlingOptions &
-  Omit<Resolved<PulsarConsumerOptions, "schema" | "maxMessagesPerSecond">, keyof HandlingOptions>;
+  Omit<
+    Resolved<PulsarConsumerOptions, "schema" | "maxMessagesPerSecond" | "acceptReplicatedRequests">,
+    keyof HandlingOptions
+  >;
 
 /**
  * Applies defaults and records invalid options in `read`, the reader of `options`.
@@ -38,5 +41,6 @@ export function resolveConsumerOptions(
     consumer: read.value("consumer", {}, isRecord, "an object"),
     broadcast: read.boolean("broadcast", false),
     atMostOnce: read.boolean("atMostOnce", false),
+    acceptReplicatedRequests: read.boolean("acceptReplicatedRequests", undefined),
   };
 }

@@ -45,6 +45,7 @@ export class ServerReports extends HandlingReports {
   readonly advice: Advice = new Advice(logger);
   readonly #emitter: EventEmitter;
   readonly #subscription: string | undefined;
+  #hasSkippedReplicated = false;
 
   constructor(
     consumer?: { readonly topic: string; readonly subscription: string },
@@ -146,6 +147,16 @@ export class ServerReports extends HandlingReports {
     const text = `has atMostOnce, but may repeat a request of the caller at ${JSON.stringify(replyTopic)}`;
     const reason = "that caller cannot confirm a run; upgrade it, or recognise a repeat by context.requestId";
     this.log("warn", "PULSEWIRE_REQUEST_MAY_REPEAT", "older caller", text, reason);
+  }
+
+  /** Not a warning, because it is normal if the service runs in both regions. */
+  onReplicatedRequest({ replicatedFrom }: Message<unknown>): void {
+    if (this.#hasSkippedReplicated) return;
+    this.#hasSkippedReplicated = true;
+    const advice = "if this service does not run there, set acceptReplicatedRequests";
+    logger.info(
+      escapeControls(`skipping requests that were sent to the cluster "${replicatedFrom}"; ${advice} (logged once)`),
+    );
   }
 
   onCallerSilent(replyTopic: string): void {

@@ -53,7 +53,7 @@ export abstract class BaseOptionReader {
     return this.value(name, rule.default, isValid, expected);
   }
 
-  boolean(name: string, fallback: boolean): boolean {
+  boolean<F extends boolean | undefined>(name: string, fallback: F): boolean | F {
     return this.value(name, fallback, (value): value is boolean => typeof value === "boolean", "true or false");
   }
 
@@ -68,7 +68,11 @@ export abstract class BaseOptionReader {
     return this.text(name) ?? "";
   }
 
-  oneOf<T extends string | number>(name: string, words: readonly T[], fallback: T): T {
+  oneOf<const T extends string | number, F extends T | undefined = T>(
+    name: string,
+    words: readonly T[],
+    fallback: F,
+  ): T | F {
     const isWord = (value: unknown): value is T => words.includes(value as T);
     return this.value(name, fallback, isWord, words.map((word) => JSON.stringify(word)).join(" or "));
   }

@@ -39,6 +39,9 @@ interface Warnings {
   PULSEWIRE_CIRCUIT_CLOSED: "The [circuit breaker](circuit-breaker.md) has closed, and the handler runs normally again.";
   PULSEWIRE_CIRCUIT_OPEN: "Many messages failed in a row, so the handler waits. Check the services that it calls.";
   PULSEWIRE_HANDLER_FAILED: "A handler failed, or a message or reply is invalid. The `failed` event reports each failed attempt.";
+  PULSEWIRE_SUBSCRIPTION_NOT_REPLICATED: "A handler's client has a `serviceUrlProvider`, but the other cluster would not know what it has handled. Set up a [standby](../regions.md#a-standby-region).";
+  PULSEWIRE_ID_NOT_REPLICATED: "A replicated subscription got a message without a stored id, so `context.id` changes in a failover. Let the named producer [store one](regions.md#message-ids).";
+  PULSEWIRE_RETRY_REPLICATED: "A handler got another cluster's retry, although its subscription is not replicated. Set [`geoReplication`](../regions.md) in every region.";
   PULSEWIRE_MIXED_KEY_GROUPS: "The named producer has other `keyGroups`, so keys can run out of order. Give [all publishers the same number](../key-groups.md#switch-an-existing-topic).";
   PULSEWIRE_MIXED_KEYS: 'A batch has several keys, which breaks their order across instances. Set `batchingType: "KeyBased"` on the producer.';
   PULSEWIRE_START_DELAYED: "A NestJS server could not yet subscribe or declare its topics, and [keeps trying](nestjs.md#starting-without-a-broker).";

@@ -28,6 +28,8 @@ export interface MessageOrigin {
   readonly subscription: string;
   /** False if any origin in the properties was forwarded from another message, or set by the publisher. */
   readonly isCopy: boolean;
+  /** Whether other clusters handle the original themselves, and so must not get the copy. */
+  readonly isLocal: boolean;
 }
 
 /** Copies a message's id, payload, key, ordering key, event time and properties for another topic. */
@@ -42,7 +44,12 @@ export function copyMessage<T>(
   const added = isRaw ? { ...extraProperties, [RAW_ENTRY_PROPERTY]: "true" } : extraProperties;
   if (entry?.decodeError && sizeofMessageMetadata(entry.metadata) > MAX_REPEATED_METADATA_BYTES) {
     const properties = { ...originOf(message, origin), ...added };
-    return { value: message.data, messageIdentity: identityOf(message), properties };
+    return {
+      value: message.data,
+      messageIdentity: identityOf(message),
+      properties,
+      disableReplication: origin.isLocal,
+    };
   }
   const { key, keyBytes, orderingKey, eventTime } = message;
   return {
@@ -53,6 +60,7 @@ export function copyMessage<T>(
     // `send` would reject an invalid time, and the message could then never be stored.
     eventTime: Number.isSafeInteger(eventTime) && Number(eventTime) > 0 ? eventTime : undefined,
     messageIdentity: identityOf(message),
+    disableReplication: origin.isLocal,
     properties: {
       ...originOf(message, origin),
       ...(origin.isCopy ? message.properties : withoutFailureProperties(message.properties)),

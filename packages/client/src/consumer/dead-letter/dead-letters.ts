@@ -12,6 +12,7 @@ import { InvalidMessageError, MemoryBufferIsFullError, PulsarError } from "../..
 import { operatorLogOf } from "../../faults/background-faults.ts";
 import { isDefaultLogger } from "../../faults/default-logger.ts";
 import { listenerFailures, reasonProperty } from "../../faults/failure-reason.ts";
+import { keepsCopiesLocal } from "../../geo-replication.ts";
 import type { Message } from "../../message.ts";
 import { asStored, PUBLICATION_PROPERTY } from "../../message-identity.ts";
 import { MESSAGE_OVERHEAD_BYTES } from "../../producer/outgoing-message.ts";
@@ -212,9 +213,10 @@ export class DeadLetters<T> {
   }
 
   #originOf(topic: string): MessageOrigin {
-    const { options } = this.#partition;
+    const { options, context } = this.#partition;
+    const isLocal = keepsCopiesLocal(options, context.geoReplication);
     const hasCopyName = [RETRY_SUFFIX, DEAD_LETTER_SUFFIX].some((end) => parentTopicOf(topic).endsWith(`-${end}`));
-    return { topic, subscription: options.subscription, isCopy: hasCopyName || isRetryPartition(options) };
+    return { topic, subscription: options.subscription, isCopy: hasCopyName || isRetryPartition(options), isLocal };
   }
 
   /** @param drain false to abandon in-flight dead letters, leaving the originals on the subscription */

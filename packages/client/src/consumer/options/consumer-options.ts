@@ -216,7 +216,7 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   readonly priorityLevel?: number | undefined;
   /** Default false. Reads the compacted topic: the last message of each key. Exclusive and Failover only. */
   readonly readCompacted?: boolean | undefined;
-  /** Replicates the subscription's position across clusters. Default false. */
+  /** Replicates the subscription's position across clusters. Default true with `geoReplication: "standby"`, else false. */
   readonly replicateSubscriptionState?: boolean | undefined;
   /**
    * Makes `seek` to a message id deliver that message instead of starting after it. Default false.

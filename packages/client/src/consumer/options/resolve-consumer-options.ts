@@ -54,7 +54,7 @@ interface Computed {
 export type ResolvedConsumerOptions<T> = Computed &
   Resolved<
     Omit<ConsumerSettings<T>, keyof Computed | "cryptoKeyReader">,
-    "messageListener" | "deadLetterPolicy" | "keySharedPolicy"
+    "messageListener" | "deadLetterPolicy" | "keySharedPolicy" | "replicateSubscriptionState"
   >;
 
 export const SUBSCRIPTION_TYPES: readonly SubscriptionType[] = ["Exclusive", "Shared", "Failover", "Key_Shared"];
@@ -117,7 +117,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     subscriptionProperties: read.properties("subscriptionProperties"),
     priorityLevel: read.integer("priorityLevel", { default: 0, min: 0, max: 2_147_483_647 }),
     readCompacted: read.boolean("readCompacted", false),
-    replicateSubscriptionState: read.boolean("replicateSubscriptionState", false),
+    replicateSubscriptionState: read.boolean("replicateSubscriptionState", undefined),
     startMessageIdInclusive: read.boolean("startMessageIdInclusive", false),
     keySharedPolicy: read.value("keySharedPolicy", undefined, isKeySharedPolicy, KEY_SHARED_POLICY_RULE),
     ...readDecryption(read),
@@ -169,7 +169,7 @@ function checkScalableConsumer<T>(read: OptionReader, options: ResolvedConsumerO
   if (![...topics, retryTopic ?? ""].some(isScalable)) return;
   rejectOnScalable(read, options, {
     readCompacted: options.readCompacted,
-    replicateSubscriptionState: options.replicateSubscriptionState,
+    replicateSubscriptionState: options.replicateSubscriptionState === true,
     startMessageIdInclusive: options.startMessageIdInclusive,
     keySharedPolicy: options.keySharedPolicy !== undefined,
   });

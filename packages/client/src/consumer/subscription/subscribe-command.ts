@@ -9,6 +9,7 @@ import {
   SubType,
   schemaInfoToWire,
 } from "@pulsewire/protocol";
+import { isReplicatedSubscription } from "../../geo-replication.ts";
 import { autoConsume } from "../../schema/auto/auto-consume.ts";
 import { isRetryPartition } from "../dead-letter/retry-topics.ts";
 import type { SubscriptionType } from "../options/consumer-options.ts";
@@ -42,7 +43,7 @@ export function declaredSchema<T>({ options }: PartitionContext<T>): SchemaInfo 
 }
 
 export function toSubscribe<T>(
-  { options, consumerId, isDurable }: PartitionContext<T>,
+  { options, context, consumerId, isDurable }: PartitionContext<T>,
   state: SubscribeState,
   protocolVersion: number,
   info: SchemaInfo | undefined,
@@ -60,7 +61,7 @@ export function toSubscribe<T>(
     readCompacted: options.readCompacted,
     schema: info === undefined || !isSchemaSupported(protocolVersion, info) ? undefined : schemaInfoToWire(info),
     initialPosition: InitialPosition[state.startsAtEarliest ? "Earliest" : options.subscriptionInitialPosition],
-    replicateSubscriptionState: options.replicateSubscriptionState,
+    replicateSubscriptionState: isReplicatedSubscription(options, context.geoReplication),
     forceTopicCreation: options.forceTopicCreation,
     startMessageRollbackDurationSec,
     keySharedMeta: toKeySharedMeta(options.keySharedPolicy, options.entryBucketDispatch),

@@ -6,6 +6,7 @@ import { CrashGuard } from "./crashes/crash-guard.ts";
 import { MixedKeyGroups } from "./mixed-key-groups.ts";
 import { MixedKeys } from "./mixed-keys.ts";
 import { PrefetchReturn } from "./prefetch-return.ts";
+import { ReplicationWarnings } from "./replication-warnings.ts";
 import { RequestReturn } from "./request-return.ts";
 import { SoloRuns } from "./solo-runs.ts";
 import { WorkSharing } from "./work-sharing.ts";
@@ -27,5 +28,6 @@ export function rulesOf(context: RuleContext): Rule[] {
   if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
   if (plan.options.ordering === "key") rules.push(new MixedKeys(context), new MixedKeyGroups(context));
   if (plan.requests !== undefined && canReturnMessages(plan)) rules.push(new RequestReturn(context, plan.requests));
+  rules.push(new ReplicationWarnings(context));
   return rules;
 }

@@ -156,7 +156,8 @@ export class CrashTopic {
     if (!isUsable(this.#consumer)) {
       this.#held.clear();
       const shared = { subscription, subscriptionType: "Shared", negativeAckRedeliveryDelayMs: KEY_WAIT_MS } as const;
-      this.#consumer = await client.subscribe({ ...source, ...shared }, call);
+      // Each cluster has its own records, which another cluster must not acknowledge.
+      this.#consumer = await client.subscribe({ ...source, ...shared, replicateSubscriptionState: false }, call);
       this.#subscribedAtMs = clock.monotonicNow();
       void this.#follow(this.#consumer, false);
     }
