@@ -26,7 +26,7 @@ export async function probeBroker(probe: BrokerProbe, signal: AbortSignal): Prom
     await admin.namespaces.getPolicies("public/default", { signal });
     const expected = probe.brokers();
     step = `${expected} brokers to register`;
-    const brokers = await admin.request<string[]>("GET", "/admin/v2/brokers/standalone", { signal });
+    const brokers = await admin.request<string[]>("GET", "/admin/v2/brokers", { signal });
     if (brokers.length < expected) return step;
     step = "a lookup in public/default";
     await admin.lookups.lookupTopic("is-usable", { signal }).catch((error: unknown) => {
