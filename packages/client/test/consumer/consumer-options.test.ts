@@ -55,7 +55,7 @@ describe("consumer options", () => {
       subscriptionProperties: {},
       priorityLevel: 0,
       readCompacted: false,
-      replicateSubscriptionState: false,
+      replicateSubscriptionState: undefined,
       startMessageIdInclusive: false,
       keySharedPolicy: undefined,
       cryptoFailureAction: "FAIL",
