@@ -92,6 +92,14 @@ export async function readFirstOf(topic: ClassicCall, id: MessageId): Promise<Pe
   return messagesOfEntry(await readEntry(topic, entryPath(topic.name, id)), topic.partitionIndex)[0];
 }
 
+/** Returns an entry's marker type. An entry that cannot be read may be a message, so it has none. */
+export async function readMarkerType(topic: ClassicCall, id: MessageId): Promise<number | undefined> {
+  const entry = await readEntry(topic, entryPath(topic.name, id)).catch((error: unknown) => {
+    if (!(error instanceof PulsarAdminError)) throw error;
+  });
+  return Number(entry?.headers["x-pulsar-marker-type"]) || undefined;
+}
+
 /** Returns whether the topic stores an entry that was published before a time. */
 export async function hasEntryBefore(topic: ClassicCall, time: number): Promise<boolean> {
   const first = await readEntry(topic, `${examinePath(topic.name)}1`).catch(() => undefined);

@@ -123,3 +123,8 @@ export function orUnknown(count: Promise<Loss>): Promise<Loss> {
     return UNKNOWN;
   });
 }
+
+/** Returns the clusters that a topic replicates to. */
+export function otherClustersOf(stats: Readonly<Record<string, unknown>>): string[] {
+  return Object.keys(replicationBacklogs(stats));
+}

@@ -1,6 +1,6 @@
 // Shared with the `pulsewire` command and the embedded broker. Not part of the public API.
 
-export { describePartitions, partitionsOf } from "../paths.ts";
+export { describePartitions, partitionsOf, subscriptionPath } from "../paths.ts";
 export { type BrokerConfiguration, brokerDefaultOf, readBrokerConfiguration } from "../policies/broker-defaults.ts";
 export { checkPolicy, isEmptyRate, isOptional, valueTypeOf } from "../policies/check.ts";
 export { inheritedPolicy, policyInEffect, type Setting } from "../policies/in-effect.ts";
@@ -16,4 +16,4 @@ export { planCluster } from "../roles/plan-cluster.ts";
 export { POLICY_PROBLEM_KINDS, type PolicyProblemKind } from "../roles/policy-checks/policy-check.ts";
 export { allCommandsOf, commandOf } from "../roles/topic-commands.ts";
 export { namespaceOf, wantedNamespaces } from "../roles/wanted.ts";
-export { findStranded, inspectEntry, readPartitions } from "./inspect.ts";
+export { findStranded, inspectEntry, inspectMarker, readPartitions } from "./inspect.ts";

@@ -56,6 +56,15 @@ export function ledgersOf({
   });
 }
 
+/** Yields the ids of the log's entries after a position. */
+export function* entriesAfter(log: PersistentTopicInternalStats, position: MessageId): Generator<MessageId, undefined> {
+  for (const { ledgerId, entries } of ledgersOf(log)) {
+    if (ledgerId < position.ledgerId) continue;
+    const first = ledgerId === position.ledgerId ? position.entryId + 1n : 0n;
+    for (let entryId = first; entryId < entries; entryId++) yield MessageId.of({ ledgerId, entryId });
+  }
+}
+
 export function cursorStatsOf(
   { cursors }: PersistentTopicInternalStats,
   subscription: string,

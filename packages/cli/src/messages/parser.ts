@@ -14,7 +14,16 @@ type Fields = Readonly<Record<string, unknown>>;
 export type Outgoing = ProducerMessage<Uint8Array>;
 
 const INPUT_FIELDS = ["value", "valueBase64", "key", "keyBase64", "properties", "eventTime", "orderingKeyBase64"];
-const FIELDS = new Set([...INPUT_FIELDS, "messageId", "topic", "publishTime", "schema", "encrypted", "deadLetter"]);
+const FIELDS = new Set([
+  ...INPUT_FIELDS,
+  "messageId",
+  "topic",
+  "publishTime",
+  "schema",
+  "encrypted",
+  "deadLetter",
+  "disableReplication",
+]);
 const PRINTED_START = /^\{"messageId":"[^"]+","topic":"([^"]*)/;
 
 /** Whether a line was printed by `read`, `consume` or `dead-letters list`. */
@@ -92,6 +101,7 @@ export class Parser {
       orderingKey: bytesOf(fields, "orderingKeyBase64"),
       properties,
       messageIdentity: isDeadLetter ? storedIdentityOf(String(fields["topic"]), properties) : undefined,
+      disableReplication: fields["disableReplication"] === true || undefined,
       eventTime: eventTimeOf(fields["eventTime"]),
     };
   }

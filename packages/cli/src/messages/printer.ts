@@ -1,6 +1,7 @@
 import { fstatSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import type { Message, SchemaInfo } from "@pulsewire/client";
+import { ReceivedMessage } from "@pulsewire/client/internal";
 import { schemaVersionFromBytes } from "@pulsewire/protocol";
 import { formatJson, reasonOf } from "@pulsewire/protocol/internal";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -66,6 +67,7 @@ export class Printer {
       orderingKeyBase64: orderingKey?.toString("base64"),
       properties,
       ...this.#valueOf(message),
+      disableReplication: (isLocalOnly(message) && properties["REAL_TOPIC"] !== undefined) || undefined,
       encrypted: encryptionContext?.isDecryptionFailed,
       schema: this.#schemaOf(message),
     };
@@ -172,4 +174,9 @@ function codecOf(message: Message<Codec>): Codec {
 /** A producer can set times that a Date cannot hold. */
 export function timeOf(ms: number): string | number {
   return ms < Date.UTC(10_000) ? new Date(ms).toISOString() : ms;
+}
+
+/** Whether a message was published with `disableReplication`. */
+export function isLocalOnly(message: Message<Codec>): boolean {
+  return ReceivedMessage.entryOf(message)?.metadata.replicateTo?.includes("__local__") === true;
 }

@@ -5,6 +5,7 @@ import type { Context } from "../context.ts";
 import { codeOf } from "../errors.ts";
 import { unless } from "../requests.ts";
 import { readDueTimes } from "./due-times.ts";
+import { withoutMarkers } from "./markers.ts";
 import type { DueTimes } from "./state.ts";
 
 /** A partition, a segment or a whole topic. */
@@ -68,7 +69,7 @@ async function partOf(context: Context, name: string): Promise<Part[]> {
   });
   const readAtMs = Date.now();
   const dueTimes = await readDueTimes(context, name, stats, readAtMs);
-  return [{ name, index: partitionOf(name), stats, readAtMs, dueTimes }];
+  return [{ name, index: partitionOf(name), stats: await withoutMarkers(context, name, stats), readAtMs, dueTimes }];
 }
 
 async function segmentsOf({ admin, signal }: Context, name: string): Promise<Part[]> {

@@ -3,7 +3,7 @@ import type { PeekedMessage, PersistentTopicInternalStats, SubscriptionStats, To
 import { inspectEntry } from "@pulsewire/admin/internal";
 import { MessageId } from "@pulsewire/protocol";
 import type { Context } from "../context.ts";
-import { cursorStatsOf, ledgersOf } from "../messages/cursor.ts";
+import { cursorStatsOf, entriesAfter } from "../messages/cursor.ts";
 import { type DueTimes, looksStalled } from "./state.ts";
 
 /** Returns the due times of the subscriptions that look stalled, by name. */
@@ -36,13 +36,7 @@ export async function readDueTimes(
 
 function firstUnacknowledged(log: PersistentTopicInternalStats, subscription: string): MessageId | undefined {
   const cursor = cursorStatsOf(log, subscription);
-  if (cursor === undefined) return undefined;
-  const markDelete = MessageId.parse(cursor.markDeletePosition);
-  for (const { ledgerId, entries } of ledgersOf(log)) {
-    const entryId = ledgerId === markDelete.ledgerId ? markDelete.entryId + 1n : 0n;
-    if (ledgerId >= markDelete.ledgerId && entryId < entries) return MessageId.of({ ledgerId, entryId });
-  }
-  return undefined;
+  return cursor && entriesAfter(log, MessageId.parse(cursor.markDeletePosition)).next().value;
 }
 
 function mayBeDelayed({ type, msgBacklog, consumers }: SubscriptionStats): boolean {

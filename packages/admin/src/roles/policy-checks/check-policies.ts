@@ -11,6 +11,7 @@ import { checkPartitionCount, checkTopicCount, checkTopicPolicies } from "./new-
 import { checkSubscriptionNames, checkWildcardRoles } from "./permissions.ts";
 import type { Finding, PolicyCheck, Scope } from "./policy-check.ts";
 import { checkDelay, checkEncryption, checkSchemaValidation, checkTermination } from "./producers.ts";
+import { checkReplication } from "./replication.ts";
 
 const TOPIC_CHECKS: Readonly<Record<string, PolicyCheck>> = {
   "the backlog's size": checkBacklogSize,
@@ -29,6 +30,7 @@ const TOPIC_CHECKS: Readonly<Record<string, PolicyCheck>> = {
   encryption: checkEncryption,
   "schema validation": checkSchemaValidation,
   termination: checkTermination,
+  replication: checkReplication,
 };
 const NAMESPACE_CHECKS: typeof TOPIC_CHECKS = {
   "the number of topics": checkTopicCount,

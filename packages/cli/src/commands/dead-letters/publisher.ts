@@ -2,7 +2,7 @@ import { identityOf, type Producer, Schema } from "@pulsewire/client";
 import { isEncryptionRefusal, placeholderEncryption } from "@pulsewire/client/internal";
 import type { Context } from "../../context.ts";
 import { CommandError } from "../../errors.ts";
-import { keyOf } from "../../messages/printer.ts";
+import { isLocalOnly, keyOf } from "../../messages/printer.ts";
 import { requireRetained } from "../../messages/retention.ts";
 import { type DeadLetter, failureOf, isRawEntry, replayPropertiesOf } from "./failure.ts";
 
@@ -70,6 +70,8 @@ export class Publisher {
     const properties = replayPropertiesOf(message);
     const key = keyOf(message);
     const copy = { value, key, orderingKey, eventTime, properties, encryptionContext, schema };
-    await (await producer).send({ ...copy, messageIdentity: identityOf(message) });
+    // An independent region has handled the message itself.
+    const disableReplication = isLocalOnly(message);
+    await (await producer).send({ ...copy, disableReplication, messageIdentity: identityOf(message) });
   }
 }

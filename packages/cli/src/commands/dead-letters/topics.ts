@@ -11,7 +11,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { Context } from "../../context.ts";
 import { CommandError, EXIT } from "../../errors.ts";
-import { COMPACTION, compactedEntries, unreadCompactedEntries } from "../../holdings.ts";
+import { COMPACTION, compactedEntries, otherClustersOf, unreadCompactedEntries } from "../../holdings.ts";
 import { isNothing } from "../../loss.ts";
 import { deadLetterTopicsAmong } from "../../messages/dead-letter-topics.ts";
 import { existingPartitions, fullName, unlessMissing } from "../../messages/receiving.ts";
@@ -39,6 +39,7 @@ export interface Partition {
   /** The last entry when the command started. A replayed message may fail again and return after it. */
   readonly end: MessageId;
   readonly ledgerIds: readonly bigint[];
+  readonly otherClusters: readonly string[];
 }
 
 const BY_SOURCE = "--source-topic and --source-subscription";
@@ -124,10 +125,12 @@ async function partitionsOf(context: Context, topic: string): Promise<Partition[
 }
 
 async function inspectPartition({ admin, signal, terminal }: Context, name: string): Promise<Partition> {
-  const { subscriptions } = await admin.topics.getStats(name, { signal });
+  const stats = await admin.topics.getStats(name, { signal });
   const internal = await admin.topics.getInternalStats(name, { signal });
   const { lastConfirmedEntry, ledgers } = internal;
-  const durable = Object.entries(subscriptions).filter(([each, { isDurable }]) => isDurable && each !== COMPACTION);
+  const durable = Object.entries(stats.subscriptions).filter(
+    ([each, { isDurable }]) => isDurable && each !== COMPACTION,
+  );
   // A subscription keeps its backlog in the log. An older dead letter may survive only as a compacted entry.
   const unread =
     durable.length === 0
@@ -137,7 +140,8 @@ async function inspectPartition({ admin, signal, terminal }: Context, name: stri
     terminal.note(`warning: ${name} is compacted, and may hold more dead letters; "read --compacted" prints them`);
   }
   const ledgerIds = ledgers.map(({ ledgerId }) => BigInt(ledgerId));
-  return { name, subscriptions: new Map(durable), end: MessageId.parse(lastConfirmedEntry), ledgerIds };
+  const otherClusters = otherClustersOf(stats);
+  return { name, subscriptions: new Map(durable), end: MessageId.parse(lastConfirmedEntry), ledgerIds, otherClusters };
 }
 
 async function missingTopicError(context: Context, topic: string): Promise<CommandError> {

@@ -1,15 +1,16 @@
 // Commands that move a subscription.
-import { describePartitions, mapLimited } from "@pulsewire/admin/internal";
-import { partitionOf as indexOf, isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
+import { describePartitions, mapLimited, subscriptionPath } from "@pulsewire/admin/internal";
+import { partitionOf as indexOf, isNonPersistent, isScalable, reasonOf } from "@pulsewire/protocol/internal";
 import type { Position } from "../../arguments.ts";
 import type { Context } from "../../context.ts";
 import { type DiscardFlags, discard } from "../../discard.ts";
 import { CommandError, EXIT } from "../../errors.ts";
-import { COMPACTION } from "../../holdings.ts";
+import { COMPACTION, otherClustersOf } from "../../holdings.ts";
 import { type Loss, totalLoss } from "../../loss.ts";
 import { parseId, partitionOf } from "../../messages/receiving.ts";
 import { seekLoss } from "../../seek-loss.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn } from "../../topic-stats.ts";
+import { clearWithStandby } from "../dead-letters/clear.ts";
 import { ReplayedParts } from "../dead-letters/replayed-parts.ts";
 import * as scalable from "../scalable-subscriptions.ts";
 import { backlogOf, describe, type Found, find, notFound, withCompacted } from "./find.ts";
@@ -20,10 +21,12 @@ export async function clear(context: Context, topic: string, subscription: strin
     verbs: ["Clear", "Cleared"],
     count: backlogOf,
     move: async (found) => {
+      if (clustersBeside(found).length > 0 && (await clearWithStandby(context, topic, subscription))) return;
       if (isScalable(topic)) await admin.scalableTopics.clearBacklog(topic, subscription, { signal });
       // A non-persistent topic has no backlog, and Apache Pulsar answers with a server error.
       else if (!isNonPersistent(topic)) await admin.topics.skipAllMessages(topic, subscription, { signal });
       warnAboutPrefetched(context, found);
+      await finishReplicatedMove(context, found, subscription);
     },
   });
 }
@@ -46,9 +49,10 @@ export async function seek(
       ...(typeof target === "object" && { select: (names) => partitionOf(target, names) }),
       count: async ({ cursors }) =>
         totalLoss(await mapLimited(cursors, (each) => seekLoss(context, each, subscription, target))),
-      move: async ({ cursors }, where) => {
+      move: async (found, where) => {
         await admin.topics.resetCursor(where, subscription, target, { signal });
-        await mapLimited(cursors, ({ partition, stats }) =>
+        await finishReplicatedMove(context, found, subscription);
+        await mapLimited(found.cursors, ({ partition, stats }) =>
           ReplayedParts.clear(context, partition, subscription, stats),
         );
       },
@@ -103,6 +107,7 @@ export async function skip(
       const limit = count(found).count;
       if (limit === 0) return;
       await admin.topics.skipMessages(where, subscription, limit, { signal });
+      await finishReplicatedMove(context, found, subscription);
       warnAboutPrefetched(context, found);
     },
   });
@@ -170,6 +175,28 @@ async function moveCursors(
 function requirePersistent(topic: string): void {
   if (isNonPersistent(topic))
     throw new CommandError(`${topic} is not persistent, so it stores no messages`, EXIT.usage);
+}
+
+function clustersBeside({ state }: Found): string[] {
+  return [...new Set(state.partitions.flatMap(({ stats }) => otherClustersOf(stats ?? {})))];
+}
+
+/** Pulsar does not replicate a move. It also drops the stored replicated flag, which shows once the topic is reloaded. */
+async function finishReplicatedMove(
+  { admin, signal, terminal }: Context,
+  found: Found,
+  subscription: string,
+): Promise<void> {
+  const others = clustersBeside(found).join(", ");
+  if (others === "") return;
+  terminal.note(`warning: this moves the subscription only in this cluster, and not in ${others}`);
+  await mapLimited(found.cursors, async ({ partition, stats }) => {
+    if (stats["isReplicated"] !== true) return;
+    const path = `${subscriptionPath(partition, subscription)}/replicatedSubscriptionStatus`;
+    await admin.request("POST", path, { body: true, signal }).catch((error: unknown) => {
+      terminal.note(`warning: ${describe(partition, subscription)} may stop being replicated: ${reasonOf(error)}`);
+    });
+  });
 }
 
 /** Unlike a seek, skipping does not disconnect consumers. */
