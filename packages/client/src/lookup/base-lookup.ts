@@ -1,6 +1,6 @@
 import { formatServiceHost, TopicName } from "@pulsewire/protocol";
 import { anySignal, Backoff, type Clock, classicNameOf, type Random, withDeadline } from "@pulsewire/protocol/internal";
-import type { HostPort } from "../connection/broker-address.ts";
+import type { BrokerAddress, HostPort } from "../connection/broker-address.ts";
 import type { ResolvedClientOptions } from "../connection/client-options.ts";
 import {
   PulsarError,
@@ -9,6 +9,7 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
+import type { CallOptions } from "../options/call-options.ts";
 import type { Limiter } from "../util/limiter.ts";
 import { sleep } from "../util/sleep.ts";
 import type { TopicSchema } from "./lookup-service.ts";
@@ -50,10 +51,14 @@ const HOST_BUSY: ReadonlySet<PulsarErrorCode> = new Set(["TOO_MANY_REQUESTS", "S
 
 const MAX_CACHED_SCHEMAS = 1000;
 
+function schemaKeyPrefixOf(topic: string): string {
+  return `${TopicName.parse(classicNameOf(topic)).partitionedTopic.toString()} `;
+}
+
 /** Gives binary and HTTP lookups a concurrency limit, a timeout, host failover and a schema cache. */
 export abstract class BaseLookup {
   protected readonly options: LookupSettings;
-  /** Schema versions, which are immutable, oldest first. Shared by a topic's partitions. */
+  /** Schema versions, oldest first. Shared by a topic's partitions. */
   readonly #schemas = new Map<string, Promise<TopicSchema | undefined>>();
   readonly #closed: AbortController = new AbortController();
   readonly #outageWarning: OutageWarning;
@@ -68,9 +73,19 @@ export abstract class BaseLookup {
     this.#closed.abort(error);
   }
 
+  async lookup(topic: string, options: CallOptions = {}): Promise<BrokerAddress> {
+    const address = await this.run(topic, options.signal, (call) => this.findBroker(call));
+    // The caller may attach to a recreated topic or to another cluster behind this URL, with other version numbers.
+    const prefix = schemaKeyPrefixOf(topic);
+    for (const key of this.#schemas.keys()) if (key.startsWith(prefix)) this.#schemas.delete(key);
+    return address;
+  }
+
+  protected abstract findBroker(call: LookupCall): Promise<BrokerAddress>;
+
   schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined> {
     if (version === undefined) return this.#findSchema(topic, version);
-    const key = `${TopicName.parse(classicNameOf(topic)).partitionedTopic.toString()} ${Buffer.from(version).toString("hex")}`;
+    const key = schemaKeyPrefixOf(topic) + Buffer.from(version).toString("hex");
     const known = this.#schemas.get(key);
     if (known !== undefined) return known;
     const pending = this.#findSchema(topic, version);

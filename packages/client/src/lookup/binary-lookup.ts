@@ -11,7 +11,6 @@ import type { BrokerAddress } from "../connection/broker-address.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import { LookupError, type PulsarError } from "../errors.ts";
-import type { CallOptions } from "../options/call-options.ts";
 import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { LookupService, PartitionsOptions, TopicSchema, TopicsOfNamespaceOptions } from "./lookup-service.ts";
@@ -33,10 +32,6 @@ export class BinaryLookup extends BaseLookup implements LookupService {
     this.#properties = properties.length === 0 ? undefined : properties;
   }
 
-  lookup(topic: string, options: CallOptions = {}): Promise<BrokerAddress> {
-    return this.run(topic, options.signal, (call) => this.#follow(call));
-  }
-
   partitions(topic: string, options: PartitionsOptions = {}): Promise<number> {
     return this.run(topic, options.signal, (call) => this.#requestPartitions(call, options.autoCreate ?? true));
   }
@@ -46,7 +41,7 @@ export class BinaryLookup extends BaseLookup implements LookupService {
   }
 
   /** Queries the service host and follows redirects. */
-  async #follow(call: LookupCall): Promise<BrokerAddress> {
+  protected override async findBroker(call: LookupCall): Promise<BrokerAddress> {
     const { maxLookupRedirects, listenerName } = this.options;
     const { topic, signal } = call;
     let address: BrokerAddress = { logical: call.host, physical: call.host };

@@ -11,7 +11,6 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
-import type { CallOptions } from "../options/call-options.ts";
 import type { HttpResponse } from "../security/http-exchange.ts";
 import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
@@ -33,16 +32,15 @@ export class HttpLookup extends BaseLookup implements LookupService {
     this.#portAdvice = options.target.portAdvice;
   }
 
-  lookup(topic: string, options: CallOptions = {}): Promise<BrokerAddress> {
-    return this.run(topic, options.signal, async (call) => {
-      const { usesTls, listenerName } = this.options;
-      const query = listenerName === undefined ? {} : { listenerName };
-      const found = recordOf(await this.#request(call, `lookup/v2/topic/${restPathOf(topic)}`, query), call);
-      const { brokerUrl, brokerUrlTls, brokerUrlSsl } = found;
-      const urls = { brokerServiceUrl: textOf(brokerUrl), brokerServiceUrlTls: textOf(brokerUrlTls ?? brokerUrlSsl) };
-      const address = selectBrokerUrl(urls, usesTls, topic);
-      return { logical: address, physical: address };
-    });
+  protected override async findBroker(call: LookupCall): Promise<BrokerAddress> {
+    const { topic } = call;
+    const { usesTls, listenerName } = this.options;
+    const query = listenerName === undefined ? {} : { listenerName };
+    const found = recordOf(await this.#request(call, `lookup/v2/topic/${restPathOf(topic)}`, query), call);
+    const { brokerUrl, brokerUrlTls, brokerUrlSsl } = found;
+    const urls = { brokerServiceUrl: textOf(brokerUrl), brokerServiceUrlTls: textOf(brokerUrlTls ?? brokerUrlSsl) };
+    const address = selectBrokerUrl(urls, usesTls, topic);
+    return { logical: address, physical: address };
   }
 
   partitions(topic: string, options: PartitionsOptions = {}): Promise<number> {

@@ -14,7 +14,7 @@ export class MessageSchemas {
   readonly #context: ClientContext;
   readonly #session: Session;
   readonly #closing: AbortController = new AbortController();
-  #versions: Map<SchemaInfo, Uint8Array | Promise<Uint8Array>> = new Map();
+  #versions: WeakMap<SchemaInfo, Uint8Array | Promise<Uint8Array>> = new WeakMap();
 
   constructor(topic: string, context: ClientContext, session: Session) {
     this.#topic = topic;
@@ -38,7 +38,7 @@ export class MessageSchemas {
 
   /** Call on disconnect: the next broker may be in another cluster, with different version numbers. */
   forget(): void {
-    this.#versions = new Map();
+    this.#versions = new WeakMap();
   }
 
   /** Ends the retries, whose timers keep the process alive. */

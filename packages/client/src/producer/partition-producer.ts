@@ -51,13 +51,13 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   #isKnownToBroker = false;
   /** Assigned to exclusive producers. A stale epoch tells the broker that another producer has taken over. */
   #topicEpoch: Int64 | undefined;
+  /** Kept for reconnects, because the topic still accepts it after other producers have added versions. */
+  #acceptedSchema: SchemaInfo | undefined;
 
   /**
    * @param partitionIndex -1 for a non-partitioned topic
    * @param recorder continues the statistics of a producer that this one replaces
-   */ /** Kept for reconnects, because the topic still accepts it after other producers have added versions. */
-  #acceptedSchema: SchemaInfo | undefined;
-
+   */
   constructor(
     settings: TargetSettings<T>,
     partitionIndex: number,

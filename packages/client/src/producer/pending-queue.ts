@@ -1,4 +1,4 @@
-import type { Int64, MessageId } from "@pulsewire/protocol";
+import type { Int64, MessageId, SchemaInfo } from "@pulsewire/protocol";
 import { queueMicrotask } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { PulsarError } from "../errors.ts";
@@ -22,12 +22,13 @@ export interface ChunkedMessage {
   readonly leading: readonly SendOp[];
 }
 
-/**
- * A pending entry: a message, batch or chunk. Its frame is resent unchanged after every reconnect until a receipt
- * arrives.
- */
+/** A pending entry: a message, batch or chunk. Its frame is resent after every reconnect until a receipt arrives. */
 export interface SendOp {
-  readonly frame: Uint8Array;
+  frame: Uint8Array;
+  /** The schema that encoded the payload: a message's own, the producer's, or none. */
+  readonly schema: SchemaInfo | "producer" | undefined;
+  /** The version in the frame. */
+  schemaVersion: Uint8Array | undefined;
   /** The first sequence id, which the receipt refers to. */
   readonly sequenceId: Int64;
   /** Last sequence id of the batch. */
@@ -51,8 +52,8 @@ export interface SendOp {
   writtenUpTo: number;
   /** Position among the producer's entries. Assigned by the pending queue. */
   serial: number;
-  /** Set when the broker has rejected a write, so a resend is not a duplicate. */
-  wasRejected?: true;
+  /** Set when a duplicate receipt would not prove that an earlier write was stored. */
+  needsPosition?: true;
   /**
    * Set when it is resent in a transaction without deduplication. The send fails, but only at its receipt: an earlier
    * failure would let the abort overtake the first copy.
@@ -88,9 +89,13 @@ export class PendingQueue {
   #isPaused = false;
   #isBehindTransaction = false;
   #bytesWritten = 0;
+  #highestWritten: Int64 = -1;
   readonly #onRefused: OnRefused;
+  readonly #prepare: (op: SendOp) => boolean;
 
-  constructor(onRefused: OnRefused = () => {}) {
+  /** @param prepare runs before each write. If it returns false, the entry waits for the next {@link write}. */
+  constructor(onRefused: OnRefused = () => {}, prepare: (op: SendOp) => boolean = () => true) {
+    this.#prepare = prepare;
     this.#onRefused = onRefused;
   }
 
@@ -147,10 +152,11 @@ export class PendingQueue {
       this.#isBehindTransaction =
         op.transaction === undefined && this.#ops.at(this.#written - 1)?.transaction !== undefined;
       if (this.#isBehindTransaction || (op.transaction !== undefined && this.#refuses(op.transaction))) return;
-      if (this.#exceedsWindow(op)) return;
+      if (this.#exceedsWindow(op) || !this.#prepare(op)) return;
       if (op.chunked !== undefined) seal(op.frame);
       this.#written += 1;
       op.writes += 1;
+      if (op.highestSequenceId > this.#highestWritten) this.#highestWritten = op.highestSequenceId;
       this.#bytesWritten += op.frame.length;
       op.writtenUpTo = this.#bytesWritten;
       lastWriters.set(connection, this);
@@ -211,6 +217,8 @@ export class PendingQueue {
           for (const chunk of chunked.leading) this.#ops.push(chunk);
         }
       }
+      // Another producer with this name stored that id, such as an earlier run in the cluster that has taken over.
+      if (lastSequenceId > this.#highestWritten) op.needsPosition = true;
       if (lastSequenceId < 0 && op.transaction !== undefined && op.writes > 0) op.mayBeInTransactionTwice = true;
       this.#ops.push(op);
     }

@@ -5,6 +5,8 @@ import {
   chunkUuid,
   compressionTypeToWire,
   crc32c,
+  decodeMessageMetadata,
+  encodeMessageMetadata,
   encodeSendFrame,
   type Int64,
   type MessageMetadata,
@@ -86,7 +88,7 @@ export class SendFrameEncoder {
       return [...this.#encodeEntries(message, this.#compress(message.payload), sequenceId, startedAtMs, publishTimeMs)];
     }
     const frame = this.#encodeEncrypted(message, encryption, sequenceId, publishTimeMs);
-    return [singleOp(frame, message, sequenceId, startedAtMs)];
+    return [singleOp(frame, message, { sequenceId, schemaVersion: this.#versionOf(message) }, startedAtMs)];
   }
 
   /** Whether {@link encodeMessage} would block the event loop for much longer than the copy that `send()` has to make. */
@@ -139,6 +141,8 @@ export class SendFrameEncoder {
     this.#checkSize(entrySize(frame));
     return inTransaction(batch.first, {
       frame,
+      schema: schemaOf(batch.first),
+      schemaVersion: this.#versionOf(batch.first),
       sequenceId: firstSequenceId,
       highestSequenceId: lastSequenceId,
       startedAtMs,
@@ -179,7 +183,7 @@ export class SendFrameEncoder {
     const metadata = this.#plainMetadata(message, message.payload.length, sequenceId, publishTimeMs);
     if (!chunkingEnabled || payload.length <= Math.min(chunkMaxMessageSizeBytes, this.maxEntryBytes)) {
       const frame = this.#encode(message, { producerId: this.producerId, sequenceId }, metadata, payload);
-      if (this.fits(frame)) return [singleOp(frame, message, sequenceId, startedAtMs)];
+      if (this.fits(frame)) return [singleOp(frame, message, metadata, startedAtMs)];
       if (!chunkingEnabled) throw this.tooBigError(entrySize(frame));
     }
     return this.#encodeChunks(message, metadata, payload, startedAtMs);
@@ -285,7 +289,7 @@ export class SendFrameEncoder {
         this.#options.encryption === undefined
           ? Buffer.concat([encode(chunkId, chunks.length, EMPTY), bytes])
           : encode(chunkId, chunks.length, bytes);
-      const op = { ...singleOp(frame, message, sequenceId, startedAtMs), chunked };
+      const op = { ...singleOp(frame, message, metadata, startedAtMs), chunked };
       if (chunkId < chunks.length - 1)
         leadingOps.push(Object.assign(op, { memoryBytes: 0, resolves: [], rejects: [] }));
       yield op;
@@ -346,9 +350,16 @@ function leadingMetadata(metadata: MessageMetadata, uuid: string, serverVersion:
   return Number(major) >= 4 ? { ...renamed, orderingKey: Buffer.from(uuid) } : metadata;
 }
 
-function singleOp(frame: Uint8Array, message: OutgoingMessage, sequenceId: Int64, startedAtMs: number): SendOp {
+function singleOp(
+  frame: Uint8Array,
+  message: OutgoingMessage,
+  { sequenceId, schemaVersion }: Pick<MessageMetadata, "sequenceId" | "schemaVersion">,
+  startedAtMs: number,
+): SendOp {
   return inTransaction(message, {
     frame,
+    schema: schemaOf(message),
+    schemaVersion,
     sequenceId,
     highestSequenceId: sequenceId,
     startedAtMs,
@@ -364,6 +375,10 @@ function singleOp(frame: Uint8Array, message: OutgoingMessage, sequenceId: Int64
   });
 }
 
+function schemaOf({ schema, schemaVersion }: OutgoingMessage): SendOp["schema"] {
+  return schema ?? (schemaVersion === undefined ? "producer" : undefined);
+}
+
 function inTransaction({ transaction }: OutgoingMessage, op: SendOp): SendOp {
   return transaction === undefined ? op : { ...op, transaction };
 }
@@ -377,6 +392,22 @@ function entryStart(frame: Uint8Array): number {
 /** Returns the size of the stored part of a SEND frame. */
 export function entrySize(frame: Uint8Array): number {
   return frame.length - entryStart(frame);
+}
+
+/** Rewrites an entry's metadata if it has another version. Compression and encryption cover only the payload. */
+export function setSchemaVersion(op: SendOp, version: Uint8Array | undefined): void {
+  if (version === op.schemaVersion || Buffer.compare(version ?? EMPTY, op.schemaVersion ?? EMPTY) === 0) return;
+  const { frame } = op;
+  const { metadataStart: start, metadataEnd: end } = readPayloadPart(frame, entryStart(frame), frame.length);
+  const schemaVersion = version?.length ? version : undefined;
+  const metadata = encodeMessageMetadata({ ...decodeMessageMetadata(frame, start, end), schemaVersion });
+  // A copy, because the previous socket may still be writing the frame.
+  const copy = Buffer.concat([frame.subarray(0, start), metadata, frame.subarray(end)]);
+  copy.writeUInt32BE(metadata.length, start - 4);
+  // A wrong total size marks a frame as unsealed.
+  seal(copy.fill(0, 0, 4));
+  op.frame = copy;
+  op.schemaVersion = schemaVersion;
 }
 
 /** Updates the size and checksum of a frame whose payload was appended after encoding. Leaves other frames unchanged. */

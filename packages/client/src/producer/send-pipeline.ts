@@ -29,7 +29,7 @@ import { MessageSchemas } from "./message-schemas.ts";
 import { MESSAGE_OVERHEAD_BYTES, type OutgoingMessage, type SendReject } from "./outgoing-message.ts";
 import { PendingQueue, type SendOp } from "./pending-queue.ts";
 import type { ProducerSettings } from "./producer-options.ts";
-import { entrySize, isIntact, type SendFrameEncoder } from "./send-frame.ts";
+import { entrySize, isIntact, type SendFrameEncoder, setSchemaVersion } from "./send-frame.ts";
 import type { SendTimer } from "./send-timer.ts";
 import { SequenceIds } from "./sequence-ids.ts";
 
@@ -51,14 +51,17 @@ export class SendPipeline {
   readonly #encoder: SendFrameEncoder;
   readonly #sendTimer: SendTimer;
   readonly #recorder: ProducerStatisticsRecorder;
-  readonly #pending: PendingQueue = new PendingQueue((transaction, error) =>
-    this.dropUnsent(transaction, error, false),
+  readonly #pending: PendingQueue = new PendingQueue(
+    (transaction, error) => this.dropUnsent(transaction, error, false),
+    (op) => this.#updateSchemaVersion(op),
   );
   /** SEND_RECEIPT does not carry it. -1 for a non-partitioned topic. */
   readonly #partitionIndex: number;
   readonly #isPersistent: boolean;
   /** Holds messages, in order, until the first connect, a schema's registration or a large message's encoding. */
   #held: HeldMessages | undefined = new HeldMessages();
+  /** The registration that the pending queue last waited for on this attachment. */
+  #registering: Promise<Uint8Array> | undefined;
   #batchTimer: Timer | undefined;
   /** Set while waiting for the broker to close the producer. */
   #closeTimer: Timer | undefined;
@@ -263,6 +266,32 @@ export class SendPipeline {
     return true;
   }
 
+  /**
+   * Gives an entry the current broker's version of its schema, or returns false until that is known. Any reconnect may
+   * reach another cluster or a recreated topic, where the old number names another schema.
+   */
+  #updateSchemaVersion(op: SendOp): boolean {
+    const { schema } = op;
+    if (schema === undefined) return true;
+    const version = schema === "producer" ? this.#encoder.schemaVersion : this.#schemas.versionOf(schema);
+    if (version === undefined || version instanceof Uint8Array) {
+      setSchemaVersion(op, version);
+      return true;
+    }
+    if (this.#registering === version) return false;
+    this.#registering = version;
+    const onError = (error: unknown): void => {
+      // As in any outage, only the send timeout limits the wait.
+      if (this.#registering !== version || (PulsarError.isPulsarError(error) && error.retryable)) return;
+      this.#reject(
+        this.#pending.takeUnwrittenIf((each) => each.schema === schema),
+        error,
+      );
+    };
+    void version.catch(onError).then(() => this.#pending.write());
+    return false;
+  }
+
   /** Holds this and later messages until `ready` settles. Then sends or rejects it, unless it has failed already. */
   #holdUntil<T>(message: OutgoingMessage, ready: Promise<T>, send: (value: T) => void): HeldMessages {
     const held = new HeldMessages();
@@ -329,7 +358,7 @@ export class SendPipeline {
       this.#reject([op], new NotConnectedError(message, this.#errorContext()));
     } else if (isStored || this.#allowsMissingPosition(op)) this.#resolve(op, id);
     else {
-      const message = `the broker dropped sequence id ${op.sequenceId} as a duplicate, but this producer had not published it before; check whether another producer uses the same name`;
+      const message = `the broker dropped sequence id ${op.sequenceId} as a duplicate, but may not have stored this message; check whether another producer has used the same name`;
       this.#reject([op], new BrokerPersistenceError(message, this.#errorContext()));
     }
   }
@@ -338,7 +367,7 @@ export class SendPipeline {
   #allowsMissingPosition(op: SendOp): boolean {
     return (
       !this.#isPersistent ||
-      (op.writes > 1 && op.wasRejected !== true) ||
+      (op.writes > 1 && op.needsPosition !== true) ||
       this.sequenceIds.isRepeat(op.highestSequenceId)
     );
   }
@@ -404,7 +433,7 @@ export class SendPipeline {
         // The entry was already abandoned, and the error does not affect the others.
         if (oldest === undefined || sequenceId < oldest.sequenceId) return;
         const op = this.#pending.findWritten(sequenceId);
-        if (op !== undefined) op.wasRejected = true;
+        if (op !== undefined) op.needsPosition = true;
         // Chunks share a sequence id, so the receipts of the later ones would be mistaken for this one's.
         if (op !== undefined && (op.chunked !== undefined || !isIntact(op.frame))) {
           this.#pending.takeWritten(op.sequenceId);
@@ -463,6 +492,7 @@ export class SendPipeline {
 
   onDisconnected(): void {
     this.#schemas.forget();
+    this.#registering = undefined;
     this.#detach();
   }
 

@@ -117,6 +117,50 @@ it("retries schema registration after a reconnect", async () => {
   expect(await outcomes([sent])).toEqual(["sent"]);
 });
 
+/** Reconnects while "a", "b" with its own schema, and "c" are in flight. */
+async function reconnectWithSends(): Promise<Promise<unknown>[]> {
+  const producer = await broker.create({ batchingEnabled: false, sendTimeoutMs: 0 });
+  const sends = [
+    send(producer, { value: "a" }),
+    ignoreRejection(producer.send({ value: 98, schema: BuiltIn.int8 })),
+    send(producer, { value: "c" }),
+  ];
+  await reactions();
+  registered[0]?.answer(VERSION);
+  await reactions();
+  broker.connection.close();
+  await broker.reconnect();
+  await reactions();
+  return sends;
+}
+
+it("resends in order with the version of the latest connection, however long that takes", async () => {
+  void (await reconnectWithSends());
+  await broker.clock.advance(1000);
+  broker.connection.close();
+  await broker.reconnect();
+  registered[1]?.answer(new IncompatibleSchemaError("from the previous cluster"));
+  await broker.clock.advance(30_000);
+  registered[2]?.answer(brokerError("ServiceNotReady"));
+  await broker.clock.advance(1000);
+  expect(written()).toEqual([[0, "a"]]);
+  registered[3]?.answer(Uint8Array.of(3));
+  await reactions();
+  expect(written()).toEqual([
+    [0, "a"],
+    [3, "b"],
+    [0, "c"],
+  ]);
+});
+
+it("fails only the pending message whose schema the next broker rejects", async () => {
+  const sends = await reconnectWithSends();
+  registered[1]?.answer(new IncompatibleSchemaError("no"));
+  await broker.clock.advance(1);
+  broker.connection.receiptAll();
+  expect(await outcomes(sends)).toEqual(["sent", "INCOMPATIBLE_SCHEMA", "sent"]);
+});
+
 it("keeps blocked messages behind held ones when a schema is rejected", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingEnabled: false, maxPendingMessages: 2, blockIfQueueFull: true });

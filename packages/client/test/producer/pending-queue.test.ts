@@ -8,6 +8,8 @@ function op(sequenceId: number, startedAtMs = 0): SendOp {
     sequenceId,
     highestSequenceId: sequenceId,
     startedAtMs,
+    schema: undefined,
+    schemaVersion: undefined,
     memoryBytes: 0,
     resolves: [],
     rejects: [],

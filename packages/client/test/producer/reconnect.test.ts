@@ -154,8 +154,24 @@ describe("a producer that loses its connection", () => {
     const producer = await broker.create({ batchingEnabled: false });
     const sent = send(producer, { value: "a" });
     broker.connection.receipt(0, -1, -1);
-    await expect(sent).rejects.toThrow("had not published it before");
+    await expect(sent).rejects.toThrow("may not have stored this message");
     expect(producer.lastSequenceId).toBe(-1n);
+  });
+
+  it.each([
+    [0, "sent"],
+    [1, "BROKER_PERSISTENCE"],
+  ])("trusts a duplicate receipt only if it has written the broker's last id (%i)", async (lastSequenceId, result) => {
+    const broker = new FakeBroker();
+    const producer = await broker.create({ name: "mine", batchingEnabled: false });
+    const sent = send(producer, { value: "written" });
+    broker.prepare = (connection) => {
+      connection.producerAnswer = { lastSequenceId };
+    };
+    broker.connection.close();
+    void send(producer, { value: "queued" });
+    (await broker.reconnect()).receipt(0, -1, -1);
+    expect(await outcomes([sent])).toEqual([result]);
   });
 
   it("skips the sequence ids that another producer of the same name used meanwhile", async () => {
