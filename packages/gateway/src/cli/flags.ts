@@ -7,6 +7,7 @@ const FLAGS = {
   "tls-trust-certs": { type: "string" },
   token: { type: "string" },
   "allow-topic": { type: "string", multiple: true },
+  "geo-replication": { type: "string" },
   port: { type: "string" },
   host: { type: "string" },
   "tls-cert": { type: "string" },

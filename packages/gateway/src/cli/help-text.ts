@@ -7,6 +7,7 @@ Pulsar connection
   --tls-trust-certs FILE   PEM certificates for verifying brokers (default: Node's root certificates)
   --token TOKEN            token, file:PATH, env:NAME or data: URL, for sessions that send no credentials
   --allow-topic NAME       a topic that sessions may use; repeatable (default: every topic)
+  --geo-replication MODE   standby or independent, if the topics are replicated to other clusters
 
 Listener
   --port N                 port to listen on; 0 picks a free one (default: 8080)

@@ -68,11 +68,15 @@ function keyReader(flags: FlagValues): GatewayOptions["cryptoKeyReader"] {
 }
 
 function clientOptions(flags: FlagValues, logger: Logger): PassCredentialsOptions {
-  const { "service-url": serviceUrl, token } = flags;
+  const { "service-url": serviceUrl, "geo-replication": geoReplication, token } = flags;
   if (serviceUrl === undefined) throw new UsageError("--service-url is required, e.g. pulsar://localhost:6650");
+  if (geoReplication !== undefined && geoReplication !== "standby" && geoReplication !== "independent") {
+    throw new UsageError("--geo-replication must be standby or independent");
+  }
   const ca = pemFlag(flags, "tls-trust-certs");
   return {
     serviceUrl,
+    geoReplication,
     description: "websocket",
     logger,
     ...(ca === undefined ? {} : { tls: { ca } }),

@@ -2,6 +2,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { rootCertificates } from "node:tls";
+import { internalsOf } from "@pulsewire/client/internal";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { type FlagValues, pemFlag, readFlags } from "../../src/cli/flags.ts";
@@ -30,7 +31,16 @@ it("takes the allowed topics from a repeated flag, and has no list without it", 
   expect(listOf()).toBeUndefined();
 });
 
+it("gives --geo-replication to the client of a session", async () => {
+  const flags = readFlags(["--service-url", "pulsar://a", "--geo-replication", "standby"]);
+  const create = settingsFromFlags(flags, silentLogger).gateway.client as ClientFactory;
+  const client = await create({} as never, {} as never);
+  onTestFinished(() => client.close());
+  expect(internalsOf(client)?.geoReplication).toBe("standby");
+});
+
 it.each<[string, FlagValues]>([
+  ["--geo-replication must be standby or independent", { "geo-replication": "yes" }],
   ["--tls-cert must hold a PEM certificate", { "tls-cert": key, "tls-key": cert }],
   [
     "--tls-key must hold the PEM private key of --tls-cert, without a passphrase",
