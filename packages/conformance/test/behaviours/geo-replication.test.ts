@@ -2,7 +2,7 @@
 // One cluster's side of geo-replication. A raw producer stands in for the other cluster's replicator.
 import { Controller } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";
-import { type ClientSettings, identityOf, PulsarClient, Schema } from "@pulsewire/client";
+import { type ClientSettings, identityOf, PulsarClient, RetryLaterError, Schema } from "@pulsewire/client";
 import { createCaller } from "@pulsewire/client/requests";
 import { PulsarRequest } from "@pulsewire/nestjs";
 import { silentLogger } from "@pulsewire/protocol/internal";
@@ -122,6 +122,32 @@ onEachBroker("a worker's warnings about replication", (behaviour) => {
     expect(await codesOf({}, false)).toEqual([]);
   });
 
+  behaviour("go by the stored topics of a list or pattern", async (context) => {
+    const { topic } = context;
+    const topicsPattern = new RegExp(topic.replace("persistent://", ""));
+    for (const [selection, count] of [
+      [{ topics: [`non-${topic}`, topic] }, 1],
+      [{ topics: [`non-${topic}`] }, 0],
+      [{ topicsPattern }, 1],
+      [{ topicsPattern, regexSubscriptionMode: "AllTopics" }, 1],
+      [{ topicsPattern, regexSubscriptionMode: "NonPersistentOnly" }, 0],
+    ] as const) {
+      const { client, codes } = watch(context, {}, true);
+      await client.createWorker({ ...selection, subscription: "s", handler() {} });
+      expect.soft(codes, JSON.stringify(selection)).toEqual(Array(count).fill("PULSEWIRE_SUBSCRIPTION_NOT_REPLICATED"));
+    }
+  });
+
+  behaviour("name a publisher whose id is invalid", async (context) => {
+    const { topic } = context;
+    const { client, codes } = watch(context, { geoReplication: "standby" });
+    let calls = 0;
+    await client.createWorker({ topic, subscription: "s", handler: () => calls++ });
+    await replicateTo(context, topic, "order", { PULSEWIRE_ID: `${"a".repeat(32)} short-name` });
+    await expect.poll(() => calls, WAIT).toBe(1);
+    expect(codes).toEqual(["PULSEWIRE_ID_NOT_REPLICATED"]);
+  });
+
   behaviour("name a publisher that stores no id, once", async (context) => {
     const common = { topic: context.topic, schema: Schema.string };
     const { client, codes } = watch(context, { geoReplication: "standby" });
@@ -181,4 +207,28 @@ onEachBroker("a request that was sent to another cluster", (behaviour) => {
       await expect.poll(backlog, WAIT).toBe(0);
     });
   }
+
+  behaviour("is retried only there", async (context) => {
+    const { topic, namespace } = context;
+    const retryTopic = `${topic}-service-RETRY`;
+    const request = defineRequest({ name: topic, validator: z.string(), reply: z.int(), avroDefinition: false });
+    const runs: string[] = [];
+
+    @Controller()
+    class Service {
+      @PulsarRequest(request, { retry: { mode: "retryTopic" } })
+      handle(@Payload() text: string): number {
+        if (runs.push(text) === 1) throw new RetryLaterError("busy", 1);
+        return runs.length;
+      }
+    }
+    const { client } = watch(context, { geoReplication: "standby" });
+    await startNestService(context, [Service], { client, namespace, concurrency: 1 });
+    const copies = await client.subscribe({ topic: retryTopic, subscription: "witness" });
+    await createCaller({ client, replyTopic: context.newTopic() }).requestFrom(request, "local");
+    await replicateTo(context, retryTopic, '"remote"', (await copies.receive()).properties);
+    await replicateTo(context, retryTopic, '"event"');
+    await expect.poll(() => runs, WAIT).toContain("event");
+    expect(runs).toEqual(["local", "local", "event"]);
+  });
 });

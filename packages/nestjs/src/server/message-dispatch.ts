@@ -1,6 +1,7 @@
 import type { Message, PulsarClient } from "@pulsewire/client";
 import {
   type Attempts,
+  asStored,
   type Dispatch,
   DONE,
   decodePayload,
@@ -67,6 +68,11 @@ interface BatchedEvent {
   readonly data: unknown;
   readonly context: PulsarContext;
   readonly call: RunningCall;
+}
+
+/** A retry shows the facts of the first publish, so only its stored copy says whether another cluster has made it. */
+function otherClusterOf(message: Message<unknown>): string | undefined {
+  return message.replicatedFrom ?? asStored(message).replicatedFrom;
 }
 
 /** Routes messages to their handlers and returns the outcome. Does not settle messages. */
@@ -149,7 +155,7 @@ export class MessageDispatch implements Dispatch {
   /** Skips the requests of other regions, and keeps expired ones from using up the rate limit. */
   screen(message: Message<unknown>): Outcome | Promise<Outcome | undefined> | undefined {
     if (this.#isForOtherRegion(message)) {
-      this.#services.reports.onReplicatedRequest(message);
+      this.#services.reports.onReplicatedRequest(otherClusterOf(message));
       return SKIPPED;
     }
     const { request, options } = this.#plan;
@@ -160,7 +166,7 @@ export class MessageDispatch implements Dispatch {
 
   /** The service decides this, because a caller cannot know whether a service runs in its own region. */
   #isForOtherRegion(message: Message<unknown>): boolean {
-    if (message.replicatedFrom === undefined || message.properties[PROPERTIES.kind] !== "req") return false;
+    if (otherClusterOf(message) === undefined || message.properties[PROPERTIES.kind] !== "req") return false;
     const hasRegions = internalsOf(this.#services.client)?.geoReplication !== undefined;
     return !(this.#plan.options.acceptReplicatedRequests ?? !hasRegions);
   }

@@ -150,12 +150,12 @@ export class ServerReports extends HandlingReports {
   }
 
   /** Not a warning, because it is normal if the service runs in both regions. */
-  onReplicatedRequest({ replicatedFrom }: Message<unknown>): void {
+  onReplicatedRequest(cluster: string | undefined): void {
     if (this.#hasSkippedReplicated) return;
     this.#hasSkippedReplicated = true;
     const advice = "if this service does not run there, set acceptReplicatedRequests";
     logger.info(
-      escapeControls(`skipping requests that were sent to the cluster "${replicatedFrom}"; ${advice} (logged once)`),
+      escapeControls(`skipping requests that were sent to the cluster "${cluster}"; ${advice} (logged once)`),
     );
   }
 

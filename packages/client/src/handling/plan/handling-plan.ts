@@ -16,7 +16,10 @@ export interface HandlingPlan {
   readonly label: string;
   readonly options: HandlingOptions;
   /** The topics, the schema and any consumer options of the user, which `subscribe` validates. */
-  readonly consumer: Partial<ConsumerSettings<unknown>>;
+  readonly consumer: Partial<ConsumerSettings<unknown>> & {
+    readonly topicsPattern?: unknown;
+    readonly regexSubscriptionMode?: string | undefined;
+  };
   /** Undefined if each consumed topic has its own dead letter topic. */
   readonly deadLetterTopic: string | undefined;
   readonly readsNonPersistent: boolean;

@@ -2,8 +2,9 @@ import { isNonPersistent, isScalable, type WarningCode } from "@pulsewire/protoc
 import { internalsOf } from "../../client-internals.ts";
 import type { ReceivedEntry } from "../../consumer/receiving/received-message.ts";
 import { isReplicatedSubscription } from "../../geo-replication.ts";
-import { IDENTITY_PROPERTY } from "../../message-identity.ts";
-import type { Job } from "../jobs/job.ts";
+import { storedIdentityOf } from "../../message-identity.ts";
+import { type Job, receivedEntryOf } from "../jobs/job.ts";
+import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { Phase, Rule, RuleContext } from "../rule.ts";
 
 /** Warns once of each set-up that repeats or loses work across clusters. */
@@ -16,14 +17,17 @@ export class ReplicationWarnings implements Rule {
     const { plan, services } = context;
     const mode = internalsOf(services.client)?.geoReplication;
     this.#context = context;
-    this.#isReplicated = isReplicatedSubscription({ ...plan.consumer, topic: plan.label }, mode);
+    this.#isReplicated = durableTopicsOf(plan).some((topic) =>
+      isReplicatedSubscription({ ...plan.consumer, topic }, mode),
+    );
   }
 
   onPhase(phase: Phase): void {
     const { plan, services } = this.#context;
     if (phase !== "running" || this.#isReplicated || !internalsOf(services.client)?.canFailOver) return;
-    if (plan.consumer.subscriptionMode === "NonDurable" || isNonPersistent(plan.label)) return;
-    const advice = isScalable(plan.label)
+    const topics = durableTopicsOf(plan);
+    if (topics.length === 0) return;
+    const advice = topics.some(isScalable)
       ? "Apache Pulsar does not replicate scalable topics"
       : 'Give the client geoReplication: "standby", and do not turn off replicateSubscriptionState';
     this.#warn(
@@ -42,10 +46,12 @@ export class ReplicationWarnings implements Rule {
 
   onTaken({ received }: Job): void {
     if (!this.#isReplicated || this.#warned.has("PULSEWIRE_ID_NOT_REPLICATED")) return;
-    if (received.properties[IDENTITY_PROPERTY] !== undefined) return;
+    if (storedIdentityOf(received.topic, received.properties) !== undefined) return;
+    // The ids of an undecodable batch are in its payload.
+    if (receivedEntryOf(received).decodeError !== undefined) return;
     this.#warn(
       "PULSEWIRE_ID_NOT_REPLICATED",
-      `received a message from the producer ${JSON.stringify(received.producerName)} that has another context.id in each cluster, so a repeat after a failover would look new. Set geoReplication on the publisher's client`,
+      `received a message from the producer ${JSON.stringify(received.producerName)} that has another context.id in each cluster, so a repeat after a failover would look new. Set geoReplication on the publisher's client, or a valid PULSEWIRE_ID in another language`,
     );
   }
 
@@ -54,4 +60,11 @@ export class ReplicationWarnings implements Rule {
     this.#warned.add(code);
     this.#context.services.reports.onWarning(this.#context.plan.label, code, text);
   }
+}
+
+/** Returns the topics, or the pattern, on which the subscription has a position to replicate. */
+function durableTopicsOf({ label, consumer, readsNonPersistent }: HandlingPlan): string[] {
+  if (consumer.subscriptionMode === "NonDurable") return [];
+  if (consumer.topicsPattern === undefined) return label.split(",").filter((topic) => !isNonPersistent(topic));
+  return readsNonPersistent && consumer.regexSubscriptionMode !== "AllTopics" ? [] : [label];
 }
