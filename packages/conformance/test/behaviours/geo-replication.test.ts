@@ -105,6 +105,26 @@ onEachBroker("a failed message of a replicated topic", (behaviour) => {
   }
 });
 
+onEachBroker("a standby's worker", (behaviour) => {
+  behaviour("does not replicate the subscription that retains its crash records", async (context) => {
+    const { topic, namespace, admin } = context;
+    const { client } = watch(context, { geoReplication: "standby" });
+    await client.createWorker({ topic, subscription: "s", maxCrashes: 2, handler() {} });
+    const { subscriptions } = await admin.topics.getStats(`persistent://${namespace}/pulsewire-crashes-s`);
+    expect(subscriptions["s"]).toMatchObject({ replicated: false });
+  });
+
+  behaviour("does not warn of a missing id in an undecodable batch", async (context) => {
+    const { topic } = context;
+    const { client, codes } = watch(context, { geoReplication: "standby" });
+    await client.createWorker({ topic, subscription: "s", handler() {} });
+    const producer = await createProducer(await context.connectRaw(), topic);
+    await producer.send("broken", { metadata: { numMessagesInBatch: 2 } });
+    await expect.poll(() => codes, WAIT).toContain("PULSEWIRE_DEAD_LETTER");
+    expect(codes).not.toContain("PULSEWIRE_ID_NOT_REPLICATED");
+  });
+});
+
 onEachBroker("a worker's warnings about replication", (behaviour) => {
   behaviour("name a subscription that a failover would leave behind", async (context) => {
     const codesOf = async (settings: ClientSettings, canFailOver: boolean, replicateSubscriptionState?: boolean) => {
