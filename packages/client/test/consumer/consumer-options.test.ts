@@ -24,6 +24,7 @@ describe("consumer options", () => {
       selection: { kind: "topic", topic: "t" },
       growsReceiverQueue: true,
       hasGeneratedName: false,
+      readsReplies: false,
       subscriptionType: "Exclusive",
       subscriptionInitialPosition: "Latest",
       subscriptionMode: "Durable",

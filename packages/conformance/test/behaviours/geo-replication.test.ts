@@ -114,6 +114,29 @@ onEachBroker("a standby's worker", (behaviour) => {
     expect(subscriptions["s"]).toMatchObject({ replicated: false });
   });
 
+  behaviour("and caller do not warn that their internal subscriptions have moved", async (context) => {
+    const { topic, namespace, admin } = context;
+    const replyTopic = context.newTopic();
+    await admin.topics.createPartitionedTopic(replyTopic, 1);
+    await (await context.connect().subscribe({ topic: replyTopic, subscription: "caller" })).close();
+    const { client, codes } = watch(context, { geoReplication: "standby" });
+    await client.createWorker({ topic, subscription: "s", maxCrashes: 2, handler() {} });
+    createCaller({ client, replyTopic });
+    const addressOf = async (name: string, subscription: string) =>
+      (await admin.topics.getStats(name)).subscriptions[subscription]?.consumers[0]?.address;
+    const addresses = () =>
+      Promise.all([
+        addressOf(`${replyTopic}-partition-0`, "caller"),
+        addressOf(`${namespace}/pulsewire-crashes-s`, "s"),
+      ]);
+    await expect.poll(addresses, WAIT).not.toContain(undefined);
+    const before = [undefined, ...(await addresses())];
+    client.updateServiceUrl((await context.startProxy()).serviceUrl);
+    await expect.poll(async () => (await addresses()).some((each) => before.includes(each)), WAIT).toBe(false);
+    await client.createProducer({ topic });
+    expect(codes.filter((code) => code === "PULSEWIRE_SUBSCRIPTION_MOVED")).toEqual([]);
+  });
+
   behaviour("does not warn of a missing id in an undecodable batch", async (context) => {
     const { topic } = context;
     const { client, codes } = watch(context, { geoReplication: "standby" });

@@ -12,6 +12,7 @@ import { PATTERN_COMPILER, type PatternCompiler } from "../multi-topics/topics-p
 import { type ResolvedBatchReceivePolicy, readBatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
 import { peeks } from "../receiving/ignored-delays.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
+import { isServingHandlers } from "../receiving/message-listener.ts";
 import type { PrefetchBudget } from "../receiving/prefetch-budget.ts";
 import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE } from "../subscription/key-shared-policy.ts";
 import { hasGeneratedName } from "../subscription/role-prefix.ts";
@@ -46,6 +47,8 @@ interface Computed {
   readonly memoryAccount?: MemoryAccount | undefined;
   /** Set for a reader that is meant to get delayed messages at once. */
   readonly peeks?: boolean | undefined;
+  /** Set on a caller's consumer of its reply topic. */
+  readonly readsReplies?: boolean | undefined;
   /** Set if Pulsewire made up the subscription's name. */
   readonly hasGeneratedName?: boolean | undefined;
 }
@@ -80,6 +83,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     selection,
     subscription: read.requiredText("subscription"),
     hasGeneratedName: hasGeneratedName(options),
+    readsReplies: isServingHandlers(options?.messageListener),
     peeks: peeks(options),
     memoryAccount: memoryAccountOf(options),
     subscriptionType: read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, "Exclusive"),

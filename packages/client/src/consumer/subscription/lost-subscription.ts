@@ -1,6 +1,7 @@
 import { withoutPartitionSuffix } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { operatorLogOf } from "../../faults/background-faults.ts";
+import { isCrashTopic } from "../../topics/crash-topic-name.ts";
 import type { ConsumerContext } from "../consumer-context.ts";
 import { dataIdOf, type PartitionContext } from "../partition-context.ts";
 
@@ -38,6 +39,8 @@ export class LostSubscription {
   #warn(): void {
     const { options, context, cluster } = this.#partition;
     const { subscription } = options;
+    // These subscriptions only retain replies and crash records, and the user cannot choose where they start.
+    if (options.readsReplies || isCrashTopic(options.topic)) return;
     const topic = withoutPartitionSuffix(options.topic);
     const text = `subscription "${subscription}" on ${topic} has moved to another cluster. If it did not exist there, it has skipped the stored messages; create it on every cluster, or start it at "Earliest"`;
     const earlier = printed.get(context);
