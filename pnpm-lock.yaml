@@ -456,6 +456,9 @@ importers:
       '@pulsewire/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol
+      '@pulsewire/websocket':
+        specifier: workspace:*
+        version: link:../../packages/websocket
       express:
         specifier: 5.3.0
         version: 5.3.0(supports-color@8.1.1)

@@ -3,13 +3,12 @@ import { once } from "node:events";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
+import type { BrokerHandle } from "@pulsewire/apache-pulsar";
+import { compiledFile } from "../fleet/instance.ts";
 import type { Settings } from "../services/contract.ts";
-import type { Brokers } from "./brokers.ts";
 
 const require = createRequire(import.meta.url);
 const PROGRAM = join(dirname(require.resolve("@pulsewire/cli/package.json")), "bin/pulsewire.mjs");
-const CLUSTER_FILE = fileURLToPath(new URL("../../dist/esm/services/cluster-file.js", import.meta.url));
 
 /** A change or a problem, as the command prints it. */
 export interface Item {
@@ -28,12 +27,13 @@ export interface CommandResult {
 /** Runs `pulsewire plan` or `pulsewire apply` on the compiled cluster file, as a superuser. */
 export async function runCommand(
   command: "plan" | "apply",
-  brokers: Brokers,
+  { serviceUrl, adminUrl }: BrokerHandle,
   settings: Settings,
+  token?: string,
 ): Promise<CommandResult> {
-  const { serviceUrl, adminUrl } = brokers.running;
-  const args = [PROGRAM, command, CLUSTER_FILE, "--json", "--service-url", serviceUrl, "--admin-url", adminUrl];
-  const env = { ...process.env, PULSAR_TOKEN: brokers.cluster.adminToken, DEPLOY_SETTINGS: JSON.stringify(settings) };
+  const file = compiledFile("cluster-file", settings);
+  const args = [PROGRAM, command, file, "--json", "--service-url", serviceUrl, "--admin-url", adminUrl];
+  const env = { ...process.env, PULSAR_TOKEN: token, DEPLOY_SETTINGS: JSON.stringify(settings) };
   const child = spawn(process.execPath, args, { env });
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   const lines = stdout.split("\n").filter((line) => line !== "");

@@ -26,6 +26,12 @@ export interface Exit {
   readonly afterMs: number;
 }
 
+/** Compiling at each start would take CPU time from the running instances. */
+export function compiledFile(name: Service | "cluster-file", { standbyUrl }: Settings): string {
+  const folder = standbyUrl === undefined ? "services" : "services/regions";
+  return fileURLToPath(new URL(`../../dist/esm/${folder}/${name}.js`, import.meta.url));
+}
+
 /** One process of a service. */
 export class Instance {
   readonly service: Service;
@@ -40,11 +46,9 @@ export class Instance {
     this.service = service;
     this.name = name;
     this.port = port;
-    // Compiling at each start would take CPU time from the running instances.
-    const program = fileURLToPath(new URL(`../../dist/esm/services/${service}.js`, import.meta.url));
     const own = { INSTANCE_NAME: name, PORT: String(port), PULSAR_TOKEN: tokens?.[service] };
     const env = { ...process.env, ...own, DEPLOY_SETTINGS: JSON.stringify(settings) };
-    this.#child = spawn(process.execPath, [program], { env });
+    this.#child = spawn(process.execPath, [compiledFile(service, settings)], { env });
     // Unlike "exit", this event follows the last output.
     this.#closed = once(this.#child, "close").then(() => {
       this.#status = this.#child.exitCode ?? this.#child.signalCode;
@@ -64,6 +68,10 @@ export class Instance {
   /** The status of a process that has ended without being stopped, even with code 0. Otherwise null. */
   get crashStatus(): Exit["status"] {
     return this.#child.killed ? null : this.#status;
+  }
+
+  writeLine(line: string): void {
+    this.#child.stdin.write(`${line}\n`);
   }
 
   assertNotCrashed(): void {

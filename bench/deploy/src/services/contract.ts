@@ -15,6 +15,8 @@ export const PROGRESS_STEPS = 15;
 /** The `DEPLOY_SETTINGS` of every process, as JSON. An instance also has `INSTANCE_NAME`, `PORT` and `PULSAR_TOKEN`. */
 export interface Settings {
   readonly serviceUrl: string;
+  /** Selects the services in `regions`, which can fail over to this cluster. */
+  readonly standbyUrl?: string | undefined;
   readonly databaseFile: string;
   /** How long the balancer waits for a response, and a job for its reply. */
   readonly callTimeoutMs: number;
@@ -30,7 +32,8 @@ export interface Update {
 }
 
 /** Workers write `invoices` and `receipts`, and hybrids the others. Each is fed by the topic of the same name. */
-export type Table = "orders" | "invoices" | "jobs" | "payments" | "receipts" | "payments.progress";
+export type Table = "orders" | "invoices" | "jobs" | "payments" | "receipts" | "payments.progress" | RegionTable;
+type RegionTable = "bills" | "prices" | "tasks";
 
 /** A payment's key, which chooses how the handlers fail. */
 export type PaymentKey = "valid" | "aborted-once" | "fails-once" | "always-fails" | "crashes";
@@ -40,5 +43,6 @@ export interface Row extends Update {
   readonly table: Table;
   readonly step: "started" | "written" | "failed";
   readonly instance: string;
+  readonly time: number;
   readonly error?: string | undefined;
 }

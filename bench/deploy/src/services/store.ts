@@ -15,7 +15,7 @@ export async function store(table: Table, update: Update, work: () => Promise<un
 }
 
 export function append(table: Table, update: Update, step: Row["step"], error?: string): void {
-  const row: Row = { ...update, table, step, instance: instanceName, error };
+  const row: Row = { ...update, table, step, instance: instanceName, time: Date.now(), error };
   // Appends to one file have a single order across processes, and survive SIGKILL.
   appendFileSync(settings.databaseFile, `${JSON.stringify(row)}\n`);
 }

@@ -62,10 +62,10 @@ describe.skipIf(skipped)(`a system under load on two locked-down Apache Pulsar b
       definition: definitionWith("int"),
     };
     preparation = {
-      firstPlan: await runCommand("plan", brokers, settings),
-      firstApply: await runCommand("apply", brokers, settings),
-      secondApply: await runCommand("apply", brokers, settings),
-      secondPlan: await runCommand("plan", brokers, settings),
+      firstPlan: await runCommand("plan", brokers.running, settings, brokers.cluster.adminToken),
+      firstApply: await runCommand("apply", brokers.running, settings, brokers.cluster.adminToken),
+      secondApply: await runCommand("apply", brokers.running, settings, brokers.cluster.adminToken),
+      secondPlan: await runCommand("plan", brokers.running, settings, brokers.cluster.adminToken),
     };
     for (const [name, result] of Object.entries(preparation)) log(`${name}: ${JSON.stringify(result)}`);
     tokens = tokensFrom((role) => brokers.cluster.token(role));
@@ -239,7 +239,7 @@ describe.skipIf(skipped)(`a system under load on two locked-down Apache Pulsar b
     expectUnnoticed(impact);
 
     const planFor = (change: Partial<Settings>): Promise<CommandResult> =>
-      runCommand("plan", brokers, { ...settings, ...change });
+      runCommand("plan", brokers.running, { ...settings, ...change }, brokers.cluster.adminToken);
     const [ofIncompatible, ofUnregistered] = await Promise.all([planFor(incompatible), planFor(unregistered)]);
     const onOrders = { kind: "schema", target: "persistent://public/default/orders" };
     expect.soft(ofIncompatible.exitCode, ofIncompatible.stderr).toBe(7);
