@@ -131,6 +131,7 @@ export class ClientParts implements ClientInternals {
       tls: defaults.tls,
       proxy: this.#options.proxy,
       update: (service) => this.switchTo(service),
+      isCurrent: (service) => clusters.isCurrentCluster(toServiceTarget(service, defaults)),
       probe: (service, signal) => probeCluster(service, this.#linkOptions, signal),
     });
   }

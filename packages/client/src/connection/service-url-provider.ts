@@ -7,6 +7,8 @@ import type { ServiceInfo } from "./service-target.ts";
 export interface ServiceUrlClient {
   /** Switches the service URL, like `PulsarClient.updateServiceUrl`. Does nothing once the client is closed. */
   update(service: ServiceInfo): void;
+  /** Whether the client uses that cluster. The application may have called `updateServiceUrl` itself. */
+  readonly isCurrent?: ((service: ServiceInfo) => boolean) | undefined;
   readonly logger: Logger;
   /** The client's TLS options, for a provider that overrides only some of them. */
   readonly tls?: TlsOptions | undefined;

@@ -30,6 +30,9 @@ export interface FailoverEnvironment {
  * (PIP-121). A cluster is reachable if a broker accepts the credentials and answers a request within ten seconds.
  * Delays are evaluated at each check, so a switch may take up to one extra interval.
  *
+ * After `updateServiceUrl()` to a secondary, the client stays there until that cluster fails, or until the primary has
+ * been down and has recovered.
+ *
  * Messages, subscriptions and cursors only carry over if the clusters replicate them.
  *
  * The check needs no grant, and a broker or proxy that rejects it as overloaded counts as reachable. Java's class only
@@ -48,6 +51,8 @@ export class AutoClusterFailover implements ServiceUrlProvider {
   /** Monotonic times at which the current cluster was first seen down and the primary first seen up again. */
   #downSince: number | undefined;
   #primaryUpSince: number | undefined;
+  /** Set after the application's own switch, which only an outage of the primary undoes. */
+  #planned: { primaryDownSince?: number | undefined } | undefined;
 
   /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: AutoClusterFailoverOptions, environment: Partial<FailoverEnvironment> = {}) {
@@ -92,9 +97,19 @@ export class AutoClusterFailover implements ServiceUrlProvider {
   }
 
   async #poll(signal: AbortSignal): Promise<void> {
+    this.#followClient();
     if (await this.#probe(this.#current, signal)) this.#downSince = undefined;
     else await this.#onDown(signal);
     if (this.#current !== this.#primary) await this.#checkPrimary(signal);
+  }
+
+  /** Notices a call of `updateServiceUrl()`. Otherwise the checks would miss an outage of the cluster in use. */
+  #followClient(): void {
+    const used = [this.#current, ...this.#services].find((service) => this.#client?.isCurrent?.(service));
+    if (used === undefined || used === this.#current) return;
+    const hasLeftPrimary = this.#current === this.#primary || this.#planned !== undefined;
+    this.#setCurrent(used);
+    if (hasLeftPrimary) this.#planned = {};
   }
 
   async #probe(service: ServiceInfo, signal: AbortSignal): Promise<boolean> {
@@ -123,6 +138,12 @@ export class AutoClusterFailover implements ServiceUrlProvider {
   async #checkPrimary(signal: AbortSignal): Promise<void> {
     const isBack = await this.#probe(this.#primary, signal);
     const now = this.#clock.monotonicNow();
+    const planned = this.#planned;
+    if (planned !== undefined) {
+      planned.primaryDownSince = isBack ? undefined : (planned.primaryDownSince ?? now);
+      if (planned.primaryDownSince === undefined || now - planned.primaryDownSince < this.#failoverDelayMs) return;
+      this.#planned = undefined;
+    }
     this.#primaryUpSince = isBack ? (this.#primaryUpSince ?? now) : undefined;
     if (this.#primaryUpSince === undefined || now - this.#primaryUpSince < this.#switchBackDelayMs) return;
     this.#switchTo(this.#primary);
@@ -134,7 +155,12 @@ export class AutoClusterFailover implements ServiceUrlProvider {
       to: service.serviceUrl,
     });
     this.#client?.update(service);
+    this.#setCurrent(service);
+  }
+
+  #setCurrent(service: ServiceInfo): void {
     this.#current = service;
+    this.#planned = undefined;
     this.#downSince = undefined;
     this.#primaryUpSince = undefined;
   }

@@ -2,8 +2,9 @@ import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
+import { inspect } from "node:util";
 import { type Logger, silentLogger, systemClock } from "@pulsewire/protocol/internal";
-import { expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { PulsarClient } from "../../src/client.ts";
 import { AutoClusterFailover, type AutoClusterFailoverOptions } from "../../src/failover/auto-cluster-failover.ts";
 import { createSocketProbe } from "../../src/failover/probe-service.ts";
@@ -62,6 +63,48 @@ it("switches on the first check when the delays are 0", async () => {
   down.delete("primary");
   await clock.advance(1000);
   expect(switches).toEqual(["second", "primary"]);
+});
+
+describe("after the application's own switch to a secondary", () => {
+  async function setUp() {
+    const clock = new ManualClock();
+    const down = new Set<string>();
+    const failover = new AutoClusterFailover(OPTIONS, { clock, probe: async (url) => !down.has(nameOf(url)) });
+    const client = new PulsarClient({ serviceUrlProvider: failover, logger: { ...silentLogger } });
+    onTestFinished(() => client.close());
+    client.updateServiceUrl("pulsar://second");
+    const clusterAfter = async (ms: number): Promise<string | undefined> => {
+      await clock.advance(ms);
+      return /pulsar:..(\w+)/.exec(inspect(client))?.[1];
+    };
+    expect(await clusterAfter(60_000)).toBe("second");
+    return { client, down, clusterAfter };
+  }
+
+  it("fails over when that cluster fails", async () => {
+    const { down, clusterAfter } = await setUp();
+    down.add("second");
+    expect(await clusterAfter(6000)).toBe("primary");
+  });
+
+  it.each([
+    [4000, "second"],
+    [6000, "primary"],
+  ])("and an outage of the primary for %i ms, ends on the %s cluster", async (outageMs, cluster) => {
+    const { down, clusterAfter } = await setUp();
+    down.add("primary");
+    await clusterAfter(outageMs);
+    down.clear();
+    expect(await clusterAfter(60_000)).toBe(cluster);
+  });
+
+  it("fails over again if the application returns to a primary that is down", async () => {
+    const { client, down, clusterAfter } = await setUp();
+    down.add("primary");
+    await clusterAfter(6000);
+    client.updateServiceUrl("pulsar://primary");
+    expect(await clusterAfter(6000)).toBe("second");
+  });
 });
 
 it("ignores an outage shorter than the delay", async () => {
