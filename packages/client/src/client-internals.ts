@@ -19,6 +19,7 @@ export interface ClosingServer {
 
 /** The parts of a client that workers, callers and other Pulsewire packages may use, beyond its public methods. */
 export interface ClientInternals extends ProbedClient {
+  readonly clusters: { readonly name: string };
   readonly refusals: RetriedRefusals;
   readonly startCheck: StartCheck;
   readonly geoReplication: GeoReplication | undefined;

@@ -1,4 +1,4 @@
-import { formatServiceUrl } from "@pulsewire/protocol";
+import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
 import type { BrokerUrls } from "../connection/connection.ts";
 import { type ServiceTarget, toServiceTarget } from "../connection/service-target.ts";
 import { AlreadyClosedError, LookupError, NotConnectedError, NotSupportedError, type PulsarError } from "../errors.ts";
@@ -21,6 +21,8 @@ export class ClusterSwitch {
   #isClosed = false;
   /** Counts the switches to a different cluster. */
   epoch = 0;
+  /** Identifies the current cluster to other processes: the hosts by which the client first reached it. */
+  name: string;
   readonly lookup: LookupService = {
     lookup: (topic, options) => this.#current.lookup.lookup(topic, options),
     partitions: (topic, options) => this.#current.lookup.partitions(topic, options),
@@ -40,6 +42,7 @@ export class ClusterSwitch {
   constructor(options: ClusterLinkOptions) {
     this.#options = options;
     this.#target = options.target;
+    this.name = nameOf(options.target);
     this.#current = new ClusterLink(options.target, options);
   }
 
@@ -66,7 +69,10 @@ export class ClusterSwitch {
   switchTo(target: ServiceTarget): void {
     if (this.#isClosed) return;
     const previous = this.#current;
-    if (!this.isCurrentCluster(target)) this.epoch += 1;
+    if (!this.isCurrentCluster(target)) {
+      this.epoch += 1;
+      this.name = nameOf(target);
+    }
     this.#target = target;
     this.#switches += 1;
     this.#current = new ClusterLink(target, this.#options);
@@ -112,6 +118,10 @@ export class ClusterSwitch {
     for (const link of this.#migrated.values()) link.close(error);
     this.#migrated.clear();
   }
+}
+
+function nameOf({ hosts }: ServiceTarget): string {
+  return hosts.map(formatServiceHost).toSorted().join();
 }
 
 function switchedError(): NotConnectedError {

@@ -15,7 +15,7 @@ import type { RouteLog } from "../http/route-log.ts";
 import { MAX_EVENT_BYTES } from "./event-data.ts";
 import { SkippedEntries } from "./gaps.ts";
 import { upgradeEventId } from "./legacy-event-id.ts";
-import { PartitionKeys } from "./partition-keys.ts";
+import { PartitionKeys, regionOf } from "./partition-keys.ts";
 import { holdPartitions } from "./partition-limit.ts";
 import { Positions } from "./positions.ts";
 import { checkStart, type StartCheck } from "./start-check.ts";
@@ -35,6 +35,9 @@ export interface OpenedReader extends StartCheck {
   readonly receiverQueueSize: number;
   /** Whether the client's event id was unusable, in whole or in part. */
   readonly isUnknownPosition: boolean;
+  readonly keys: PartitionKeys;
+  /** Whether the client has left the region that the keys name. */
+  hasLeftRegion(): boolean;
   close(): Promise<void>;
 }
 
@@ -53,6 +56,7 @@ export interface OpenReaderOptions {
 }
 
 interface Opening extends OpenReaderOptions {
+  readonly keys: PartitionKeys;
   /** The partitions of each topic, in the order of `topics`. */
   readonly partitionsByTopic: readonly (readonly string[])[];
   readonly limits: { readonly maxDecompressedSizeBytes: number; readonly [MEMORY_ACCOUNT]: MemoryAccount };
@@ -60,8 +64,10 @@ interface Opening extends OpenReaderOptions {
 
 /** Opens a reader that counts against the process's memory budget, and closes if it is evicted. */
 export async function openReader(start: StreamStart, options: OpenReaderOptions): Promise<OpenedReader> {
-  const { topics, isShared, logger, log } = options;
+  const { client, topics, isShared, logger, log } = options;
   const partitionsByTopic = await findPartitions(options);
+  const region = regionOf(client);
+  const keys = new PartitionKeys(topics, region);
   const evicted = new AbortController();
   let reader: Reader<unknown> | undefined;
   const account = MemoryBudget.shared.open(() => {
@@ -95,6 +101,7 @@ export async function openReader(start: StreamStart, options: OpenReaderOptions)
     holdPartitions(account, partitionsByTopic.flat().length, logger);
     const opened = await openAt(start, {
       ...options,
+      keys,
       partitionsByTopic,
       limits,
       signal: anySignal(options.signal, evicted.signal),
@@ -102,7 +109,7 @@ export async function openReader(start: StreamStart, options: OpenReaderOptions)
     reader = opened.reader;
     account.markOpen?.();
     evicted.signal.throwIfAborted();
-    return { ...opened, close };
+    return { ...opened, keys, hasLeftRegion: () => regionOf(client) !== region, close };
   } catch (error) {
     await close();
     throw error;
@@ -125,7 +132,10 @@ async function findPartitions({ client, topics, signal }: OpenReaderOptions): Pr
  * Opens a reader one message early if possible, because brokers only report the end of a terminated topic after a read.
  * {@link Positions.advance} skips that message.
  */
-async function openAt(start: StreamStart, options: Opening): Promise<Omit<OpenedReader, "close">> {
+async function openAt(
+  start: StreamStart,
+  options: Opening,
+): Promise<Omit<OpenedReader, "keys" | "hasLeftRegion" | "close">> {
   const { client, limits, topics, receiverQueueSize, receiverQueueSizeBytes, signal } = options;
   const scalable = topics.find(isScalable);
   const positions = await parseStart(start, options);
@@ -178,8 +188,7 @@ async function openAt(start: StreamStart, options: Opening): Promise<Omit<Opened
   }
 }
 
-async function parseStart(start: StreamStart, { client, topics, limits, signal }: Opening): Promise<Positions> {
-  const keys = new PartitionKeys(topics);
+async function parseStart(start: StreamStart, { client, topics, keys, limits, signal }: Opening): Promise<Positions> {
   if (start.kind === "from") return Positions.none(keys);
   return Positions.parse(await upgradeEventId(start.id, topics, client, limits, signal), keys);
 }

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { internalsOf } from "@pulsewire/client/internal";
 import { parentTopicOf, partitionOf, withDomain } from "@pulsewire/protocol/internal";
 
 /**
@@ -8,9 +9,12 @@ import { parentTopicOf, partitionOf, withDomain } from "@pulsewire/protocol/inte
 export class PartitionKeys {
   readonly #hashes: ReadonlyMap<string, string>;
 
-  /** @param topics full names */
-  constructor(topics: readonly string[]) {
-    this.#hashes = new Map(topics.map((topic) => [topic, hashOf(topic)]));
+  /**
+   * @param topics full names
+   * @param region see {@link regionOf}. It is part of each hash, so an id from another region names no known topic.
+   */
+  constructor(topics: readonly string[], region = "") {
+    this.#hashes = new Map(topics.map((topic) => [topic, hashOf(region + topic)]));
   }
 
   /** Whether an event id has a key, so that it comes from this package even if it is damaged. */
@@ -35,6 +39,12 @@ export class PartitionKeys {
   belongsTo(key: string, topic: string): boolean {
     return key.startsWith(`${this.#hashes.get(topic)}~`);
   }
+}
+
+/** Names the current cluster of a client with `geoReplication`. Other clients keep their ids when their URL changes. */
+export function regionOf(client: object): string {
+  const internals = internalsOf(client);
+  return internals?.geoReplication === undefined ? "" : internals.clusters.name;
 }
 
 function hashOf(topic: string): string {

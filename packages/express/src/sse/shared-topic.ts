@@ -34,7 +34,7 @@ export class SharedTopic {
     this.live = new SharedStream(reader, parts);
     this.catchUps = new CatchUps(this.live, parts);
     this.isPersistent = parts.topics.every(isPersistent);
-    this.#keys = new PartitionKeys(parts.topics);
+    this.#keys = reader.keys;
   }
 
   static async open(parts: SharedTopicParts): Promise<SharedTopic> {

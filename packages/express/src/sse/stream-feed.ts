@@ -39,6 +39,7 @@ const MESSAGE_BYTES = 512;
 /** A feed backed by a dedicated reader. */
 export class ReaderFeed implements StreamFeed {
   readonly positions: Positions;
+  readonly keys: OpenedReader["keys"];
   readonly #opened: OpenedReader;
   readonly #isShared: boolean;
   readonly #signal: AbortSignal;
@@ -59,11 +60,18 @@ export class ReaderFeed implements StreamFeed {
     this.#isShared = isShared;
     this.#opened = opened;
     this.positions = opened.positions;
+    this.keys = opened.keys;
     watchRefusals(opened.reader, (error) => this.stop(error));
     opened.reader.on("historyChange", () => {
       // A new reader needs every partition too.
       this.#ending ??= untilReconnected(opened.reader).then(() => this.stop(HISTORY_CHANGED));
     });
+    // There is no such event after a switch during the opening, or to another address of the same cluster.
+    const checkRegion = (): void => {
+      if (opened.reader.state === "ready" && opened.hasLeftRegion()) this.stop(HISTORY_CHANGED);
+    };
+    opened.reader.on("stateChange", checkRegion);
+    checkRegion();
     this.#signal = anySignal(signal, this.#stopped.signal);
     if (opened.isUnknownPosition) this.#pending.push(new Gap("UNKNOWN_POSITION"));
     this.#lost = [...opened.lost];
