@@ -7,27 +7,18 @@ export class Page {
   shown: Map<string, number> = new Map();
   snapshots = 0;
   error: unknown;
-  readonly #url: string;
-  #closing = new AbortController();
-  #lastEventId: string | undefined;
+  readonly #closing = new AbortController();
 
-  constructor(url: string) {
-    this.#url = url;
-  }
-
-  /** Connects, or resumes after `hide`. */
-  show(): void {
-    this.#closing = new AbortController();
-    followEvents(this.#url, {
+  constructor(url: string, pauseWhenHidden: boolean) {
+    followEvents(url, {
       topic: tasks,
-      lastEventId: this.#lastEventId,
+      pauseWhenHidden,
       signal: this.#closing.signal,
       onSnapshot: (values) => {
         this.snapshots += 1;
         this.shown = new Map(values.map(({ key }) => [key, this.shown.get(key) ?? Date.now()]));
       },
-      onMessage: ({ id, value }) => {
-        this.#lastEventId = id;
+      onMessage: ({ value }) => {
         if (value && !this.shown.has(value.key)) this.shown.set(value.key, Date.now());
       },
     }).catch((error: unknown) => {
@@ -35,7 +26,7 @@ export class Page {
     });
   }
 
-  hide(): void {
+  close(): void {
     this.#closing.abort();
   }
 }

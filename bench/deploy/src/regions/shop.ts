@@ -18,6 +18,7 @@ export class Shop {
   readonly output: string[] = [];
   /** The keys of the orders that the standby has stored. */
   readonly inStandby: Set<string> = new Set();
+  /** The second pauses while the tab is hidden. */
   readonly pages: Page[] = [];
   readonly #database = new Database();
   readonly #instances: Instance[] = [];
@@ -42,8 +43,7 @@ export class Shop {
     }
     await this.#untilReady();
     const url = `http://127.0.0.1:${this.#instances[0]?.port}`;
-    this.pages.push(new Page(`${url}/tasks`), new Page(`${url}/tasks`));
-    for (const page of this.pages) page.show();
+    this.pages.push(new Page(`${url}/tasks`, false), new Page(`${url}/tasks`, true));
     this.load.start(url);
   }
 
@@ -80,7 +80,7 @@ export class Shop {
 
   async close(): Promise<void> {
     this.load.stop();
-    for (const page of this.pages) page.hide();
+    for (const page of this.pages) page.close();
     await Promise.all([this.#auditor.close(), ...this.#instances.map((instance) => instance.stop("SIGKILL"))]);
     this.#database[Symbol.dispose]();
   }

@@ -1,6 +1,6 @@
 // The scenarios share one running system, and each starts where the last one ended.
 import { defaultSettings, quickStart, type Regions, type Standalone, startRegions } from "@pulsewire/apache-pulsar";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { runCommand } from "../../src/cluster/command.ts";
 import type { Call } from "../../src/regions/load.ts";
 import { Shop } from "../../src/regions/shop.ts";
@@ -16,6 +16,13 @@ let regions: Regions;
 let shop: Shop;
 
 const keysOf = (items: readonly { readonly key: string }[]): string[] => items.map(({ key }) => key);
+
+const tab = new EventTarget();
+
+function setHidden(hidden: boolean): void {
+  vi.stubGlobal("document", { hidden });
+  tab.dispatchEvent(new Event("visibilitychange"));
+}
 
 function repeatedIn(table: Table): string[] {
   const seen = new Set<string>();
@@ -46,9 +53,8 @@ async function expectRecovery(cluster: Standalone): Promise<void> {
   const due = regions.east.state === "running" ? keysOf(shop.load.succeeded("orders")) : [...shop.inStandby];
   await expectAll("unbilled orders", due, () => keysOf(shop.rows("bills")));
   expect(repeatedIn("bills").slice(0, EXAMPLES), "orders that were billed twice").toEqual([]);
+  setHidden(false);
   for (const [index, page] of shop.pages.entries()) {
-    // The second page is a hidden tab during each fault.
-    if (index === 1) page.show();
     await expectAll(`missing on page ${index}`, keysOf(shop.rows("tasks")), () => page.shown.keys());
   }
   await shop.untilSteady();
@@ -95,18 +101,20 @@ describe.skipIf(skipped)(`an application with a standby region${skipped}`, () =>
       const result = await runCommand("apply", cluster, shop.settings);
       expect(result.exitCode, JSON.stringify(result)).toBe(0);
     }
+    vi.stubGlobal("addEventListener", tab.addEventListener.bind(tab));
     await shop.start();
   });
 
   afterAll(async () => {
+    vi.unstubAllGlobals();
     await shop?.close();
     await regions?.close();
   });
 
   beforeEach(({ onTestFailed }) => {
     const startedAt = Date.now();
-    shop.pages[1]?.hide();
-    onTestFailed(() => console.error(shop.output.slice(-100).join("\n")));
+    setHidden(true);
+    onTestFailed(() => console.error(shop.output.splice(0).slice(-50).join("\n")));
     return () => console.log(summarizeCosts(shop, startedAt));
   });
 
@@ -143,7 +151,7 @@ describe.skipIf(skipped)(`an application with a standby region${skipped}`, () =>
 
   it("ends with each order billed once, and each page equal to the database", async () => {
     shop.load.stop();
-    shop.pages[1]?.show();
+    setHidden(false);
     await shop.until("every call to end", () => shop.load.calls.every(({ endedAt }) => endedAt !== undefined));
     await expectAll("unbilled orders", keysOf(shop.load.succeeded("orders")), () => keysOf(shop.rows("bills")));
     expect(repeatedIn("bills").slice(0, EXAMPLES)).toEqual([]);

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import type { WorkerOptions } from "@pulsewire/client";
+import type { Message, WorkerOptions } from "@pulsewire/client";
 import type { CallerOptions } from "@pulsewire/client/requests";
 import type { PublishOptions, SharedSseOptions } from "@pulsewire/express";
 import type { Row, Update } from "../contract.ts";
@@ -13,7 +13,7 @@ export const callerOptions: Omit<CallerOptions, "client"> = {
   checkRoutes: [price],
 };
 
-export const tasksRoute: SharedSseOptions<typeof tasks> = {
+export const tasksRoute: SharedSseOptions<typeof tasks, Message<Update>, Update> = {
   topic: tasks,
   snapshot: () =>
     readFileSync(settings.databaseFile, "utf8")
