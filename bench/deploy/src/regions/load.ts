@@ -9,6 +9,7 @@ export interface Call {
   readonly startedAt: number;
   endedAt?: number;
   isOk?: boolean;
+  status?: number;
   answer?: string;
 }
 
@@ -41,6 +42,7 @@ export class Load {
         body: JSON.stringify({ key: call.key, version: 1 }),
       });
       call.answer = await response.text();
+      call.status = response.status;
       call.isOk = response.ok;
     } catch (error) {
       call.answer = String(error);

@@ -1,4 +1,4 @@
-import { type Call, ROUTES } from "./load.ts";
+import type { Call } from "./load.ts";
 import type { Shop } from "./shop.ts";
 
 /** Describes how the system has recovered since a fault. A part works again once it has served a call made after it. */
@@ -19,6 +19,7 @@ export function summarizeRecovery(shop: Shop, faultAt: number): string {
 /** Counts the failed calls and the repeated work since a time. */
 export function summarizeCosts(shop: Shop, since: number): string {
   const failed = shop.load.calls.filter(({ endedAt = 0, isOk }) => endedAt >= since && !isOk);
+  const kinds = failed.map(({ route, status, answer }) => `${status ?? answer} from /${route}`);
   const repeats = (...query: Parameters<Shop["rows"]>): number => {
     const seen = new Set<string>();
     return shop.rows(...query).filter(({ key, time }) => seen.size === seen.add(key).size && time >= since).length;
@@ -26,6 +27,7 @@ export function summarizeCosts(shop: Shop, since: number): string {
   return [
     `${repeats("bills", "started")} redelivered orders`,
     `${repeats("prices")} repeated requests`,
-    ...ROUTES.map((name) => `${failed.filter(({ route }) => route === name).length} failed ${name}`),
+    `${failed.length} failed calls`,
+    ...[...new Set(kinds)].map((kind) => `${kinds.filter((each) => each === kind).length} × ${kind}`),
   ].join(", ");
 }

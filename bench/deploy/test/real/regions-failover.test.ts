@@ -2,15 +2,15 @@
 import { defaultSettings, quickStart, type Regions, type Standalone, startRegions } from "@pulsewire/apache-pulsar";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { runCommand } from "../../src/cluster/command.ts";
+import { freeze, stall } from "../../src/regions/faults.ts";
 import type { Call } from "../../src/regions/load.ts";
 import { Shop } from "../../src/regions/shop.ts";
 import { summarizeCosts, summarizeRecovery } from "../../src/regions/summary.ts";
 import type { Table } from "../../src/services/contract.ts";
-import { NAMESPACE, orders, price } from "../../src/services/regions/definitions.ts";
+import { NAMESPACE, orders, price, tasks } from "../../src/services/regions/definitions.ts";
 import { EXAMPLES, skipped } from "./support.ts";
 
 const POLL = { timeout: 60_000, interval: 250 };
-const REPLICATION_RATE = `/admin/v2/namespaces/${NAMESPACE}/replicatorDispatchRate`;
 
 let regions: Regions;
 let shop: Shop;
@@ -46,11 +46,17 @@ async function untilServedBy({ admin }: Standalone): Promise<void> {
 }
 
 /** Checks that every part works on this cluster. While east is down, only the orders that west has can be billed. */
-async function expectRecovery(cluster: Standalone): Promise<void> {
+async function expectRecovery(cluster: Standalone, isEastDown = false): Promise<void> {
+  // The standby has copies of these, and its subscription is behind.
+  const answered = keysOf(shop.load.succeeded("prices").slice(-100));
   await untilServedBy(cluster);
   const requests = (await shop.untilSteady()).filter(({ route }) => route === "prices");
   expect(requests.filter(({ key, answer }) => answer !== `price of ${key}`)).toEqual([]);
-  const due = regions.east.state === "running" ? keysOf(shop.load.succeeded("orders")) : [...shop.inStandby];
+  expect(
+    repeatedIn("prices").filter((key) => answered.includes(key)),
+    "requests that ran again",
+  ).toEqual([]);
+  const due = isEastDown ? [...shop.inStandby] : keysOf(shop.load.succeeded("orders"));
   await expectAll("unbilled orders", due, () => keysOf(shop.rows("bills")));
   expect(repeatedIn("bills").slice(0, EXAMPLES), "orders that were billed twice").toEqual([]);
   setHidden(false);
@@ -69,22 +75,26 @@ async function switchTo(cluster: Standalone): Promise<void> {
   expect(failed.slice(0, EXAMPLES), "failed sends").toEqual([]);
 }
 
-/** Returns the accepted orders that only the killed region has. */
-async function killEast(): Promise<Call[]> {
-  const killedAt = Date.now();
-  await regions.east.kill();
-  await expectRecovery(regions.west);
+/** Call as east fails. Returns the accepted orders that cannot be billed until it returns. */
+async function expectFailover(): Promise<Call[]> {
+  const failedAt = Date.now();
+  await expectRecovery(regions.west, true);
   const kept = shop.load
     .succeeded("orders")
-    .filter(({ key, startedAt }) => startedAt <= killedAt && !shop.inStandby.has(key));
+    .filter(({ key, startedAt }) => startedAt <= failedAt && !shop.inStandby.has(key));
   const billed = new Set(keysOf(shop.rows("bills")));
   const unbilled = kept.filter(({ key }) => !billed.has(key));
-  const spanMs = killedAt - (kept[0]?.startedAt ?? killedAt);
-  console.log(summarizeRecovery(shop, killedAt));
+  const spanMs = failedAt - (kept[0]?.startedAt ?? failedAt);
+  console.log(summarizeRecovery(shop, failedAt));
   console.log(
     `east keeps ${kept.length} accepted orders of its last ${spanMs} ms, ${unbilled.length} of them unbilled`,
   );
-  return kept;
+  return unbilled;
+}
+
+async function killEast(): Promise<Call[]> {
+  const [, unbilled] = await Promise.all([regions.east.kill(), expectFailover()]);
+  return unbilled;
 }
 
 async function expectReturn(): Promise<void> {
@@ -131,23 +141,33 @@ describe.skipIf(skipped)(`an application with a standby region${skipped}`, () =>
     await killEast();
   });
 
-  it("returns to that region, and bills its last orders", async () => {
+  it("returns to that region", async () => {
     await regions.east.start();
     await expectReturn();
   });
 
-  it("fails over when the region is killed while replication is behind", async () => {
-    const body = { dispatchThrottlingRateInMsg: 1, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 3600 };
-    await regions.east.admin.request("POST", REPLICATION_RATE, { body });
-    await shop.untilSteady();
-    expect(await killEast()).not.toEqual([]);
+  describe("when the region is killed with messages that it has neither replicated nor delivered", () => {
+    let endStall: () => Promise<void>;
+
+    it("fails over, and completes the pages without them", async () => {
+      endStall = await stall(regions.east, [orders.name, tasks.name], ["replicator", "subscription"]);
+      await shop.untilSteady();
+      expect(await killEast()).not.toEqual([]);
+    });
+
+    it("bills them when the region returns", async () => {
+      await regions.east.start();
+      await endStall();
+      await expectReturn();
+    });
   });
 
-  it("bills no order twice when the late messages arrive", async () => {
-    await regions.east.start();
-    await regions.east.admin.request("DELETE", REPLICATION_RATE);
-    await expectReturn();
+  it("fails over when the active region falls silent", async () => {
+    using _ = freeze(regions.east);
+    await expectFailover();
   });
+
+  it("returns when that region answers again", expectReturn);
 
   it("ends with each order billed once, and each page equal to the database", async () => {
     shop.load.stop();

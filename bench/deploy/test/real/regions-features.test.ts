@@ -8,6 +8,7 @@ import { createCaller } from "@pulsewire/client/requests";
 import { PulsarServer } from "@pulsewire/nestjs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { until } from "../../src/fleet/until.ts";
+import { freeze, stall } from "../../src/regions/faults.ts";
 import { price } from "../../src/services/regions/definitions.ts";
 import { skipped } from "./support.ts";
 
@@ -15,6 +16,8 @@ type Replication = Record<string, { readonly replicationBacklog: number }>;
 type Mode = ClientOptions["geoReplication"];
 
 const POLL = { timeout: 60_000, interval: 250 };
+/** Hides the failures that the tests cause. */
+const logger = { debug() {}, info() {}, warn() {}, error() {} };
 const retry = { maxAttempts: 3, minDelayMs: 100, maxDelayMs: 100 };
 
 let regions: Regions;
@@ -28,7 +31,7 @@ const billing = () => ({ topic, subscription: "billing", schema: Schema.string, 
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, index) => `order ${1000 + index}`);
 
 function connect({ serviceUrl }: Standalone, geoReplication?: Mode): PulsarClient {
-  const client = new PulsarClient({ serviceUrl, geoReplication });
+  const client = new PulsarClient({ serviceUrl, geoReplication, logger });
   onTestFinished(() => client.close());
   return client;
 }
@@ -138,6 +141,8 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
         for (const { admin } of [east, west]) await admin.namespaces.setDeduplicationStatus(namespace, true);
         const client = connect(east, "standby");
         const producer = await client.createProducer({ topic, schema: Schema.string, name: producerName });
+        // East's messages then reach west after higher sequence ids of the same producer.
+        const endStall = await stall(east, [topic], ["replicator"]);
         const values = numbered(400);
         const sends = [];
         for (const [index, value] of values.entries()) {
@@ -147,6 +152,7 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
           if (index % 100 === 50) client.updateServiceUrl((index % 200 === 50 ? west : east).serviceUrl);
         }
         await Promise.all(sends);
+        await endStall();
         await untilIdle();
         for (const cluster of [east, west]) {
           const byId = new Map((await read(cluster, topic)).map(({ id, value }) => [id, value]));
@@ -174,15 +180,13 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
         await connect(cluster).createWorker({ ...current, subscription: "billing", handler });
       }
       const values = numbered(10).map((note, id) => ({ id, note }));
-      process.kill(Number(east.pid), "SIGSTOP");
-      try {
+      {
+        using _ = freeze(east);
         const sends = values.map((value) => producer.send({ value }));
         await sleep(200);
         client.updateServiceUrl(west.serviceUrl);
         await Promise.all(sends);
         await expect.poll(() => [...(handled[1]?.values() ?? [])], POLL).toEqual(values);
-      } finally {
-        process.kill(Number(east.pid), "SIGCONT");
       }
       await untilIdle();
       expect(handled[0]).toEqual(handled[1]);
