@@ -1,4 +1,5 @@
 import type { Standalone } from "@pulsewire/apache-pulsar";
+import { until } from "../fleet/until.ts";
 
 const ONE_AN_HOUR = { dispatchThrottlingRateInMsg: 1, dispatchThrottlingRateInByte: -1, ratePeriodInSecond: 3600 };
 
@@ -12,6 +13,9 @@ export async function stall(
   for (const path of paths) await admin.request("POST", path, { body: ONE_AN_HOUR });
   return async () => {
     for (const path of paths) await admin.request("DELETE", path);
+    for (const path of paths) await until("the limit's removal", async () => !(await admin.request("GET", path)));
+    // On Apache Pulsar 4.0.7, a replicator that has reached its limit does not read again until its topic is unloaded.
+    for (const topic of topics) await admin.topics.unload(topic);
   };
 }
 

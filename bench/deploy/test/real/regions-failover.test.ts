@@ -1,12 +1,12 @@
 // The scenarios share one running system, and each starts where the last one ended.
 import { defaultSettings, quickStart, type Regions, type Standalone, startRegions } from "@pulsewire/apache-pulsar";
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFailed, vi } from "vitest";
 import { runCommand } from "../../src/cluster/command.ts";
 import { freeze, stall } from "../../src/regions/faults.ts";
 import type { Call } from "../../src/regions/load.ts";
 import { Shop } from "../../src/regions/shop.ts";
 import { summarizeCosts, summarizeRecovery } from "../../src/regions/summary.ts";
-import type { Table } from "../../src/services/contract.ts";
+import { PARTITIONS, type Table } from "../../src/services/contract.ts";
 import { NAMESPACE, orders, price, tasks } from "../../src/services/regions/definitions.ts";
 import { EXAMPLES, skipped } from "./support.ts";
 
@@ -99,6 +99,11 @@ async function killEast(): Promise<Call[]> {
 
 async function expectReturn(): Promise<void> {
   await expectRecovery(regions.east);
+  // Tells a stuck replicator from a reader that has missed messages.
+  onTestFailed(async () => {
+    for (let partition = 0; partition < PARTITIONS; partition++)
+      console.error((await regions.east.admin.topics.getStats(`${orders.name}-partition-${partition}`))["replication"]);
+  });
   await expectAll("orders that west lacks", keysOf(shop.load.succeeded("orders")), () => shop.inStandby);
 }
 
@@ -121,7 +126,7 @@ describe.skipIf(skipped)(`an application with a standby region${skipped}`, () =>
     await regions?.close();
   });
 
-  beforeEach(({ onTestFailed }) => {
+  beforeEach(() => {
     const startedAt = Date.now();
     setHidden(true);
     onTestFailed(() => console.error(shop.output.splice(0).slice(-50).join("\n")));

@@ -126,13 +126,18 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
       expect(others[0]?.time).toBeGreaterThanOrEqual(Number(first?.time) + 19_000);
     });
 
-    it.each([
-      ["", ["bad"]],
-      [" while another retry waits", ["slow", "bad"]],
-    ])("takes over a dead letter%s", async (_, values) => {
-      const { callsOf, deadLetters } = await switchAfter(...values);
+    it("takes over a dead letter", async () => {
+      const { callsOf, deadLetters } = await switchAfter("bad");
       expect(callsOf("bad").map(({ attempt }) => attempt)).toEqual([1, 2, 3]);
       expect(deadLetters).toEqual([{ value: "bad", id: callsOf("bad")[0]?.id }]);
+    });
+
+    // Pulsar replicates only the position before the oldest unacknowledged message, so it redelivers all later copies.
+    it("continues each finished retry at most once more if an earlier one still waits", async () => {
+      const { callsOf, deadLetters } = await switchAfter("slow", "bad");
+      expect(callsOf("bad").length).toBeLessThanOrEqual(3 + 2 + 1);
+      expect(deadLetters.length).toBeLessThanOrEqual(retry.maxAttempts);
+      expect(new Set(deadLetters.map(({ id }) => id))).toEqual(new Set([callsOf("bad")[0]?.id]));
     });
 
     it.each([undefined, "api"])(
