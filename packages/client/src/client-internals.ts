@@ -43,6 +43,20 @@ export function internalsOf(client: object): ClientInternals | undefined {
   return typeof internals?.connections === "number" ? internals : undefined;
 }
 
+const REGION = Symbol.for("pulsewire.client.region");
+
+/** Returns the property that makes {@link regionOf} work on a wrapper of the client. */
+export function forwardRegion(client: object): object {
+  return { [REGION]: () => regionOf(client) };
+}
+
+/** Names the current cluster of a client with `geoReplication`. It is empty for others, so their pages' ids outlast a new URL. */
+export function regionOf(client: object): string {
+  if (Object.hasOwn(client, REGION)) return (client as { [REGION](): string })[REGION]();
+  const internals = internalsOf(client);
+  return internals?.geoReplication === undefined ? "" : internals.clusters.name;
+}
+
 /** Returns the broker's error that keeps a client from attaching to a topic, which must be fully qualified. */
 export function retriedRefusalOf(client: object, topic: string): PulsarError | undefined {
   return internalsOf(client)?.refusals.find(topic);

@@ -6,6 +6,7 @@ import {
   type MemoryAccount,
   MemoryBudget,
   partitionProbe,
+  regionOf,
 } from "@pulsewire/client/internal";
 import { anySignal, isScalable } from "@pulsewire/protocol/internal";
 import { isPersistent } from "../broker/topic-name.ts";
@@ -15,7 +16,7 @@ import type { RouteLog } from "../http/route-log.ts";
 import { MAX_EVENT_BYTES } from "./event-data.ts";
 import { SkippedEntries } from "./gaps.ts";
 import { upgradeEventId } from "./legacy-event-id.ts";
-import { PartitionKeys, regionOf } from "./partition-keys.ts";
+import { PartitionKeys } from "./partition-keys.ts";
 import { holdPartitions } from "./partition-limit.ts";
 import { Positions } from "./positions.ts";
 import { checkStart, type StartCheck } from "./start-check.ts";

@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { internalsOf } from "@pulsewire/client/internal";
 import { parentTopicOf, partitionOf, withDomain } from "@pulsewire/protocol/internal";
 
 /**
@@ -11,7 +10,7 @@ export class PartitionKeys {
 
   /**
    * @param topics full names
-   * @param region see {@link regionOf}. It is part of each hash, so an id from another region names no known topic.
+   * @param region see `regionOf`. It is part of each hash, so an id from another region names no known topic.
    */
   constructor(topics: readonly string[], region = "") {
     this.#hashes = new Map(topics.map((topic) => [topic, hashOf(region + topic)]));
@@ -39,12 +38,6 @@ export class PartitionKeys {
   belongsTo(key: string, topic: string): boolean {
     return key.startsWith(`${this.#hashes.get(topic)}~`);
   }
-}
-
-/** Names the current cluster of a client with `geoReplication`. Other clients keep their ids when their URL changes. */
-export function regionOf(client: object): string {
-  const internals = internalsOf(client);
-  return internals?.geoReplication === undefined ? "" : internals.clusters.name;
 }
 
 function hashOf(topic: string): string {

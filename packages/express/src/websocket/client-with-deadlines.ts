@@ -1,4 +1,5 @@
 import { type CallOptions, ConnectError, type ConsumerOptions, type PulsarClient } from "@pulsewire/client";
+import { forwardRegion } from "@pulsewire/client/internal";
 import type { GatewayClient } from "@pulsewire/gateway";
 import type { Availability } from "../broker/availability.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -18,6 +19,7 @@ export function clientWithDeadlines(client: PulsarClient, availability: Availabi
     close: async () => {},
   });
   return {
+    ...forwardRegion(client),
     createProducer: (options, call) => attach((signal) => client.createProducer(options, { signal }), call?.signal),
     createReader: (options, call) => attach((signal) => client.createReader(options, { signal }), call?.signal),
     subscribe: subscribe as GatewayClient["subscribe"],

@@ -1,5 +1,5 @@
 import type { CallOptions, Consumer, ConsumerOptions, ProducerOptions, ReaderOptions } from "@pulsewire/client";
-import { type OperatorLog, onRetriedRefusal, unmonitored } from "@pulsewire/client/internal";
+import { forwardRegion, type OperatorLog, onRetriedRefusal, unmonitored } from "@pulsewire/client/internal";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import { ClientFaults } from "./client-faults.ts";
 
@@ -55,6 +55,7 @@ function wrap(client: GatewayClient, faults: ClientFaults): GatewayClient {
           faults.onRequestFailed("look up a topic's partitions", error);
           throw error;
         })),
+    ...forwardRegion(client),
     createProducer: (options: ProducerOptions, call?: CallOptions) =>
       watch(client.createProducer(options, call), "producer", faults, false),
     subscribe: (options: ConsumerOptions<unknown>, call?: CallOptions) =>

@@ -18,7 +18,7 @@ export async function openReader(
   } = parseReaderParameters(query);
   const start = parseStart(messageId);
   const list = start === "earliest" && query.get("startAfter");
-  const requested = list ? parseStartAfter(list) : start;
+  const listed = list ? parseStartAfter(list) : undefined;
   const fallback = query.get("reportGaps");
   const handler = new ReaderHandler(
     {
@@ -39,7 +39,8 @@ export async function openReader(
     faults,
   );
   try {
-    const { reader, gaps } = await handler.start(requested, !list || query.get("morePositions") !== "true", signal);
+    const isComplete = !list || query.get("morePositions") !== "true";
+    const { reader, gaps } = await handler.start(listed?.ids ?? start, listed?.regionId, isComplete, signal);
     const reportsStart = !gaps && start === "latest" && !isNonPersistent(topic) && query.get("reportStart") === "true";
     const startAfter = reportsStart ? await lastIdsOf(reader, signal) : undefined;
     if (startAfter !== undefined) handler.reportStart(startAfter);

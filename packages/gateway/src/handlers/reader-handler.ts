@@ -1,3 +1,4 @@
+import type { MessageId } from "@pulsewire/client";
 import type { ReaderReport, ReaderReportJson } from "@pulsewire/protocol/internal";
 import {
   formatEndOfTopic,
@@ -11,6 +12,7 @@ import type { Peer } from "../peer/peer.ts";
 import type { OwnReader, ReaderSettings } from "../readers/own-reader.ts";
 import type { ReaderFeeds } from "../readers/reader-feeds.ts";
 import type { RequestedStart } from "../readers/reader-positions.ts";
+import { regionIdOf } from "../readers/region-id.ts";
 import { type SessionListener, SessionReader } from "../readers/session-reader.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 import { closeCodeOf } from "./close-code.ts";
@@ -23,17 +25,19 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   readonly kind = "reader";
   readonly #reader: SessionReader;
   readonly #faults: ClientFaults;
-  readonly #windowSize: number;
+  readonly #settings: ReaderSettings;
   /** Reports from before the upgrade. */
   readonly #unsent: string[] = [];
   #topic = "";
+  /** Set until the client has been told that its positions were from another region. */
+  #isFromOtherRegion = false;
   #peer: Peer | undefined;
   #delivery: ReaderDelivery | undefined;
 
   constructor(settings: ReaderSettings, feeds: ReaderFeeds, faults: ClientFaults) {
     this.#faults = faults;
     this.#reader = new SessionReader(settings, feeds, this);
-    this.#windowSize = settings.receiverQueueSize;
+    this.#settings = settings;
   }
 
   get topic(): string {
@@ -41,8 +45,17 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   }
 
   /** Opens the reader. Call {@link close} if this rejects. @param isComplete false if more positions follow */
-  async start(start: RequestedStart, isComplete: boolean, signal: AbortSignal): Promise<OwnReader> {
-    const own = await this.#reader.open(start, isComplete, signal);
+  async start(
+    start: RequestedStart,
+    regionId: MessageId | undefined,
+    isComplete: boolean,
+    signal: AbortSignal,
+  ): Promise<OwnReader> {
+    const { source, fallback = "latest" } = this.#settings;
+    this.#isFromOtherRegion = regionId !== undefined && regionIdOf(source)?.equals(regionId) === false;
+    const own = await (this.#isFromOtherRegion
+      ? this.#reader.open(fallback, true, signal)
+      : this.#reader.open(start, isComplete, signal));
     this.#topic = own.reader.topic;
     return own;
   }
@@ -60,7 +73,8 @@ export class ReaderHandler implements SessionHandler, SessionListener {
 
   onReport(report: ReaderReport): void {
     const json: ReaderReportJson = {
-      report: report.start === undefined ? report : { ...report, countsConfirms: true },
+      report:
+        report.start === undefined ? report : { ...report, ...this.#withRegion(report.start), countsConfirms: true },
     };
     this.#send(JSON.stringify(json));
   }
@@ -115,6 +129,14 @@ export class ReaderHandler implements SessionHandler, SessionListener {
     return this.#reader.close();
   }
 
+  #withRegion(ids: readonly string[]): ReaderReport {
+    const regionId = regionIdOf(this.#settings.source);
+    const start = regionId === undefined ? ids : [regionId.toBase64(), ...ids];
+    if (!this.#isFromOtherRegion) return { start };
+    this.#isFromOtherRegion = false;
+    return { start, gap: "UNKNOWN_POSITION" };
+  }
+
   #send(text: string): void {
     if (this.#peer === undefined) this.#unsent.push(text);
     else this.#peer.send(text);
@@ -123,7 +145,7 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   async #resume(peer: Peer, text: string): Promise<void> {
     try {
       const { startAfter } = parseBoundedJson(text) as { readonly startAfter?: unknown };
-      await this.#reader.own?.gaps?.resumeAt(parseStartAfter(String(startAfter)));
+      await this.#reader.own?.gaps?.resumeAt(parseStartAfter(String(startAfter)).ids);
       this.#deliverTo(peer);
     } catch {
       peer.end(1011, "failed to resume the reader from startAfter");
@@ -131,7 +153,7 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   }
 
   #deliverTo(peer: Peer): void {
-    this.#delivery = new ReaderDelivery(peer, this.#reader, this.#windowSize);
+    this.#delivery = new ReaderDelivery(peer, this.#reader, this.#settings.receiverQueueSize);
     this.#delivery.run();
     this.#reader.allowSharing();
   }

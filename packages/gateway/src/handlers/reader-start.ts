@@ -1,4 +1,5 @@
 import { MessageId, type ReaderStartId } from "@pulsewire/client";
+import { REGION_INDEX } from "../readers/region-id.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
 
 /** Parses the `messageId` parameter. @throws RefusedError */
@@ -11,13 +12,15 @@ export function parseStart(messageId = ""): ReaderStartId {
 }
 
 /** Parses a comma-separated list into the id of each partition. @throws RefusedError */
-export function parseStartAfter(list: string): Map<number, MessageId> {
+export function parseStartAfter(list: string): { ids: Map<number, MessageId>; regionId: MessageId | undefined } {
   const ids = new Map<number, MessageId>();
   for (const text of list.split(",")) {
     const id = toId(text, "startAfter must be a comma-separated list of base64 message ids");
     ids.set(id.partitionIndex, id);
   }
-  return ids;
+  const regionId = ids.get(REGION_INDEX);
+  ids.delete(REGION_INDEX);
+  return { ids, regionId };
 }
 
 function toId(text: string, problem: string): MessageId {
