@@ -253,7 +253,7 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
         return Promise.resolve(cluster.serviceUrl);
       });
       onTestFinished(() => server.close());
-      expect(await new Promise((resolve) => void server.listen(resolve))).toBeUndefined();
+      expect(await new Promise((resolve) => server.listen(resolve))).toBeUndefined();
       return keys;
     }
 
