@@ -49,6 +49,19 @@ describe("chunked messages", () => {
     expect(connection.acked.sort()).toEqual(["1:0", "1:1", "1:2", "1:3", "1:4"]);
   });
 
+  it.each(["L0 L1 R0 L2", "R0 L0 R1 L1 L2", "L0 R2 L1 L2", "R0 L1 L2", "L0 L1 R1 R2"])(
+    "are reassembled when local and replicated chunks arrive as %s",
+    async (order) => {
+      const broker = new FakeConsumerBroker();
+      const consumer = await broker.subscribe();
+      for (const [entry, [origin, id]] of order.split(" ").entries()) {
+        const metadata = origin === "L" ? {} : { replicatedFrom: "east" };
+        broker.connection.deliver(chunk(entry, "u", Number(id), PARTS, { metadata }));
+      }
+      expect(values(await takeAll(consumer))).toEqual(["abcde"]);
+    },
+  );
+
   it("are delivered once after a disconnect between chunks", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();

@@ -114,14 +114,15 @@ export class ChunkCollector {
   add(message: CommandMessage, metadata: MessageMetadata, payload: Uint8Array): CollectedMessage | undefined {
     const { source, clock } = this.#partition;
     const { ledgerId: ledger, entryId: entry } = message.messageId;
-    const { uuid = "", chunkId = -1, numChunksFromMsg: numChunks = -1, totalChunkMsgSize = 0, publishTime } = metadata;
+    const uuid = this.#uuidOf(metadata);
+    const { chunkId = -1, numChunksFromMsg: numChunks = -1, totalChunkMsgSize = 0, publishTime } = metadata;
     const id = new MessageId(ledger, entry, source.partitionIndex, -1, 0, undefined, source.topic);
     if (chunkId < 0 || chunkId >= numChunks) {
       throw new ProtocolError("INVALID_CHUNK", `chunk id ${chunkId} is out of range for ${numChunks} chunks`);
     }
     this.#unreadable.delete(ledger, entry);
     this.#negativeAcks?.delete(ledger, entry);
-    if (!this.#admit(id, metadata)) return undefined;
+    if (!this.#admit(uuid, id, metadata)) return undefined;
     // Otherwise two messages could evict each other on every redelivery.
     const isPinTaken = this.#incomplete.has(this.#assembler.pinned ?? "");
     if (this.#get(uuid).released !== undefined && !isPinTaken) this.#assembler.pinned = uuid;
@@ -149,8 +150,20 @@ export class ChunkCollector {
     return { payload: outcome.payload, chunks: outcome.chunkMessageIds, redeliveryCount, error: outcome.error };
   }
 
-  /** Keeps the other chunks of an unreadable one on the subscription. @param uuid undefined if it is unknown */
-  onUnreadable(chunk: EntryPosition, uuid: string | undefined): void {
+  /** Adds the cluster of origin to a uuid, because a resend after a switch interleaves with the replicated attempt. */
+  #uuidOf({ uuid = "", chunkId = 0, replicatedFrom = "" }: MessageMetadata): string {
+    const prefix = `${uuid}\0`;
+    const own = prefix + replicatedFrom;
+    if (chunkId === 0 || this.#incomplete.has(own)) return own;
+    // The Java client resends only the pending chunks, which continue the other cluster's.
+    for (const [other, { progress }] of this.#incomplete)
+      if (chunkId <= progress.nextChunkId && other.startsWith(prefix)) return other;
+    return own;
+  }
+
+  /** Keeps the other chunks of an unreadable one on the subscription. @param metadata undefined if it is unknown */
+  onUnreadable(chunk: EntryPosition, metadata: MessageMetadata | undefined): void {
+    const uuid = metadata && this.#uuidOf(metadata);
     this.#unreadable.set(chunk.ledger, chunk.entry, uuid);
     if (uuid !== undefined) this.#skip(uuid, chunk);
     if (this.#incomplete.size === 0) this.#redeliverEvicted();
@@ -214,8 +227,8 @@ export class ChunkCollector {
   }
 
   /** Returns whether to assemble the chunk. */
-  #admit(id: MessageId, metadata: MessageMetadata): boolean {
-    const { uuid = "", chunkId = -1, publishTime } = metadata;
+  #admit(uuid: string, id: MessageId, metadata: MessageMetadata): boolean {
+    const { chunkId = -1, publishTime } = metadata;
     if (chunkId === 0) this.finished.delete(uuid);
     const finished = this.finished.get(uuid);
     const isRepeated = finished?.publishTime === publishTime && finished.last.isBefore(id);

@@ -77,7 +77,7 @@ export class RejectedEntries<T> {
     if (validationError === undefined) {
       this.#acks.unseen?.add({ ledger, entry });
       const mayBeChunk = decoded === undefined || decoded.metadata.uuid !== undefined;
-      if (mayBeChunk && whole === undefined) this.#chunks.onUnreadable({ ledger, entry }, decoded?.metadata.uuid);
+      if (mayBeChunk && whole === undefined) this.#chunks.onUnreadable({ ledger, entry }, decoded?.metadata);
     } else {
       const reason = validationError === ValidationError.DecryptionError ? "undecryptable" : "corrupt";
       for (const chunk of whole?.chunks.slice(0, -1) ?? []) void this.#discard(reason, chunk);
