@@ -98,7 +98,7 @@ export class PartitionContext<T> {
       partitionIndex,
       schema,
       writers,
-      positionEpoch: {},
+      positionEpoch: { clusterEpoch: context.clusterEpoch?.() },
       copiesData: isHandled,
       restore: isHandled && isRetryPartition(options) ? restore : undefined,
     };
@@ -131,7 +131,7 @@ export class PartitionContext<T> {
   /** Makes every message received so far stale. Call after a seek or a cluster switch. */
   startPositionEpoch(): void {
     this.#pastEpochs.add(this.source.positionEpoch);
-    this.source.positionEpoch = {};
+    this.source.positionEpoch = { clusterEpoch: this.context.clusterEpoch?.() };
   }
 
   /** Whether this consumer received the message before a seek or cluster switch. Copies of an id are not recognised. */

@@ -12,9 +12,14 @@ import { SchemaPropertyCache } from "./schema-property.ts";
 const MAX_VERSIONS = 1000;
 const MAX_VERSION_BYTES = 256;
 
+interface Loaded<T> {
+  readonly info: SchemaInfo;
+  readonly decoder: SchemaDecoder<T>;
+}
+
 type State<T> =
   | { readonly kind: "loading"; readonly promise: Promise<void> }
-  | { readonly kind: "ready"; readonly decoder: SchemaDecoder<T> }
+  | ({ readonly kind: "ready" } & Loaded<T>)
   | { readonly kind: "failed"; readonly error: unknown; readonly isFinal: boolean };
 
 export interface WriterSchemasOptions<T>
@@ -75,12 +80,13 @@ export class WriterSchemas<T> {
     this.#versions.clear();
   }
 
-  async #decoderFor(writer: SchemaInfo): Promise<SchemaDecoder<T>> {
+  async #decoderFor(writer: SchemaInfo): Promise<Loaded<T>> {
     const { schema, signal } = this.#options;
-    return (await waitForSchema(schema.forWriter?.(writer), this.#options, signal)) ?? schema;
+    const decoder = await waitForSchema(schema.forWriter?.(writer), this.#options, signal);
+    return { info: writer, decoder: decoder ?? schema };
   }
 
-  async #load(version: Uint8Array): Promise<SchemaDecoder<T>> {
+  async #load(version: Uint8Array): Promise<Loaded<T>> {
     const { topic, lookup, operationTimeoutMs: timeoutMs, logger } = this.#options;
     try {
       const found = await retry(() => lookup.schema(topic, version), { ...this.#options, timeoutMs });
@@ -96,11 +102,11 @@ export class WriterSchemas<T> {
 
 /** The decoder for one version of a topic's schema. */
 export class WriterSchema<T> {
-  readonly #load: () => Promise<SchemaDecoder<T>>;
+  readonly #load: () => Promise<Loaded<T>>;
   #state: State<T>;
   #refreshing: Promise<void> | undefined;
 
-  constructor(load: () => Promise<SchemaDecoder<T>>) {
+  constructor(load: () => Promise<Loaded<T>>) {
     this.#load = load;
     this.#state = { kind: "loading", promise: this.#run() };
   }
@@ -108,6 +114,11 @@ export class WriterSchema<T> {
   /** Resolves when loading succeeds or fails, and is undefined afterwards. Never rejects. */
   get loading(): Promise<void> | undefined {
     return this.#state.kind === "loading" ? this.#state.promise : undefined;
+  }
+
+  /** Undefined unless loading has succeeded. */
+  get info(): SchemaInfo | undefined {
+    return this.#state.kind === "ready" ? this.#state.info : undefined;
   }
 
   /** @throws the load error, if loading failed */
@@ -134,7 +145,7 @@ export class WriterSchema<T> {
   /** Never rejects. */
   async #run(): Promise<void> {
     try {
-      this.#state = { kind: "ready", decoder: await this.#load() };
+      this.#state = { kind: "ready", ...(await this.#load()) };
     } catch (error) {
       this.#state = { kind: "failed", error, isFinal: isFinal(error, false) };
     }

@@ -91,3 +91,25 @@ it("decodes each message with its own cluster's schema after a switch behind one
   await (await client.createProducer({ topic, schema })).send({ value: GIFT });
   expect([(await consumer.receive()).value, early.value]).toEqual([GIFT, { id: 0, note: "" }]);
 });
+
+it.each<[string, Schema<unknown>]>([
+  ["an Avro", older],
+  ["a bytes", Schema.bytes],
+])("keeps a message readable that %s consumer copies after a switch", async (_, own) => {
+  const [east, west] = [await start([older, schema]), await start([schema, older])];
+  const client = connect(east);
+  const deadLetterPolicy = { maxRedeliverCount: 1, retryLetterTopic: "retries" };
+  const consumer = await client.subscribe({
+    topic,
+    schema: own,
+    subscription: "s",
+    retryEnable: true,
+    deadLetterPolicy,
+  });
+  await (await client.createProducer({ topic, schema })).send({ value: GIFT });
+  const message = await consumer.receive();
+  const reader = await connect(west).createReader({ topic: "retries", schema, startMessageId: "earliest" });
+  client.updateServiceUrl(west.serviceUrl);
+  await consumer.reconsumeLater(message, 0);
+  expect((await reader.readNext()).value).toEqual(GIFT);
+});

@@ -309,9 +309,12 @@ export class DeadLetters<T> {
   async #schemaOf(message: Message<T>): Promise<SchemaInfo | undefined> {
     const { options, context } = this.#partition;
     if (!isMessage(message)) throw new InvalidMessageError("expected a received message", { topic: options.topic });
-    const { metadata } = ReceivedMessage.entryOf(message);
+    const { metadata, writer, positionEpoch } = ReceivedMessage.entryOf(message);
     const carried = this.#carriedSchemas.of(message.topic, metadata);
     if (carried !== undefined || !metadata.schemaVersion?.length) return carried;
+    // In another cluster, the version names another schema.
+    const hasSwitched = positionEpoch.clusterEpoch !== context.clusterEpoch?.();
+    if (writer?.info !== undefined || hasSwitched) return writer?.info;
     return findSchema(context.lookup, message.topic, metadata.schemaVersion);
   }
 

@@ -28,7 +28,7 @@ export interface EntrySource<T> {
   /** Set if decoding needs each message's writer schema. */
   readonly writers: WriterSchemas<T> | undefined;
   /** Replaced by each seek and cluster switch, after which earlier messages must not be acknowledged. */
-  positionEpoch: object;
+  positionEpoch: { readonly clusterEpoch?: number | undefined };
   /** Gives the application a copy of each payload, so that a retry or dead letter has the bytes as they were sent. */
   readonly copiesData: boolean;
   /** Set on a handler's retry topic. Returns a copy as it was first published. */
@@ -38,7 +38,7 @@ export interface EntrySource<T> {
 /** State shared by all messages of a received entry. */
 export interface ReceivedEntry<T> extends AckableEntry {
   readonly source: EntrySource<T>;
-  readonly positionEpoch: object;
+  readonly positionEpoch: EntrySource<T>["positionEpoch"];
   readonly ackSet: readonly Int64[] | undefined;
   readonly redeliveryCount: number;
   readonly metadata: MessageMetadata;
