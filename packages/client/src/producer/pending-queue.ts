@@ -218,7 +218,7 @@ export class PendingQueue {
         }
       }
       // Another producer with this name stored that id, such as an earlier run in the cluster that has taken over.
-      if (lastSequenceId > this.#highestWritten) op.needsPosition = true;
+      if (lastSequenceId > this.#highestWritten && op.sequenceId <= lastSequenceId) op.needsPosition = true;
       if (lastSequenceId < 0 && op.transaction !== undefined && op.writes > 0) op.mayBeInTransactionTwice = true;
       this.#ops.push(op);
     }

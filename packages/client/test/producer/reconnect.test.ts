@@ -174,6 +174,23 @@ describe("a producer that loses its connection", () => {
     expect(await outcomes([sent])).toEqual([result]);
   });
 
+  it("trusts a duplicate receipt for its first message, whose id follows an earlier run's", async () => {
+    const broker = new FakeBroker();
+    let lastSequenceId = 41;
+    broker.prepare = (connection) => {
+      connection.producerAnswer = { lastSequenceId };
+    };
+    const producer = await broker.create({ name: "mine", batchingEnabled: false });
+    broker.connection.close();
+    const sent = send(producer, { value: "a" });
+    await broker.reconnect();
+    await broker.clock.advance(1000);
+    lastSequenceId = 42;
+    broker.connection.close();
+    (await broker.reconnect()).receipt(42, -1, -1);
+    expect(await outcomes([sent])).toEqual(["sent"]);
+  });
+
   it("skips the sequence ids that another producer of the same name used meanwhile", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ name: "mine", batchingEnabled: false });
