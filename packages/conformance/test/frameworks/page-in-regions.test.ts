@@ -7,7 +7,7 @@ import { PulsarClient } from "@pulsewire/client";
 import { createPulsar } from "@pulsewire/express";
 import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import { PulsarWebSocketClient } from "@pulsewire/websocket";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 
 const topic = "tasks";
 const logger = { ...silentLogger };
@@ -66,4 +66,15 @@ it.each([0, 2])("reports a gap to a WebSocket reader of %i partitions only after
   expect(await readUpTo("b")).toEqual(["UNKNOWN_POSITION", "a", "b"]);
   await whileAway(() => east.send("c"));
   expect(await readUpTo("c")).toEqual(["c"]);
+
+  // During an outage, the page returns before the switch, and its reader opens after it.
+  await west.send("end");
+  const createReader = pulsar.client.createReader.bind(pulsar.client);
+  vi.spyOn(pulsar.client, "createReader").mockImplementationOnce((options, call) => {
+    const opening = createReader(options, call);
+    pulsar.client.updateServiceUrl(west.serviceUrl);
+    return opening;
+  });
+  await whileAway(() => {});
+  expect(await readUpTo("end")).toEqual(["UNKNOWN_POSITION", "x", "y", "z", "end"]);
 });

@@ -1,7 +1,7 @@
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import type { ClientOptions } from "@pulsewire/client";
 import express from "express";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { printedLines } from "../operator.ts";
 import { pulsarFor, serve } from "../serve.ts";
 import { EventClient } from "./event-client.ts";
@@ -22,7 +22,7 @@ describe.each(["sse", "sse.shared"])("%s in two regions", (kind) => {
     const id = (await page.take(2))[0]?.id;
     const resume = async (from: string | undefined): Promise<string | undefined> =>
       (await (await EventClient.connect(url, from)).take(1))[0]?.data;
-    return { client, page, id, resume };
+    return { client, url, page, id, resume };
   }
 
   it("reports a gap to a page that was away during a switch, or comes from the other region", async () => {
@@ -40,6 +40,17 @@ describe.each(["sse", "sse.shared"])("%s in two regions", (kind) => {
     client.updateServiceUrl(aliasOf(east.serviceUrl));
     expect(await resume(await finalId(page))).toContain("UNKNOWN_POSITION");
   });
+
+  if (kind === "sse")
+    it("ends a stream that was opening during a switch", async () => {
+      const { client, url, id, resume } = await start(east.serviceUrl, east.topic(), "standby");
+      const createReader = client.createReader.bind(client);
+      vi.spyOn(client, "createReader").mockImplementationOnce((options, call) => {
+        client.updateServiceUrl(aliasOf(east.serviceUrl));
+        return createReader(options, call);
+      });
+      expect(await resume(await finalId(await EventClient.connect(url, id)))).toContain("UNKNOWN_POSITION");
+    });
 
   it("without geoReplication, resumes on a server with another URL", async () => {
     const topic = east.topic();

@@ -31,6 +31,9 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   #topic = "";
   /** Set until the client has been told that its positions were from another region. */
   #isFromOtherRegion = false;
+  /** The region of the positions that the session resumes from. */
+  #regionId: MessageId | undefined;
+  #hasFailed = false;
   #peer: Peer | undefined;
   #delivery: ReaderDelivery | undefined;
 
@@ -51,8 +54,9 @@ export class ReaderHandler implements SessionHandler, SessionListener {
     isComplete: boolean,
     signal: AbortSignal,
   ): Promise<OwnReader> {
-    const { source, fallback = "latest" } = this.#settings;
-    this.#isFromOtherRegion = regionId !== undefined && regionIdOf(source)?.equals(regionId) === false;
+    const { fallback = "latest" } = this.#settings;
+    this.#regionId = regionId;
+    this.#isFromOtherRegion = this.#hasLeftRegion();
     const own = await (this.#isFromOtherRegion
       ? this.#reader.open(fallback, true, signal)
       : this.#reader.open(start, isComplete, signal));
@@ -67,11 +71,20 @@ export class ReaderHandler implements SessionHandler, SessionListener {
 
   open(peer: Peer): void {
     this.#peer = peer;
+    if (this.#hasFailed) {
+      this.onFailed();
+      return;
+    }
     for (const text of this.#unsent.splice(0)) peer.send(text);
     if (this.#reader.own?.gaps?.needsPositions !== true) this.#deliverTo(peer);
   }
 
   onReport(report: ReaderReport): void {
+    // The reader was opening during a switch, so it saw no change of history. The next session reports the gap.
+    if (report.start !== undefined && report.gap === undefined && !this.#isFromOtherRegion && this.#hasLeftRegion()) {
+      this.onFailed();
+      return;
+    }
     const json: ReaderReportJson = {
       report:
         report.start === undefined ? report : { ...report, ...this.#withRegion(report.start), countsConfirms: true },
@@ -80,6 +93,7 @@ export class ReaderHandler implements SessionHandler, SessionListener {
   }
 
   onFailed(): void {
+    this.#hasFailed = true;
     this.#peer?.end(1011, "failed to resume the reader");
   }
 
@@ -129,9 +143,13 @@ export class ReaderHandler implements SessionHandler, SessionListener {
     return this.#reader.close();
   }
 
+  #hasLeftRegion(): boolean {
+    return this.#regionId !== undefined && regionIdOf(this.#settings.source)?.equals(this.#regionId) === false;
+  }
+
   #withRegion(ids: readonly string[]): ReaderReport {
-    const regionId = regionIdOf(this.#settings.source);
-    const start = regionId === undefined ? ids : [regionId.toBase64(), ...ids];
+    this.#regionId = regionIdOf(this.#settings.source);
+    const start = this.#regionId === undefined ? ids : [this.#regionId.toBase64(), ...ids];
     if (!this.#isFromOtherRegion) return { start };
     this.#isFromOtherRegion = false;
     return { start, gap: "UNKNOWN_POSITION" };
