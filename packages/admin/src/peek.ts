@@ -92,12 +92,12 @@ export async function readFirstOf(topic: ClassicCall, id: MessageId): Promise<Pe
   return messagesOfEntry(await readEntry(topic, entryPath(topic.name, id)), topic.partitionIndex)[0];
 }
 
-/** Returns an entry's marker type. An entry that cannot be read may be a message, so it has none. */
-export async function readMarkerType(topic: ClassicCall, id: MessageId): Promise<number | undefined> {
+/** Returns false for an entry that cannot be read, because it may be a message. */
+export async function hasMarkerAt(topic: ClassicCall, id: MessageId): Promise<boolean> {
   const entry = await readEntry(topic, entryPath(topic.name, id)).catch((error: unknown) => {
     if (!(error instanceof PulsarAdminError)) throw error;
   });
-  return Number(entry?.headers["x-pulsar-marker-type"]) || undefined;
+  return Number(entry?.headers["x-pulsar-marker-type"]) > 0;
 }
 
 /** Returns whether the topic stores an entry that was published before a time. */

@@ -2,9 +2,7 @@
 
 import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -77,32 +75,31 @@ describe.skipIf(skipped)(`commands on two regions${skipped}`, { timeout: 180_000
   });
   afterAll(() => regions?.close());
 
-  it("removes cleared and replayed dead letters from the standby, and counts no markers", async () => {
-    const { dlq, options, connect, list, status, fail } = await prepare("standby", ["west", "east"]);
+  it("leaves the other cluster's dead letters alone, and says so", async () => {
+    const { dlq, connect, list, fail } = await prepare("standby");
     await fail(["east"], "a", "b");
-    expect((await cli("east", "subscriptions", "clear", dlq, "billing", "--yes")).stderr).not.toContain("warning");
-    await expect.poll(() => list("west"), WAIT).toEqual([]);
-
-    await fail(["east"], "c", "d");
-    await connect("east").createWorker({ ...options, handler() {} });
-    for (const name of BOTH) await expect.poll(() => status(name), WAIT).toMatchObject([{ deadLetters: 2 }]);
-    const second = String((await list("east"))[1]?.["key"]);
-    expect((await cli("east", "dead-letters", "replay", dlq, "--key", second)).stderr).toContain("west may still list");
-    expect((await cli("east", "dead-letters", "replay", dlq)).stderr).toBe("");
-    for (const name of BOTH) await expect.poll(() => status(name), WAIT).toEqual([]);
-    expect(await list("west")).toEqual([]);
+    const own = await connect("west").createProducer({ topic: dlq });
+    await own.send({ value: Buffer.from("only in west"), disableReplication: true });
+    expect((await cli("east", "dead-letters", "replay", dlq, "--key", "a")).stderr).toContain("stay in west");
+    expect((await cli("east", "subscriptions", "clear", dlq, "billing", "--yes")).stderr).toMatch(/not in west\n/u);
+    await using admin = new PulsarAdmin({ serviceUrl: regions.east.adminUrl });
+    expect((await admin.topics.getStats(dlq)).subscriptions["billing"]).toMatchObject({ isReplicated: false });
+    expect(await list("east")).toEqual([]);
+    expect(await list("west")).toHaveLength(3);
   });
 
-  it("clears only one cluster if the service URL is unreachable, and says so", async () => {
-    const { dlq, list, fail } = await prepare("standby");
-    await fail(["east"], "a");
-    const server = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
-    onTestFinished(() => void server.close());
-    await once(server, "listening");
-    const serviceUrl = `pulsar://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const flags = ["--service-url", serviceUrl, "--admin-url", regions.east.adminUrl, "--timeout", "3s", "--yes"];
-    expect((await cli("east", "subscriptions", "clear", dlq, "billing", ...flags)).stderr).toContain("not in west");
-    expect(await list("east")).toEqual([]);
+  it("removes replayed dead letters from the standby if the operator replicates them, and counts no markers", async () => {
+    const { dlq, options, connect, list, status, fail } = await prepare("standby", ["west", "east"]);
+    for (const name of BOTH) {
+      const path = `/admin/v2/${dlq.replace(":/", "")}/subscription/billing/replicatedSubscriptionStatus`;
+      await regions[name].admin.request("POST", path, { body: true });
+    }
+    await fail(["east"], "a", "b");
+    await connect("east").createWorker({ ...options, handler() {} });
+    for (const name of BOTH) await expect.poll(() => status(name), WAIT).toMatchObject([{ deadLetters: 2 }]);
+    expect((await cli("east", "dead-letters", "replay", dlq)).stderr).toContain("also removes dead letters in west");
+    for (const name of BOTH) await expect.poll(() => status(name), WAIT).toEqual([]);
+    expect(await list("west")).toEqual([]);
   });
 
   it("keeps a subscription replicated after a move and a reload", async () => {
@@ -111,7 +108,8 @@ describe.skipIf(skipped)(`commands on two regions${skipped}`, { timeout: 180_000
     await using admin = new PulsarAdmin({ serviceUrl: regions.east.adminUrl });
     const partition = `${topic}-partition-0`;
     for (const [command = "", ...rest] of [["seek", "earliest"], ["skip", "1", "--partition", "0"], ["clear"]]) {
-      await cli("east", "subscriptions", command, topic, "billing", ...rest, "--yes");
+      const { stderr } = await cli("east", "subscriptions", command, topic, "billing", ...rest, "--yes");
+      expect(stderr, command).toContain("not in west; later acknowledgements");
       await admin.topics.unload(partition);
       const { subscriptions } = await admin.topics.getStats(partition);
       expect(subscriptions["billing"], command).toMatchObject({ isReplicated: true });

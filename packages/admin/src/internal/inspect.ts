@@ -2,7 +2,7 @@
 import type { CallOptions, MessageId } from "@pulsewire/client";
 import type { PulsarAdmin } from "../admin.ts";
 import { ClassicCall, type PartitionReport } from "../classic-call.ts";
-import { type PeekedMessage, readFirstOf, readMarkerType } from "../peek.ts";
+import { hasMarkerAt, type PeekedMessage, readFirstOf } from "../peek.ts";
 import { policyClientOf } from "../policies/methods.ts";
 import { strandedSubscriptions } from "../scalable/migration.ts";
 import { TopicCall } from "../scalable/topic-call.ts";
@@ -24,15 +24,10 @@ export function inspectEntry(
   return readFirstOf(new ClassicCall(service, partition, options), id);
 }
 
-/** Returns an entry's marker type, or undefined for a message. */
-export function inspectMarker(
-  admin: PulsarAdmin,
-  partition: string,
-  id: MessageId,
-  options: CallOptions,
-): Promise<number | undefined> {
+/** Whether an entry is a broker's marker instead of a message. */
+export function isMarker(admin: PulsarAdmin, partition: string, id: MessageId, options: CallOptions): Promise<boolean> {
   const { service } = policyClientOf(admin.namespaces);
-  return readMarkerType(new ClassicCall(service, partition, options), id);
+  return hasMarkerAt(new ClassicCall(service, partition, options), id);
 }
 
 /** Returns the names of the subscriptions that a migration would leave behind. */

@@ -5,7 +5,6 @@ import { CommandError, exitCodeOf } from "../errors.ts";
 import { replicationBacklogs } from "../holdings.ts";
 import { collect, type Snapshot } from "../status/collect.ts";
 import { isStuck } from "../status/diagnose.ts";
-import { mayCountMarkers } from "../status/markers.ts";
 import { screenOf } from "../status/screen.ts";
 import { summarize } from "../status/summary.ts";
 import { counted, wrapped } from "../terminal/text.ts";
@@ -71,13 +70,9 @@ export async function status(context: Context, given: string | undefined, flags:
 
 /** A replicator is not listed among the subscriptions. */
 function replicationLines({ topics }: Snapshot): string[] {
-  const parts = [...topics.values()].flat();
-  const backlogs = parts.flatMap(({ stats }) => Object.values(replicationBacklogs(stats)));
+  const backlogs = [...topics.values()].flat().flatMap(({ stats }) => Object.values(replicationBacklogs(stats)));
   const total = backlogs.reduce((sum, each) => sum + each, 0);
-  return [
-    ...(total === 0 ? [] : [`Replication to other clusters has a backlog of ${total.toLocaleString("en-US")}`]),
-    ...(parts.some(({ stats }) => mayCountMarkers(stats)) ? ["Large counts may include replication markers"] : []),
-  ];
+  return total === 0 ? [] : [`Replication to other clusters has a backlog of ${total.toLocaleString("en-US")}`];
 }
 
 function failureOf({ failures }: Snapshot): CommandError | undefined {

@@ -1,6 +1,6 @@
 // Replicated subscriptions write marker entries to the topic. They count as backlog until a consumer passes them.
 import type { PersistentTopicInternalStats, TopicStats } from "@pulsewire/admin";
-import { inspectMarker, mapLimited } from "@pulsewire/admin/internal";
+import { isMarker, mapLimited } from "@pulsewire/admin/internal";
 import type { MessageId } from "@pulsewire/protocol";
 import { DEAD_LETTER_SUFFIX, parentTopicOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
@@ -8,7 +8,7 @@ import { otherClustersOf } from "../holdings.ts";
 import { Cursor, cursorStatsOf, entriesAfter } from "../messages/cursor.ts";
 
 /** Each entry takes a request, so a larger backlog stays as the broker reports it. */
-const MAX_ENTRIES = 1000;
+const MAX_ENTRIES = 100;
 
 /** Takes the markers out of the small backlogs that have no consumer. */
 export async function withoutMarkers(context: Context, topic: string, stats: TopicStats): Promise<TopicStats> {
@@ -25,12 +25,6 @@ export async function withoutMarkers(context: Context, topic: string, stats: Top
   return { ...stats, subscriptions: { ...stats.subscriptions, ...Object.fromEntries(await Promise.all(corrected)) } };
 }
 
-/** Whether a backlog was too large for {@link withoutMarkers}. */
-export function mayCountMarkers(stats: Pick<TopicStats, "subscriptions">): boolean {
-  const isLarge = Object.values(stats.subscriptions).some(({ msgBacklog }) => msgBacklog > MAX_ENTRIES);
-  return isLarge && otherClustersOf(stats).length > 0;
-}
-
 async function countMessages(
   { admin, signal }: Context,
   topic: string,
@@ -39,11 +33,14 @@ async function countMessages(
   backlog: number,
 ): Promise<number> {
   const cursor = new Cursor(cursorStatsOf(log, subscription));
-  const isMessage = async (id: MessageId) => (await inspectMarker(admin, topic, id, { signal })) === undefined;
+  const isMessage = async (id: MessageId) => !(await isMarker(admin, topic, id, { signal }));
   const ids: MessageId[] = [];
   for (const id of entriesAfter(log, cursor.markDelete)) {
     if (!cursor.hasAcknowledged(id) && ids.push(id) === backlog) break;
   }
+  // A snapshot follows each message within a second, so a topic without replicated subscriptions takes one request.
+  const last = ids.pop();
+  if (last === undefined || (await isMessage(last))) return backlog;
   if (parentTopicOf(topic).endsWith(`-${DEAD_LETTER_SUFFIX}`))
     return (await mapLimited(ids, isMessage)).filter(Boolean).length;
   // Any other backlog is shown in entries, so one message is enough to confirm it.

@@ -5,12 +5,10 @@ import { CommandError, codeOf } from "../../errors.ts";
 import { backlogOf } from "../../messages/backlog.ts";
 import { type Codec, WRITER_CODECS } from "../../messages/codec.ts";
 import { Cursor } from "../../messages/cursor.ts";
-import { isLocalOnly } from "../../messages/printer.ts";
 import { messagesWithId } from "../../messages/reading.ts";
 import type { DeadLetter } from "./failure.ts";
 import type { Filter } from "./filter.ts";
 import { ReplayedParts } from "./replayed-parts.ts";
-import { hasStandby, waitForUpdate } from "./standby.ts";
 import type { DeadLetterTopic } from "./topics.ts";
 
 /** Created on a dead letter topic that has no subscription. */
@@ -54,11 +52,9 @@ export async function* browse(context: Context, topic: DeadLetterTopic, filter: 
 /** Yields the matching dead letters as the subscription's only consumer. Creates it on a partition that lacks it. */
 export async function* claim(context: Context, topic: DeadLetterTopic, filter: Filter): AsyncGenerator<Claim> {
   const { subscription = REPLAY_SUBSCRIPTION } = topic;
-  for (const partition of topic.partitions) {
+  for (const { name, subscriptions, end } of topic.partitions) {
     if (filter.isDone) return;
-    const { name, subscriptions, end, otherClusters } = partition;
-    const replicates = await hasStandby(context, partition, subscription);
-    const consumer = await attach(context, name, subscription, replicates);
+    const consumer = await attach(context, name, subscription);
     if (consumer === undefined) throw busyError(name, subscription);
     if (!subscriptions.has(subscription)) {
       context.terminal.note(`Created subscription "${subscription}" of ${name} on ${context.cluster}`);
@@ -66,7 +62,6 @@ export async function* claim(context: Context, topic: DeadLetterTopic, filter: F
     // Fetched after attaching, when no other replay can change them.
     const cursor = await Cursor.fetch(context, name, subscription);
     const parts = await ReplayedParts.fetch(context, name, subscription, cursor);
-    let lastReplicated: MessageId | undefined;
     for await (const group of backlogOf(context, { name, end }, cursor, async () => consumer)) {
       // A batch only leaves the backlog once one consumer has acknowledged all of it.
       const earlier = group.filter((message) => parts.has(message));
@@ -79,15 +74,9 @@ export async function* claim(context: Context, topic: DeadLetterTopic, filter: F
         settle: async (replayed) => {
           await consumer.acknowledge([...earlier, ...replayed]);
           await parts.record(group, replayed);
-          lastReplicated = replayed.findLast((message) => !isLocalOnly(message))?.messageId ?? lastReplicated;
         },
       };
       if (filter.isDone) break;
-    }
-    if (lastReplicated !== undefined && otherClusters.length > 0) {
-      const isUpdated = replicates && (await waitForUpdate(context, name, subscription, lastReplicated));
-      const problem = `${otherClusters.join(", ")} may still list these dead letters of ${name}`;
-      if (!isUpdated) context.terminal.note(`warning: ${problem}; check with "dead-letters list" there`);
     }
     await consumer.close();
   }
@@ -115,7 +104,6 @@ async function attach(
   { client, signal }: Context,
   topic: string,
   subscription: string,
-  replicateSubscriptionState = false,
 ): Promise<Consumer<Codec> | undefined> {
   try {
     return await client.subscribe(
@@ -123,7 +111,6 @@ async function attach(
         topic,
         subscription,
         subscriptionInitialPosition: "Earliest",
-        replicateSubscriptionState,
         schema: WRITER_CODECS,
         cryptoFailureAction: "CONSUME",
         forceTopicCreation: false,

@@ -1,6 +1,7 @@
 import { reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../../context.ts";
 import { CommandError, EXIT, exitCodeOf } from "../../errors.ts";
+import { isLocalOnly } from "../../messages/printer.ts";
 import { counted } from "../../terminal/text.ts";
 import type { DeadLetter } from "./failure.ts";
 import { Filter, type FilterFlags } from "./filter.ts";
@@ -42,6 +43,23 @@ export async function replay(context: Context, name: string | undefined, flags: 
   }
 }
 
+/** Only the operator may replicate the subscription: its position also skips the other clusters' own dead letters. */
+function warnAboutCopies(
+  { terminal }: Context,
+  { topic, partitions, subscription = REPLAY_SUBSCRIPTION }: DeadLetterTopic,
+): void {
+  const others = [...new Set(partitions.flatMap(({ otherClusters }) => otherClusters))].join(", ");
+  if (others === "") return;
+  const command = `pulsar-admin topics set-replicated-subscription-status --enable -s ${subscription} ${topic}`;
+  terminal.note(
+    partitions.some(({ subscriptions }) => subscriptions.get(subscription)?.["isReplicated"] === true)
+      ? `Subscription "${subscription}" of ${topic} is replicated, so this also removes dead letters in ${others}, ` +
+          'up to the oldest that remains here; check with "dead-letters list" there'
+      : `warning: the copies of these dead letters stay in ${others}, and a replay there would repeat them. ` +
+          `If no cluster has dead letters of its own, "${command}" makes later replays remove the copies`,
+  );
+}
+
 /** Takes dead letters through the steps of a replay, and counts the results. */
 class Replay {
   replayed = 0;
@@ -73,7 +91,12 @@ class Replay {
   }
 
   async replay(topic: DeadLetterTopic): Promise<void> {
+    let isWarned = false;
     for await (const claimed of claim(this.#context, topic, this.#filter)) {
+      if (!isWarned && !claimed.messages.every(isLocalOnly)) {
+        isWarned = true;
+        warnAboutCopies(this.#context, topic);
+      }
       await this.#replayGroup(claimed);
       this.#throwIfStopped();
     }

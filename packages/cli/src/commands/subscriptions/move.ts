@@ -10,7 +10,6 @@ import { type Loss, totalLoss } from "../../loss.ts";
 import { parseId, partitionOf } from "../../messages/receiving.ts";
 import { seekLoss } from "../../seek-loss.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn } from "../../topic-stats.ts";
-import { clearWithStandby } from "../dead-letters/clear.ts";
 import { ReplayedParts } from "../dead-letters/replayed-parts.ts";
 import * as scalable from "../scalable-subscriptions.ts";
 import { backlogOf, describe, type Found, find, notFound, withCompacted } from "./find.ts";
@@ -21,7 +20,6 @@ export async function clear(context: Context, topic: string, subscription: strin
     verbs: ["Clear", "Cleared"],
     count: backlogOf,
     move: async (found) => {
-      if (clustersBeside(found).length > 0 && (await clearWithStandby(context, topic, subscription))) return;
       if (isScalable(topic)) await admin.scalableTopics.clearBacklog(topic, subscription, { signal });
       // A non-persistent topic has no backlog, and Apache Pulsar answers with a server error.
       else if (!isNonPersistent(topic)) await admin.topics.skipAllMessages(topic, subscription, { signal });
@@ -177,21 +175,18 @@ function requirePersistent(topic: string): void {
     throw new CommandError(`${topic} is not persistent, so it stores no messages`, EXIT.usage);
 }
 
-function clustersBeside({ state }: Found): string[] {
-  return [...new Set(state.partitions.flatMap(({ stats }) => otherClustersOf(stats ?? {})))];
-}
-
 /** Pulsar does not replicate a move. It also drops the stored replicated flag, which shows once the topic is reloaded. */
 async function finishReplicatedMove(
   { admin, signal, terminal }: Context,
-  found: Found,
+  { state, cursors }: Found,
   subscription: string,
 ): Promise<void> {
-  const others = clustersBeside(found).join(", ");
+  const others = [...new Set(state.partitions.flatMap(({ stats }) => otherClustersOf(stats ?? {})))].join(", ");
   if (others === "") return;
-  terminal.note(`warning: this moves the subscription only in this cluster, and not in ${others}`);
-  await mapLimited(found.cursors, async ({ partition, stats }) => {
-    if (stats["isReplicated"] !== true) return;
+  const replicated = cursors.filter(({ stats }) => stats["isReplicated"] === true);
+  const later = replicated.length === 0 ? "" : "; later acknowledgements remove any skipped messages there too";
+  terminal.note(`warning: this moves the subscription only in this cluster, and not in ${others}${later}`);
+  await mapLimited(replicated, async ({ partition }) => {
     const path = `${subscriptionPath(partition, subscription)}/replicatedSubscriptionStatus`;
     await admin.request("POST", path, { body: true, signal }).catch((error: unknown) => {
       terminal.note(`warning: ${describe(partition, subscription)} may stop being replicated: ${reasonOf(error)}`);
