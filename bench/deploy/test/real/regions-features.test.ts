@@ -5,7 +5,7 @@ import { workerTopics } from "@pulsewire/admin";
 import { defaultSettings, quickStart, type Regions, type Standalone, startRegions } from "@pulsewire/apache-pulsar";
 import { type ClientOptions, identityOf, PulsarClient, RetryLaterError, Schema } from "@pulsewire/client";
 import { createCaller } from "@pulsewire/client/requests";
-import { PulsarServer } from "@pulsewire/nestjs";
+import { PulsarServer, type PulsarServerOptions } from "@pulsewire/nestjs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { until } from "../../src/fleet/until.ts";
 import { freeze, stall } from "../../src/regions/faults.ts";
@@ -244,10 +244,14 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
 
   describe("a request", () => {
     /** Returns the keys of the requests that have run. Replies with the cluster's URL. */
-    async function serve(cluster: Standalone, mode: Mode, acceptReplicatedRequests?: boolean): Promise<string[]> {
+    async function serve(
+      cluster: Standalone,
+      mode: Mode,
+      options: Partial<PulsarServerOptions> = {},
+    ): Promise<string[]> {
       const keys: string[] = [];
       const client = connect(cluster, mode);
-      const server = new PulsarServer({ client, namespace, subscription: "billing", acceptReplicatedRequests });
+      const server = new PulsarServer({ client, namespace, subscription: "billing", ...options });
       server.addHandler("orders", ({ key }: { key: string }) => {
         keys.push(key);
         return Promise.resolve(cluster.serviceUrl);
@@ -269,11 +273,42 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
       expect(runs).toEqual([["a"], ["b"]]);
     });
 
+    it("is answered once with atMostOnce, while its caller and service switch at different moments", async () => {
+      const clients = [connect(east, "standby"), connect(east, "standby")] as const;
+      const runs = await serve(east, "standby", {
+        client: clients[1],
+        acceptReplicatedRequests: true,
+        atMostOnce: true,
+      });
+      const caller = createCaller({ client: clients[0], replyTopic: `${namespace}/api-replies` });
+      const keys = numbered(400);
+      const switches = [
+        [0, west],
+        [1, west],
+        [1, east],
+        [0, east],
+      ] as const;
+      const failures = [];
+      for (const [index, key] of keys.entries()) {
+        failures.push(
+          caller.requestFrom(price.named(topic), { key, version: 1 }).then(
+            () => [],
+            (error) => `${key}: ${error}`,
+          ),
+        );
+        const next = switches[index / 80 - 1];
+        if (next !== undefined) clients[next[0]].updateServiceUrl(next[1].serviceUrl);
+        await sleep(40);
+      }
+      expect((await Promise.all(failures)).flat()).toEqual([]);
+      expect(runs.toSorted()).toEqual(keys);
+    });
+
     it.each([
       ["no geoReplication", undefined, undefined],
       ["acceptReplicatedRequests", "independent", true],
     ] as const)("reaches a service with %s that runs only in the other region", async (_, mode, accepts) => {
-      await serve(west, mode, accepts);
+      await serve(west, mode, { acceptReplicatedRequests: accepts });
       expect(await request(east, "a")).toBe(west.serviceUrl);
     });
   });
