@@ -1,4 +1,5 @@
 import type { CommandGetOrCreateSchema, Schema } from "@pulsewire/protocol";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { beforeEach, expect, it } from "vitest";
 import { createProducer } from "../../src/create/create-producer.ts";
 import { IncompatibleSchemaError } from "../../src/errors.ts";
@@ -159,6 +160,24 @@ it("fails only the pending message whose schema the next broker rejects", async 
   await broker.clock.advance(1);
   broker.connection.receiptAll();
   expect(await outcomes(sends)).toEqual(["sent", "INCOMPATIBLE_SCHEMA", "sent"]);
+});
+
+it("ignores a schema rejection from a broker that it has just left", async () => {
+  const sends = await reconnectWithSends();
+  await broker.clock.advance(1000);
+  // The rejection waits for a lookup of the conflicting version, which outlasts the connection.
+  const lookup = new Deferred<undefined>();
+  broker.context.lookup.schema = () => lookup.promise;
+  registered[1]?.answer(new IncompatibleSchemaError("from the previous cluster", { topic: TOPIC }));
+  await broker.clock.advance(1);
+  broker.connection.close();
+  await broker.reconnect();
+  lookup.resolve(undefined);
+  await reactions();
+  registered[2]?.answer(VERSION);
+  await reactions();
+  broker.connection.receiptAll();
+  expect(await outcomes(sends)).toEqual(["sent", "sent", "sent"]);
 });
 
 it("keeps blocked messages behind held ones when a schema is rejected", async () => {
