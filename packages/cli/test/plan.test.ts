@@ -126,7 +126,7 @@ it("says what it has done if it fails halfway, and completes the rest in the nex
 
 it("names the clusters of a topic policy to a role that is no superuser, and still exits with 0", async () => {
   const forward = async ({ url = "" }: IncomingMessage, response: ServerResponse): Promise<void> => {
-    if (url.includes("/brokers/")) return void response.writeHead(403).end();
+    if (url.includes("/brokers/") || url.endsWith("/denied/replication")) return void response.writeHead(403).end();
     if (url.endsWith("/copied/replication")) return void response.end('["west","east"]');
     const answer = await fetch(pulsar.webServiceUrl + url);
     response.writeHead(answer.status).end(await answer.text());
@@ -134,10 +134,12 @@ it("names the clusters of a topic policy to a role that is no superuser, and sti
   const proxy = createServer((request, response) => void forward(request, response)).listen(0, "127.0.0.1");
   onTestFinished(() => void proxy.close());
   await once(proxy, "listening");
-  const source = 'export default { api: { topic: "copied", subscriptions: ["s"] } };';
+  const source = 'export default { api: ["copied", "denied"].map((topic) => ({ topic, subscriptions: ["s"] })) };';
   expect((await run("c.mjs", source, "apply")).stderr).not.toContain("replicated");
   const adminUrl = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-  expect(await run("c.mjs", source, "plan", "--admin-url", adminUrl)).toEqual({
+  const planned = await run("c.mjs", source, "plan", "--admin-url", adminUrl);
+  expect(planned.stderr).not.toContain("cannot check");
+  expect(planned).toEqual({
     code: 0,
     stdout: "",
     stderr: expect.stringMatching(/default\/copied is replicated between the clusters east and west.*Each needs/u),
