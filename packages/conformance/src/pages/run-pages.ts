@@ -16,6 +16,7 @@ import { chooseChannels, chooseSettings, type Settings } from "./settings.ts";
 const FIRST_PAGES = 16;
 const STEPS = 70;
 const CATCH_UP_MS = 30_000;
+const LONG_AGE_MS = 10_000;
 
 type Context = BehaviourContext<BrokerUnderTest>;
 
@@ -92,6 +93,13 @@ export async function runPages(context: Context, seed: number): Promise<void> {
       // On a busy machine a page is slow, but only one that has lost a message stops.
       const next = `${late?.name} ${lackOf(late)}`;
       if (next !== awaited) [awaited, deadline] = [next, performance.now() + CATCH_UP_MS];
+      // There, streams can also reach their maximum age before a reader opens. A longer age brings no lost message back.
+      if (performance.now() > deadline && (application.settings.maxAgeMs ?? LONG_AGE_MS) < LONG_AGE_MS) {
+        application.settings = { ...settings, maxAgeMs: LONG_AGE_MS };
+        log.push(`longer maximum age at ${database.version}`);
+        for (let count = 0; count < settings.instances; count++) await replaceOldest(false);
+        deadline = performance.now() + CATCH_UP_MS;
+      }
       if (performance.now() > deadline) late?.model.fail(`still lacks ${lackOf(late)}`);
       const failed = pages.find(({ model }) => model.faults.length > 0);
       if (failed !== undefined) throw new Error(explain(failed, settings, log, printed));

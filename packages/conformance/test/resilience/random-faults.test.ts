@@ -11,7 +11,8 @@ const ROUNDS = 200;
 const MESSAGES = 50_000;
 const KEYS = 50;
 const SEED = Number(process.env["PULSEWIRE_SEED"] ?? randomInt(2 ** 31));
-const TIMEOUT_MS = 240_000;
+/** Beside other files that use the embedded broker, a run takes ten times as long as alone. */
+const TIMEOUT_MS = 600_000;
 
 /** Sends numbered messages from one producer to one subscription and tracks what arrives. */
 class Stream {

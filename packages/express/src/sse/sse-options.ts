@@ -82,7 +82,7 @@ export interface SseOptions<Topic = string, Received = Message<Uint8Array>> {
    * again. Minimum 1. Unlimited by default, because not every client reconnects.
    *
    * The stream ends with a `pulsewire-position` event, unless an event has already carried that id. The client
-   * reconnects within 250 ms.
+   * reconnects within 250 ms. Allow several seconds, or a client that is behind may not catch up on a busy server.
    */
   readonly maxAgeMs?: number | undefined;
   /** Maximum concurrent clients. Further clients get a 503. Default 1000, minimum 1. */
