@@ -64,6 +64,10 @@ export interface OAuth2AuthenticationOptions {
  * Requests to the issuer back off while they fail, and while brokers reject new tokens. An issuer that is unavailable
  * causes a retryable ConnectError, and one that refuses the credentials an AuthenticationError.
  *
+ * A connection waits 250 ms for a slow refresh before it uses the current token, or up to 3 seconds if that token was
+ * rejected or is about to expire. Without a usable `expires_in`, the lifetime comes from the token's `exp` claim.
+ * Without either, the token is used until a broker rejects it.
+ *
  * Redirects from `https://` to `http://` are refused, and the token request follows a redirect only within the same
  * origin.
  */
