@@ -43,6 +43,6 @@ export const LIMITS: readonly Limit[] = [
     // A broker deletes an empty ledger when it loads the topic again.
     applies: ({ hasEmptyTopic = false }, { name }) => hasEmptyTopic && /unload|unavailable|with data/.test(name),
     checks: ["reports no expiry"],
-    doc: "reference/websocket.md#gaps",
+    doc: "reference/gaps.md#false-alarms",
   },
 ];

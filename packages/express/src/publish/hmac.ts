@@ -36,6 +36,9 @@ export function hmacHeaderOf(verify: object): string | undefined {
  * It accepts hex in either case, base64 and base64url, with or without the prefix, also in a list of signatures. It
  * rewrites a valid header with `prefix` and `encoding`, so that later code can detect a replay by its signature.
  *
+ * Hex may have dashes between its bytes, base64 may be unpadded or percent-encoded, and either may be quoted or follow
+ * the algorithm's name (`sha256=`). A list is separated by commas, semicolons or spaces, and needs one valid entry.
+ *
  * @throws InvalidConfigurationError
  */
 export function hmac(options: HmacOptions): (request: Request, rawBody: Buffer) => boolean {

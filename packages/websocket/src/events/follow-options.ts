@@ -14,7 +14,8 @@ export interface EventMessage<Value = string> {
   readonly type: string;
   /**
    * The key of a message without a value, which says what was deleted. A route sends it if it has `channels` or
-   * `snapshot`, or streams all the values of a definition. Other messages arrive without their key.
+   * `snapshot`, or streams all the values of a definition. Other messages arrive without their key, which may be
+   * private.
    */
   readonly key?: string;
 }
@@ -31,7 +32,10 @@ export interface EventGap {
 
 /** Options for {@link followEvents}. Only `onMessage` is required. */
 export interface FollowEventsOptions<Value = string> {
-  /** Validates and types each value. An invalid one becomes a gap. Omit it if the route's `map` sends another shape. */
+  /**
+   * Validates and types each value. An invalid one becomes a gap. Omit it if the route's `map` sends another shape, or
+   * if the schema is Avro or Protobuf, whose values arrive as JSON text.
+   */
   readonly topic?: TopicDefinition<Value> | undefined;
   /** Sent as `Authorization: Bearer`. A function is called for each connection. */
   readonly token?: TokenSource | undefined;
