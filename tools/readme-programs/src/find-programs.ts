@@ -34,8 +34,7 @@ export function findPrograms(): readonly FoundProgram[] {
       name: `${prefix}-${program.line}`,
     }));
   });
-  const nestTests = [findNestTest("nestjs", "Testing"), findNestTest("from-rabbitmq-and-nats", "Move the tests")];
-  return [...programs, ...nestTests, findRequestsProgram(), findLockedDownProgram()];
+  return [...programs, findNestTest(), findRequestsProgram(), findLockedDownProgram()];
 }
 
 /** Returns the tutorial's files except its test. They import each other, so each keeps the name in its first line. */
@@ -46,12 +45,13 @@ export function findTutorialFiles(): readonly FoundProgram[] {
   });
 }
 
-/** Returns a NestJS guide's test, joined to the service that it tests. */
-function findNestTest(guideName: string, title: string): FoundProgram {
-  const document = `docs/${guideName}.md`;
+/** Returns the NestJS testing guide's test, joined to the service that it tests. */
+function findNestTest(): FoundProgram {
+  const document = "docs/nestjs-testing.md";
+  const title = "Testing a NestJS service";
   const guide = readFileSync(join(repository, document), "utf8");
-  const [service] = extractPrograms(guide);
-  const test = /```ts fragment\n(.*?)```/su.exec(guide.split(`## ${title}\n`)[1] ?? "")?.[1];
+  const [service] = extractPrograms(readFileSync(join(repository, "docs/nestjs.md"), "utf8"));
+  const test = /```ts fragment\n(.*?)```/su.exec(guide)?.[1];
   if (service === undefined || test === undefined) throw new Error(`${document} has no service or no test`);
   const source = [
     'import { afterAll, beforeAll, expect, it } from "vitest";',
@@ -59,7 +59,7 @@ function findNestTest(guideName: string, title: string): FoundProgram {
     // The service already imports the module.
     withoutLocalImports(test).replace(", PulsarModule }", " }"),
   ].join("\n");
-  return { ...service, title, document, name: `docs-${guideName}-test`, runner: "vitest", source, steps: [] };
+  return { ...service, title, document, name: "docs-nestjs-test", runner: "vitest", source, steps: [] };
 }
 
 /** The guide to requests leaves this to the NestJS guide. */

@@ -12,7 +12,10 @@ import { routeRequest } from "./unstored.ts";
 
 /** Options for {@link createCaller}. */
 export interface CallerOptions {
-  /** The client to send with. Closing it also ends the caller's requests. */
+  /**
+   * The client to send with. While its `close()` waits for a worker's handler, that handler can send requests. Pending
+   * requests then reject with AlreadyClosedError.
+   */
   readonly client: PulsarClient;
   /**
    * The topic for replies. Set it if the cluster creates no topics, or grants by topic. All replicas of a service can

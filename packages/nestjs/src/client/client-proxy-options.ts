@@ -71,7 +71,10 @@ export interface PulsarClientProxyOptions<Topic = string> {
    * is never published, but one that times out later may be.
    */
   readonly producer?: ProducerSettings | undefined;
-  /** Per-topic producer overrides, keyed by pattern or by a definition's name: `[orders.name]`. */
+  /**
+   * Per-topic producer overrides, keyed by pattern or by a definition's name: `[orders.name]`. A definition cannot be
+   * combined with a `schema` here, but replaces the default in `producer`.
+   */
   readonly producers?: Readonly<Record<string, ProducerSettings>> | undefined;
   /** Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. */
   readonly maxProducers?: number | undefined;

@@ -88,6 +88,8 @@ interface Open {
  * request on subscription and emits the replies, in the subscriber's async context. Messages to one topic are published
  * in that order. Closing fails pending requests with AlreadyClosedError. The next call reopens the proxy, unless it was
  * given a `PulsarClient` that is now closed.
+ *
+ * A value is encoded once the proxy is connected, so don't change it until the call has ended.
  */
 export class PulsarClientProxy extends ClientProxy {
   readonly #options: ResolvedProxyOptions;
@@ -223,7 +225,7 @@ export class PulsarClientProxy extends ClientProxy {
   /**
    * Sends a definition's request, and resolves with its reply, or the last of several. Rejects with the service's error
    * like {@link send}, or with SchemaSerializationError if it finds the value or a reply invalid. If the request has no
-   * input, pass undefined.
+   * input, pass undefined. If the handler sends no reply, the call rejects, unless `reply` accepts undefined.
    */
   async requestFrom<Input, Reply>(
     request: RequestDefinition<unknown, Input, Reply>,

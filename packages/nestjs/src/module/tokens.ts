@@ -51,6 +51,7 @@ export function InjectPulsarProxy(connection?: string): Injection {
 
 /**
  * Prefer `PulsarClientProxy.publishTo()`, whose value is typed by its definition. This injects the client's own `Producer`.
+ * The compiler does not compare the parameter's type with the definition, but values are validated at run time.
  *
  * @param topic as written in `PulsarModule.forFeature`
  */

@@ -85,7 +85,10 @@ export interface PulsarConsumerOptions extends ProtectionOptions {
   readonly unhandled?: UnhandledPolicy | undefined;
   /** Handler timeout in milliseconds. Default 0 (none). */
   readonly handlerTimeoutMs?: number | undefined;
-  /** Decodes payloads with this schema instead of as JSON. */
+  /**
+   * Decodes payloads with this schema instead of as JSON. A topic definition replaces the server's schema, and cannot
+   * be combined with a handler's.
+   */
   readonly schema?: Schema<unknown> | undefined;
   /**
    * Additional consumer options, e.g. `cryptoKeyReader` for encrypted messages.
@@ -113,7 +116,7 @@ export interface PulsarConsumerOptions extends ProtectionOptions {
 export interface PulsarHandlerOptions extends PulsarConsumerOptions {
   /**
    * Identifies the handler in metrics, the server's `handlers` option and `PulsarHandlers`. `@PulsarEvent` and
-   * `@PulsarRequest` default to the class and method: `Orders.store`.
+   * `@PulsarRequest` default to the class and method: `Orders.store`. With Nest's own decorators, set it yourself.
    */
   readonly name?: string | undefined;
   /** False leaves the handler stopped until its `start()` is called: see `PulsarHandlers`. Default true. */

@@ -42,10 +42,10 @@ UseFilters(sentryFilter)(Billing);
 await app.listen();
 `;
 
-it("gives each message its own Sentry scope with the recipe of the NestJS guide", async () => {
-  const document = "docs/nestjs.md";
+it("gives each message its own Sentry scope with the recipe of the NestJS reference", async () => {
+  const document = "docs/reference/nestjs.md";
   const recipe = /# Sentry\n.*?```ts fragment\n(.*?)```/su.exec(readFileSync(join(repository, document), "utf8"))?.[1];
-  if (recipe === undefined) throw new Error("the guide has no Sentry recipe");
+  if (recipe === undefined) throw new Error("the reference has no Sentry recipe");
   const topic = "persistent://public/default/orders";
   const steps: Step[] = [
     { kind: "send", topic, value: '{"customer":"c7"}' },
