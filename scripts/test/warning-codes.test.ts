@@ -9,10 +9,11 @@ const INTRODUCTION = `<!-- Generated from ${TABLE} by \`pnpm sync-warnings\`. --
 
 # Warnings
 
-Warnings go to your \`logger\`, with their \`code\` among the fields. Without a logger, they become process warnings named
-\`PulsewireWarning\`, or go to the console in a browser. Match on the code, because the text may change.
-A warning that belongs to no client, such as one from \`Schema.json()\`, is always a process warning.
-[Most repeats are limited](../operations.md#logs). NestJS also [uses its own logger](nestjs.md#logs).`;
+This page lists the \`code\` of every warning. Match on the code, because the text may change.
+
+Warnings go to your [logger](../monitoring.md#logs). Without a logger, they become process warnings named
+\`PulsewireWarning\`, or go to the console in a browser. A warning that belongs to no client, such as one from
+\`Schema.json()\`, is always a process warning.`;
 
 const table = readFileSync(join(root, TABLE), "utf8").split("\n");
 const lines = table.slice(table.indexOf("interface Warnings {") + 1, table.indexOf("}"));

@@ -4,10 +4,10 @@ export type WarningCode = keyof Warnings;
 // A type, so its text reaches no bundle. `pnpm sync-warnings` generates docs/reference/warnings.md from it.
 interface Warnings {
   // Any part
-  PULSEWIRE_CALLBACK_FAILED: "An event listener, an interceptor, a hook or another callback threw. In the gateway, a key reader may have had no key.";
+  PULSEWIRE_CALLBACK_FAILED: "An event listener, an interceptor, a hook or another callback threw. In the gateway, it can also mean that an encryption key is missing.";
   PULSEWIRE_FAILURE_SUMMARY: "Counts the frequent failures that were not printed one by one.";
   PULSEWIRE_IGNORED_OPTION: "An option has no effect. Correct or remove it.";
-  PULSEWIRE_MIXED_VERSIONS: "A client comes from an older release than the package that uses it. [Upgrade all packages together](../upgrading.md).";
+  PULSEWIRE_MIXED_VERSIONS: "The client's version differs from that of the package that uses it. [Upgrade all packages together](../upgrading.md).";
   PULSEWIRE_REFUSED: "The broker refuses a credential, grant or schema. Apply the printed remedy. No restart is needed.";
   // Connections
   PULSEWIRE_BROKER_UNREACHABLE: "The client cannot connect, and keeps trying. Correct `serviceUrl`, or start a broker with `npx pulsewire broker`.";
@@ -20,18 +20,18 @@ interface Warnings {
   // Sending and schemas
   PULSEWIRE_JSON_SCHEMA: "A `definition` is JSON Schema, but must be Avro. Pass a [validator](../schemas.md#json) in its place.";
   PULSEWIRE_NO_SCHEMA: "The client [cannot describe your validator](schema-compatibility.md#validators-that-register-no-schema), so the broker checks no changes to it.";
-  PULSEWIRE_SCHEMA_MISMATCH: "The topic's schema allows messages that your validator rejects. Accept them, unless [no producer writes them](schema-compatibility.md#schemas-of-other-clients).";
+  PULSEWIRE_SCHEMA_MISMATCH: "The topic's schema allows messages that your validator rejects. Make the validator accept them, unless [no producer writes them](schema-compatibility.md#schemas-of-other-clients).";
   PULSEWIRE_SEND_FAILED: "A proxy could not publish an event, or a caller could not check its `checkRoutes` or subscribe to its `replyTopic`.";
   PULSEWIRE_UNKNOWN_FIELD: "A message was sent with an unknown field, which is ignored. Check its spelling.";
   // Receiving
   PULSEWIRE_BATCH_CHECK_DENIED: "Handled batches may be redelivered after a topic unload. Grant `consume` on the namespace, or set the broker's `acknowledgmentAtBatchIndexLevelEnabled`.";
-  PULSEWIRE_CONSUMER_FAILED: "A listener has lost its topic. Fix the cause, and subscribe again. A table view that cannot reload also prints this, and keeps trying.";
+  PULSEWIRE_CONSUMER_FAILED: "A consumer with a listener can no longer read its topic. Fix the cause, and subscribe again. A table view that cannot reload also prints this, and keeps trying.";
   PULSEWIRE_DELAY_IGNORED: 'Only Shared and Key_Shared subscriptions of persistent topics delay messages. Readers, event streams and `ordering: "topic"` get them at once.';
   PULSEWIRE_DISCONNECTED: "A topic has been unavailable for 5 s. If the broker is up, check the credentials and permissions. The client's `logger` gets each attempt's error.";
-  PULSEWIRE_HISTORY_CHANGED: "A non-durable subscription found [another history](receiving.md#another-history), so it may repeat or skip messages.";
+  PULSEWIRE_HISTORY_CHANGED: "The topic's [message ids have changed](receiving.md#another-history), as after a cluster switch. A non-durable subscription may repeat or skip messages.";
   PULSEWIRE_LISTENER_ERROR: "A consumer's `messageListener` threw. The `listenerError` event reports each failure.";
   PULSEWIRE_RECONNECTED: "A topic is available again after `PULSEWIRE_DISCONNECTED`.";
-  PULSEWIRE_SUBSCRIPTION_MOVED: "A [durable subscription](receiving.md#durable-subscriptions) that starts at `Latest` has moved to another cluster. If it was missing there, it has skipped messages.";
+  PULSEWIRE_SUBSCRIPTION_MOVED: "A [durable subscription](receiving.md#durable-subscriptions) that starts at `Latest` has moved to another cluster. If the subscription did not exist there, it has skipped the stored messages.";
   PULSEWIRE_SUBSCRIPTION_NAME: "The name is [unsafe on a scalable topic](scalable-topics.md#names). Unless the subscription is Shared, it stops when a segment splits. Drain it with a Shared consumer, and use another name.";
   PULSEWIRE_TOPIC_CLOSED: "A consumer was on a [closed topic](receiving.md#closed-topics), and has subscribed again.";
   PULSEWIRE_UNACKED_LIMIT: "Delivery has stopped because too many messages are unacknowledged. Call `acknowledge()` or `negativeAcknowledge()` for every message.";
@@ -39,31 +39,31 @@ interface Warnings {
   PULSEWIRE_CIRCUIT_CLOSED: "The [circuit breaker](circuit-breaker.md) has closed, and the handler runs normally again.";
   PULSEWIRE_CIRCUIT_OPEN: "Many messages failed in a row, so the handler waits. Check the services that it calls.";
   PULSEWIRE_HANDLER_FAILED: "A handler failed, or a message or reply is invalid. The `failed` event reports each failed attempt.";
-  PULSEWIRE_SUBSCRIPTION_NOT_REPLICATED: "A handler's client has a `serviceUrlProvider`, but the other cluster would not know what it has handled. Set up a [standby](../regions.md#a-standby-region).";
-  PULSEWIRE_ID_NOT_REPLICATED: "A replicated subscription got a message without a stored id, so `context.id` changes in a failover. Let the named producer [store one](regions.md#message-ids).";
+  PULSEWIRE_SUBSCRIPTION_NOT_REPLICATED: "A handler's client has a `serviceUrlProvider`, but its acknowledgements are not replicated to the other cluster. Set up a [standby](../regions.md#a-standby-region).";
+  PULSEWIRE_ID_NOT_REPLICATED: "A replicated subscription got a message without a stored id, so `context.id` changes in a failover. Let the named producer [store ids](regions.md#message-ids).";
   PULSEWIRE_RETRY_REPLICATED: "A handler got another cluster's retry, although its subscription is not replicated. Set [`geoReplication`](../regions.md) in every region.";
-  PULSEWIRE_MIXED_KEY_GROUPS: "The named producer has other `keyGroups`, so keys can run out of order. Give [all publishers the same number](../key-groups.md#switch-an-existing-topic).";
+  PULSEWIRE_MIXED_KEY_GROUPS: "The named producer has a different `keyGroups`, so a key's messages can run out of order. Give [all publishers the same number](../key-groups.md#switch-an-existing-topic).";
   PULSEWIRE_MIXED_KEYS: 'A batch has several keys, which breaks their order across instances. Set `batchingType: "KeyBased"` on the producer.';
   PULSEWIRE_START_DELAYED: "A NestJS server could not yet subscribe or declare its topics, and [keeps trying](nestjs.md#starting-without-a-broker).";
   PULSEWIRE_UNHANDLED_MESSAGE: "No NestJS handler could take a message. The server's `unhandled` option decides what happens to it.";
   PULSEWIRE_STREAMS_BLOCK: "Open reply streams hold every slot of a request handler while requests wait. Raise its `concurrency`.";
-  PULSEWIRE_REQUEST_MAY_REPEAT: "A handler has `atMostOnce`, but its caller cannot confirm a run, so [some repeats remain](requests.md#at-most-once). Upgrade the caller.";
+  PULSEWIRE_REQUEST_MAY_REPEAT: "A handler has `atMostOnce`, but its caller cannot confirm a run, so [a request can run twice](requests.md#at-most-once). If the caller uses Pulsewire, upgrade it.";
   PULSEWIRE_CALLER_GONE: "A service skipped a request, or [stopped its handler](requests.md#abandoned-streams), because the caller no longer answers.";
   PULSEWIRE_WORKER_ERROR: "Something failed outside the handler. For example, a topic is lost, or a message could not be read, settled or dead-lettered.";
   // Retries and dead letters
   PULSEWIRE_DEAD_LETTER: "A message was moved to the dead letter topic. Fix the cause, then [replay it](../incident.md#3-replay-the-dead-letters).";
-  PULSEWIRE_DEAD_LETTER_FAILED: "A consumer's dead letter is refused. Workers and NestJS print `PULSEWIRE_WORKER_ERROR` instead. Check that its topic exists, with the [grants](permissions.md#grants), subscription and schema that it needs.";
+  PULSEWIRE_DEAD_LETTER_FAILED: "The broker refuses a consumer's dead letter. Check that the dead letter topic exists, with its [grants](permissions.md#grants), subscription and schema. Workers and NestJS print `PULSEWIRE_WORKER_ERROR` instead.";
   PULSEWIRE_DEAD_LETTER_LOOP: "A WebSocket consumer's `topicsPattern` matches its dead letter topic. Set `deadLetterPolicy.deadLetterTopic` to a topic outside the pattern.";
   PULSEWIRE_DEAD_LETTER_RETENTION: "Dead letters are lost unless their topic has a subscription or retention. Set `deadLetterPolicy.initialSubscriptionName`.";
   PULSEWIRE_JAVA_RETRY_TOPIC_SKIPPED: "The consumer could not attach to [Java's retry topic](../dead-letter-topics.md#taking-over-from-java). Fix the named cause, and subscribe again.";
   PULSEWIRE_MANY_DEAD_LETTERS: "Many messages in a row became dead letters. If a dependency is down, set `circuitBreaker: true` to wait for it.";
-  PULSEWIRE_RETRIES_STRANDED: "The handler cannot take retries from before you [changed its options](workers.md#changing-the-options). It now has `ordering` or lacks a grant, or they belong to another topic.";
+  PULSEWIRE_RETRIES_STRANDED: "The handler cannot take retries from before you [changed its options](workers.md#changing-the-options). The handler has `ordering` or lacks a grant, or the retries belong to another topic.";
   PULSEWIRE_RETRY_DELAY_IGNORED: "The subscription cannot delay a retry. Use a Shared or Key_Shared one, or a [worker](../workers.md).";
   // Express and the gateway
-  PULSEWIRE_CALLBACK_RESULT: "A callback such as `authorize` returned an invalid value. Return one that the warning names.";
+  PULSEWIRE_CALLBACK_RESULT: "A callback such as `authorize` returned an invalid value. The warning lists the valid values.";
   PULSEWIRE_CALLBACK_TIMEOUT: "A callback timed out. Fix it, or raise `callbackTimeoutMs`.";
   PULSEWIRE_NEVER_MATCHES: "An option has a value that can never match, such as a pattern in place of an exact name.";
-  PULSEWIRE_REQUEST_FAILED: "A route failed its readiness check, could not serve a request or lost an accepted message, or a stream was closed at the memory limit.";
+  PULSEWIRE_REQUEST_FAILED: "A route failed its readiness check, could not serve a request or lost an accepted message. The code also reports a stream that was closed at the memory limit.";
   PULSEWIRE_ROUNDED_INTEGER: '`express.json()` may have rounded an integer beyond 2^53. Use `express.raw({ type: "json" })` and `losslessJson()`.';
   PULSEWIRE_SEVERAL_SIGNATURES: "A request is signed with several secrets of `hmac()`. If you detect replays by their signature, keep only the newest `secret`.";
   PULSEWIRE_SHUTDOWN_FAILED: "The graceful shutdown failed for the printed reason.";
@@ -82,5 +82,5 @@ interface Warnings {
   PULSEWIRE_ADMIN_INCOMPLETE: "An admin call skipped a check or a step, usually because its role lacks permission.";
   PULSEWIRE_IGNORED_SETTING: "The [embedded broker](embedded-broker.md) does not apply the named settings.";
   PULSEWIRE_PARTITIONS_ADDED: "`declareTopics()` has added partitions. Messages with keys may be [handled out of order](../delivery-guarantees.md#adding-partitions).";
-  PULSEWIRE_PARTITIONS_LOST: "A topic was replaced by one with fewer partitions. Restart the application, or restore them.";
+  PULSEWIRE_PARTITIONS_LOST: "A topic was replaced by one with fewer partitions. Restart the application, or restore the partitions.";
 }
