@@ -98,6 +98,9 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> {
   /**
    * How payloads are compressed. Default "NONE".
    *
+   * Avoid "SNAPPY" if Rust clients consume the topic. The Rust client 6.9.1 reads only framed Snappy, while Pulsewire
+   * and Java write raw blocks.
+   *
    * Payloads of 4 MiB or more are compressed and decompressed in a worker thread, which ignores `NODE_OPTIONS`. Later
    * messages wait, to keep their order. The main thread does the work with a custom codec, or if the worker thread
    * cannot start, as in a bundle.

@@ -63,7 +63,7 @@ export const ALLOWANCES = {
   tableLacksSchema: allowance("other", READERS),
 
   // Workers: repeats.
-  lostByInstance: allowance("repeat", "workers.md#guarantees"),
+  lostByInstance: allowance("repeat", "delivery-guarantees.md#worker-guarantees"),
   partitionTaken: allowance("repeat", RESTART_REPEATS),
   ackTimeoutExpired: allowance("repeat", DUPLICATES),
   deadLetterRefused: allowance("repeat", RETRIES),
@@ -83,7 +83,7 @@ export const ALLOWANCES = {
   countEndsWithInstance: allowance("attempts", RETRIES),
   retryLostWithInstance: allowance("attempts", RETRIES),
   acknowledgementLostAfterCopy: allowance("attempts", RETRIES),
-  secondSeriesAfterMove: allowance("attempts", "reference/workers.md#the-retry-topic"),
+  secondSeriesAfterMove: allowance("attempts", RETRIES),
   breakerRefundsAttempts: allowance("attempts", BREAKER),
   missingSchemaFailsAttempt: allowance("attempts", RETRIES),
   failoverIgnoresDelay: allowance("attempts", "producers.md#delayed-delivery"),
@@ -92,13 +92,13 @@ export const ALLOWANCES = {
   // Workers: order, waits and protections.
   suspectOvertaken: allowance("order", "workers.md#order"),
   timedOutHandlerOverlaps: allowance("order", "workers.md#options"),
-  writeBeforeLossIsNoticed: allowance("order", "workers.md#guarantees"),
+  writeBeforeLossIsNoticed: allowance("order", "delivery-guarantees.md#worker-guarantees"),
   inlineRetryKeepsSlot: allowance("wait", "reference/workers.md#failures-that-hold-up-other-messages"),
   keySharedRunsKeyAlone: allowance("wait", "reference/workers.md#limits"),
   keyMovedBetweenChunks: allowance("wait", CHUNKS),
   keyGroupMoves: allowance("wait", "reference/topics.md#slow-and-failing-keys"),
   lastAttemptWaitsForCalls: allowance("wait", BREAKER),
-  suspectRunsAlone: allowance("wait", "reference/crashes.md#the-search"),
+  suspectRunsAlone: allowance("wait", "reference/crashes.md#finding-the-message"),
   probeHasNoAckTimeout: allowance("wait", BREAKER),
   earlierCallReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
   refusalReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
