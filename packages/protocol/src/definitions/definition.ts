@@ -5,6 +5,8 @@ import type { WhenMissing } from "../validation/when-missing.ts";
 /**
  * A topic's name, value and key, from `defineTopic()`. Pass it in place of the topic's name.
  *
+ * With `isolatedDeclarations`, annotate an exported definition as `TopicDefinition<Order, OrderInput>`.
+ *
  * @typeParam Value what consumers receive
  * @typeParam Input what publishers send, which may omit the fields that have a default
  * @typeParam Lenient never set it. It names the fields that the compiler must not check in a publish route's `body`, and
@@ -68,6 +70,9 @@ export interface DefinitionOptions<Value> {
   /**
    * Returns a message's key, or nothing for a message without one. It receives the validated value, with its defaults.
    * A number becomes a string. A send that sets another key rejects.
+   *
+   * A producer's interceptors run before this function. No key can be derived from a null value, so pass `key` to
+   * `send()` with such a value.
    */
   readonly key?: ((value: Value) => string | number | bigint | null | undefined) | undefined;
   /**
@@ -85,6 +90,9 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
   /**
    * Validates values on send and receive, and provides their type. Accepts any synchronous https://standardschema.dev
    * implementation. It must accept its own output unchanged.
+   *
+   * The compiler cannot check that if you call `defineTopic()` inside a generic function. Let such a function return
+   * only the validator, as in `validator: envelope(Order)`.
    */
   readonly validator: V & Repeatable<V>;
   /**

@@ -9,8 +9,10 @@ import { nativeInfo } from "./file-descriptor-set.ts";
  * protobuf-es, use
  * `{ encode: (order) => toBinary(OrderSchema, order), decode: (data) => fromBinary(OrderSchema, data) }`.
  *
- * With protobufjs, a send converts bigints, enum names and Maps, and rejects a value that would be stored altered. Any
- * other codec, including a wrapper around a protobufjs type, must check its own input.
+ * With protobufjs, a send converts bigints, enum names and Maps, and rejects a value that would be stored altered, such
+ * as `1.5` in an `int32`, two members of a `oneof`, or `item_name` in place of `itemName`. With a static class, this
+ * check decodes each message once. Any other codec, including a wrapper around a protobufjs type, must check its own
+ * input.
  */
 export interface ProtobufCodec<T> {
   /** Returns the bytes, or a writer whose `finish()` returns them. */
