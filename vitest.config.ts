@@ -156,7 +156,7 @@ export default defineConfig({
       project("release", "tools/package-check", { ...installs, include: ["test/before-release/*.test.ts"] }),
       // The scenarios mostly wait, so they run side by side.
       project("browser", "tools/package-check", {
-        include: ["test/network/*.test.ts"],
+        include: ["test/{network,site}/*.test.ts"],
         maxConcurrency: 20,
         testTimeout: 300_000,
       }),

@@ -1,0 +1,65 @@
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { repository } from "../src/find-programs.ts";
+import { checkLink, findLinks } from "../src/markdown-links.ts";
+
+const docs = join(repository, "docs");
+const read = (page: string): string => readFileSync(join(docs, page), "utf8");
+const countWords = (text: string): number => text.match(/\S+/gu)?.length ?? 0;
+const linkedPages = (text: string): string[] =>
+  findLinks(text)
+    .map(({ target }) => target)
+    .filter((target) => !target.startsWith("../"));
+
+const index = read("README.md");
+const pages = readdirSync(docs, { recursive: true, encoding: "utf8" })
+  .map((path) => path.replaceAll("\\", "/"))
+  .filter((path) => path.endsWith(".md") && path !== "README.md");
+const guides = linkedPages(index.slice(0, index.indexOf("\n## Reference")));
+const guidesWithoutProgram = [
+  "concepts.md",
+  "delivery-guarantees.md",
+  "runtimes.md",
+  "troubleshooting.md",
+  "upgrading.md",
+];
+
+it("lists every page once, in an index with six sections", () => {
+  expect(index.match(/(?<=^## ).*/gmu)).toEqual(["Start", "Build", "Run", "Migrate", "Reference", "Contribute"]);
+  expect(linkedPages(index).toSorted()).toEqual(pages.toSorted());
+});
+
+it("has no page over 2,500 words", () => {
+  expect([...pages, "../CONTRIBUTING.md"].filter((page) => countWords(read(page)) > 2500)).toEqual([]);
+});
+
+it("has a code block within the first 100 words of each guide", () => {
+  const late = guides.filter((page) => countWords(read(page).replace(/```.*/su, "")) > 100);
+  expect(late.filter((page) => !guidesWithoutProgram.includes(page))).toEqual([]);
+});
+
+it("ends each guide with links to the next steps", () => {
+  const lastSection = (page: string): string => read(page).split(/^## /mu).at(-1) ?? "";
+  expect(guides.filter((page) => !/^Next steps\s.*\]\(/su.test(lastSection(page)))).toEqual([]);
+});
+
+it("names earlier releases only in upgrading.md", () => {
+  const releases = readdirSync(join(repository, "tools/compatibility/releases")).filter((name) => name !== "README.md");
+  const naming = pages.filter((page) => releases.some((commit) => read(page).includes(commit.slice(0, 7))));
+  expect(naming).toEqual(["upgrading.md"]);
+});
+
+it("has every page and heading that a source file mentions", () => {
+  const search = (pattern: string, ...paths: string[]): string[] =>
+    execFileSync("git", ["grep", "-IohE", pattern, "--", ...paths], { cwd: repository, encoding: "utf8" })
+      .trim()
+      .split("\n");
+  const page = "[a-z0-9/-]+[.]md(#[a-z0-9_-]+)?";
+  const targets = [
+    ...search(`docs/${page}`, ":!*.md", ":!tools/compatibility/releases").map((path) => `../${path}`),
+    ...search(page, "docs/*.yml"),
+  ];
+  expect(targets.filter((target) => checkLink({ line: 1, target }, join(docs, "README.md")))).toEqual([]);
+});

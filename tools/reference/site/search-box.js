@@ -1,0 +1,113 @@
+// Fills TypeDoc's search dialog. TypeDoc's own search matches each word as a substring of whole pages, so a question
+// matches nearly everything. This ranks sections with BM25. It has no imports, because file:// blocks modules.
+
+/** @import { Entry } from "./search-entries.mjs" */
+
+const STOP_WORDS = new Set(
+  "a an and are be can do does for how i if in is it my of on or should the to what when where which why with".split(
+    " ",
+  ),
+);
+const TITLE_WEIGHT = 4;
+const CONTEXT_WEIGHT = 2;
+const TYPICAL_WORDS = 120;
+const MAX_RESULTS = 15;
+
+/** Returns word stems, so that "retries" matches "retry". @param {string} text */
+function termsOf(text) {
+  return (text.toLowerCase().match(/\w+/gu) ?? [])
+    .filter((word) => !STOP_WORDS.has(word))
+    .map((word) =>
+      word
+        .replace(/ie[sd]$/u, "y")
+        .replace(/(?<=\w{3})(ings?|e[sd]?|(?<!s)s)$/u, "")
+        .replace(/([a-z])\1$/u, "$1"),
+    );
+}
+
+/** Also returns the parts of names such as `maxCrashes` and `PULSEWIRE_REFUSED`. @param {string} text */
+function indexedTermsOf(text) {
+  const names = text.match(/\b\w*([a-z][A-Z]|_)\w*/gu) ?? [];
+  return termsOf(`${text} ${names.join(" ").replaceAll(/(?<=[a-z])(?=[A-Z])|_/gu, " ")}`);
+}
+
+/** Maps each term to its weighted frequency in each entry. @type {Map<string, Map<Entry, number>>} */
+const frequencies = new Map();
+
+/** @param {Entry} entry */
+function addToIndex(entry) {
+  /** @param {Iterable<string>} terms @param {number} weight */
+  const add = (terms, weight) => {
+    for (const term of terms) {
+      const counts = frequencies.get(term) ?? new Map();
+      frequencies.set(term, counts.set(entry, (counts.get(entry) ?? 0) + weight));
+    }
+  };
+  const body = indexedTermsOf(entry.text);
+  add(body, 2 / (1 + Math.max(0.5, body.length / TYPICAL_WORDS)));
+  add(indexedTermsOf(entry.title), TITLE_WEIGHT);
+  add(indexedTermsOf(entry.keywords ?? entry.parent), CONTEXT_WEIGHT);
+}
+
+/** An unknown term matches as a prefix, because the user may still be typing it. @param {string} term */
+function entriesWith(term) {
+  return (
+    frequencies.get(term) ??
+    new Map([...frequencies].flatMap(([known, counts]) => (known.startsWith(term) ? [...counts] : [])))
+  );
+}
+
+/** Returns the best entry of each of the best pages. @param {Entry[]} entries @param {string} query */
+function search(entries, query) {
+  if (frequencies.size === 0) entries.forEach(addToIndex);
+  /** @type {Map<Entry, number>} */
+  const scores = new Map();
+  for (const counts of [...new Set(termsOf(query))].map(entriesWith)) {
+    const rarity = Math.log(1 + entries.length / counts.size);
+    for (const [entry, count] of counts) {
+      // A plain word such as "retry" is also the name of many properties, which must not displace the guides.
+      const weight = entry.title === query.replace("()", "") && /[A-Z]/u.test(query) ? 2 * entry.weight : entry.weight;
+      scores.set(entry, (scores.get(entry) ?? 0) + (weight * rarity * count) / (count + 1.5));
+    }
+  }
+  const seen = new Set();
+  return [...scores]
+    .sort((a, b) => b[1] - a[1])
+    .map(([entry]) => entry)
+    .filter(({ url }) => !seen.has(url.split("#")[0]) && seen.add(url.split("#")[0]))
+    .slice(0, MAX_RESULTS);
+}
+
+/** Returns the paragraph or table row that has the most of the query's terms. @param {Entry} entry @param {string} query */
+function excerpt({ text }, query) {
+  const wanted = termsOf(query);
+  const lines = text.split("\n");
+  const hits = lines.map((line) => new Set(indexedTermsOf(line).filter((term) => wanted.includes(term))).size);
+  return lines[hits.indexOf(Math.max(...hits))];
+}
+
+function showResults() {
+  /** @type {Entry[] | undefined} */
+  const entries = Reflect.get(window, "searchEntries");
+  const [input, list, status] = ["input", "results", "status"].map((id) => document.getElementById(`tsd-search-${id}`));
+  if (!(entries && input instanceof HTMLInputElement && list && status)) return;
+  const query = input.value.trim();
+  const results = query === "" ? [] : search(entries, query);
+  const items = results.map(
+    (entry, position) => `<li id="result-${position}" role="option" aria-selected="${position === 0}">
+      <a tabindex="-1" href="${document.documentElement.dataset["base"]}${entry.url}"><span class="text">
+        <b>${entry.title}</b> <span class="parent">${entry.parent}</span><small>${excerpt(entry, query)}</small>
+      </span></a></li>`,
+  );
+  list.innerHTML = items.join("");
+  input.setAttribute("aria-activedescendant", list.firstElementChild?.id ?? "");
+  status.textContent = query !== "" && results.length === 0 ? "No results" : "";
+}
+
+document.getElementById("tsd-search-input")?.addEventListener("input", showResults);
+document.getElementById("tsd-search-script")?.addEventListener("load", showResults);
+// A result on the current page loads nothing, so the dialog would stay open.
+document.getElementById("tsd-search-results")?.addEventListener("click", () => {
+  document.getElementById("tsd-search")?.dispatchEvent(new Event("cancel"));
+});
+showResults();
