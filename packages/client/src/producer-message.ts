@@ -21,11 +21,11 @@ export interface ProducerMessage<T> {
   /** Application-defined key-value pairs. `PULSEWIRE_ID` is dropped, so forwarded properties never pass on an id. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
   /**
-   * Determines the handler's `context.id`: messages with the same key on one topic have the same id, on any partition.
-   * The broker still stores and delivers each of them. A non-empty string, such as the id of an outbox row.
+   * Determines the handler's `context.id`: messages with the same key on one topic have the same id, in any partition,
+   * segment or cluster. The broker still stores and delivers each of them. A non-empty string, such as the id of an
+   * outbox row.
    *
-   * The id is also the same in every segment and cluster. Without this key, a message that is stored twice has two ids,
-   * whether a producer resent it or geo-replication copied it.
+   * Without this key, a message that is resent or replicated gets another id, unless the client has `geoReplication`.
    */
   readonly idempotencyKey?: string | undefined;
   /**

@@ -208,11 +208,16 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void>;
 
   /**
-   * Acknowledges a message and everything before it in the topic, except entries that the consumer skipped as unreadable
-   * and the chunks of later messages. Rejects like {@link acknowledge}, and with NotAllowedError for Shared and Key_Shared.
+   * Acknowledges a message and everything before it in its partition. Rejects like {@link acknowledge}, and with
+   * NotAllowedError for Shared and Key_Shared. On a scalable topic, it covers everything that this consumer received
+   * earlier from any segment, and also works on Key_Shared.
    *
-   * On a partitioned topic, it applies only to the message's partition. On a scalable topic, it covers everything that
-   * this consumer received earlier from any segment, and also works on Key_Shared.
+   * It leaves out unreadable entries and the chunks of later messages, unless you pass an id beyond the last message
+   * that you received. The client acknowledges the messages after such an entry individually.
+   *
+   * Apache Pulsar cannot commit cumulative and individual acknowledgements in one transaction. The first time a
+   * consumer needs both, this call rejects with TransactionConflictError. Abort the transaction. The next one uses only
+   * individual acknowledgements.
    */
   acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void>;
 

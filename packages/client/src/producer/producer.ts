@@ -48,7 +48,10 @@ export interface Producer<T> extends AsyncDisposable {
   /** The configured name, or the one assigned by the broker. */
   readonly name: string;
   readonly state: ProducerState;
-  /** Highest sequence id that the broker has confirmed; -1 before the first. */
+  /**
+   * Highest sequence id that the broker has confirmed; -1 before the first. With deduplication, a restarted producer
+   * begins with the last id that the broker stored for its name.
+   */
   readonly lastSequenceId: bigint;
 
   /** Returns a snapshot of the send counts, queue sizes, rates and latencies. */

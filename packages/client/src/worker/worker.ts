@@ -7,7 +7,16 @@ import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 
 /** The second argument of a worker's handler. */
 export interface WorkerContext<T> {
-  /** The message as it was published. If it came through the retry topic, `messageId` is its position there. */
+  /**
+   * The message as it was published. A copy from the retry topic has the original's topic or partition, key, times,
+   * producer and properties, and its `process` span names that topic. These things differ:
+   *
+   * - `messageId`, `index`, `brokerPublishTime`, `schemaVersion` and `redeliveryCount` are the copy's. Logs show the
+   *   copy's `messageId`.
+   * - After a failure, the properties include `REAL_TOPIC`, `RECONSUMETIMES` and the Java client's other additions.
+   * - A copy that another client made has its own publish time and producer. If it lacks `ORIGIN_MESSAGE_ID`, the
+   *   worker's events have the copy's topic and `messageId`.
+   */
   readonly message: Message<T>;
   /**
    * Identifies the message across topics, and stays the same through redelivery, retry, dead-lettering and replay. Store

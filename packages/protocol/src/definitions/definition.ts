@@ -81,6 +81,9 @@ export interface DefinitionOptions<Value> {
    * Needs `key`. Scalable and non-persistent topics ignore it. Default none.
    *
    * All publishers must use the same number. Stop them and let the backlog empty before you set or change it.
+   *
+   * `batchingType: "KeyBased"` has no effect with groups. `batchingMaxMessages` and `batchingMaxBytes` apply to each
+   * group's batch. Batches may leave sooner once half of `maxPendingMessages` or `memoryLimitBytes` is in use.
    */
   readonly keyGroups?: number | undefined;
 }
@@ -104,11 +107,26 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
   /**
    * Supplies the fields that a stored value lacks, for example after a rename: `{ amount: (stored) => stored.cents }`.
    * It runs on reading, before validation, and never on `send()`. It does not apply to the reply of a request.
+   *
+   * - A function runs if its field is absent, or holds a null that the validator rejects or coerces. It must be
+   *   synchronous, and may run more than once.
+   * - It receives the stored object that should hold the field. That object is not validated, and its dates are
+   *   strings.
+   * - Its result is validated as if it had been stored, and takes precedence over a default. `undefined` leaves the
+   *   field missing.
+   * - In a union, it runs for every branch. Return `undefined` for a branch without the field.
+   * - For a recursive type, annotate the object as `WhenMissing<Order>`, and let a getter return the object itself.
    */
   readonly whenMissing?: WhenMissing<OutputOf<V>> | undefined;
   /**
    * The estimated memory that the issues of one value may take. Beyond it, validation stops and the value counts as
    * invalid. Default 32 MiB plus 1 KiB per character of the value's JSON, up to the memory limit for one value.
+   *
+   * An issue counts as about 700 bytes, and much more if it is deeply nested. Small, shallow values are usually not
+   * measured. The issues of a union's discarded branches have a separate limit: 1 GiB plus 16 KiB per character, or
+   * this option if that is more.
+   *
+   * An error's `issues` property has all issues, although its text lists only ten.
    */
   readonly maxValidationBytes?: number | undefined;
   /** Never set it. The text appears in the compiler's error. */

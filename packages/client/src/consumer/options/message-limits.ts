@@ -11,6 +11,9 @@ export interface MessageLimits {
   /**
    * Maximum number of chunked messages being assembled at once, per partition. Beyond it the oldest is evicted, and
    * redelivered to a consumer later. Default 1000, or 10 with `autoAckOldestChunkedMessageOnQueueFull`; at least 1.
+   *
+   * A reader skips an evicted message. On Exclusive and Failover, the redelivery waits until another chunked message is
+   * complete, unreadable or overdue. With expiry turned off, that can take until the next reconnect.
    */
   readonly maxPendingChunkedMessages?: number | undefined;
   /** Maximum total size of those messages. The newest one is never evicted. Default 1 GiB, at least 1. */

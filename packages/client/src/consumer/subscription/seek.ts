@@ -29,6 +29,7 @@ interface Attempt {
 /**
  * Runs seeks one at a time. The broker disconnects consumers before it responds to SEEK, so CLOSE_CONSUMER is treated
  * as the moment the cursor moves. The consumer resubscribes after the response, and that completes the seek.
+ * A reader that resubscribed while the cursor was still moving could stall (apache/pulsar#14559).
  */
 export class Seeker<T> {
   readonly #partition: PartitionContext<T>;

@@ -1,5 +1,10 @@
 // Stores a shape in a property of an Avro definition, which brokers keep and other clients ignore. Topics store this
-// format, so a change to it needs another property. docs/reference/schema-compatibility.md describes it.
+// format, so a change to it needs another property.
+//
+// The property is a string of JSON with three members. `value` is a union: a list of JSON types, and of indexes into
+// `containers`. A type with a `+` is accepted but never written. Each container is `[type, fields]`, where a field is
+// `[presence, ...union]` and the name `*` stands for the items of an array or a map. `checksum` covers the Avro
+// definition, so that the shape of an edited copy is ignored.
 
 import { parseBoundedJson } from "@pulsewire/protocol";
 import { type AvroSchema, avroIdentity } from "@pulsewire/protocol/internal";
