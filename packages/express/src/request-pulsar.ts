@@ -10,7 +10,8 @@ export interface RequestPulsar {
    * Publishes bytes and strings unchanged, and anything else as JSON. Rejects with an HttpProblem, whose status is used
    * by both `errorHandler()` and Express's default handler.
    *
-   * With a topic definition, the value is validated and keyed like the body of a publish route.
+   * With a topic definition, the value is validated and keyed like the body of a publish route. `null` then publishes
+   * a message without a value.
    *
    * @typeParam Name never set it, on any method. It lets a mock read `topic` as a string.
    */
@@ -22,6 +23,8 @@ export interface RequestPulsar {
   ): Promise<PublishResult>;
   /**
    * Returns the shared producer for a topic, e.g. to publish a list with `sendMany()`. Do not close it.
+   *
+   * Unlike a route, the producer does not convert strings and numbers to dates and bigints.
    *
    * @typeParam Shared never set it.
    * @typeParam Created never set it. It lets a mock return a plain `Producer`.

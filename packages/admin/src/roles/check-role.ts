@@ -15,6 +15,10 @@ const TIMEOUT_MS = 10_000;
  *
  * Resolves within 10 seconds, with a sentence for each item that is missing or could not be checked.
  *
+ * The service needs this package at run time, so install it without `--dev`. To avoid loading the other services' code,
+ * pass a short declaration instead of the cluster file, such as
+ * `{ shop: { topic: "api-replies", actions: ["produce"] } }`.
+ *
  * @throws InvalidConfigurationError if the declaration is invalid or lacks the role, or AlreadyClosedError
  */
 export async function checkRole(client: PulsarClient, cluster: ClusterDeclaration, role: string): Promise<string[]> {

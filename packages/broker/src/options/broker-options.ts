@@ -70,6 +70,12 @@ export interface BrokerOptions {
    * tokens, creates no topics or subscriptions by itself, and lets only administrators register schemas in the namespaces
    * that exist at the start. `broker.token(role)` returns a role's token. Incompatible with `authentication` and
    * `authorization`.
+   *
+   * Tokens never expire, and the role `superuser` is reserved. The broker creates the declaration's tenants. It fails
+   * to start if `apply` finds a problem, except for the kinds `retention` and `replies`, and policies that delete work
+   * or refuse a service.
+   *
+   * In NestJS tests, use `useEmbeddedBroker()` for this option, because the client of `usePulsar()` has no token.
    */
   readonly lockedDown?: ClusterDeclaration | undefined;
   /** Keys that the WebSocket service uses to encrypt and decrypt on behalf of its clients. Default: none. */
@@ -79,6 +85,9 @@ export interface BrokerOptions {
    *
    * Only one broker can use a directory at a time. Its `reserve` file holds no data: it keeps the few MiB that the
    * broker needs to free space on a full disk.
+   *
+   * After a crash, the next broker takes over the `lock` file. Except on Linux, the lock also holds a port on
+   * 127.0.0.1, which shows that its owner is alive.
    */
   readonly dataDir?: string | undefined;
   /**

@@ -29,6 +29,8 @@ export interface ReadinessOptions {
    *
    * A check does what the route's first request would, so it can create the topic, register the schema, or create a pull
    * route's subscription. It sends and takes no message.
+   *
+   * It skips routes that you create after the server became ready, and `request.pulsar`.
    */
   readonly checkRoutes?: boolean | undefined;
   /** Whether the response names topics. A function decides per request. Default true. */

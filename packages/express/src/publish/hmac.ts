@@ -9,7 +9,12 @@ import { signatureReader } from "./signature-header.ts";
 export interface HmacOptions {
   /** Signature header, e.g. `X-Hub-Signature-256`. */
   readonly header: string;
-  /** The shared secret. Pass an array during rotation. */
+  /**
+   * The shared secret. Pass an array during rotation.
+   *
+   * If a sender signs each request with both secrets during a rotation, pass only the new one. Otherwise a captured
+   * request can be published once with each signature.
+   */
   readonly secret: string | Uint8Array | readonly (string | Uint8Array)[];
   /** A hash algorithm supported by Node. Default `sha256`. */
   readonly algorithm?: string | undefined;
@@ -20,7 +25,7 @@ export interface HmacOptions {
 }
 
 const SIGNED_TWICE =
-  "hmac() accepted a request that is signed with several of its secrets, so it can be replayed once with each " +
+  "hmac() accepted a request that is signed with several of its secrets, so it can be published once with each " +
   'signature: if you detect replays by their signature, set "secret" to the newest one only';
 
 const headers = new WeakMap<object, string>();

@@ -21,7 +21,13 @@ export interface IdempotencyRecord {
   readonly result?: PublishResult | undefined;
 }
 
-/** Storage for idempotency records. Share it between processes so that any of them can detect a retry. */
+/**
+ * Storage for idempotency records. Share it between processes so that any of them can detect a retry.
+ *
+ * A route with a `body` function, `validate` or a validating `schema` stores a second record for each request. That
+ * record's key starts with "request ", its `result.messageId` holds up to 10 KiB of hashes, and it expires just after
+ * `ttlMs`.
+ */
 export interface IdempotencyStore {
   /** Atomically stores a record if absent (like Redis `SET NX`). Resolves with the existing record, if any. */
   add(key: string, record: IdempotencyRecord, ttlMs: number): Promise<IdempotencyRecord | undefined>;

@@ -43,6 +43,11 @@ export interface PublishOptions<Topic = string, Body = unknown> {
    * Verifies the raw body, e.g. with {@link hmac}. Any result other than `true` gets a 401. Requires `express.raw()` or
    * `request.rawBody`. A body that was kept as a string works if its bytes can be recovered.
    *
+   * Here and for `body: "raw"`, the route can recover valid UTF-8 from `request.rawBody`. If the request's length is
+   * known, it can also recover Latin-1, and the result of `express.text()`. For a chunked or compressed request, it
+   * assumes that `request.rawBody` is unchanged. If decoding may have lost bytes, such as a byte order mark, the
+   * request fails unless an `hmac()` signature confirms them.
+   *
    * Check the sender's timestamp yourself, in `authorize`.
    */
   readonly verify?: ((request: Request, rawBody: Buffer) => boolean | Promise<boolean>) | undefined;
@@ -53,6 +58,11 @@ export interface PublishOptions<Topic = string, Body = unknown> {
    * The message's `content-type` property describes the stored payload. Override it in `properties`.
    *
    * With a definition in `topic` and no `validate`, the compiler rejects a function whose result cannot fit it.
+   *
+   * That check reports, for example, `body.id does not match`. It accepts missing and misspelled fields, and whatever
+   * may be valid at run time. It covers five levels of ArkType, and of the scalars, objects, arrays and unions of Zod 4
+   * and Valibot. It skips other validators, and definitions with a `schema` or the declared type `TopicDefinition`. For
+   * an exact check, declare the result as `InputOf<typeof orders>`. For no check, declare it as `unknown`.
    */
   readonly body?: "json" | "raw" | FromRequest<Body> | undefined;
   /** A Standard Schema (zod, valibot, ArkType, ...) or an equivalent function. Its output is published. */
@@ -66,7 +76,17 @@ export interface PublishOptions<Topic = string, Body = unknown> {
   readonly invalidStatus?: 400 | 422 | undefined;
   /** Message key. Omit it if the topic's definition has a key. */
   readonly key?: FromRequest<string | undefined> | undefined;
-  /** Message properties, in addition to those the route sets. */
+  /**
+   * Message properties, in addition to those the route sets.
+   *
+   * The route sets `content-type`, unless the value is null. The request's own bytes or text keep the request's
+   * type, but a text's `charset` becomes `utf-8`. JSON gets `application/json`, but a type such as
+   * `application/cloudevents+json` stays if the value keeps all top-level fields of the body. Avro gets
+   * `application/avro`, and Protobuf `application/x-protobuf`. Other strings get `text/plain; charset=utf-8`, and other
+   * bytes `application/octet-stream`. Pulsewire never reads that property, and `request.pulsar` does not set it.
+   *
+   * The idempotency header becomes a property too, with a lowercase name.
+   */
   readonly properties?: FromRequest<Readonly<Record<string, string>>> | undefined;
   /** Time at which the event occurred. */
   readonly eventTime?: FromRequest<Date | number | undefined> | undefined;

@@ -52,6 +52,8 @@ export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptio
   /**
    * Makes `listen()` first create the handlers' topics and subscriptions, and their retry, dead letter and control topics.
    * Default: relies on topic auto-creation.
+   *
+   * Only topics with a known name can be created, so set `deadLetter.topic` on a handler with a RegExp.
    */
   readonly declareTopics?: PulsarTopicSetup<Topic> | undefined;
   /** Default {@link PULSAR_TRANSPORT}. Use a different id for each server in an application. */

@@ -32,7 +32,7 @@ interface Warnings {
   PULSEWIRE_LISTENER_ERROR: "A consumer's `messageListener` threw. The `listenerError` event reports each failure.";
   PULSEWIRE_RECONNECTED: "A topic is available again after `PULSEWIRE_DISCONNECTED`.";
   PULSEWIRE_SUBSCRIPTION_MOVED: "A [durable subscription](receiving.md#durable-subscriptions) that starts at `Latest` has moved to another cluster. If the subscription did not exist there, it has skipped the stored messages.";
-  PULSEWIRE_SUBSCRIPTION_NAME: "The name is [unsafe on a scalable topic](scalable-topics.md#names). Unless the subscription is Shared, it stops when a segment splits. Drain it with a Shared consumer, and use another name.";
+  PULSEWIRE_SUBSCRIPTION_NAME: "The name is [unsafe on a scalable topic](scalable-topics.md#names). Drain it with a Shared consumer, and use another name.";
   PULSEWIRE_TOPIC_CLOSED: "A consumer was on a [closed topic](receiving.md#closed-topics), and has subscribed again.";
   PULSEWIRE_UNACKED_LIMIT: "Delivery has stopped because too many messages are unacknowledged. Call `acknowledge()` or `negativeAcknowledge()` for every message.";
   // Workers and NestJS handlers
@@ -73,11 +73,11 @@ interface Warnings {
   PULSEWIRE_HANDSHAKE_ENDED: "Another `upgrade` listener ended a handshake. Make it ignore the gateway's paths.";
   PULSEWIRE_HANDSHAKE_FAILED: "An unexpected error ended a handshake. If another `ws` server took the socket, give it `noServer: true` and only its own paths.";
   PULSEWIRE_LATE_ACKNOWLEDGEMENT: "Apache Pulsar's WebSocket service ignores acknowledgements an hour after delivery. Acknowledge sooner, or lower `receiverQueueSize`.";
-  PULSEWIRE_MISSING_UPGRADE: "A proxy removed the `Upgrade` header. In nginx, set `proxy_http_version 1.1`, `proxy_set_header Upgrade $http_upgrade` and `proxy_set_header Connection upgrade`.";
+  PULSEWIRE_MISSING_UPGRADE: "A proxy removed the `Upgrade` header. [Make it forward that header](../websocket.md#nginx).";
   PULSEWIRE_SESSION_EVICTED: "The gateway closed stalled sessions at its [memory limit](limits.md#server-memory). If they were healthy, raise the heap size or `maxTotalBufferedBytes`.";
   PULSEWIRE_SESSION_FAILED: "An unexpected error ended a session. Please report it.";
   PULSEWIRE_TOO_MANY_SESSIONS: "A session was refused because the [heap is full](limits.md#a-full-heap). Raise `--max-old-space-size`.";
-  PULSEWIRE_UNSUPPORTED_WS: "The installed `ws` lacks members that the gateway uses to bound its memory. Sessions still work. Update Pulsewire, or install the named version. Bun always uses its own `ws`.";
+  PULSEWIRE_UNSUPPORTED_WS: "With the installed `ws`, sessions can exceed the gateway's memory limits. Update Pulsewire, or install the named version. Bun always uses its own `ws`.";
   // Administration
   PULSEWIRE_ADMIN_INCOMPLETE: "An admin call skipped a check or a step, usually because its role lacks permission.";
   PULSEWIRE_IGNORED_SETTING: "The [embedded broker](embedded-broker.md) does not apply the named settings.";

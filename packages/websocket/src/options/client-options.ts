@@ -25,7 +25,13 @@ export interface ClientOptions {
    * turn.
    */
   readonly serviceUrl: string;
-  /** A token such as a JWT, or a function that returns one for each connection. Default none. */
+  /**
+   * A token such as a JWT, or a function that returns one for each connection. Default none.
+   *
+   * A function that throws is retried during a reconnect. On the first connection, it causes `AUTHENTICATION`, unless
+   * it runs in a page and throws a `ConnectError` or the error of a failed `fetch`. If the function is slow after a
+   * silent disconnect, a page first tries the previous token.
+   */
   readonly token?: TokenSource | undefined;
   /**
    * Sends the token in the URL instead of a header, where it may appear in server logs. Default false in Node, always
@@ -39,6 +45,11 @@ export interface ClientOptions {
   /**
    * An `http.Agent` that opens the connections, such as one from `https-proxy-agent`. Unsupported in browsers. By
    * default, the client follows Node's own proxy settings (`NODE_USE_ENV_PROXY=1`).
+   *
+   * Those settings are `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, since Node 22.21 and 24.5. Node tunnels only
+   * `wss://`, and many proxies do not forward a `ws://` upgrade. Pass an agent for such a proxy, for SOCKS or on an
+   * older Node. Without an agent, the client connects directly to a loopback address if the proxy refuses the
+   * connection.
    */
   readonly agent?: object | undefined;
   /** Timeout for creating a producer, consumer or reader, including retries, and for `unsubscribe()`. Default 30 000, minimum 1. */
