@@ -2,7 +2,7 @@ import { Agent, type IncomingMessage, type RequestOptions, request } from "node:
 import { text } from "node:stream/consumers";
 import type { Instance, Service } from "./instance.ts";
 
-// The readiness probe that docs/operations.md shows.
+// The readiness probe that docs/deploys.md shows.
 const PROBE_PERIOD_MS = 2000;
 const PROBE_TIMEOUT_MS = 2000;
 const FAILURE_THRESHOLD = 2;

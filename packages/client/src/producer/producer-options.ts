@@ -118,8 +118,8 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> {
    * The maximum includes the metadata and 128 bytes of storage overhead. Chunking needs a persistent topic. A chunked
    * message has the id of its last chunk, and `firstChunkMessageId` identifies the first.
    *
-   * So that deduplication cannot drop the last chunk, the earlier ones are stored under the producer name `<name>
-   * (chunk)`. The assembled message has the real name.
+   * So that deduplication cannot drop the last chunk, the earlier ones are stored under the producer name
+   * `<name> (chunk)`. The assembled message has the real name.
    */
   readonly chunkingEnabled?: boolean | undefined;
   /**

@@ -106,7 +106,8 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
   readonly avroDefinition?: object | string | false | undefined;
   /**
    * Supplies the fields that a stored value lacks, for example after a rename: `{ amount: (stored) => stored.cents }`.
-   * It runs on reading, before validation, and never on `send()`. It does not apply to the reply of a request.
+   * It runs on reading, before validation, and never on `send()` or `stringify()`. It does not apply to the reply of a
+   * request.
    *
    * - A function runs if its field is absent, or holds a null that the validator rejects or coerces. It must be
    *   synchronous, and may run more than once.
@@ -122,9 +123,11 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
    * The estimated memory that the issues of one value may take. Beyond it, validation stops and the value counts as
    * invalid. Default 32 MiB plus 1 KiB per character of the value's JSON, up to the memory limit for one value.
    *
-   * An issue counts as about 700 bytes, and much more if it is deeply nested. Small, shallow values are usually not
-   * measured. The issues of a union's discarded branches have a separate limit: 1 GiB plus 16 KiB per character, or
-   * this option if that is more.
+   * An issue counts as about 700 bytes, and much more if it is deeply nested. The issues of a union's discarded
+   * branches have a separate limit: 1 GiB plus 16 KiB per character, or this option if that is more.
+   *
+   * The limits apply to values with more than 512 array items and fields, very long keys, or more than six levels. If
+   * plain unions of three or more objects are recursive, or nested three deep, they apply to any nested value.
    *
    * An error's `issues` property has all issues, although its text lists only ten.
    */
