@@ -13,8 +13,8 @@ import { routeRequest } from "./unstored.ts";
 /** Options for {@link createCaller}. */
 export interface CallerOptions {
   /**
-   * The client to send with. While its `close()` waits for a worker's handler, that handler can send requests. Pending
-   * requests then reject with AlreadyClosedError.
+   * The client to send with. While its `close()` waits for a worker's handler, that handler can send requests. Once
+   * the client has closed, pending requests reject with AlreadyClosedError.
    */
   readonly client: PulsarClient;
   /**

@@ -25,7 +25,7 @@ export interface HmacOptions {
 }
 
 const SIGNED_TWICE =
-  "hmac() accepted a request that is signed with several of its secrets, so it can be published once with each " +
+  "hmac() accepted a request that is signed with several of its secrets, so it can be replayed once with each " +
   'signature: if you detect replays by their signature, set "secret" to the newest one only';
 
 const headers = new WeakMap<object, string>();

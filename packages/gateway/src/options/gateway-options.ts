@@ -71,10 +71,11 @@ export interface GatewayOptions {
    * Closes each session with 4000 before it reaches this age, so that the client reconnects and is authorized again.
    * Default 0 (disabled), because not every client reconnects.
    *
-   * The close begins at a random 80 to 90% of the age. A producer first waits up to 30 seconds for pending replies, and
-   * its client must resend the publishes that got none. They are not stored, unless that wait timed out.
+   * The close begins at a random 80 to 90% of the age. The gateway then ignores new publishes, and waits up to 30
+   * seconds for pending ones. The client must resend each publish that got no reply. That can store a duplicate only if
+   * the wait timed out.
    *
-   * A consumer waits up to 10 seconds for acknowledgements. Its other messages are redelivered without raising
+   * The gateway waits up to 10 seconds for acknowledgements. Unacknowledged messages are redelivered without raising
    * `redeliveryCount`, and `@pulsewire/websocket` skips those that you have acknowledged since. Keep ack timeouts,
    * redelivery delays and the time to handle a batch well below the age. As on any reconnect, messages on
    * non-persistent topics are missed, and `NonDurable` subscriptions restart.

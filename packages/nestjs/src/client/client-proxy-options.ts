@@ -73,7 +73,7 @@ export interface PulsarClientProxyOptions<Topic = string> {
   readonly producer?: ProducerSettings | undefined;
   /**
    * Per-topic producer overrides, keyed by pattern or by a definition's name: `[orders.name]`. A definition cannot be
-   * combined with a `schema` here, but replaces the default in `producer`.
+   * combined with a `schema` here, but replaces the `schema` in `producer`.
    */
   readonly producers?: Readonly<Record<string, ProducerSettings>> | undefined;
   /** Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. */

@@ -111,7 +111,10 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     return this.getMessage().properties[name];
   }
 
-  /** Returns the sender's properties as Nest 12 metadata, or undefined if there are none. */
+  /**
+   * Returns the sender's properties as Nest 12 metadata, or undefined if there are none. It leaves out Pulsewire's
+   * `pw-` properties, so use it to forward properties through a `Producer`.
+   */
   getMetadata(): Record<string, string> | undefined {
     const metadata = withoutReserved(this.getProperties());
     return Object.keys(metadata).length === 0 ? undefined : metadata;

@@ -7,7 +7,7 @@ interface Warnings {
   PULSEWIRE_CALLBACK_FAILED: "An event listener, an interceptor, a hook or another callback threw. In the gateway, it can also mean that an encryption key is missing.";
   PULSEWIRE_FAILURE_SUMMARY: "Counts the frequent failures that were not printed one by one.";
   PULSEWIRE_IGNORED_OPTION: "An option has no effect. Correct or remove it.";
-  PULSEWIRE_MIXED_VERSIONS: "The client's version differs from that of the package that uses it. [Upgrade all packages together](../upgrading.md).";
+  PULSEWIRE_MIXED_VERSIONS: "The client is older than the package that uses it. [Upgrade all packages together](../upgrading.md).";
   PULSEWIRE_REFUSED: "The broker refuses a credential, grant or schema. Apply the printed remedy. No restart is needed.";
   // Connections
   PULSEWIRE_BROKER_UNREACHABLE: "The client cannot connect, and keeps trying. Correct `serviceUrl`, or start a broker with `npx pulsewire broker`.";
