@@ -3,7 +3,17 @@ import type { Job } from "./job.ts";
 export interface Case
   extends Pick<
     Job,
-    "kind" | "format" | "definition" | "compression" | "batched" | "openSends" | "listSize" | "ordering" | "perSecond"
+    | "kind"
+    | "format"
+    | "definition"
+    | "keyGroups"
+    | "keyBasedBatching"
+    | "compression"
+    | "batched"
+    | "openSends"
+    | "listSize"
+    | "ordering"
+    | "perSecond"
   > {
   readonly name: string;
   /** The size of a text. The formats other than `bytes` send orders. */
@@ -19,6 +29,8 @@ const produce = { ...orders, kind: "produce", stored: 0 } as const;
 const consume = { ...orders, kind: "consume", stored: 1_000_000 } as const;
 const texts = { format: "bytes", textBytes: 1024 } as const;
 const small = { format: "bytes", textBytes: 100 } as const;
+/** Both Pulsewire and Java keep each key's order across instances. */
+const inKeyOrder = { definition: "keyed", keyGroups: 64, keyBasedBatching: true } as const;
 
 export const CONSUME_JSON: Case = { ...consume, name: "consume-json" };
 
@@ -28,6 +40,8 @@ export const CASES: readonly Case[] = [
   { ...produce, name: "produce-json-16-partitions", partitions: 16 },
   { ...produce, name: "produce-json-16-partitions-zod", partitions: 16, definition: "keyed" },
   { ...produce, name: "produce-json-16-partitions-zod-mixed", partitions: 16, definition: "mixed" },
+  { ...produce, ...inKeyOrder, name: "produce-json-zod-groups" },
+  { ...produce, ...inKeyOrder, name: "produce-json-16-partitions-zod-groups", partitions: 16 },
   { ...produce, name: "produce-avro", format: "avro" },
   { ...produce, name: "produce-protobuf", format: "protobuf" },
   { ...produce, ...texts, name: "produce-lz4", compression: "LZ4" },
@@ -47,6 +61,7 @@ export const CASES: readonly Case[] = [
   { ...consume, name: "worker-json", kind: "work" },
   { ...consume, name: "worker-json-by-key", kind: "work", ordering: "key" },
   { ...consume, name: "worker-json-by-key-zod", kind: "work", ordering: "key", definition: "keyed" },
+  { ...consume, ...inKeyOrder, name: "worker-json-by-key-zod-groups", kind: "work", ordering: "key", stored: 300_000 },
   { ...produce, name: "latency-20000-per-second", kind: "paced", perSecond: 20_000 },
   { ...produce, ...small, name: "latency-non-persistent", kind: "latency", batched: false },
 ];

@@ -10,8 +10,9 @@ const { values: flags } = parseArgs({
   options: { rounds: { type: "string", default: "201" }, write: { type: "boolean" } },
 });
 const FORMATS = [
-  { name: "ES module", extension: "mjs", load: "await import" },
-  { name: "CommonJS", extension: "cjs", load: "require" },
+  { name: "ES module", extension: "mjs", load: "await import", isCached: false },
+  { name: "CommonJS", extension: "cjs", load: "require", isCached: false },
+  { name: "ES module, with `NODE_COMPILE_CACHE`", extension: "mjs", load: "await import", isCached: true },
 ] as const;
 
 /** Returns a function that runs a program and reports how long its import took, in milliseconds. */
@@ -25,8 +26,9 @@ function prepare(folder: string, format: (typeof FORMATS)[number], name: string)
     "console.log(Number(end - start) / 1e6);",
   ];
   writeFileSync(file, program.join("\n"));
-  const run = (): number => Number(execFileSync(process.execPath, [file], { encoding: "utf8", env: {} }));
-  // Fills the file cache.
+  const env = format.isCached ? { NODE_COMPILE_CACHE: join(folder, "cache") } : {};
+  const run = (): number => Number(execFileSync(process.execPath, [file], { encoding: "utf8", env }));
+  // Fills the caches.
   run();
   return run;
 }

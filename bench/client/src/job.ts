@@ -39,6 +39,8 @@ export interface Job {
   readonly perSecond?: number | undefined;
   /** The option of Pulsewire's worker. Listeners then use a Key_Shared subscription. */
   readonly ordering?: "key" | undefined;
+  /** The option of the consumer in Pulsewire's worker. */
+  readonly receiverQueueSize?: number | undefined;
   /** Warm-up ends at whichever limit is reached first. 0 means unlimited. */
   readonly warmUpMessages: number;
   readonly warmUpSeconds: number;

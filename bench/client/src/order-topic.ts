@@ -1,5 +1,6 @@
-import { defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
+import type * as Topics from "@pulsewire/protocol/topics";
 import { z } from "zod";
+import type { Job } from "./job.ts";
 
 const ORDER_VALIDATOR: z.ZodType<{ customerId: string }> = z.object({
   // The Java client omits a field that is null.
@@ -13,7 +14,12 @@ const ORDER_VALIDATOR: z.ZodType<{ customerId: string }> = z.object({
   total: z.number(),
 });
 
-export function defineOrders(name: string, hasKey: boolean, keyGroups?: number): TopicDefinition<unknown> {
-  const options = { name, validator: ORDER_VALIDATOR };
-  return hasKey ? defineTopic({ ...options, key: (order) => order.customerId, keyGroups }) : defineTopic(options);
+export function defineOrders(
+  { defineTopic }: typeof Topics,
+  { topic, definition, keyGroups }: Job,
+): Topics.TopicDefinition<unknown> {
+  const options = { name: topic, validator: ORDER_VALIDATOR };
+  return definition === "keyed"
+    ? defineTopic({ ...options, key: (order) => order.customerId, keyGroups })
+    : defineTopic(options);
 }

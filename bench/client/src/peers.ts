@@ -47,7 +47,8 @@ const recipes: Readonly<Record<string, Recipe>> = {
     sources: undefined,
     build: async () => undefined,
     // It has no routing, and its subscription is Exclusive.
-    supports: ({ kind, partitions }) => kind !== "work" && kind !== "paced" && partitions === 0,
+    supports: ({ kind, partitions, keyGroups }) =>
+      kind !== "work" && kind !== "paced" && partitions === 0 && !keyGroups,
     command: () => node("bare"),
   },
   go: {
@@ -81,6 +82,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
     async build(sources, target) {
       await runCommand("sh", [join(sources, "build.sh")], { cwd: target, timeoutMs: BUILD_TIMEOUT_MS });
     },
+    supports: ({ keyBasedBatching }) => !keyBasedBatching,
     // The C++ client may need a newer C++ library than the system's, which Node would load first.
     command: (target) => ["env", `LD_PRELOAD=${join(target, "cpp/lib/libstdc++.so.6")}`, ...node("official"), target],
   },
@@ -90,8 +92,9 @@ export const PEER_NAMES: readonly string[] = Object.keys(recipes);
 
 /** Returns the Pulsewire client of another checkout, which must be built. */
 export function baselinePeer(checkout: string): Peer {
-  const entry = pathToFileURL(join(checkout, "packages", "client", "dist", "esm", "index.js")).href;
-  return toPeer("baseline", [...node("pulsewire"), entry]);
+  const entries = ["client/dist/esm/index.js", "protocol/dist/esm/definitions/index.js"];
+  const urls = entries.map((entry) => pathToFileURL(join(checkout, "packages", entry)).href);
+  return toPeer("baseline", [...node("pulsewire"), ...urls]);
 }
 
 /** Builds a client's program if needed and caches it in `~/.cache/pulsewire`. */

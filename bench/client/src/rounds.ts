@@ -50,6 +50,8 @@ export async function measureCase(
     samplesFile: writeSamples(createSamples(each.textBytes)),
     format: each.format,
     definition: each.definition,
+    keyGroups: each.keyGroups,
+    keyBasedBatching: each.keyBasedBatching,
     compression: each.compression,
     batched: each.batched,
     openSends: each.openSends,
@@ -62,8 +64,12 @@ export async function measureCase(
     seconds,
   };
   const outcomes = new Map<string, Outcome[]>(peers.map(({ name }) => [name, []]));
+  // Java fills the topic, so that the entries don't depend on our client. But key order needs each client's own batches.
+  const sharedFiller = each.keyBasedBatching ? undefined : (peers.find(({ name }) => name === "java") ?? peers[0]);
+  const fillers = isPreloaded(each) ? new Set(peers.map((peer) => sharedFiller ?? peer)) : [];
+  const topicOf = (peer: Peer): string => (sharedFiller === undefined ? `${topic}-${peer.name}` : topic);
   const run = async (peer: Peer, label: string): Promise<Outcome> => {
-    const own = jobOf(each, job, `${peer.name}-${label}`);
+    const own = jobOf(each, { ...job, topic: topicOf(peer) }, `${peer.name}-${label}`);
     if (each.partitions > 0) await admin.topics.createPartitionedTopic(own.topic, each.partitions);
     const outcome = await peer.run(own);
     if (!isPreloaded(each) && domain === "persistent") await deleteTopic(admin, own.topic, each);
@@ -71,7 +77,7 @@ export async function measureCase(
     return outcome;
   };
   try {
-    if (isPreloaded(each)) await fill(job, each.stored, peers);
+    for (const filler of fillers) await fill({ ...job, topic: topicOf(filler) }, each.stored, filler);
     for (const peer of peers) await warmUp((count) => run(peer, `warm-up-${count}`));
     for (let round = 1; round <= rounds; round++) {
       // Rotated, so that no client always follows the same one.
@@ -80,7 +86,7 @@ export async function measureCase(
         outcomes.get(peer.name)?.push(await run(peer, `round-${round}`));
       }
     }
-    if (isPreloaded(each)) await deleteTopic(admin, topic, each);
+    for (const filler of fillers) await deleteTopic(admin, topicOf(filler), each);
     const { plainBytes, compressed } = await packBatch(job);
     return { outcomes, compressionRatio: plainBytes / compressed.length };
   } finally {
@@ -124,10 +130,7 @@ function consumeJob(job: Job, stored: number, subscription: string): Job {
   };
 }
 
-/** Preloads a topic. Prefers the Java client, so that the stored entries don't depend on ours. */
-async function fill(job: Job, messages: number, peers: readonly Peer[]): Promise<void> {
-  const filler = peers.find(({ name }) => name === "java") ?? peers[0];
-  if (filler === undefined) throw new Error("no client available to preload the topic");
+async function fill(job: Job, messages: number, filler: Peer): Promise<void> {
   await filler.run({
     ...job,
     kind: "produce",
@@ -135,7 +138,8 @@ async function fill(job: Job, messages: number, peers: readonly Peer[]): Promise
     warmUpSeconds: 0,
     messages,
     seconds: 0,
-    openSends: 10_000,
+    // More pending sends would make the batches of key groups larger than they are by default.
+    openSends: job.keyBasedBatching ? job.openSends : 10_000,
   });
   filler.stop();
 }

@@ -4,14 +4,16 @@ import { type Driver, runJob } from "../node-jobs.ts";
 import { readSamples } from "../samples.ts";
 import { serveJobs } from "../serve-jobs.ts";
 
-// The argument is the entry point of another checkout's client.
-const { PulsarClient, Schema } = (await import(process.argv[2] ?? "@pulsewire/client")) as typeof Pulsewire;
+// The arguments are another checkout's entry points.
+const [clientEntry = "@pulsewire/client", topicsEntry = "@pulsewire/protocol/topics"] = process.argv.slice(2);
+const { PulsarClient, Schema } = (await import(clientEntry)) as typeof Pulsewire;
 
 await serveJobs(async (job) => {
-  const { subscription, ordering } = job;
+  const { subscription, ordering, receiverQueueSize } = job;
+  const tuning = receiverQueueSize === undefined ? {} : { consumer: { receiverQueueSize } };
   // Loaded on demand, so that Zod adds nothing to the memory of the other cases.
   const target = job.definition
-    ? { topic: (await import("../order-topic.ts")).defineOrders(job.topic, job.definition === "keyed", job.keyGroups) }
+    ? { topic: (await import("../order-topic.ts")).defineOrders(await import(topicsEntry), job) }
     : { topic: job.topic, schema: schemaOf(job.format, Schema) };
   await using client = new PulsarClient({ serviceUrl: job.serviceUrl });
   const open = async () => {
@@ -43,7 +45,7 @@ await serveJobs(async (job) => {
     },
     listen: (onValue) =>
       job.kind === "work"
-        ? client.createWorker({ ...target, subscription, ordering, concurrency: 100, handler: onValue })
+        ? client.createWorker({ ...target, ...tuning, subscription, ordering, concurrency: 100, handler: onValue })
         : client.subscribe({
             ...target,
             subscription,
