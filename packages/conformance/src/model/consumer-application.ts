@@ -286,7 +286,8 @@ export class ConsumerApplication implements Application {
         return await this.#watch("acknowledge", consumer.acknowledge(messages));
       case "cumulative":
         return await this.#watch("acknowledgeCumulative", consumer.acknowledgeCumulative(message));
-      case "transaction":
+      case "transaction": {
+        const timer = this.#expectAbortAtTimeout(message);
         return await inTransaction(this.#context, this.#service, async (transaction) => {
           if (forwards) await this.#forward(deliveries, transaction);
           await this.#watch(
@@ -295,8 +296,16 @@ export class ConsumerApplication implements Application {
             2,
           );
           if (workMs > 0) await sleep(workMs);
-        });
+        }).finally(() => clearTimeout(timer));
+      }
     }
+  }
+
+  /** On a loaded machine, the broker can abort an overdue transaction and redeliver its message before the commit fails. */
+  #expectAbortAtTimeout({ messageId }: Message<unknown>): NodeJS.Timeout | undefined {
+    const { program, model } = this.#context;
+    if (program.broker === "simulated") return undefined;
+    return setTimeout(() => model.redeliveries.request(messageId), program.client.transactionTimeoutMs);
   }
 
   async #forward(deliveries: readonly Delivery[], transaction?: OpenTransaction): Promise<void> {
