@@ -12,49 +12,58 @@ const TITLE_WEIGHT = 4;
 const CONTEXT_WEIGHT = 2;
 const TYPICAL_WORDS = 120;
 const MAX_RESULTS = 15;
+const MAX_ENTRIES_OF_RARE_WORD = 2;
 
-/** Returns word stems, so that "retries" matches "retry". @param {string} text */
-function termsOf(text) {
-  return (text.toLowerCase().match(/\w+/gu) ?? [])
-    .filter((word) => !STOP_WORDS.has(word))
-    .map((word) =>
-      word
-        .replace(/ie[sd]$/u, "y")
-        .replace(/(?<=\w{3})(ings?|e[sd]?|(?<!s)s)$/u, "")
-        .replace(/([a-z])\1$/u, "$1"),
-    );
-}
+/** @param {string} text */
+const wordsOf = (text) => (text.toLowerCase().match(/\w+/gu) ?? []).filter((word) => !STOP_WORDS.has(word));
+
+/** Returns a word's stem, so that "retries" matches "retry". @param {string} word */
+const termOf = (word) =>
+  word
+    .replace(/ie[sd]$/u, "y")
+    .replace(/(?<=\w{3})(ings?|e[sd]?|(?<!s)s)$/u, "")
+    .replace(/([a-z])\1$/u, "$1");
 
 /** Also returns the parts of names such as `maxCrashes` and `PULSEWIRE_REFUSED`. @param {string} text */
-function indexedTermsOf(text) {
+function indexedWordsOf(text) {
   const names = text.match(/\b\w*([a-z][A-Z]|_)\w*/gu) ?? [];
-  return termsOf(`${text} ${names.join(" ").replaceAll(/(?<=[a-z])(?=[A-Z])|_/gu, " ")}`);
+  return wordsOf(`${text} ${names.join(" ").replaceAll(/(?<=[a-z])(?=[A-Z])|_/gu, " ")}`);
 }
+
+/** @type {Set<string>} */
+const knownWords = new Set();
 
 /** Maps each term to its weighted frequency in each entry. @type {Map<string, Map<Entry, number>>} */
 const frequencies = new Map();
 
 /** @param {Entry} entry */
 function addToIndex(entry) {
-  /** @param {Iterable<string>} terms @param {number} weight */
-  const add = (terms, weight) => {
-    for (const term of terms) {
+  /** @param {string[]} words @param {number} weight */
+  const add = (words, weight) => {
+    for (const word of words) {
+      knownWords.add(word);
+      const term = termOf(word);
       const counts = frequencies.get(term) ?? new Map();
       frequencies.set(term, counts.set(entry, (counts.get(entry) ?? 0) + weight));
     }
   };
-  const body = indexedTermsOf(entry.text);
+  const body = indexedWordsOf(entry.text);
   add(body, 2 / (1 + Math.max(0.5, body.length / TYPICAL_WORDS)));
-  add(indexedTermsOf(entry.title), TITLE_WEIGHT);
-  add(indexedTermsOf(entry.keywords ?? entry.parent), CONTEXT_WEIGHT);
+  add(indexedWordsOf(entry.title), TITLE_WEIGHT);
+  add(indexedWordsOf(entry.keywords ?? entry.parent), CONTEXT_WEIGHT);
 }
 
-/** An unknown term matches as a prefix, because the user may still be typing it. @param {string} term */
+/** An unknown or rare word also matches as a prefix, because it may be unfinished, like "dedup". @param {string} term */
 function entriesWith(term) {
-  return (
-    frequencies.get(term) ??
-    new Map([...frequencies].flatMap(([known, counts]) => (known.startsWith(term) ? [...counts] : [])))
-  );
+  const counts = new Map(frequencies.get(term));
+  if (counts.size > MAX_ENTRIES_OF_RARE_WORD) return counts;
+  const completions = [...knownWords].filter((word) => word.startsWith(term)).map(termOf);
+  for (const completion of new Set(completions)) {
+    for (const [entry, count] of frequencies.get(completion) ?? []) {
+      counts.set(entry, Math.max(count, counts.get(entry) ?? 0));
+    }
+  }
+  return counts;
 }
 
 /** Returns the best entry of each of the best pages. @param {Entry[]} entries @param {string} query */
@@ -62,11 +71,12 @@ function search(entries, query) {
   if (frequencies.size === 0) entries.forEach(addToIndex);
   /** @type {Map<Entry, number>} */
   const scores = new Map();
-  for (const counts of [...new Set(termsOf(query))].map(entriesWith)) {
+  // A plain word such as "retry" is also the name of many properties, which must not displace the guides.
+  const name = /[A-Z]|\(\)/u.test(query) ? query.replaceAll(/^(\w+\.)+|\(\)$/gu, "") : undefined;
+  for (const counts of [...new Set(wordsOf(query).map(termOf))].map(entriesWith)) {
     const rarity = Math.log(1 + entries.length / counts.size);
     for (const [entry, count] of counts) {
-      // A plain word such as "retry" is also the name of many properties, which must not displace the guides.
-      const weight = entry.title === query.replace("()", "") && /[A-Z]/u.test(query) ? 2 * entry.weight : entry.weight;
+      const weight = entry.title === name ? 2 * entry.weight : entry.weight;
       scores.set(entry, (scores.get(entry) ?? 0) + (weight * rarity * count) / (count + 1.5));
     }
   }
@@ -80,9 +90,12 @@ function search(entries, query) {
 
 /** Returns the paragraph or table row that has the most of the query's terms. @param {Entry} entry @param {string} query */
 function excerpt({ text }, query) {
-  const wanted = termsOf(query);
+  const wanted = wordsOf(query).map(termOf);
   const lines = text.split("\n");
-  const hits = lines.map((line) => new Set(indexedTermsOf(line).filter((term) => wanted.includes(term))).size);
+  const hits = lines.map((line) => {
+    const terms = indexedWordsOf(line).map(termOf);
+    return wanted.filter((term) => terms.includes(term)).length;
+  });
   return lines[hits.indexOf(Math.max(...hits))];
 }
 
@@ -100,6 +113,7 @@ function showResults() {
       </span></a></li>`,
   );
   list.innerHTML = items.join("");
+  list.scrollTop = 0;
   input.setAttribute("aria-activedescendant", list.firstElementChild?.id ?? "");
   status.textContent = query !== "" && results.length === 0 ? "No results" : "";
 }

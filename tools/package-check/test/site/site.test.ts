@@ -62,6 +62,12 @@ describe.skipIf(skipNote() !== "")(`the site in Chromium${skipNote()}`, () => {
     const items = page.locator("#tsd-nav-container > li > details > summary");
     await items.first().waitFor({ state: "attached" });
     expect(await items.allTextContents()).toEqual(["Start", "Build", "Run", "Migrate", "Reference", "Contribute"]);
+    const links = await page
+      .locator("#tsd-nav-container a")
+      .evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href));
+    expect(links).toContain(urlOf("docs/tutorial.html"));
+    expect(links).toContain(urlOf("classes/_pulsewire_client.PulsarClient.html"));
+    expect(links.filter((link) => isBroken(new URL(link)))).toEqual([]);
   });
 
   it.each([
@@ -72,6 +78,9 @@ describe.skipIf(skipNote() !== "")(`the site in Chromium${skipNote()}`, () => {
     ["503", "docs/troubleshooting.html"],
     ["PULSEWIRE_RETRIES_STRANDED", "docs/reference/warnings.html"],
     ["troublesh", "docs/troubleshooting.html"],
+    ["troubleshooti", "docs/troubleshooting.html"],
+    ["dedup", "docs/delivery-guarantees.html"],
+    ["client.createWorker()", "classes/_pulsewire_client.PulsarClient.html"],
     ["PulsarClient", "classes/_pulsewire_client.PulsarClient.html"],
   ])("answers %j within the first three results", async (query, path) => {
     expect((await search(query)).slice(0, 3)).toContain(urlOf(path));
@@ -83,11 +92,24 @@ describe.skipIf(skipNote() !== "")(`the site in Chromium${skipNote()}`, () => {
     expect(urls.filter((url) => isBroken(new URL(url, page.url())))).toEqual([]);
   });
 
+  it("has no markup in its search entries", async () => {
+    await page.goto(urlOf("index.html"));
+    const texts = await page.evaluate<string[]>("searchEntries.map((each) => each.title + each.parent + each.text)");
+    expect(texts.filter((text) => text.includes("<"))).toEqual([]);
+  });
+
+  it("scrolls back to the first result when the query changes", async () => {
+    await search("retry");
+    await page.locator("#tsd-search-results li").last().scrollIntoViewIfNeeded();
+    await page.keyboard.type(" topic");
+    expect(await page.locator("#tsd-search-results").evaluate(({ scrollTop }) => scrollTop)).toBe(0);
+  });
+
   it("opens the first result on Enter, also on the current page", async () => {
     await search("renaming a field", "docs/schema-evolution.html");
     await page.keyboard.press("Enter");
     await page.locator("#tsd-search").waitFor({ state: "hidden" });
-    expect(page.url()).toContain("schema-evolution.html#");
+    expect(page.url()).toContain(`${urlOf("docs/schema-evolution.html")}#`);
   });
 
   it("fits every page of the manual on a phone, and hides the test steps", async () => {
