@@ -4,7 +4,7 @@
 /** @import { Entry } from "./search-entries.mjs" */
 
 const STOP_WORDS = new Set(
-  "a an and are be can do does for how i if in is it my of on or should the to what when where which why with".split(
+  "a an and are be can do does for how i if in is it my of on or per should the to what when where which why with".split(
     " ",
   ),
 );

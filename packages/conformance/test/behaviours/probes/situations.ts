@@ -191,7 +191,7 @@ export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situati
       },
     },
   },
-  "a caller's reply topic is refused, or at the start one of its `checkRoutes`": {
+  "a caller's reply topic is refused, or one of its `checkRoutes` is refused at the start": {
     "no grant for requests": missingGrant(({ price }) => price.name),
     "a revoked grant for replies": revokedGrant(({ replyTopic }) => replyTopic),
   },
