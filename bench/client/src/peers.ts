@@ -34,7 +34,9 @@ const here = fileURLToPath(new URL(".", import.meta.url));
 const BUILD_TIMEOUT_MS = 1_200_000;
 const RUN_TIMEOUT_MS = 180_000;
 
-const node = (folder: string): Command => [process.execPath, "--import", "tsx", join(here, folder, "main.ts")];
+/** A process is idle while the others run. V8's memory reducer would then undo part of its warm-up. */
+const NODE_FLAGS = ["--no-memory-reducer", "--import", "tsx"];
+const node = (folder: string): Command => [process.execPath, ...NODE_FLAGS, join(here, folder, "main.ts")];
 
 /** Imports the built packages, as users do. */
 const pulsewire: Recipe = { sources: undefined, build: async () => undefined, command: () => node("pulsewire") };
