@@ -132,10 +132,11 @@ export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situati
   "at the start, a topic has reached its limit of producers": {
     "a limit of producers": {
       before: async ({ context: { admin, namespace }, other, invoices }) => {
-        await admin.namespaces.setMaxProducersPerTopic(namespace, 2);
-        // On Apache Pulsar, a topic that is already loaded may not have the policy yet.
-        await admin.topics.unload(invoices.name);
         for (const name of ["first", "second"]) await other.createProducer({ topic: invoices, name });
+        await admin.namespaces.setMaxProducersPerTopic(namespace, 2);
+        // Apache Pulsar applies a policy after it has answered, so only a refusal shows that the limit is in force.
+        const tryThird = () => other.createProducer({ topic: invoices }).then((third) => third.close(), String);
+        await expect.poll(tryThird, WAIT).toMatch(/max producers limit/u);
       },
       repair: ({ other }) => other.close(),
     },
