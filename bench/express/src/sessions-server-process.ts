@@ -4,6 +4,9 @@ import { createPulsar } from "@pulsewire/express";
 import express, { type Request } from "express";
 import type { Usage } from "./sessions/harness.ts";
 
+// tsx turns source maps on. A single stack trace then makes Node keep about 40 MB of them, which looks like a leak.
+process.setSourceMapsEnabled(false);
+
 // The long timeouts tolerate a slow machine. The memory limits are the defaults.
 const pulsar = createPulsar({ serviceUrl: process.argv[2], connectTimeoutMs: 30_000, attachTimeoutMs: 30_000 });
 const options = {

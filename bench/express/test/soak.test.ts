@@ -4,10 +4,10 @@ import { withSessions } from "../src/sessions/harness.ts";
 
 const SESSIONS = Number(process.env["PULSEWIRE_SOAK_SESSIONS"] ?? 5000);
 /**
- * About 11 MB stay however often the broker restarts: compiled code, the tables of weak maps, and the source maps that
- * Node parses for stack traces under tsx. The idle sessions alone take over 100 MiB.
+ * About 6 MiB stay however often the broker restarts: compiled code and the tables of weak maps.
+ * The idle sessions alone take over 100 MiB.
  */
-const MAX_GROWTH_BYTES = 14 * 1024 * 1024;
+const MAX_GROWTH_BYTES = 10 * 1024 * 1024;
 
 it("loses no message and no memory beside bad callers, across a broker restart", { timeout: 300_000 }, () =>
   withSessions(SESSIONS, async ({ good, initial, usage, deliver, restartBroker, withBadCallers }) => {
