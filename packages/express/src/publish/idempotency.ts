@@ -1,21 +1,17 @@
-import { createHash } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
-import { identityOfKey } from "@pulsewire/client/internal";
-import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
-import type { PublishResult } from "../broker/publisher.ts";
+import type { MessageOptions, PublishResult } from "../broker/publisher.ts";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { isObject, OptionReader } from "../option-reader.ts";
 import { checkHeaderName } from "../unmatchable-options.ts";
+import { InferredRetries } from "./inferred-retries/inferred-retries.ts";
+import { hashOf, type IdempotentResult, type Key, KeyRecords } from "./key-records.ts";
 import { MemoryIdempotencyStore } from "./memory-idempotency-store.ts";
-import { differsOnlyInGenerated, fieldsOf, type Payload } from "./payload-fields.ts";
-import { hashOfRequest, hashOfSender } from "./request-hash.ts";
-import { withRenewal } from "./with-renewal.ts";
+import { isRequestFingerprint, requestFingerprintOf, wholeBodyOf } from "./request-hash.ts";
 
 /** The stored state of an idempotent request. */
 export interface IdempotencyRecord {
-  /** Hash of the payload. */
+  /** Hash of the payload, or of the request. */
   readonly fingerprint: string;
   /** Undefined while the first request is in progress. */
   readonly result?: PublishResult | undefined;
@@ -24,9 +20,9 @@ export interface IdempotencyRecord {
 /**
  * Storage for idempotency records. Share it between processes so that any of them can detect a retry.
  *
- * A route with a `body` function, `validate` or a validating `schema` stores a second record for each request. That
- * record's key starts with "request ", its `result.messageId` holds up to 10 KiB of hashes, and it expires just after
- * `ttlMs`.
+ * Without `match`, a route with a `body` function, `validate` or a validating `schema` stores a second record for each
+ * request. That record's key starts with "request ", its `result.messageId` holds up to 10 KiB of hashes, and it expires
+ * just after `ttlMs`.
  */
 export interface IdempotencyStore {
   /** Atomically stores a record if absent (like Redis `SET NX`). Resolves with the existing record, if any. */
@@ -49,11 +45,20 @@ export interface IdempotencyOptions {
   /** Header carrying the key. Requests without it are not tracked. Default `Idempotency-Key`. */
   readonly header?: string | undefined;
   /**
-   * Identifies the caller, e.g. by account id, so that callers can use the same key independently. Callers for which it
-   * returns undefined share one scope. By default all callers of a topic share its keys.
+   * With `request`, a request is a retry if it has the same scope, key, method, URL and body. Nothing else is compared.
+   * A retry builds no message, so `respond` and `location` must not rely on what `body` has done. Requires `scope`.
    *
-   * A record without a scope matches any caller's request with the same key and body, so retries stay safe while you
-   * deploy this option.
+   * By default, the route infers a retry from the payload, the headers and the connection.
+   */
+  readonly match?: "request" | undefined;
+  /**
+   * Identifies the caller, e.g. by account id, so that callers can use the same key independently. By default all callers
+   * of a topic share its keys.
+   *
+   * With `match`, it must return a non-empty string, or the request fails with a 500.
+   *
+   * Without `match`, callers for which it returns undefined share one scope. A record without a scope then matches any
+   * caller's request with the same key and payload, so such retries stay safe while you deploy this option.
    */
   readonly scope?: ((request: Request) => string | undefined | Promise<string | undefined>) | undefined;
   /** Defaults to an in-memory store of up to 10 000 records. */
@@ -67,180 +72,92 @@ export interface IdempotencyOptions {
   readonly leaseMs?: number | undefined;
 }
 
-export interface IdempotentResult {
-  readonly result: PublishResult;
-  readonly isReplay: boolean;
+/** The message that a route has built for a request. */
+export interface Draft {
+  readonly value: unknown;
+  readonly message: MessageOptions;
+  /** Returns the payload, before a definition adds its defaults. */
+  readonly bytes: () => Promise<Uint8Array>;
+  readonly publish: (messageIdentity?: string) => Promise<PublishResult>;
 }
 
-interface RequestHashes {
-  readonly requestHash: string;
-  readonly senderHash: string;
-}
-
-/** A request whose retries may give another payload. */
-interface Attempt extends RequestHashes, Payload {
-  /** The parsed body, before any callback. */
-  readonly body: unknown;
-  rebuild(): Promise<Payload>;
-}
-
-/** A request's fingerprint, and the steps that keep its record in line with the key's. */
-interface Match {
-  readonly fingerprint: string;
-  onKeyTaken?(): Promise<void>;
-  onKeyRefused?(): Promise<void>;
+/** A request to publish. */
+export interface Publication {
+  readonly request: Request;
+  readonly topic: string;
+  /** Whether a retry may get another payload, such as with a new id or the current time. */
+  readonly mayVary: boolean;
+  /** Runs the route's callbacks. */
+  readonly build: () => Promise<Draft>;
 }
 
 const KEY = /^[\x21-\x7e]{1,255}$/;
 
-/** Publishes once per key. Keys cannot serve as sequence ids, because brokers drop ids that do not increase. */
+/** Publishes once per key. */
 export class Idempotency {
   readonly header: string;
+  readonly #match: IdempotencyOptions["match"];
   readonly #scope: IdempotencyOptions["scope"];
-  readonly #store: IdempotencyStore;
-  /** Holds the first fingerprint of each request. In memory, those must not evict the records of the keys. */
-  readonly #requests: IdempotencyStore;
-  readonly #ttlMs: number;
-  readonly #leaseMs: number;
+  readonly #keys: KeyRecords;
+  readonly #inferred: InferredRetries;
   readonly #callbacks: Callbacks;
 
   /** @throws InvalidConfigurationError */
   constructor(options: IdempotencyOptions, callbacks: Callbacks) {
     const read = new OptionReader("idempotency options", options);
     this.header = read.text("header") ?? "Idempotency-Key";
+    this.#match = read.checked("match", (value) => value === "request", '"request"');
     this.#scope = read.callback("scope");
-    const store = read.anyObject("store");
-    this.#store = store === undefined ? new MemoryIdempotencyStore() : checkedStore(store, callbacks);
-    this.#requests = store === undefined ? new MemoryIdempotencyStore() : this.#store;
-    this.#ttlMs = read.int32("ttlMs", 86_400_000);
-    this.#leaseMs = read.int32("leaseMs", 30_000);
+    if (this.#match !== undefined && !read.has("scope")) read.reject("scope", 'a function when match is "request"');
+    const given = read.anyObject("store");
+    const ttlMs = read.int32("ttlMs", 86_400_000);
+    const leaseMs = read.int32("leaseMs", 30_000);
     read.finish();
     checkHeaderName("idempotency.header", this.header, callbacks.logger);
+    const shared = given && checkedStore(given, callbacks);
+    const store = shared ?? new MemoryIdempotencyStore();
+    this.#keys = new KeyRecords({ header: this.header, store, ttlMs, leaseMs }, callbacks);
+    // In memory, the records of requests must not evict those of the keys.
+    this.#inferred = new InferredRetries(this.#keys, shared ?? new MemoryIdempotencyStore(), this.#scope !== undefined);
     this.#callbacks = callbacks;
-  }
-
-  /** Returns the caller's scope, if the route has scopes. It is hashed because it may be a credential. */
-  async scopeOf(request: Request): Promise<string | undefined> {
-    if (this.#scope === undefined) return undefined;
-    const scope: unknown = (await this.#callbacks.wait("idempotency.scope", this.#scope(request))) ?? "";
-    if (typeof scope === "string") return hashOf(scope);
-    throw new TypeError(wrongResult("idempotency.scope", "a string or undefined", scope));
-  }
-
-  /** Returns what identifies a retry of the request, if it has a key. A scope replaces the caller's credentials. */
-  hashesOf(request: Request): RequestHashes | undefined {
-    const requestHash =
-      request.get(this.header) === undefined ? undefined : hashOfRequest(request, this.#scope === undefined);
-    return requestHash === undefined ? undefined : { requestHash, senderHash: hashOfSender(request) };
   }
 
   /**
    * Publishes unless the key has been used. Rejects with an HttpProblem: 400 for an invalid key, 409 while the first
-   * request is in progress, 422 if that was another request. If `publish` fails, releases the key and rethrows.
-   *
-   * @param topic keys are scoped to the topic
-   * @param scope from {@link scopeOf}
+   * request is in progress, 422 if that was another request. If the publish fails, releases the key and rethrows.
    */
-  async once(
-    key: string,
-    topic: string,
-    payload: Uint8Array,
-    publish: (messageIdentity: string) => Promise<PublishResult>,
-    scope?: string,
-    attempt?: Attempt,
-  ): Promise<IdempotentResult> {
-    if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
-    const unscoped = `${topic} ${key}`;
-    const name = scope === undefined ? unscoped : `${unscoped} ${scope}`;
-    const match = attempt && (await this.#matchRequest(name, topic, attempt));
-    const fingerprint = match?.fingerprint ?? hashOf(payload);
-    const earlier = scope === undefined ? undefined : await this.#findUnscoped(unscoped, topic, fingerprint);
-    const known = earlier ?? (await this.#store.add(name, { fingerprint }, this.#leaseMs));
-    if (known === undefined) await match?.onKeyTaken?.();
-    else if (known.fingerprint !== fingerprint) await match?.onKeyRefused?.();
-    if (known !== undefined) return this.#replay(known, fingerprint);
-    // With the fingerprint, a key that is reused after its record has gone cannot get a different message skipped.
-    const id = identityOfKey("request", topic, JSON.stringify([scope, key, fingerprint]));
-    let result: PublishResult;
-    try {
-      const renew = (): Promise<void> =>
-        this.#store
-          .set(name, { fingerprint }, this.#leaseMs)
-          .catch((error: unknown) => this.#storeFailed(`renew an idempotency key for ${topic}`, error));
-      result = await withRenewal(() => publish(id), renew, this.#leaseMs / 3);
-    } catch (error) {
-      await this.#release(name, topic);
-      throw error;
-    }
-    try {
-      await this.#store.set(name, { fingerprint, result }, this.#ttlMs);
-    } catch (error) {
-      // The message is stored, so report success. Retries get a 409 until the lease expires.
-      this.#storeFailed(`store an idempotency record for ${topic}`, error);
-    }
-    return { result, isReplay: false };
+  async once(givenKey: string, publication: Publication): Promise<IdempotentResult> {
+    const { request } = publication;
+    const body = wholeBodyOf(request);
+    if (this.#match === undefined)
+      return this.#inferred.once(publication, body, () => this.#keyOf(givenKey, publication));
+    const key = await this.#keyOf(givenKey, publication);
+    let draft: Promise<Draft> | undefined;
+    const build = (): Promise<Draft> => (draft ??= publication.build());
+    // Only the route's callbacks can read an upload, so its payload stands in for the body.
+    const fingerprint = requestFingerprintOf(request, body ?? (await (await build()).bytes()));
+    const known = await this.#keys.claim(key, fingerprint);
+    if (known === undefined) return this.#keys.publish(key, fingerprint, async (id) => (await build()).publish(id));
+    if (isRequestFingerprint(known.fingerprint)) return this.#keys.replay(known, fingerprint);
+    // The key was used before the route had `match`. An upload cannot be read again.
+    return this.#inferred.once(draft === undefined ? publication : { ...publication, build }, body, async () => key);
   }
 
-  /**
-   * Returns the fingerprint that this request had the first time. It has its own record, so that the record of the key
-   * keeps the format that stores and older instances know, and so that a retry after a failure keeps its `context.id`.
-   */
-  async #matchRequest(keyName: string, topic: string, attempt: Attempt): Promise<Match> {
-    const { requestHash, senderHash, bytes } = attempt;
-    const name = `request ${hashOf(`${keyName} ${requestHash}`)}`;
-    const ttlMs = Math.min(this.#ttlMs + this.#leaseMs, MAX_TIMER_MS);
-    const fingerprint = hashOf(bytes);
-    const fields = fieldsOf(attempt, requestHash, attempt.body);
-    // In `result`, because a store may keep only the properties that it knows.
-    const record = { fingerprint, result: { topic, messageId: [senderHash, ...fields].join(" ") } };
-    const onFailure = (error: unknown): void => this.#storeFailed(`store a request's hashes for ${topic}`, error);
-    const first = await this.#requests.add(name, record, ttlMs).catch(async (error: unknown) => {
-      if (error instanceof HttpProblem) throw error;
-      // The store's column may be too short. Without the fields, only the same sender or payload matches.
-      const known = await this.#requests.add(name, { fingerprint, result: { topic, messageId: senderHash } }, ttlMs);
-      onFailure(error);
-      return known;
-    });
-    if (first === undefined) return { fingerprint, onKeyRefused: () => this.#release(name, topic, this.#requests) };
-    const [firstSender, ...firstFields] = first.result?.messageId?.split(" ") ?? [];
-    if (first.fingerprint === fingerprint || firstSender === senderHash) return first;
-    // Lets a field that is derived from the clock change.
-    await sleep(2);
-    const rebuilt = fieldsOf(await attempt.rebuild(), requestHash, attempt.body);
-    // A record of an earlier release has no fields. Without a scope, its name shows that the credentials are the same.
-    const isSameCaller = !firstSender && this.#scope === undefined;
-    if (differsOnlyInGenerated(isSameCaller ? fields : firstFields, fields, rebuilt)) return first;
-    return { fingerprint, onKeyTaken: () => this.#requests.set(name, record, ttlMs).catch(onFailure) };
+  async #keyOf(value: string, { request, topic }: Publication): Promise<Key> {
+    const scope = await this.#scopeOf(request);
+    if (!KEY.test(value)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
+    return { value, topic, scope };
   }
 
-  /** Finds the record of the same request from before the route had scopes. Stores can only be read through `add`. */
-  async #findUnscoped(name: string, topic: string, fingerprint: string): Promise<IdempotencyRecord | undefined> {
-    const known = await this.#store.add(name, { fingerprint: "probe" }, this.#leaseMs);
-    if (known === undefined) await this.#release(name, topic);
-    return known?.fingerprint === fingerprint ? known : undefined;
-  }
-
-  /** Never rejects, so that the publish error is not masked. On failure the key expires with its lease. */
-  async #release(name: string, topic: string, store = this.#store): Promise<void> {
-    try {
-      await store.delete(name);
-    } catch (error) {
-      this.#storeFailed(`release an idempotency key for ${topic}`, error);
-    }
-  }
-
-  #storeFailed(action: string, error: unknown): void {
-    this.#callbacks.log.failure("store failure", "PULSEWIRE_CALLBACK_FAILED", `failed to ${action}`, error);
-  }
-
-  #replay({ fingerprint, result }: IdempotencyRecord, given: string): IdempotentResult {
-    if (fingerprint !== given) {
-      throw new HttpProblem(422, "IDEMPOTENCY_KEY_REUSED", `${this.header} was already used with a different body.`);
-    }
-    // A database may return null for a missing result.
-    if (result) return { result, isReplay: true };
-    const headers = { "Retry-After": "1" };
-    throw new HttpProblem(409, "IDEMPOTENCY_KEY_IN_USE", "A request with this key is still in progress.", { headers });
+  /** Returns the caller's scope, if the route has scopes. It is hashed because it may be a credential. */
+  async #scopeOf(request: Request): Promise<string | undefined> {
+    if (this.#scope === undefined) return undefined;
+    const scope: unknown = await this.#callbacks.wait("idempotency.scope", this.#scope(request));
+    if (typeof scope === "string" && scope !== "") return hashOf(scope);
+    // With `match`, callers who shared a scope would get each other's responses.
+    if (this.#match === undefined && (scope ?? "") === "") return hashOf("");
+    const expected = this.#match === undefined ? "a string or undefined" : 'a non-empty string when match is "request"';
+    throw new TypeError(wrongResult("idempotency.scope", expected, scope));
   }
 }
 
@@ -255,8 +172,4 @@ function checkedStore(store: IdempotencyStore, callbacks: Callbacks): Idempotenc
     set: async (...args) => callbacks.wait("idempotency.store.set", store.set(...args)),
     delete: async (key) => callbacks.wait("idempotency.store.delete", store.delete(key)),
   };
-}
-
-function hashOf(data: string | Uint8Array): string {
-  return createHash("sha256").update(data).digest("base64url");
 }

@@ -19,13 +19,13 @@ import { publishNeeds } from "../route-topics.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { contentTypeOf, hasUnnamedFormat } from "./content-type.ts";
 import { type DefinedValue, definedValue } from "./defined-value.ts";
-import { Idempotency } from "./idempotency.ts";
+import { type Draft, Idempotency } from "./idempotency.ts";
 import { mayBeRounded, requireExact } from "./lossless-json.ts";
 import { type BuildMessage, messageBuilder } from "./message-builder.ts";
 import { encodeValue, toPayload } from "./payload.ts";
 import { type PublishOptions, type ResolvedPublishOptions, resolvePublishOptions } from "./publish-options.ts";
 import { knownBytes, rawBody } from "./raw-body.ts";
-import { copyOfBody, parsedBody } from "./request-body.ts";
+import { parsedBody } from "./request-body.ts";
 import { validated } from "./validation.ts";
 import { Verification } from "./verification.ts";
 
@@ -102,7 +102,7 @@ class PublishRoute {
 
   /** Resolves with undefined if the response has already been sent. */
   async #publish(request: Request, response: Response): Promise<PublishResult | undefined> {
-    const { status, wait, timeoutMs, respond, authorize } = this.#options;
+    const { status, wait, respond, authorize } = this.#options;
     if (respond !== undefined) {
       // Keeps the request counted until `respond` has finished. It is already admitted, so this cannot reject.
       void this.#parts.pending.hold(request, () => new Promise<void>((resolve) => whenClosed(response, resolve)));
@@ -114,44 +114,37 @@ class PublishRoute {
     if (typeof this.#options.topic === "function") this.#checkDefinition(target);
     const topic = topicNameOf(target);
     if (this.#verification !== undefined) await this.#verification.requireValid(request);
-    const hashes = this.#mayBuildOtherPayload ? this.#idempotency?.hashesOf(request) : undefined;
-    // A callback may change the body, and the value to publish may be that same object.
-    const unchanged = hashes && copyOfBody(request.body);
-    const { value, source, encoded, contentType } = await this.#contentOf(request, target);
-    const message = { ...(await this.#buildMessage(request, contentType)), ...(encoded && { [ENCODED]: encoded }) };
-    const publish = (messageIdentity?: string): Promise<PublishResult> =>
-      this.#publisher.publish(target, value, { ...message, messageIdentity }, { timeoutMs });
-    if (wait === "none") {
-      this.#parts.pending.hold(request, publish).catch((error: unknown) => {
-        this.#parts.callbacks.log.report({ ...this.origin, isAnswered: true }, error);
-        this.#notify(error, request);
-      });
-      response.status(status).json({ topic });
-      return undefined;
-    }
     const key = this.#idempotency && request.get(this.#idempotency.header);
-    if (this.#idempotency === undefined || key === undefined) return publish();
-    const scope = await this.#idempotency.scopeOf(request);
-    const bytes = source ?? (await this.#bytesOf(value));
-    const rebuild = async () => {
-      const { body } = request;
-      request.body = copyOfBody(unchanged);
-      try {
-        const { value, source } = await this.#contentOf(request, target);
-        const message = await this.#buildMessage(request, contentType);
-        return { value, message, bytes: source ?? (await this.#bytesOf(value)) };
-      } finally {
-        request.body = body;
-      }
-    };
-    const attempt = hashes && { ...hashes, value, message, bytes, body: unchanged, rebuild };
-    const { result, isReplay } = await this.#idempotency.once(key, topic, bytes, publish, scope, attempt);
-    if (isReplay) response.set("Idempotent-Replayed", "true");
-    return result;
+    if (this.#idempotency !== undefined && key !== undefined) {
+      const build = (): Promise<Draft> => this.#build(request, target);
+      const { result, isReplay } = await this.#idempotency.once(key, { request, topic, mayVary: this.#mayVary, build });
+      if (isReplay) response.set("Idempotent-Replayed", "true");
+      return result;
+    }
+    const { publish } = await this.#build(request, target);
+    if (wait !== "none") return publish();
+    this.#parts.pending.hold(request, publish).catch((error: unknown) => {
+      this.#parts.callbacks.log.report({ ...this.origin, isAnswered: true }, error);
+      this.#notify(error, request);
+    });
+    response.status(status).json({ topic });
+    return undefined;
   }
 
-  /** Whether a retry may get another payload, such as with a new id or the current time. */
-  get #mayBuildOtherPayload(): boolean {
+  async #build(request: Request, target: RouteTopic): Promise<Draft> {
+    const { timeoutMs } = this.#options;
+    const { value, source, encoded, contentType } = await this.#contentOf(request, target);
+    const message = { ...(await this.#buildMessage(request, contentType)), ...(encoded && { [ENCODED]: encoded }) };
+    return {
+      value,
+      message,
+      bytes: async () => source ?? this.#bytesOf(value),
+      publish: (messageIdentity) =>
+        this.#publisher.publish(target, value, { ...message, messageIdentity }, { timeoutMs }),
+    };
+  }
+
+  get #mayVary(): boolean {
     const { body, validate, schema } = this.#options;
     return typeof body === "function" || validate !== undefined || (schema !== undefined && hasValidator(schema));
   }

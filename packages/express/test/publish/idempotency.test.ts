@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { PublishResult } from "../../src/broker/publisher.ts";
 import { Callbacks } from "../../src/http/callbacks.ts";
-import { Idempotency, type IdempotencyStore } from "../../src/publish/idempotency.ts";
+import { Idempotency, type IdempotencyStore, type Publication } from "../../src/publish/idempotency.ts";
 import { MemoryIdempotencyStore } from "../../src/publish/memory-idempotency-store.ts";
 
 beforeEach(() => {
@@ -15,6 +15,12 @@ const callbacks = new Callbacks(60_000, { debug: () => {}, info: () => {}, warn:
 const payload = Buffer.from("paid");
 const stored: PublishResult = { messageId: "1:2:-1", topic: "t" };
 const never = (): Promise<PublishResult> => new Promise(() => {});
+const publishing = (publish: () => Promise<PublishResult>): Publication => ({
+  request: { method: "POST", originalUrl: "/", body: payload } as never,
+  topic: "t",
+  mayVary: false,
+  build: async () => ({ value: payload, message: {}, bytes: async () => payload, publish }),
+});
 
 it("releases a key when a crashed process's lease expires", async () => {
   const store = new MemoryIdempotencyStore();
@@ -23,9 +29,13 @@ it("releases a key when a crashed process's lease expires", async () => {
     set: () => Promise.resolve(),
     delete: () => Promise.resolve(),
   };
-  void new Idempotency({ store: crashedStore }, callbacks).once("k", "t", payload, never);
+  void new Idempotency({ store: crashedStore }, callbacks).once("k", publishing(never));
   const idempotency = new Idempotency({ store }, callbacks);
-  const again = () => idempotency.once("k", "t", payload, () => Promise.resolve(stored));
+  const again = () =>
+    idempotency.once(
+      "k",
+      publishing(() => Promise.resolve(stored)),
+    );
   await vi.advanceTimersByTimeAsync(29_999);
   await expect(again()).rejects.toMatchObject({ status: 409 });
   await vi.advanceTimersByTimeAsync(1);
@@ -38,24 +48,30 @@ it("reports the publish error even if the store also fails", async () => {
   const store = new MemoryIdempotencyStore();
   vi.spyOn(store, "delete").mockRejectedValue(new Error("the store is away"));
   const publishError = new Error("the broker is away");
-  const once = new Idempotency({ store }, callbacks).once("k", "t", payload, () => Promise.reject(publishError));
+  const once = new Idempotency({ store }, callbacks).once(
+    "k",
+    publishing(() => Promise.reject(publishError)),
+  );
   await expect(once).rejects.toBe(publishError);
 });
 
 it("renews the lease while the request is in progress", async () => {
   const idempotency = new Idempotency({ leaseMs: 300 }, callbacks);
   let store: (result: PublishResult) => void = () => {};
-  const first = idempotency.once("k", "t", payload, () => {
-    return new Promise((resolve) => {
-      store = resolve;
-    });
-  });
+  const first = idempotency.once(
+    "k",
+    publishing(() => {
+      return new Promise((resolve) => {
+        store = resolve;
+      });
+    }),
+  );
   await vi.advanceTimersByTimeAsync(60_000);
-  await expect(idempotency.once("k", "t", payload, never)).rejects.toMatchObject({ status: 409 });
+  await expect(idempotency.once("k", publishing(never))).rejects.toMatchObject({ status: 409 });
   store(stored);
   expect(await first).toEqual({ result: stored, isReplay: false });
   expect(vi.getTimerCount()).toBe(0);
-  expect(await idempotency.once("k", "t", payload, never)).toEqual({ result: stored, isReplay: true });
+  expect(await idempotency.once("k", publishing(never))).toEqual({ result: stored, isReplay: true });
 });
 
 it("does not overwrite the result with an in-flight lease renewal", async () => {
@@ -74,11 +90,14 @@ it("does not overwrite the result with an in-flight lease renewal", async () => 
     delete: () => Promise.resolve(),
   };
   let publish: (result: PublishResult) => void = () => {};
-  const once = new Idempotency({ store, leaseMs: 300 }, callbacks).once("k", "t", payload, () => {
-    return new Promise((resolve) => {
-      publish = resolve;
-    });
-  });
+  const once = new Idempotency({ store, leaseMs: 300 }, callbacks).once(
+    "k",
+    publishing(() => {
+      return new Promise((resolve) => {
+        publish = resolve;
+      });
+    }),
+  );
   await vi.advanceTimersByTimeAsync(100);
   publish(stored);
   await vi.advanceTimersByTimeAsync(0);

@@ -27,6 +27,11 @@ export async function runNginx(
   replace("/etc/ssl/private/app.key", server.keyFile);
   replace("listen 443", `listen 127.0.0.1:${ports.http1}; listen 127.0.0.1:${ports.http2}`);
   for (const [index, actual] of serverPorts.entries()) replace(`127.0.0.1:${3001 + index}`, `127.0.0.1:${actual}`);
+  return runNginxWith(folder, settings);
+}
+
+/** Runs nginx with these settings in its `http` block, and with its files in `folder`. */
+export function runNginxWith(folder: string, settings: string): ShellCommand {
   const paths = ["client_body", "proxy", "fastcgi", "scgi", "uwsgi"].map((name) => `${name}_temp_path ${name};`);
   // One process, because under root a worker runs as another user, who cannot write to the folder.
   const config = `daemon off; master_process off; pid nginx.pid;

@@ -2,8 +2,8 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { parseJson } from "@pulsewire/protocol/internal";
-import type { MessageOptions } from "../broker/publisher.ts";
-import { describesAttempt } from "./request-hash.ts";
+import type { MessageOptions } from "../../broker/publisher.ts";
+import { describesAttempt } from "./sender-hash.ts";
 
 /** Limits the size of a record. */
 const MAX_HASHES = 1000;

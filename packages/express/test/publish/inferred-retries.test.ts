@@ -4,34 +4,15 @@ import { Schema } from "@pulsewire/client";
 import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { z } from "zod";
-import type { IdempotencyOptions, IdempotencyRecord, IdempotencyStore, PublishOptions } from "../../src/index.ts";
+import type { IdempotencyStore, PublishOptions } from "../../src/index.ts";
 import { post, pulsarFor, serve } from "../serve.ts";
+import { ordersOn, TEA, tableStore } from "./orders.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const Order = z.object({ item: z.string(), id: z.string().default(randomUUID) });
 const withId = { body: ({ body }: express.Request) => ({ ...body, id: randomUUID() }) };
-const TEA = '{"item":"tea"}';
 
-/** Keeps only the fields that it knows, like a table with two columns. */
-function tableStore(): IdempotencyStore & { readonly rows: Map<string, IdempotencyRecord> } {
-  const rows = new Map<string, IdempotencyRecord>();
-  const set = async (key: string, { fingerprint, result }: IdempotencyRecord): Promise<void> =>
-    void rows.set(key, { fingerprint, result });
-  const add = async (key: string, record: IdempotencyRecord) => rows.get(key) ?? (await set(key, record)) ?? undefined;
-  return { rows, set, add, delete: async (key) => void rows.delete(key) };
-}
-
-async function serveOrders(route: Partial<PublishOptions>, idempotency: IdempotencyOptions = {}) {
-  const topic = broker.topic();
-  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
-  const app = express().post("/:shop", express.json(), pulsar.publish({ topic, idempotency, ...route }));
-  const { url } = await serve(app);
-  const send = async (body = TEA, headers = {}, shop = "a"): Promise<number | "replay"> => {
-    const response = await post(`${url}/${shop}`, body, { "Idempotency-Key": "k", ...headers });
-    return response.headers.has("idempotent-replayed") ? "replay" : response.status;
-  };
-  return { pulsar, topic, send };
-}
+const serveOrders = ordersOn(broker);
 
 it.each<[string, Partial<PublishOptions>]>([
   ["body", withId],
@@ -111,6 +92,7 @@ it.each<[string, (request: express.Request, value: string) => unknown]>([
     ({ socket }, value) => Object.assign(socket, { getPeerCertificate: () => ({ fingerprint256: value }) }),
   ],
   ["request.user", (request, id) => Object.assign(request, { user: { id } })],
+  ["request.auth", (request, sub) => Object.assign(request, { auth: { sub } })],
 ])("tells callers with the same headers apart by their %s", async (_, identify) => {
   let user = "ada";
   const authorize = (request: express.Request) => Boolean(identify(request, user));
@@ -194,17 +176,72 @@ it("works with a store that refuses long values", async () => {
   expect([await as("ada"), await as("bob"), await as("ada")]).toEqual([202, 422, "replay"]);
 });
 
+/** The request id is the same in a second build, so only the sender's hash can show that a request is a retry. */
+const withRequestId = { body: (request: express.Request) => ({ id: request.get("X-Request-Id") }) };
+
+type Prepare = (request: express.Request) => unknown;
+const onSocket = ({ socket }: express.Request, name: string, value: unknown) =>
+  Object.defineProperty(socket, name, { value, configurable: true });
+const withCertificate: Prepare = (request) => onSocket(request, "getPeerCertificate", () => ({ fingerprint256: "A" }));
+
+/** Sends a request twice, each time from another socket address. */
+async function sendTwice(headersOf: (attempt: number) => Record<string, string>, prepare?: Prepare) {
+  let attempt = 0;
+  const authorize = (request: express.Request) => {
+    onSocket(request, "remoteAddress", `10.0.0.${attempt}`);
+    prepare?.(request);
+    return true;
+  };
+  const { send } = await serveOrders({ ...withRequestId, authorize }, shared);
+  const next = () => send(TEA, { "X-Request-Id": String(++attempt), ...headersOf(attempt) });
+  expect(await next()).toBe(202);
+  return next();
+}
+
+const pathOf = (attempt: number) => ({
+  "X-Forwarded-For": `203.0.113.${attempt}, 192.0.2.${attempt}`,
+  "X-Real-Ip": `203.0.113.${attempt}`,
+  Forwarded: `for=203.0.113.${attempt}`,
+  Via: `1.1 proxy-${attempt}`,
+  baggage: `attempt=${attempt}`,
+});
+
+it.each<[string, Record<string, string>, Prepare?]>([
+  ["a token", { Authorization: "Bearer ada" }],
+  ["a cookie", { Cookie: "session=ada" }],
+  ["an API key", { "X-API-Key": "ada" }],
+  ["request.user", {}, (request) => Object.assign(request, { user: { id: "ada" } })],
+  ["request.auth", {}, (request) => Object.assign(request, { auth: { sub: "ada" } })],
+])("ignores the addresses and tracing of a caller with %s", async (_, credentials, prepare) => {
+  expect(await sendTwice((attempt) => ({ ...credentials, ...pathOf(attempt) }), prepare)).toBe("replay");
+});
+
+it("counts a client certificate as credentials, unless it is a proxy's", async () => {
+  expect([await sendTwice(() => ({}), withCertificate), await sendTwice(pathOf, withCertificate)]).toEqual([
+    "replay",
+    422,
+  ]);
+});
+
 it.each([
-  [withUser, {}, "ada", "replay"],
-  [withUser, shared, "bob", 422],
-  [{ body: (request: express.Request) => ({ user: userOf(request) }) }, shared, "bob", 422],
-])("reads a request's record that has only a fingerprint (%#)", async (route, options, Authorization, answer) => {
-  const store = tableStore();
-  const { send } = await serveOrders(route, { ...options, store });
-  await send(TEA, { Authorization: "ada" });
-  for (const [name, { fingerprint }] of store.rows)
-    if (name.startsWith("request ")) store.rows.set(name, { fingerprint });
-  expect(await send(TEA, { Authorization })).toBe(answer);
+  ["replay", "10.0.0.N:3000"],
+  ["replay", "[fd00::N]:3000"],
+  ["replay", "[fd00::N]"],
+  [422, "shop-N.example.com"],
+])("answers %s if a caller's Host changes as in %s", async (answer, host) => {
+  const prepare: Prepare = ({ headers }) => (headers.host = host.replace("N", String(headers["x-request-id"])));
+  expect(await sendTwice(() => ({ Authorization: "ada" }), prepare)).toBe(answer);
+});
+
+it("still compares the other headers of a caller with credentials", async () => {
+  expect(await sendTwice((day) => ({ Authorization: "ada", "X-Delivery-Date": `2027-01-0${day}` }))).toBe(422);
+});
+
+it("ignores only the proxy's address for a guest", async () => {
+  expect(await sendTwice(() => pathOf(1))).toBe("replay");
+  expect(await sendTwice(pathOf)).toBe(422);
+  expect(await sendTwice((attempt) => ({ ...pathOf(attempt), Authorization: "" }))).toBe(422);
+  expect(await sendTwice(() => ({}))).toBe(422);
 });
 
 it("compares the payloads of bodies that no parser has read", async () => {
