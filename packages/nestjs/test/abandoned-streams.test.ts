@@ -7,16 +7,22 @@ const STREAM = { "pw-stream": "1", "pw-timeout": "3600000" };
 const HEARTBEAT = { "pw-heartbeat": "id" };
 const ENDED = { "pw-request": "id" };
 
-function setUp(concurrency?: number) {
+function setUp(concurrency?: number, { isDefault = true, cancelWhenAbandoned = false } = {}) {
   const caller = scriptCaller(concurrency);
   const { clock, control, slots } = caller;
   const reports = { onAbandonedWorkStopped: vi.fn(), onStreamsBlock() {} };
-  const streams = new StreamSlots(reports as never);
+  const streams = new StreamSlots(reports as never, isDefault);
   /** Runs a quiet Observable until its first status. */
   const start = async (properties?: Properties) => {
     const call = caller.startCall();
     const request = { "pw-id": "id", "pw-accepts-status": "1", "pw-timeout": "10000", ...properties };
-    const stream = { slot: streams.slotOf(call, slots), isPromise: () => false, run: () => "run", sendStatus: vi.fn() };
+    const stream = {
+      slot: streams.slotOf(call, slots),
+      cancelWhenAbandoned,
+      isPromise: () => false,
+      run: () => "run",
+      sendStatus: vi.fn(),
+    };
     const watchdog = new StreamWatchdog(control as never, call, request, stream, clock);
     await clock.advance(1000);
     return { ...stream, call, watchdog };
@@ -84,4 +90,46 @@ it.for([
   await clock.advance(1000);
   expect(call.reason === undefined ? "continues" : "stops").toBe(result);
   expect(reports.onAbandonedWorkStopped).toHaveBeenCalledTimes(result === "stops" ? 1 : 0);
+});
+
+it.for([
+  ["has ended its call", {}, ENDED],
+  ["has timed out", {}, undefined],
+  ["is late with a stream's first heartbeat", STREAM, undefined],
+] as const)("keeps a concurrency that the user has set if the caller %s", async ([, request, answer]) => {
+  const { clock, slots, work, start, say } = setUp(1, { isDefault: false });
+  const { call } = await start(request);
+  work.queued = 1;
+  if (answer) await say(answer);
+  await clock.advance(60_000);
+  expect([slots.hasFree, call.reason]).toEqual([false, undefined]);
+});
+
+it("evicts abandoned work a minute after the timeout, also with a concurrency that the user has set", async () => {
+  const { clock, work, start } = setUp(1, { isDefault: false });
+  const { call } = await start();
+  work.queued = 1;
+  await clock.advance(71_000);
+  expect(call.reason).toBeDefined();
+});
+
+it.for([
+  ["has ended its call", { "pw-timeout": "3600000" }, ENDED, 0],
+  ["has stopped its heartbeats", { "pw-timeout": "3600000" }, HEARTBEAT, 32_000],
+  ["has never sent a heartbeat", STREAM, undefined, 32_000],
+  ["cannot answer, and has timed out", { "pw-timeout": "2000" }, undefined, 3000],
+] as const)("cancels a declared feed whose caller %s", async ([, request, answer, afterMs]) => {
+  const { clock, start, say } = setUp(1, { isDefault: false, cancelWhenAbandoned: true });
+  const { call } = await start(request);
+  expect(call.reason).toBeUndefined();
+  if (answer) await say(answer);
+  await clock.advance(afterMs);
+  expect(call.reason?.name).toBe("CancelledError");
+});
+
+it("keeps a declared feed whose first heartbeat is slow", async () => {
+  const { clock, start, say } = setUp(1, { cancelWhenAbandoned: true });
+  const { call } = await start(STREAM);
+  for (let beat = 0; beat < 5; beat++) await clock.advance(20_000).then(() => say(HEARTBEAT));
+  expect(call.reason).toBeUndefined();
 });

@@ -65,6 +65,12 @@ it("rejects conflicting options on one subscription", async () => {
   });
 });
 
+it("rejects cancelWhenAbandoned on an event handler", async () => {
+  expect(String(await listenWith({ cancelWhenAbandoned: true }))).toContain(
+    "cancelWhenAbandoned must be omitted for event handlers",
+  );
+});
+
 it("rejects two request handlers for one topic", async () => {
   @Controller()
   class Sums {

@@ -22,12 +22,12 @@ async function startStream(test: TestContext, ageMs: number, requestTimeoutMs?: 
   await control.open();
   const call = Object.assign(new RunningCall(0), { startedAtMs: clock.monotonicNow() - ageMs });
   const request = { "pw-id": "id", ...(requestTimeoutMs && { "pw-timeout": String(requestTimeoutMs) }) };
-  const slot = { onHeld() {}, release() {}, onEnded() {}, evict: () => true, canSpare: () => true };
+  const slot = { onHeld() {}, onAbandoned() {}, onEnded() {}, evict: () => true };
   new StreamWatchdog(
     control,
     call,
     request,
-    { slot, isPromise: () => false, run: () => "run", sendStatus() {} },
+    { slot, cancelWhenAbandoned: false, isPromise: () => false, run: () => "run", sendStatus() {} },
     clock,
   ).onReply();
   const logger = loggerOf("PulsarClientProxy");

@@ -213,6 +213,20 @@ export const TEST_FAULTS: readonly Fault[] = [
     caughtBy: "nestjs/test/request-control.test.ts",
   },
   {
+    name: "an abandoned call exceeds a concurrency that the user has set",
+    file: "nestjs/src/server/stream-slots.ts",
+    find: "hasDefaultConcurrency ? new InferredFeeds() : undefined",
+    replace: "new InferredFeeds()",
+    caughtBy: "nestjs/test/abandoned-streams.test.ts",
+  },
+  {
+    name: "a second caller, whom only request.auth identifies, gets the first caller's response",
+    file: "express/src/publish/inferred-retries/sender-hash.ts",
+    find: "inspect([user, auth])",
+    replace: "inspect([user, undefined])",
+    caughtBy: "express/test/publish/inferred-retries.test.ts",
+  },
+  {
     name: "a quiet stream keeps its slot after its caller is killed",
     file: "nestjs/src/server/stream-watchdog.ts",
     find: "else if (this.#hasHeartbeats) this.#onCallerGone(reason);",

@@ -57,7 +57,7 @@ const CHECKS: Record<string, (call: Call, context: Context) => boolean> = {
     return runs.every(({ instance, startMs }) => {
       let running = 0;
       for (const other of calls) {
-        if (other.plan.handler !== plan.handler || (mayFinishStep(other) && endOf(other) <= startMs)) continue;
+        if (other.plan.handler !== plan.handler) continue;
         for (const run of other.runs)
           if (run.instance === instance && run.startMs <= startMs && startMs < endOf(run)) running += 1;
       }
@@ -145,7 +145,7 @@ const recoveryOf = ({ startMs, endMs }: History["disruptions"][number]): number 
 const runsDiffer = ({ plan, runs }: Call): boolean =>
   plan.handler === "watch" && runs.length > 1 && (plan.shrinks || plan.repeatable < plan.pausesMs.length);
 
-/** Such an Observable gives up its slot when the caller goes, but continues until its next value. */
+/** When its caller goes, such an Observable continues until its next value. */
 const mayFinishStep = ({ plan, caller }: Call): boolean =>
   plan.handler === "watch" && (plan.method === "requestFrom" || caller.isOld);
 

@@ -31,6 +31,7 @@ export interface RequestCall {
   readonly controlTopic: ControlTopic;
   readonly running: RunningCall;
   readonly slot: StreamSlot;
+  readonly cancelWhenAbandoned: boolean;
   /** Whether a run that stops can leave the request to another. */
   readonly mayRepeat: boolean;
   readonly reports: Pick<ServerReports, "onReplyFailed" | "onInvalidReply">;
@@ -50,6 +51,7 @@ export async function handleRequest(call: RequestCall): Promise<Outcome> {
       const watch = (): StreamWatchdog =>
         (watchdog ??= new StreamWatchdog(controlTopic, running, context.getProperties(), {
           slot: call.slot,
+          cancelWhenAbandoned: call.cancelWhenAbandoned,
           isPromise: () => wrapsPromise(context),
           run: () => writer.run,
           sendStatus: (topic) => void writer.sendStatus("running", topic),

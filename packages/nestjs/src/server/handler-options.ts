@@ -55,7 +55,11 @@ export interface PulsarConsumerOptions extends ProtectionOptions {
    * start until this is set.
    */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
-  /** Maximum concurrent handler calls. Default 16, or 1 for `ordering: "topic"`. Minimum 1. */
+  /**
+   * Maximum concurrent handler calls. Default 16, or 1 for `ordering: "topic"`. Minimum 1.
+   *
+   * If you set it, a request that still runs counts even after its caller has gone. See `cancelWhenAbandoned`.
+   */
   readonly concurrency?: number | undefined;
   /**
    * Rate limit in this instance, including retries. May be a fraction. It also slows the other handlers with the same
@@ -143,6 +147,13 @@ export interface PulsarHandlerOptions extends PulsarConsumerOptions {
    * handler for the same events on the same subscription.
    */
   readonly transactional?: boolean | undefined;
+  /**
+   * Declares that the handler's Observable is a feed, which is safe to stop at any point. When its caller has gone, the
+   * service unsubscribes and aborts `context.signal`. Without this option, it does so at once only after `streamFrom()`,
+   * because the Observable may be in the middle of a payment. Promises are not affected. For request handlers only.
+   * Default false.
+   */
+  readonly cancelWhenAbandoned?: boolean | undefined;
 }
 
 export const CONSUMER_OPTIONS: readonly string[] = Object.keys({
@@ -176,4 +187,5 @@ export const PER_HANDLER_OPTIONS: readonly string[] = Object.keys({
   filter: true,
   batch: true,
   transactional: true,
+  cancelWhenAbandoned: true,
 } satisfies Record<Exclude<keyof PulsarHandlerOptions, keyof PulsarConsumerOptions>, true>);

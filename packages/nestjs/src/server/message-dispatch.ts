@@ -98,7 +98,7 @@ export class MessageDispatch implements Dispatch {
     this.#plan = plan;
     this.#services = services;
     this.#messages = messages;
-    this.#streams = new StreamSlots(services.reports);
+    this.#streams = new StreamSlots(services.reports, plan.hasDefaultConcurrency);
     this.#once = plan.options.atMostOnce ? new AtMostOnce(services, plan.options) : undefined;
     this.#transactions = transactions;
     this.#completed = new CompletedHandlers(plan.options.ordering !== "none");
@@ -268,6 +268,7 @@ export class MessageDispatch implements Dispatch {
         controlTopic,
         running,
         slot: this.#streams.slotOf(delivery.call, delivery.slots),
+        cancelWhenAbandoned: this.#plan.request?.cancelWhenAbandoned === true,
         mayRepeat: delivery.call.isInterruptible,
         handle: async (onValue, onOpen) => {
           const end = measureCall(this.#statistics.get(request), context);

@@ -39,6 +39,8 @@ export interface Registration {
 export type EventRegistration = Pick<Registration, "callback"> &
   Pick<PulsarHandlerOptions, "name" | "filter" | "batch" | "transactional">;
 
+type RequestRegistration = Pick<Registration, "callback"> & Pick<PulsarHandlerOptions, "name" | "cancelWhenAbandoned">;
+
 /** A consumer to create, and its handlers. */
 export interface ConsumerPlan {
   readonly topic: string | RegExp;
@@ -49,10 +51,12 @@ export interface ConsumerPlan {
   readonly hasWorkerDefaults: boolean;
   /** Whether neither the server nor a handler sets `subscriptionInitialPosition`. */
   readonly hasDefaultPosition: boolean;
+  /** Whether neither the server nor a handler sets `concurrency`. */
+  readonly hasDefaultConcurrency: boolean;
   /** Names of the handlers. Those that set a rate limit come first. */
   readonly names: readonly string[];
   readonly events: readonly EventRegistration[];
-  readonly request: { readonly callback: MessageHandler; readonly name: string | undefined } | undefined;
+  readonly request: RequestRegistration | undefined;
   /** Set if `storeRequests` is false for the request handler. */
   readonly storage?: RequestStorage | undefined;
   /** Set for a stand-in, which leaves other messages to other instances where it can. */
@@ -161,6 +165,7 @@ function planConsumer(
     storage,
     hasWorkerDefaults,
     hasDefaultPosition: merged.subscriptionInitialPosition === undefined,
+    hasDefaultConcurrency: merged.concurrency === undefined,
     names: [...new Set([...limited, ...group].flatMap((handler) => handler.options.name ?? []))],
     events: group
       .filter(({ isEvent }) => isEvent)
@@ -171,7 +176,11 @@ function planConsumer(
         batch,
         transactional,
       })),
-    request: request && { callback: request.callback, name: request.options.name },
+    request: request && {
+      callback: request.callback,
+      name: request.options.name,
+      cancelWhenAbandoned: request.options.cancelWhenAbandoned,
+    },
   };
   checkTransactional(plan, read);
   const isDurable = !options.broadcast && !readsNonPersistent(plan);
@@ -189,10 +198,11 @@ function checkHandler(read: OptionReader, isEvent: boolean, options: ResolvedCon
   read.boolean("enabled", true);
   if (!read.boolean("autoStart", true) && !read.has("name")) read.reject("name", "a string when autoStart is false");
   read.boolean("transactional", false);
+  read.boolean("cancelWhenAbandoned", false);
   for (const option of ["filter", "batch", "transactional"]) {
     if (!isEvent && read.has(option)) read.reject(option, "omitted for request handlers");
   }
-  for (const option of ["atMostOnce", "acceptReplicatedRequests"]) {
+  for (const option of ["atMostOnce", "acceptReplicatedRequests", "cancelWhenAbandoned"]) {
     if (isEvent && read.has(option)) read.reject(option, "omitted for event handlers");
   }
   if (read.has("filter")) {

@@ -129,7 +129,7 @@ export class ServerReports extends HandlingReports {
   }
 
   onStreamsBlock(concurrency: number): void {
-    const reason = `open reply streams hold all ${concurrency} slots; raise the handler's concurrency`;
+    const reason = `open reply streams hold all ${concurrency} slots; raise the handler's concurrency, and set cancelWhenAbandoned if it is a feed`;
     this.log("warn", "PULSEWIRE_STREAMS_BLOCK", "blocked handler warning", "has waiting requests", reason);
   }
 

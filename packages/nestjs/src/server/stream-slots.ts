@@ -1,5 +1,6 @@
 import type { RunningCall, Slots } from "@pulsewire/client/internal";
 import { monotonicNow } from "@pulsewire/protocol/internal";
+import { type AbandonedCall, InferredFeeds } from "./inferred-feeds.ts";
 import type { ServerReports } from "./server-reports.ts";
 
 const REPORT_INTERVAL_MS = 60_000;
@@ -8,10 +9,8 @@ const REPORT_INTERVAL_MS = 60_000;
 export interface StreamSlot {
   /** Call regularly while a stream holds it. */
   readonly onHeld: () => void;
-  /** Lets another request start, although this one still runs. */
-  readonly release: () => void;
-  /** Whether an Observable that may still be working can do without it. `concurrency` must keep limiting such work. */
-  readonly canSpare: () => boolean;
+  /** Call if the request still runs after its caller has gone. It keeps the slot if the user has set `concurrency`. */
+  readonly onAbandoned: (abandoned: AbandonedCall) => void;
   /** Whether an abandoned Observable must make room for others. If so, reports that. */
   readonly evict: () => boolean;
   /** @param isOneReply whether the handler has ended by itself, without streaming */
@@ -22,11 +21,12 @@ export interface StreamSlot {
 export class StreamSlots {
   readonly #reports: ServerReports;
   readonly #holders: Set<RunningCall> = new Set();
-  #hasSlowReplies = false;
+  readonly #feeds: InferredFeeds | undefined;
   #nextReportAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(reports: ServerReports) {
+  constructor(reports: ServerReports, hasDefaultConcurrency: boolean) {
     this.#reports = reports;
+    this.#feeds = hasDefaultConcurrency ? new InferredFeeds() : undefined;
   }
 
   slotOf(call: RunningCall, slots: Slots): StreamSlot {
@@ -37,19 +37,19 @@ export class StreamSlots {
         isSlow = true;
         if (!isReleased && this.#holders.add(call).size >= slots.limit) this.#onFull(slots);
       },
-      release: () => {
-        if (!isReleased) slots.release(call);
+      onAbandoned: (abandoned) => {
+        if (isReleased || !this.#feeds?.mayRelease(abandoned, slots)) return;
+        slots.release(call);
         isReleased = true;
         this.#holders.delete(call);
       },
-      canSpare: () => !this.#hasSlowReplies && slots.released < slots.limit,
       evict: () => {
         const isCrowded = isReleased ? slots.released >= slots.limit : slots.areAwaited;
         if (isCrowded) this.#reports.onAbandonedWorkStopped();
         return isCrowded;
       },
       onEnded: (isOneReply) => {
-        this.#hasSlowReplies ||= isSlow && isOneReply;
+        if (isSlow && isOneReply) this.#feeds?.onSlowReply();
         this.#holders.delete(call);
       },
     };

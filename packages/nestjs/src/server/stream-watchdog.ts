@@ -27,6 +27,7 @@ export class CancelledError extends StoppingError {
 
 interface Stream {
   readonly slot: StreamSlot;
+  readonly cancelWhenAbandoned: boolean;
   /** Whether the handler's work is a promise, which cannot be stopped. */
   readonly isPromise: () => boolean;
   readonly run: () => string | undefined;
@@ -139,7 +140,8 @@ export class StreamWatchdog {
 
   #expectHeartbeat(): void {
     const { epoch, topic } = this.#control.current;
-    const isFirst = !this.#hasHeartbeats && !this.#isNamedInReply && PROPERTIES.stream in this.#request;
+    const cancelsAtTimeout = this.#isNamedInReply || this.#stream.cancelWhenAbandoned;
+    const isFirst = !this.#hasHeartbeats && !cancelsAtTimeout && PROPERTIES.stream in this.#request;
     const timeoutMs = heartbeatTimeoutMs(
       isFirst ? Math.min(this.#requestTimeoutMs, STATUS_INTERVAL_MS) : this.#requestTimeoutMs,
     );
@@ -147,28 +149,25 @@ export class StreamWatchdog {
       const reason = `timed out after ${timeoutMs} ms waiting for the caller's heartbeat on ${topic}`;
       // Silence proves nothing if this server was disconnected.
       if (!this.#control.current.isReady || this.#control.current.epoch !== epoch) this.#expectHeartbeat();
-      else if (this.#isNamedInReply) this.#cancel(reason);
+      else if (cancelsAtTimeout) this.#cancel(reason);
       else if (this.#hasHeartbeats) this.#onCallerGone(reason);
       // The caller has probably gone, but it may only lack its grant on the control topic.
-      else this.#release();
+      else this.#continueWithoutCaller();
     };
     this.#clock.clearTimeout(this.#heartbeatTimer);
     if (!Number.isNaN(timeoutMs)) this.#heartbeatTimer = this.#clock.setTimeout(onTimeout, timeoutMs);
   }
 
-  /** Unless the caller has asked for a stream, the Observable may be in the middle of its work, such as a payment. */
+  /** Unless the handler or the caller says that it is a feed, the Observable may be in the middle of its work, such as a payment. */
   #onCallerGone(reason: string): void {
     this.#hasHeartbeats = false;
-    if (PROPERTIES.stream in this.#request) this.#cancel(reason);
-    else this.#release();
+    if (this.#stream.cancelWhenAbandoned || PROPERTIES.stream in this.#request) this.#cancel(reason);
+    else this.#continueWithoutCaller();
   }
 
-  #release(): void {
-    const { slot } = this.#stream;
-    // A busy stream ends at its next value, so it need not exceed `concurrency`.
-    const isBusy =
-      this.#lastReplyAtMs !== undefined && this.#clock.monotonicNow() - this.#lastReplyAtMs < STATUS_INTERVAL_MS;
-    if (PROPERTIES.stream in this.#request || (!isBusy && slot.canSpare())) slot.release();
+  #continueWithoutCaller(): void {
+    const quietMs = this.#lastReplyAtMs === undefined ? undefined : this.#clock.monotonicNow() - this.#lastReplyAtMs;
+    this.#stream.slot.onAbandoned({ isStream: PROPERTIES.stream in this.#request, quietMs });
   }
 
   #cancel(reason: string): void {

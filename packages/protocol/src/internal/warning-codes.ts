@@ -46,7 +46,7 @@ interface Warnings {
   PULSEWIRE_MIXED_KEYS: 'A batch has several keys, which breaks their order across instances. Set `batchingType: "KeyBased"` on the producer.';
   PULSEWIRE_START_DELAYED: "A NestJS server could not yet subscribe or declare its topics, and [keeps trying](nestjs.md#starting-without-a-broker).";
   PULSEWIRE_UNHANDLED_MESSAGE: "No NestJS handler could take a message. The server's `unhandled` option decides what happens to it.";
-  PULSEWIRE_STREAMS_BLOCK: "Open reply streams hold every slot of a request handler while requests wait. Raise its `concurrency`.";
+  PULSEWIRE_STREAMS_BLOCK: "Open reply streams hold every slot of a request handler while requests wait. Raise its `concurrency`, and set [`cancelWhenAbandoned`](requests.md#abandoned-streams) if it is a feed.";
   PULSEWIRE_REQUEST_MAY_REPEAT: "A handler has `atMostOnce`, but its caller cannot confirm a run, so [a request can run twice](requests.md#at-most-once). If the caller uses Pulsewire, upgrade it.";
   PULSEWIRE_CALLER_GONE: "A service skipped a request, or [stopped its handler](requests.md#abandoned-streams), because the caller no longer answers.";
   PULSEWIRE_WORKER_ERROR: "Something failed outside the handler. For example, a topic is lost, or a message could not be read, settled or dead-lettered.";

@@ -3,6 +3,7 @@ import { Ctx, Payload } from "@nestjs/microservices";
 import { createCaller } from "@pulsewire/client/requests";
 import {
   type PulsarContext,
+  type PulsarHandlerOptions,
   PulsarRequest,
   PulsarRetriableException,
   type PulsarServerOptions,
@@ -21,7 +22,11 @@ type Context = BehaviourContext<BehaviourBroker>;
 const WAIT = { timeout: 20_000, interval: 10 };
 const HOUR = { requestTimeoutMs: 3_600_000 };
 
-function setUp(context: Context, handle: (value: number, delivery: PulsarContext) => unknown) {
+function setUp(
+  context: Context,
+  handle: (value: number, delivery: PulsarContext) => unknown,
+  own: PulsarHandlerOptions = {},
+) {
   const { topic, namespace } = context;
   const request = defineRequest({ name: topic, validator: z.int(), reply: z.int() });
   const runs: number[] = [];
@@ -32,7 +37,7 @@ function setUp(context: Context, handle: (value: number, delivery: PulsarContext
     @UseInterceptors({
       intercept: (_: unknown, next: CallHandler) => next.handle().pipe(tap((value) => intercepted.push(value))),
     })
-    @PulsarRequest(request)
+    @PulsarRequest(request, own)
     handle(@Payload() value: number, @Ctx() delivery: PulsarContext): never {
       runs.push(value);
       return handle(value, delivery) as never;
@@ -225,21 +230,64 @@ onEachBroker("A reply stream", (behaviour) => {
     },
   );
 
+  for (const [owner, handler, server] of [
+    ["handler", { concurrency: 1 }, {}],
+    ["server", {}, { concurrency: 1 }],
+  ] as const) {
+    behaviour(
+      `keeps the ${owner}'s concurrency while it finishes its work for a caller that has gone`,
+      async (context) => {
+        const work = new Subject<number>();
+        const { request, runs, intercepted, start, caller } = setUp(context, (value) => value || work, handler);
+        await start(server);
+        await caller.requestFrom(request, 1);
+        await expect(caller.requestFrom(request, 0, { requestTimeoutMs: 1000 })).rejects.toThrow("timed out");
+        const reply = caller.requestFrom(request, 2, HOUR);
+        // Outlasts the time in which the service notices that the first caller has gone.
+        await expect(caller.requestFrom(request, 4, { requestTimeoutMs: 6000 })).rejects.toThrow("timed out");
+        expect(runs).toEqual([1, 0]);
+        work.next(3);
+        work.complete();
+        expect(await reply).toBe(2);
+        expect(intercepted.slice(0, 3)).toEqual([1, 3, 2]);
+      },
+      60_000,
+      ["long-on-pulsar"],
+    );
+  }
+
+  behaviour("is cancelled after send() if it has cancelWhenAbandoned", async (context) => {
+    const feed = new Subject<number>();
+    const signals: AbortSignal[] = [];
+    const { request, start } = setUp(context, (value, { signal }) => signals.push(signal) && (value || feed), {
+      concurrency: 1,
+      cancelWhenAbandoned: true,
+    });
+    await start();
+    const proxy = connectNestClient(context);
+    const subscription = proxy.send(request, 0).subscribe();
+    await expect.poll(() => feed.observed, WAIT).toBe(true);
+    subscription.unsubscribe();
+    expect(await proxy.requestFrom(request, 1)).toBe(1);
+    expect([feed.observed, signals[0]?.aborted]).toEqual([false, true]);
+  });
+
   behaviour(
-    "frees its slot but finishes its work if the caller wanted one reply",
+    "frees a slot of the default concurrency, but finishes its work if the caller wanted one reply",
     async (context) => {
       const work = new Subject<number>();
       const { request, intercepted, start } = setUp(context, (value) => value || work);
-      await start({ concurrency: 1 });
+      await start();
       const proxy = connectNestClient(context);
       await proxy.requestFrom(request, 1);
-      await expect(proxy.requestFrom(request, 0, { requestTimeoutMs: 2000 })).rejects.toMatchObject({
-        code: "TIMEOUT",
-      });
+      const calls = upTo(16).map(() =>
+        proxy.requestFrom(request, 0, { requestTimeoutMs: 2000 }).catch(({ code }) => code),
+      );
+      expect(await Promise.all(calls)).toEqual(upTo(16).map(() => "TIMEOUT"));
       expect(await lastValueFrom(proxy.send(request, 2))).toBe(2);
       work.next(3);
       work.complete();
-      expect(intercepted).toEqual([1, 2, 3]);
+      expect(intercepted).toEqual([1, 2, ...upTo(16).map(() => 3)]);
     },
     60_000,
     ["long"],
@@ -266,8 +314,11 @@ onEachBroker("A reply stream", (behaviour) => {
     "is one of 1,000 quiet ones with the guide's options",
     async (context) => {
       const feed = new Subject<number>();
-      const { request, runs, start, caller } = setUp(context, () => feed);
-      await start({ concurrency: 1000 });
+      const { request, runs, start, caller } = setUp(context, () => feed, {
+        concurrency: 1000,
+        cancelWhenAbandoned: true,
+      });
+      await start();
       const streams = upTo(1000).map(() => caller.streamFrom(request, 0, HOUR));
       const values = Promise.all(streams.map(async (stream) => (await stream.next()).value));
       await expect.poll(() => runs.length, WAIT).toBe(1000);
