@@ -44,6 +44,7 @@ import { type ReaderOptions, resolveReaderOptions } from "./reader/reader-option
 import type { TableView } from "./reader/table-view/table-view.ts";
 import { resolveTableViewOptions, type TableViewOptions } from "./reader/table-view/table-view-options.ts";
 import { checkReadiness } from "./readiness/check-readiness.ts";
+import { refusalsCountByDefault } from "./readiness/inferred-refusals.ts";
 import { applyDefinition } from "./schema/definition-schema.ts";
 import type { Schema, SchemaInput } from "./schema/schema.ts";
 import { fetchLayout } from "./topics/layout-watch.ts";
@@ -293,13 +294,19 @@ export class PulsarClient {
    * Failed checks appear in the report. The call only rejects with InvalidConfigurationError, InvalidTopicNameError,
    * AlreadyClosedError or the signal's reason.
    *
-   * A broker that answers with a metadata error, ServiceNotReady or HTTP 5xx is unhealthy. A refused retry or dead letter
-   * fails the check only once the application uses {@link checkReadiness}, `checkRoutes` or `createCaller()`.
+   * A broker that answers with a metadata error, ServiceNotReady or HTTP 5xx is unhealthy. Set `countRefusals` to say
+   * whether a refused retry or dead letter fails the check.
    */
   async checkHealth(given?: CheckHealthOptions): Promise<HealthReport> {
     const options = callOptions("checkHealth()", given, this.#context.logger);
     const signal = signalOf(options, this.#shutdown.closing);
-    return checkHealth(options, this.#resources.monitored, this.#context, signal, this.#parts.readiness.isUsed);
+    return checkHealth(
+      options,
+      this.#resources.monitored,
+      this.#context,
+      signal,
+      refusalsCountByDefault(this.#parts.readiness),
+    );
   }
 
   /**

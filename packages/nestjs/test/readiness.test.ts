@@ -4,7 +4,7 @@ import { NestFactory } from "@nestjs/core";
 import { ClientsModule, Payload } from "@nestjs/microservices";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
-import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
+import { DeadLetterError, PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
 import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
 import { firstValueFrom } from "rxjs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -302,6 +302,38 @@ describe("a service", () => {
     await ready();
     await expect.poll(healthy, WAIT).toContain("is stuck on a dead letter");
     await expect.poll(() => client.checkHealth(), WAIT).toMatchObject({ isHealthy: false });
+  });
+
+  it("counts a refused dead letter as countRefusals says, whatever else it uses", async () => {
+    const { app, send, ready, server } = await startService(createRole());
+    const client = server.unwrap<PulsarClient>();
+    const areHealthy = async (countRefusals?: boolean) => [
+      (await app.get(PulsarHealthIndicator).isHealthy("p", { countRefusals }))["p"]?.status === "up",
+      (await client.checkHealth({ countRefusals })).isHealthy,
+    ];
+    await send();
+    await expect.poll(() => areHealthy(true), WAIT).toEqual([false, false]);
+    expect(await areHealthy()).toEqual([true, true]);
+    await ready();
+    await expect.poll(() => areHealthy(), WAIT).toEqual([false, false]);
+    expect(await areHealthy(false)).toEqual([true, true]);
+  });
+
+  it("applies countRefusals to a worker on the module's client", async () => {
+    const { client: options, createTopic, grant, feeder } = createRole();
+    const topic = await createTopic();
+    await grant(topic);
+    await using client = new PulsarClient(options);
+    const { app, ready } = await start({}, undefined, { client });
+    const handler = () => Promise.reject(new DeadLetterError("a bad order"));
+    const worker = await client.createWorker({ topic, subscription: "s", ordering: "key", handler });
+    await (await feeder.createProducer({ topic })).send({ key: "ada", value: Buffer.from("1") });
+    const problems = async (countRefusals: boolean) =>
+      (await app.get(PulsarHealthIndicator).isHealthy("p", { countRefusals }))["p"]?.problems?.join();
+    await expect.poll(() => problems(true), WAIT).toContain("is stuck on a dead letter");
+    await ready();
+    expect(await problems(false)).toBeUndefined();
+    await worker.close({ timeoutMs: 1 }).catch(() => {});
   });
 
   it("is down while it is stuck on a dead letter or refused its subscription", async () => {

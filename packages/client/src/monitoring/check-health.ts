@@ -18,7 +18,7 @@ const NAMESPACE_NOT_SERVED = /Policies not found|Namespace (not found|is deleted
  * Checks the service, topics, producers and consumers concurrently under one deadline.
  *
  * @param signal rejects the check with its reason when aborted
- * @param countsProblems whether a consumer is unhealthy if it is attached, but has a problem
+ * @param countsRefusalsByDefault applies if the caller has not set `countRefusals`
  * @throws InvalidConfigurationError, InvalidTopicNameError
  */
 export async function checkHealth(
@@ -26,9 +26,9 @@ export async function checkHealth(
   closables: readonly Closable[],
   context: ClientContext,
   signal: AbortSignal,
-  countsProblems = false,
+  countsRefusalsByDefault = false,
 ): Promise<HealthReport> {
-  const { timeoutMs, topics, allowMissingTopics } = readOptions(given);
+  const { timeoutMs, topics, allowMissingTopics, countRefusals = countsRefusalsByDefault } = readOptions(given);
   const names = topics?.map((topic) => (isScalable(topic) ? topic : parseTopic(topic)));
   const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for the health check`);
   return withDeadline({ clock: context.clock, timeoutMs, onTimeout, signal, keepsProcess: true }, async (either) => {
@@ -41,7 +41,7 @@ export async function checkHealth(
           ),
     ]);
     signal.throwIfAborted();
-    const attachments = closables.filter(isInUse).map((each) => attachmentOf(each, countsProblems));
+    const attachments = closables.filter(isInUse).map((each) => attachmentOf(each, countRefusals));
     const isHealthy = [service, ...checked, ...attachments].every((check) => check.isHealthy);
     return { isHealthy, service, topics: checked, attachments };
   });
@@ -51,14 +51,16 @@ function readOptions(given: CheckHealthOptions): {
   readonly timeoutMs: number;
   readonly topics: readonly string[] | undefined;
   readonly allowMissingTopics: boolean;
+  readonly countRefusals: boolean | undefined;
 } {
   const options = new OptionReader("checkHealth options", given);
   const timeoutMs = options.integer("timeoutMs", { default: 5000, min: 1, max: MAX_TIMER_MS });
   const topics = options.value("topics", undefined, isTopicList, "an array of topic names");
   const allowMissingTopics = options.boolean("allowMissingTopics", false);
+  const countRefusals = options.boolean("countRefusals", undefined);
   options.value("signal", undefined, (value): value is AbortSignal => value instanceof AbortSignal, "an AbortSignal");
   options.finish();
-  return { timeoutMs, topics, allowMissingTopics };
+  return { timeoutMs, topics, allowMissingTopics, countRefusals };
 }
 
 /** Closing is deliberate, and can begin while a check runs. */

@@ -51,6 +51,14 @@ export interface CheckHealthOptions {
   readonly topics?: readonly string[] | undefined;
   /** Whether a topic that does not exist is healthy if its broker responds. It is not created. Default false. */
   readonly allowMissingTopics?: boolean | undefined;
+  /**
+   * Whether a worker or consumer is unhealthy while the broker refuses its retry or dead letter. Set it to true for alerts,
+   * and to false for a probe, which one bad message must not fail on every instance.
+   *
+   * By default, refusals count once the application has used `checkReadiness()`, `checkRoutes`, `createCaller()` or the
+   * NestJS module's `server`.
+   */
+  readonly countRefusals?: boolean | undefined;
   /** Overall timeout in milliseconds. Unfinished checks count as unhealthy. Default 5000, minimum 1. */
   readonly timeoutMs?: number | undefined;
   /** Aborts the check, which rejects with the signal's reason. */

@@ -28,7 +28,7 @@ export const CALL_OPTIONS = {
   "unsubscribe()": ["force", "signal"],
   "client.close()": ["drain", "timeoutMs", "signal"],
   "worker.close()": ["drain", "timeoutMs", "signal"],
-  "checkHealth()": ["timeoutMs", "topics", "allowMissingTopics", "signal"],
+  "checkHealth()": ["timeoutMs", "topics", "allowMissingTopics", "countRefusals", "signal"],
   "checkReadiness()": ["timeoutMs", "signal"],
   "a transaction": ["timeoutMs", "scalable"],
 } as const;

@@ -7,6 +7,7 @@ import { ANY_TOPIC, ignoreTopicError, toPulsarError } from "../monitoring/check-
 import type { CheckReadinessOptions, ReadinessReport } from "../monitoring/health-report.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
+import { inferThatRefusalsCount } from "./inferred-refusals.ts";
 import type { ReadinessRegister } from "./register.ts";
 
 const TIMEOUT_MS = 1000;
@@ -37,7 +38,7 @@ export async function checkReadiness(given: CheckReadinessOptions, client: Probe
   options.finish();
   signal?.throwIfAborted();
   const { readiness, resources, shutdown } = client;
-  readiness.isUsed = true;
+  inferThatRefusalsCount(readiness);
   const [found, ofParts] = await untilAborted(signal, () =>
     Promise.all([
       checkCluster(client, timeoutMs),

@@ -51,11 +51,6 @@ interface Entry {
 
 /** Holds the checks that decide a client's readiness, and repeats those that fail. */
 export class ReadinessRegister {
-  /**
-   * Whether the application uses a readiness probe or `checkRoutes`. Otherwise a health check may be its readiness probe,
-   * and must not fail on every instance because of one refused message.
-   */
-  isUsed = false;
   readonly #entries: Map<Check, Entry> = new Map();
   readonly #clock: Clock;
   readonly #closing: AbortSignal | undefined;

@@ -6,6 +6,7 @@ import { internalsOf, readinessOf } from "../client-internals.ts";
 import { PulsarError, TooManyRequestsError, TopicNotFoundError } from "../errors.ts";
 import { failureReasonOf } from "../faults/failure-reason.ts";
 import { refusalOf } from "../faults/refusal-of.ts";
+import { inferThatRefusalsCount } from "../readiness/inferred-refusals.ts";
 import type { Part, ReadinessRegister } from "../readiness/register.ts";
 import { type CallerPlan, callerNeeds, requestKindsOf } from "./caller-needs.ts";
 import type { CallerReports } from "./caller-reports.ts";
@@ -61,7 +62,7 @@ export class RequestSender implements Part {
     this.#replies = [...new Set([this.#storedReplies, this.#unstoredReplies])];
     this.kind = options.kind;
     this.#readiness = readinessOf(client);
-    this.#readiness.isUsed ||= this.kind === "caller" || options.routes.length > 0;
+    if (this.kind === "caller" || options.routes.length > 0) inferThatRefusalsCount(this.#readiness);
     this.#readiness.add(this, {
       problems: () => this.#replies.flatMap((each) => each.problems()),
       run: async () => void (await Promise.all(this.#replies.map((each) => each.recheck()))),

@@ -4,6 +4,7 @@ import { PulsarClient } from "../../src/client.ts";
 import { readinessOf } from "../../src/client-internals.ts";
 import { AuthorizationError, ConnectError, ProducerBusyError, TimeoutError } from "../../src/errors.ts";
 import { OperatorLog } from "../../src/faults/operator-log.ts";
+import { refusalsCountByDefault } from "../../src/readiness/inferred-refusals.ts";
 import { ReadinessRegister } from "../../src/readiness/register.ts";
 import { createCaller } from "../../src/requests/caller.ts";
 
@@ -69,7 +70,7 @@ it.each([
 it("finds a client's register through a forwarding wrapper, and marks it as used for a caller", async () => {
   await using client = new PulsarClient({ serviceUrl: "pulsar://127.0.0.1:1" });
   const register = readinessOf(new Proxy({}, { get: (_, name) => Reflect.get(client, name) }));
-  expect(register.isUsed).toBe(false);
+  expect(refusalsCountByDefault(register)).toBe(false);
   await createCaller({ client }).close();
-  expect(register.isUsed).toBe(true);
+  expect(refusalsCountByDefault(register)).toBe(true);
 });

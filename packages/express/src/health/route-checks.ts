@@ -1,5 +1,12 @@
 import { AlreadyClosedError, type PulsarClient, type TopicDeclaration } from "@pulsewire/client";
-import { internalsOf, type Part, type ReadinessRegister, type Route, readinessOf } from "@pulsewire/client/internal";
+import {
+  inferThatRefusalsCount,
+  internalsOf,
+  type Part,
+  type ReadinessRegister,
+  type Route,
+  readinessOf,
+} from "@pulsewire/client/internal";
 import { problemOf } from "../http/problem-of.ts";
 import type { RouteLog } from "../http/route-log.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
@@ -37,7 +44,7 @@ export class RouteChecks implements Part {
 
   /** Checks the routes that exist, and those that are added until {@link finish}. */
   start(): void {
-    this.#register.isUsed = true;
+    inferThatRefusalsCount(this.#register);
     if (this.#state === "unrequested") this.#state = "started";
     for (const added of this.#unrequested.splice(0)) this.add(...added);
   }

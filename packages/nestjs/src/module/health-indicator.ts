@@ -1,6 +1,14 @@
 import { type ModuleRef, ModulesContainer } from "@nestjs/core";
 import type { PulsarClient } from "@pulsewire/client";
-import { clusterErrorOf, explainFault, OperatorLog, readinessOf, refusesCredentials } from "@pulsewire/client/internal";
+import {
+  clusterErrorOf,
+  explainFault,
+  inferThatRefusalsCount,
+  OperatorLog,
+  readinessOf,
+  refusalsCountByDefault,
+  refusesCredentials,
+} from "@pulsewire/client/internal";
 import { type HealthSource, healthOf } from "../health-source.ts";
 import { loggerOf } from "../logger.ts";
 import { messageOf } from "../reason-of.ts";
@@ -17,6 +25,14 @@ export interface PulsarHealthOptions {
   readonly connection?: string | undefined;
   /** Milliseconds to wait for a response before reporting `down`. Default 1000 for `isReady()` and 5000 for `isHealthy()`, minimum 1. */
   readonly timeoutMs?: number | undefined;
+  /**
+   * Whether `isHealthy()` is `down` for the refusals that `isReady()` reports, such as a refused dead letter. Set it to
+   * true for alerts, and to false for a probe, which one bad event must not fail on every instance.
+   *
+   * By default, refusals count once the application has used `isReady()`, `checkRoutes`, `createCaller()` or the
+   * module's `server`.
+   */
+  readonly countRefusals?: boolean | undefined;
 }
 
 /** A health result in the `@nestjs/terminus` format. */
@@ -70,22 +86,20 @@ export class PulsarHealthIndicator {
    * are connected, including those of the servers. It is also `down` until every server has started, and during shutdown.
    * It does not start a proxy. Paused and stopped handlers and open circuit breakers do not affect it.
    *
-   * The refusals that {@link isReady} reports count too, once the application uses that method, `checkRoutes`,
-   * `createCaller()` or the module's `server`. Otherwise this may be its readiness probe, which one event must not fail.
+   * Set `countRefusals` to say whether the refusals that {@link isReady} reports count too.
    *
    * @param key name of the result
    */
   async isHealthy(key: string = "pulsar", options: PulsarHealthOptions = {}): Promise<PulsarHealthResult> {
     return this.#check(key, options, async (client, sources) => {
       const others = [...new Set(clientsOf(sources))].filter((each) => each !== client);
-      const readiness = readinessOf(client);
-      readiness.isUsed ||= this.#hasReadinessProbe || others.some((each) => readinessOf(each).isUsed);
+      const countRefusals = options.countRefusals ?? this.#countsRefusalsByDefault(client, others);
       const [problems, ...refusals] = await Promise.all([
-        this.#diagnose(client, options),
+        this.#diagnose(client, options.timeoutMs, countRefusals),
         ...sources.map((source) => source.problems(options.timeoutMs)),
         ...others.map((each) => credentialProblemsOf(each, options)),
       ]);
-      return readiness.isUsed || problems.length > 0 ? [...refusals.flat(), ...problems] : [];
+      return countRefusals || problems.length > 0 ? [...refusals.flat(), ...problems] : [];
     });
   }
 
@@ -115,7 +129,15 @@ export class PulsarHealthIndicator {
     return toResult(key, [...new Set([...problems, ...starting])]);
   }
 
-  async #diagnose(client: PulsarClient, { timeoutMs }: PulsarHealthOptions): Promise<string[]> {
+  /** Extends the client's frozen default to the whole application. */
+  #countsRefusalsByDefault(client: PulsarClient, others: readonly PulsarClient[]): boolean {
+    const register = readinessOf(client);
+    if (this.#hasReadinessProbe || others.map(readinessOf).some(refusalsCountByDefault))
+      inferThatRefusalsCount(register);
+    return refusalsCountByDefault(register);
+  }
+
+  async #diagnose(client: PulsarClient, timeoutMs: number | undefined, countRefusals: boolean): Promise<string[]> {
     const consumers = this.#consumers();
     const problems = consumers.filter(({ state }) => state !== "ready").map(describe);
     const belongsToServer = (topic: string, subscription: string | undefined): boolean =>
@@ -125,8 +147,9 @@ export class PulsarHealthIndicator {
       if (!service.isHealthy) problems.push(`service: ${service.error?.message}`);
       for (const { topic, isHealthy, error } of topics) if (!isHealthy) problems.push(`${topic}: ${error?.message}`);
       for (const { topic, name, subscription, isHealthy, state, problem } of attachments) {
-        if (!isHealthy && !belongsToServer(topic, subscription))
-          problems.push(`${topic}, ${name}: ${problem ?? state}`);
+        // `countRefusals` is applied here, because a client of an older release rejects that option.
+        const isDown = state === "ready" && problem !== undefined ? countRefusals : !isHealthy;
+        if (isDown && !belongsToServer(topic, subscription)) problems.push(`${topic}, ${name}: ${problem ?? state}`);
       }
     } catch (error) {
       problems.push(messageOf(error));

@@ -2,6 +2,7 @@ import { type CustomTransportStrategy, type MessageHandler, Server } from "@nest
 import type { Metric, MetricSource } from "@pulsewire/client";
 import {
   handlingMetrics,
+  inferThatRefusalsCount,
   internalsOf,
   Producers,
   RateLimit,
@@ -137,7 +138,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#connection = openConnection(options.client);
     const { client } = this.#connection;
     // An application with the module's server has `isReady()` for its readiness probe.
-    readinessOf(client).isUsed ||= isFromModule(options);
+    if (isFromModule(options)) inferThatRefusalsCount(readinessOf(client));
     const replying = withoutProbes(client);
     const settings = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 0 };
     this.#replies = new Producers(
