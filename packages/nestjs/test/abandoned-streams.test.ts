@@ -41,8 +41,13 @@ it("reports a quiet stream every 4 s, and keeps it for as long as heartbeats com
 });
 
 it("frees the slot of a stream whose first heartbeat is late, but keeps it running", async () => {
-  const { clock, slots, start } = setUp();
+  const { clock, slots, work, start, endCall } = setUp();
+  // After a slow reply, the handler's other abandoned Observables would keep their slots.
+  const slow = await start();
+  slow.watchdog.stop();
+  await endCall(slow.call);
   const { call } = await start(STREAM);
+  work.queued = 1;
   await clock.advance(6000);
   expect(slots.hasFree).toBe(true);
   await clock.advance(60_000);
@@ -95,7 +100,6 @@ it.for([
 it.for([
   ["has ended its call", {}, ENDED],
   ["has timed out", {}, undefined],
-  ["is late with a stream's first heartbeat", STREAM, undefined],
 ] as const)("keeps a concurrency that the user has set if the caller %s", async ([, request, answer]) => {
   const { clock, slots, work, start, say } = setUp(1, { isDefault: false });
   const { call } = await start(request);
@@ -103,6 +107,16 @@ it.for([
   if (answer) await say(answer);
   await clock.advance(60_000);
   expect([slots.hasFree, call.reason]).toEqual([false, undefined]);
+});
+
+it("keeps the slot of a stream without a first heartbeat, and cancels it once that slot is needed", async () => {
+  const { clock, slots, work, start } = setUp(1, { isDefault: false });
+  const { call } = await start(STREAM);
+  await clock.advance(60_000);
+  expect([slots.hasFree, call.reason]).toEqual([false, undefined]);
+  work.queued = 1;
+  await clock.advance(6000);
+  expect([slots.released, call.reason?.name]).toEqual([0, "CancelledError"]);
 });
 
 it("evicts abandoned work a minute after the timeout, also with a concurrency that the user has set", async () => {

@@ -156,6 +156,7 @@ export class Idempotency {
     if (typeof scope === "string" && scope !== "") return hashOf(scope);
     // With `match`, callers who shared a scope would get each other's responses.
     if (this.#match === undefined && (scope ?? "") === "") return hashOf("");
+    if (scope === "") throw new TypeError('idempotency.scope must return a non-empty string when match is "request"');
     const expected = this.#match === undefined ? "a string or undefined" : 'a non-empty string when match is "request"';
     throw new TypeError(wrongResult("idempotency.scope", expected, scope));
   }

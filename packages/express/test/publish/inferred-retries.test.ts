@@ -201,6 +201,7 @@ async function sendTwice(headersOf: (attempt: number) => Record<string, string>,
 const pathOf = (attempt: number) => ({
   "X-Forwarded-For": `203.0.113.${attempt}, 192.0.2.${attempt}`,
   "X-Real-Ip": `203.0.113.${attempt}`,
+  "CF-Connecting-IP": `203.0.113.${attempt}`,
   Forwarded: `for=203.0.113.${attempt}`,
   Via: `1.1 proxy-${attempt}`,
   baggage: `attempt=${attempt}`,
@@ -233,9 +234,12 @@ it.each([
   expect(await sendTwice(() => ({ Authorization: "ada" }), prepare)).toBe(answer);
 });
 
-it("still compares the other headers of a caller with credentials", async () => {
-  expect(await sendTwice((day) => ({ Authorization: "ada", "X-Delivery-Date": `2027-01-0${day}` }))).toBe(422);
-});
+it.each(["X-Delivery-Date", "X-Ship-Via", "X-Connection-Id", "X-Target-IP", "X-Timeout"])(
+  "still compares %s for a caller with credentials",
+  async (header) => {
+    expect(await sendTwice((attempt) => ({ Authorization: "ada", [header]: String(attempt) }))).toBe(422);
+  },
+);
 
 it("ignores only the proxy's address for a guest", async () => {
   expect(await sendTwice(() => pathOf(1))).toBe("replay");

@@ -151,11 +151,18 @@ export class StreamWatchdog {
       if (!this.#control.current.isReady || this.#control.current.epoch !== epoch) this.#expectHeartbeat();
       else if (cancelsAtTimeout) this.#cancel(reason);
       else if (this.#hasHeartbeats) this.#onCallerGone(reason);
-      // The caller has probably gone, but it may only lack its grant on the control topic.
-      else this.#continueWithoutCaller();
+      else this.#onNoFirstHeartbeat(reason);
     };
     this.#clock.clearTimeout(this.#heartbeatTimer);
     if (!Number.isNaN(timeoutMs)) this.#heartbeatTimer = this.#clock.setTimeout(onTimeout, timeoutMs);
+  }
+
+  /** The caller has probably gone, but may only lack its grant on the control topic. So a stream ends only if it is in the way. */
+  #onNoFirstHeartbeat(reason: string): void {
+    this.#continueWithoutCaller();
+    if (!(PROPERTIES.stream in this.#request)) return;
+    if (this.#stream.slot.isAwaited()) this.#cancel(reason);
+    else this.#expectHeartbeat();
   }
 
   /** Unless the handler or the caller says that it is a feed, the Observable may be in the middle of its work, such as a payment. */

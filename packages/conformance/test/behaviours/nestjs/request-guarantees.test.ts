@@ -290,7 +290,7 @@ onEachBroker("A reply stream", (behaviour) => {
       expect(intercepted).toEqual([1, 2, ...upTo(16).map(() => 3)]);
     },
     60_000,
-    ["long"],
+    ["long-on-pulsar"],
   );
 
   behaviour(

@@ -10,13 +10,18 @@ const ATTEMPT_PARTS = [
   "trace|traceid|traceparent|tracestate|spanid|parentspanid|b3|datadog|newrelic",
   "request-id|requestid|correlation-id|invocation-id|ray|cf-id|azure-ref|vercel-id|retry|attempt|request-start",
 ].join("|");
-/** These headers also change between retries, but may be all that identifies a guest. */
-const PATH_PARTS = "baggage|timeout|via|forwarded-for|forwarded-port|ip|external-address|connection|keep-alive";
-/** These headers also change between retries, but may be part of the order, like `X-Delivery-Date`. */
-const TIME_PARTS = "date|time|timestamp";
+/** These also change between retries, but may say who the caller is, or be part of the order. */
+const OTHER_PARTS =
+  "baggage|date|time|timestamp|timeout|via|forwarded-for|forwarded-port|ip|external-address|connection|keep-alive";
+/** Headers that describe the network path. These are whole names, because `X-Ship-Via` is part of an order. */
+const PATH_NAMES = [
+  "baggage|date|via|connection|keep-alive|forwarded|x-forwarded-(port|server)",
+  ".+-forwarded-for|.+-(real|client|connecting)-ip|cloudfront-viewer-address",
+  "x-envoy-(external-address|expected-rq-timeout-ms)",
+].join("|");
 const OF_ATTEMPT = new RegExp(`(^|-)(${ATTEMPT_PARTS})(-|$)`);
-const OF_PATH = new RegExp(`(^|-)(${PATH_PARTS})(-|$)|^(date|forwarded|x-forwarded-server)$`);
-const CHANGES = new RegExp(`(^|-)(${ATTEMPT_PARTS}|${PATH_PARTS}|${TIME_PARTS})(-|$)`);
+const CHANGES = new RegExp(`(^|-)(${ATTEMPT_PARTS}|${OTHER_PARTS})(-|$)`);
+const OF_PATH = new RegExp(`^(${PATH_NAMES})$`);
 const CREDENTIALS = /^(authorization|cookie|(x-)?api-?key)$/;
 
 type Header = readonly [name: string, value: unknown];
