@@ -1,6 +1,7 @@
 import { inspect } from "node:util";
 import {
   type InvalidValueError,
+  maxDecodedBytes,
   partsOf,
   type StandardValidator,
   validateWithinLimit,
@@ -68,9 +69,10 @@ it("weighs depth, and reads the value with a higher limit", () => {
   const json = chain(40, '"at":"2030-01-31T12:00:00.000Z",');
   expect(() => defineTopic({ name: "t", validator, maxValidationBytes }).parse(json)).toThrow(LIMIT);
   expect(JSON.stringify(defineTopic({ name: "t", validator, maxValidationBytes: 1e7 }).parse(json))).toBe(json);
-  const invalid = chain(250);
-  const limit = 32 * 1024 ** 2 + 1024 * invalid.length;
-  expect(() => defineTopic({ name: "t", validator }).parse(invalid)).toThrow(`limit of ${limit} bytes`);
+  const invalid = chain(400);
+  const limit = 128 * 1024 ** 2 + 1024 * invalid.length;
+  const expected = `limit of ${Math.min(limit, Math.floor(maxDecodedBytes()))} bytes`;
+  expect(() => defineTopic({ name: "t", validator }).parse(invalid)).toThrow(expected);
 });
 
 it("applies a definition's limit to its schemas and to replies", () => {
@@ -169,6 +171,107 @@ it.each<[string, StandardValidator]>([
 it("accepts a list whose items match the last branch of a wide union", () => {
   const validator = v.array(v.union(Array.from({ length: 100 }, (_, code) => v.literal(code))));
   expect(defineTopic({ name: "t", validator }).parse(JSON.stringify(Array(5000).fill(99)))).toHaveLength(5000);
+});
+
+/** Zod 3 and Valibot have the same functions, with other types. */
+const LIBRARIES = Object.entries({ Zod: z, "Zod Mini": mini, "Zod 3": z3, Valibot: v }) as [string, typeof z][];
+
+describe.each(LIBRARIES)(
+  "with the default limit, %s",
+  (_, { array, lazy, literal, number, object, optional, union }) => {
+    it("accepts 1,500 items in the last of 20 branches", () => {
+      const eventOf = (type: string, fields: string[]) =>
+        object({
+          type: literal(type),
+          rows: array(object(Object.fromEntries(fields.map((name) => [name, number()])))),
+        });
+      const changes = Array.from({ length: 19 }, (_, kind) =>
+        eventOf(`changed.${kind}`, ["id", "a", "b", "c", "d", "e"]),
+      );
+      const topic = defineTopic({ name: "t", validator: union([...changes, eventOf("deleted", ["id"])]) });
+      const event = { type: "deleted", ...rowsOf(1500, { id: 1 }) };
+      expect(topic.parse(JSON.stringify(event))).toEqual(event);
+    });
+
+    // Each level of these is a new schema.
+    const trees: Record<string, (item: z.ZodType) => z.ZodType> = {
+      "a getter": function treeOf(item): z.ZodType {
+        return object({
+          item,
+          get rows() {
+            return array(treeOf(item));
+          },
+        });
+      },
+      "two getters": function treeOf(item): z.ZodType {
+        return object({
+          item,
+          get next() {
+            return optional(treeOf(item));
+          },
+          get rows() {
+            return array(treeOf(item));
+          },
+        });
+      },
+      "a lazy schema": function treeOf(item): z.ZodType {
+        return lazy(() => object({ item, rows: array(treeOf(item)) }));
+      },
+      "a union in a getter": function treeOf(item): z.ZodType {
+        return object({
+          item,
+          get rows() {
+            return array(union([number(), treeOf(item)]));
+          },
+        });
+      },
+      "a union of three objects": function treeOf(item): z.ZodType {
+        return union([
+          object({ a: item }),
+          object({ b: item }),
+          object({ item, rows: array(lazy(() => treeOf(item))) }),
+        ]);
+      },
+    };
+    const treeValue = (depth: number): object => ({ item: 1, rows: depth > 1 ? [treeValue(depth - 1)] : [] });
+
+    it.each(Object.entries(trees))("accepts a generic tree with %s", (_, treeOf) => {
+      for (const value of [treeValue(2), treeValue(30)]) {
+        const schema = Schema.json({ validator: treeOf(number()) });
+        expect(schema.decode(schema.encode(value))).toEqual(value);
+        expect(defineTopic({ name: "t", validator: treeOf(number()) }).parse(JSON.stringify(value))).toEqual(value);
+      }
+    });
+  },
+);
+
+it("limits a small value in a generic tree of unions", () => {
+  const filterOf = (): z.ZodType =>
+    z.union(OPERATORS.map((op) => z.object({ op: z.literal(op), rows: z.array(z.lazy(filterOf)) })));
+  const topic = defineTopic({ name: "t", validator: filterOf(), maxValidationBytes });
+  expect(() => topic.parse(JSON.stringify(rowsOf(50, {})))).toThrow(LIMIT);
+});
+
+it("suggests a discriminated union, which stays within the limit", () => {
+  const branches = [Table.extend({ type: z.literal("rows") }), z.object({ type: z.literal("other") })] as const;
+  const parse = (validator: z.ZodType) =>
+    defineTopic({ name: "t", validator, maxValidationBytes }).parse(
+      JSON.stringify({ type: "other", ...rowsOf(600, {}) }),
+    );
+  expect(() => parse(z.union(branches))).toThrow(/\(maxValidationBytes\); .* use a discriminated union$/);
+  expect(parse(z.discriminatedUnion("type", branches))).toEqual({ type: "other" });
+});
+
+it.each([
+  { rows: 5, maxValidationBytes: undefined, calls: 1 },
+  { rows: 600, maxValidationBytes: undefined, calls: 2 },
+  { rows: 600, maxValidationBytes: Number.POSITIVE_INFINITY, calls: 1 },
+])("calls an ArkType predicate $calls times for $rows rows with the limit $maxValidationBytes", (row) => {
+  const predicate = vi.fn(() => true);
+  const validator = type({ rows: arkRow.array().narrow(() => predicate()) });
+  const topic = defineTopic({ name: "t", validator, maxValidationBytes: row.maxValidationBytes });
+  topic.parse(JSON.stringify(rowsOf(row.rows, { id: 1 })));
+  expect(predicate).toHaveBeenCalledTimes(row.calls);
 });
 
 it("weighs the options that an issue of Zod 3 lists", () => {

@@ -47,7 +47,7 @@ const dated = `${FIELDS}${DATE},`;
 for (const [validator, json] of [
   [table, nested(1, 90_000, "", `{"sku":"A","count":1,${DATE}}`)],
   [comment, nested(1, 1000, dated, nested(10, 0, dated))],
-  [comment, nested(100, 0, dated)],
+  [comment, nested(250, 0, dated)],
   [comment, nested(400, 0, FIELDS)],
   [comment, nested(1, 0, `${FIELDS}"extra":${nested(500, 10_000)},`)],
 ]) {

@@ -93,7 +93,9 @@ async function expectDeadLetters(json, reason, count) {
 const LIMIT = /limit of \d+ bytes \(maxValidationBytes\)/;
 const COUNT = /id: .* and \d+ more issues/;
 for (const [json, reason] of [
-  [nested(31, 9000), LIMIT],
+  [nested(31, 9900), LIMIT],
+  // ArkType stays just below the limit, so it collects all these issues.
+  [nested(31, 9000), /maxValidationBytes|more issues/],
   [nested(450), /maxValidationBytes|more issues|64 levels/],
   [nested(1, 5000), COUNT],
 ]) {

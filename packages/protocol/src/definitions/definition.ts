@@ -121,13 +121,15 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
   readonly whenMissing?: WhenMissing<OutputOf<V>> | undefined;
   /**
    * The estimated memory that the issues of one value may take. Beyond it, validation stops and the value counts as
-   * invalid. Default 32 MiB plus 1 KiB per character of the value's JSON, up to the memory limit for one value.
+   * invalid. Default 128 MiB plus 1 KiB per character of the value's JSON, up to the memory limit for one value.
+   * `Infinity` turns the limit off, so the validator is not wrapped and may be frozen.
    *
    * An issue counts as about 700 bytes, and much more if it is deeply nested. The issues of a union's discarded
    * branches have a separate limit: 1 GiB plus 16 KiB per character, or this option if that is more.
    *
    * The limits apply to values with more than 512 array items and fields, very long keys, or more than six levels. If
    * plain unions of three or more objects are recursive, or nested three deep, they apply to any nested value.
+   * ArkType's predicates can run twice for such a value.
    *
    * An error's `issues` property has all issues, although its text lists only ten.
    */

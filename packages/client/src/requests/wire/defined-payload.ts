@@ -16,8 +16,10 @@ export function isInvalidValue(error: unknown): error is Error {
 }
 
 /** Returns an event's or request's value. A handler's type only includes null if the validator accepts it. */
-export function decodeValue(message: Message<unknown>, { validator, schema, reply }: DefinitionParts): unknown {
-  if (validator !== undefined && reply !== undefined && hasNoValue(message)) return validate(validator, undefined);
+export function decodeValue(message: Message<unknown>, parts: DefinitionParts): unknown {
+  const { validator, maxValidationBytes, schema, reply } = parts;
+  if (validator !== undefined && reply !== undefined && hasNoValue(message))
+    return validate(validator, undefined, maxValidationBytes);
   if (message.value !== null || !message.isNull) return message.value;
   if (validator === undefined) throw new TypeError("the value is null");
   return schema.decode(NULL);
@@ -31,11 +33,12 @@ export function decodeValue(message: Message<unknown>, { validator, schema, repl
  */
 export function encodeInput(
   input: unknown,
-  { validator }: DefinitionParts,
+  { validator, maxValidationBytes }: DefinitionParts,
 ): { readonly value: unknown; readonly properties: Payload["properties"] } {
   try {
     // The validator may have a default.
-    const value = input === undefined && validator !== undefined ? validate(validator, undefined) : input;
+    const value =
+      input === undefined && validator !== undefined ? validate(validator, undefined, maxValidationBytes) : input;
     return value === undefined ? { ...encodePayload(undefined), value: null } : { value, properties: {} };
   } catch (error) {
     throw toSchemaError(error);

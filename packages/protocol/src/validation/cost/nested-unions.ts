@@ -7,6 +7,11 @@ const MIN_BRANCHES = 3;
 const MIN_UNIONS = 3;
 /** A lazy schema may build new schemas without end. */
 const MAX_SCHEMAS = 4096;
+/**
+ * Zod keeps what a getter has built, and walks all of it recursively, so a long chain would overflow the stack. A value
+ * that reaches this deep has enough levels to be measured anyway.
+ */
+const MAX_DEPTH = 64;
 
 const known: WeakMap<object, boolean> = /* @__PURE__ */ new WeakMap();
 
@@ -21,16 +26,20 @@ export function hasNestedUnions(validator: object): boolean {
 }
 
 function search(validator: Fields): boolean {
-  let schemas = new Set([validator]);
+  // Each schema with its depth below the last union, in breadth-first order.
+  let schemas = new Map([[validator, 0]]);
   for (let level = 0; level < MIN_UNIONS; level++) {
-    const branches = new Set<Fields>();
-    for (const schema of schemas) {
-      if (schemas.size + branches.size > MAX_SCHEMAS) break;
+    const branches = new Map<Fields, number>();
+    for (const [schema, depth] of schemas) {
+      if (depth > MAX_DEPTH || schemas.size + branches.size > MAX_SCHEMAS) break;
       const { type, typeName = type, discriminator } = definitionOf(schema);
       const parts = schemasIn(schema);
       const isUnion = (typeName === "union" || typeName === "ZodUnion") && !discriminator;
-      const target = isUnion && parts.filter(mayBeObject).length >= MIN_BRANCHES ? branches : schemas;
-      for (const part of parts) target.add(part);
+      const isWide = isUnion && parts.filter(mayBeObject).length >= MIN_BRANCHES;
+      for (const part of parts) {
+        if (isWide) branches.set(part, 0);
+        else if (!schemas.has(part)) schemas.set(part, depth + 1);
+      }
     }
     schemas = branches;
   }

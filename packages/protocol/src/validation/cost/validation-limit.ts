@@ -9,8 +9,11 @@ import { runMetered } from "./metered-run.ts";
 import { hasNestedUnions } from "./nested-unions.ts";
 
 const MIB = 1024 * 1024;
-/** The default limit grows with the length of the value's JSON. */
-const HELD = { base: 32 * MIB, perCharacter: 1024 } as const;
+/**
+ * The default limit grows with the length of the value's JSON. Its base is the smallest memory limit, because a plain
+ * union holds the issues of its failed branches even for a valid value.
+ */
+const HELD = { base: 128 * MIB, perCharacter: 1024 } as const;
 /** The issues of a union's other branches are freed, so they only cost time. */
 const TOTAL = { base: 1024 * MIB, perCharacter: 16 * 1024 } as const;
 
@@ -28,9 +31,11 @@ export class TooCostlyError extends InvalidValueError {}
 /**
  * Calls a Standard Schema validator, and returns its result.
  *
+ * @param maxBytes with Infinity, nothing but the call touches the validator
  * @throws TooCostlyError, or what the validator throws
  */
 export function validateWithinLimit<Result>(validator: Validator<Result>, value: unknown, maxBytes?: number): Result {
+  if (maxBytes === Number.POSITIVE_INFINITY) return validator["~standard"].validate(value);
   const levels = hasNestedUnions(validator) ? 1 : SMALL_DEPTH;
   const isSmall = !isContainer(value) || itemsLeft(value, SMALL_ITEMS, levels) >= 0;
   return isSmall ? validator["~standard"].validate(value) : validateLarge(validator, value, maxBytes);
@@ -63,7 +68,8 @@ function budgetFor(held: { readonly value: unknown }, maxBytes: number | undefin
     const limit = heldBytes > heldLimit ? heldLimit : totalLimit;
     const message =
       "the value has too many issues, or too deeply nested ones, " +
-      `to validate within the limit of ${limit} bytes (maxValidationBytes)`;
+      `to validate within the limit of ${limit} bytes (maxValidationBytes); ` +
+      "if the validator has a union of objects, use a discriminated union";
     const error = new TooCostlyError(message, [{ message, path: [] }]);
     // Until its stack is read, an error keeps the functions in it, and through them the value.
     void error.stack;
