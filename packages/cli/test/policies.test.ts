@@ -31,6 +31,12 @@ it.each([
     { retentionTimeInMinutes: 10_080, retentionSizeInMB: -1 },
     "time=7d size=unlimited",
   ],
+  [
+    "backlog-age-quota",
+    "limit=2h action=producer_exception",
+    { limitSize: -1, limitTime: 7200, policy: "producer_exception" },
+    "limit=2h action=producer_exception",
+  ],
   ["retention", "time=0 size=0", { retentionTimeInMinutes: 0, retentionSizeInMB: 0 }, "time=0 size=0"],
 ])("reads and prints %s %s", (name, text, value, printed) => {
   expect(parse(name, text)).toEqual(value);

@@ -76,6 +76,25 @@ describe("backlog quotas", () => {
     });
   });
 
+  it("measure the age and its limit in seconds", async () => {
+    const { fixture, topic } = await withBacklog("message_age", { limitTime: 10 });
+    fixture.clock.advance(10_000);
+    expect(topic.stats()).toMatchObject({ oldestBacklogMessageAgeSeconds: 10, backlogQuotaLimitTime: 10 });
+    await topic.addProducer(producerRequest(new FakeConnection()));
+    fixture.clock.advance(1);
+    await expect(topic.addProducer(producerRequest(new FakeConnection()))).rejects.toThrow("backlog quota exceeded");
+  });
+
+  it("keep the messages that are younger than the limit when they evict", async () => {
+    const { fixture, topic } = await withBacklog("message_age", { limitTime: 10, policy: "consumer_backlog_eviction" });
+    fixture.clock.advance(2000);
+    const producer = await topic.addProducer(producerRequest(new FakeConnection()));
+    publish(producer, 10, { metadata: { publishTime: fixture.clock.now() } });
+    fixture.clock.advance(9000);
+    topic.runMaintenance();
+    expect(topic.subscriptions.get("s")?.backlog).toBe(1);
+  });
+
   it("evict expired messages with consumer_backlog_eviction", async () => {
     const { fixture, topic } = await withBacklog("message_age", {
       limitTime: 10,

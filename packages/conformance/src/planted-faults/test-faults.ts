@@ -101,6 +101,13 @@ export const TEST_FAULTS: readonly Fault[] = [
     caughtBy: "websocket/test/events/follow-events.test.ts",
   },
   {
+    name: "an issuer's HTTP 500 counts as refused credentials",
+    file: "client/src/security/auth/oauth2/issuer.ts",
+    find: "status >= 500",
+    replace: "status > 500",
+    caughtBy: "client/test/security/auth/oauth2/oauth2-authentication.test.ts",
+  },
+  {
     name: "a closing NestJS handler gets no reply from its own application",
     file: "nestjs/src/server/own-requests.ts",
     find: "isFromHandler: sender !== undefined",
@@ -239,6 +246,27 @@ export const TEST_FAULTS: readonly Fault[] = [
     find: "=> isPlanned(name)",
     replace: "=> isPlanned(name) || name.length > 0",
     caughtBy: "conformance/test/behaviours/least-privilege.test.ts",
+  },
+  {
+    name: "plan reads an age quota as milliseconds",
+    file: "admin/src/roles/policy-checks/backlog-quotas.ts",
+    find: "limit * 1000",
+    replace: "limit",
+    caughtBy: "admin/test/age-quota.test.ts",
+  },
+  {
+    name: "the embedded broker reads an age quota as milliseconds, and refuses producers",
+    file: "broker/src/topic/backlog-quota.ts",
+    find: "> limitTime * 1000",
+    replace: "> limitTime",
+    caughtBy: "broker/test/topic/backlog-quota.test.ts",
+  },
+  {
+    name: "the embedded broker evicts messages that are younger than the age quota",
+    file: "broker/src/topic/backlog-quota.ts",
+    find: "quota.limitTime * 1000",
+    replace: "quota.limitTime",
+    caughtBy: "broker/test/topic/backlog-quota.test.ts",
   },
   {
     name: "a caller gets no grant on the control topic",

@@ -52,7 +52,7 @@ const starts: Record<string, (options: Options) => Promise<unknown>> = {
 };
 
 describe.each(Object.entries(starts))("%s", (_, start) => {
-  it.for([503, 429, "reset"] as const)(
+  it.for([500, 503, 429, "reset"] as const)(
     "retries the issuer's %s in discovery and for the token",
     async (fault, test) => {
       const failing = new Set(["GET", "POST"]);

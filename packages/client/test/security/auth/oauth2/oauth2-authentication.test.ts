@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { inspect } from "node:util";
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, isIssuerOutage } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { AuthenticationRequest } from "../../../../src/security/auth/authentication.ts";
 import {
@@ -263,6 +263,20 @@ describe("issuer requests", () => {
     await expect(tokenOf(create({ tls: { ca: CA } }))).rejects.toThrow(
       /points to the insecure origin http:\/\/localhost/,
     );
+  });
+
+  it.each([
+    [500, true],
+    [503, true],
+    [408, true],
+    [429, true],
+    [400, false],
+    [499, false],
+  ])("say whether HTTP %d is an outage of the issuer: %s", async (status, isOutage) => {
+    issuer.onToken = answer(status, "");
+    const error = await tokenOf(create()).catch((reason: unknown) => reason);
+    expect((error as Error).message).toContain(`HTTP ${status}`);
+    expect(isIssuerOutage(error)).toBe(isOutage);
   });
 
   it.each<[string, (response: ServerResponse) => void, string]>([
