@@ -10,7 +10,7 @@ const ENDED = { "pw-request": "id" };
 function setUp(concurrency?: number, { isDefault = true, cancelWhenAbandoned = false } = {}) {
   const caller = scriptCaller(concurrency);
   const { clock, control, slots } = caller;
-  const reports = { onAbandonedWorkStopped: vi.fn(), onStreamsBlock() {} };
+  const reports = { onAbandonedWorkStopped: vi.fn(), onSilentStreamStopped: vi.fn(), onStreamsBlock() {} };
   const streams = new StreamSlots(reports as never, isDefault);
   /** Runs a quiet Observable until its first status. */
   const start = async (properties?: Properties) => {
@@ -41,7 +41,7 @@ it("reports a quiet stream every 4 s, and keeps it for as long as heartbeats com
 });
 
 it("frees the slot of a stream whose first heartbeat is late, but keeps it running", async () => {
-  const { clock, slots, work, start, endCall } = setUp();
+  const { clock, slots, work, start, startCall, endCall } = setUp();
   // After a slow reply, the handler's other abandoned Observables would keep their slots.
   const slow = await start();
   slow.watchdog.stop();
@@ -50,6 +50,7 @@ it("frees the slot of a stream whose first heartbeat is late, but keeps it runni
   work.queued = 1;
   await clock.advance(6000);
   expect(slots.hasFree).toBe(true);
+  startCall();
   await clock.advance(60_000);
   expect(call.reason).toBeUndefined();
 });
@@ -117,6 +118,17 @@ it("keeps the slot of a stream without a first heartbeat, and cancels it once th
   work.queued = 1;
   await clock.advance(6000);
   expect([slots.released, call.reason?.name]).toEqual([0, "CancelledError"]);
+});
+
+it("gives a slow caller the full time for its first heartbeat, although its slot is needed", async () => {
+  const { clock, reports, work, start } = setUp(1, { isDefault: false });
+  const { call } = await start(STREAM);
+  work.queued = 1;
+  await clock.advance(30_000);
+  expect(call.reason).toBeUndefined();
+  await clock.advance(6000);
+  expect(call.reason?.name).toBe("CancelledError");
+  expect(reports.onSilentStreamStopped).toHaveBeenCalledOnce();
 });
 
 it("evicts abandoned work a minute after the timeout, also with a concurrency that the user has set", async () => {

@@ -22,7 +22,7 @@ async function startStream(test: TestContext, ageMs: number, requestTimeoutMs?: 
   await control.open();
   const call = Object.assign(new RunningCall(0), { startedAtMs: clock.monotonicNow() - ageMs });
   const request = { "pw-id": "id", ...(requestTimeoutMs && { "pw-timeout": String(requestTimeoutMs) }) };
-  const slot = { onHeld() {}, onAbandoned() {}, onEnded() {}, evict: () => true, isAwaited: () => false };
+  const slot = { onHeld() {}, onAbandoned() {}, onEnded() {}, evict: () => true, evictSilent: () => false };
   new StreamWatchdog(
     control,
     call,

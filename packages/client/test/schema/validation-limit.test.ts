@@ -252,6 +252,15 @@ it("limits a small value in a generic tree of unions", () => {
   expect(() => topic.parse(JSON.stringify(rowsOf(50, {})))).toThrow(LIMIT);
 });
 
+it("limits a small value whose unions are below many wrappers", () => {
+  const filterOf = (): z.ZodType =>
+    z.union(OPERATORS.map((op) => z.object({ op: z.literal(op), rows: z.array(z.lazy(filterOf)) })));
+  let validator = filterOf();
+  for (let wrappers = 0; wrappers < 20; wrappers++) validator = validator.optional();
+  const topic = defineTopic({ name: "t", validator, maxValidationBytes });
+  expect(() => topic.parse(JSON.stringify(rowsOf(50, {})))).toThrow(LIMIT);
+});
+
 it("suggests a discriminated union, which stays within the limit", () => {
   const branches = [Table.extend({ type: z.literal("rows") }), z.object({ type: z.literal("other") })] as const;
   const parse = (validator: z.ZodType) =>

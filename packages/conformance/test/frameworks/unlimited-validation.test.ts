@@ -73,7 +73,7 @@ function watchedValidator(): { readonly validator: StandardValidator; readonly t
   return { validator: v.optional(lazy), touches };
 }
 
-/** Zod adds a property to a schema on its first use. */
+/** Zod defines `~standard` on a schema when that property is first read. */
 function frozen<V extends StandardValidator>(validator: V): V {
   void validator["~standard"];
   return Object.freeze(validator);

@@ -22,7 +22,20 @@ it.each<[string, Partial<PublishOptions>]>([
 ])("recognizes a retry although %s adds an id", async (_, route) => {
   for (const store of [undefined, tableStore()]) {
     const { send, topic } = await serveOrders(route, { store });
-    const names = ["traceparent", "X-Request-Id", "X-Amzn-Trace-Id", "X-Forwarded-For", "X-Retry-Count", "CF-Ray"];
+    const names = [
+      "traceparent",
+      "X-Request-Id",
+      "X-Amzn-Trace-Id",
+      "X-Forwarded-For",
+      "X-Retry-Count",
+      "CF-Ray",
+      "X-Timeout",
+      "X-Timestamp",
+      "X-Amz-Date",
+      "X-Real-IP",
+      "Via",
+      "baggage",
+    ];
     const attempt = (n: number) => send(TEA, Object.fromEntries(names.map((name) => [name, String(n)])));
     expect([await attempt(1), await attempt(2)]).toEqual([202, "replay"]);
     expect([await send('{"item":"rum"}'), await send(TEA, {}, "b")]).toEqual([422, 422]);
@@ -202,6 +215,7 @@ const pathOf = (attempt: number) => ({
   "X-Forwarded-For": `203.0.113.${attempt}, 192.0.2.${attempt}`,
   "X-Real-Ip": `203.0.113.${attempt}`,
   "CF-Connecting-IP": `203.0.113.${attempt}`,
+  "X-Envoy-External-Address": `203.0.113.${attempt}`,
   Forwarded: `for=203.0.113.${attempt}`,
   Via: `1.1 proxy-${attempt}`,
   baggage: `attempt=${attempt}`,

@@ -143,6 +143,11 @@ export class ServerReports extends HandlingReports {
     this.log("warn", "PULSEWIRE_CALLER_GONE", "stopped handler", "unsubscribed from a handler's Observable", reason);
   }
 
+  onSilentStreamStopped(): void {
+    const reason = "its caller has gone or cannot produce on the control topic, and another request needs the slot";
+    this.log("warn", "PULSEWIRE_CALLER_GONE", "stopped handler", "cancelled a reply stream without heartbeats", reason);
+  }
+
   onCallerCannotConfirm(replyTopic: string): void {
     const text = `has atMostOnce, but may repeat a request of the caller at ${JSON.stringify(replyTopic)}`;
     const reason = "that caller cannot confirm a run; upgrade it, or recognise a repeat by context.requestId";

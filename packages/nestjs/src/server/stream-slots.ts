@@ -11,8 +11,8 @@ export interface StreamSlot {
   readonly onHeld: () => void;
   /** Call if the request still runs after its caller has gone. It keeps the slot if the user has set `concurrency`. */
   readonly onAbandoned: (abandoned: AbandonedCall) => void;
-  /** Whether the request holds a slot that another one waits for. */
-  readonly isAwaited: () => boolean;
+  /** Whether a stream that has never had a heartbeat must give its slot to a waiting request. If so, reports that. */
+  readonly evictSilent: () => boolean;
   /** Whether an abandoned Observable must make room for others. If so, reports that. */
   readonly evict: () => boolean;
   /** @param isOneReply whether the handler has ended by itself, without streaming */
@@ -45,7 +45,11 @@ export class StreamSlots {
         isReleased = true;
         this.#holders.delete(call);
       },
-      isAwaited: () => !isReleased && slots.areAwaited,
+      evictSilent: () => {
+        const isAwaited = !isReleased && slots.areAwaited;
+        if (isAwaited) this.#reports.onSilentStreamStopped();
+        return isAwaited;
+      },
       evict: () => {
         const isCrowded = isReleased ? slots.released >= slots.limit : slots.areAwaited;
         if (isCrowded) this.#reports.onAbandonedWorkStopped();

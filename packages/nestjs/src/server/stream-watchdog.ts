@@ -151,17 +151,19 @@ export class StreamWatchdog {
       if (!this.#control.current.isReady || this.#control.current.epoch !== epoch) this.#expectHeartbeat();
       else if (cancelsAtTimeout) this.#cancel(reason);
       else if (this.#hasHeartbeats) this.#onCallerGone(reason);
-      else this.#onNoFirstHeartbeat(reason);
+      else this.#onNoFirstHeartbeat();
     };
     this.#clock.clearTimeout(this.#heartbeatTimer);
     if (!Number.isNaN(timeoutMs)) this.#heartbeatTimer = this.#clock.setTimeout(onTimeout, timeoutMs);
   }
 
-  /** The caller has probably gone, but may only lack its grant on the control topic. So a stream ends only if it is in the way. */
-  #onNoFirstHeartbeat(reason: string): void {
+  /** The caller has probably gone, but may only lack its grant on the control topic. So a stream ends only if its slot is needed. */
+  #onNoFirstHeartbeat(): void {
     this.#continueWithoutCaller();
     if (!(PROPERTIES.stream in this.#request)) return;
-    if (this.#stream.slot.isAwaited()) this.#cancel(reason);
+    // The first wait for a heartbeat is short, and a slow caller gets the full time.
+    const isOverdue = this.#clock.monotonicNow() - this.#call.startedAtMs >= heartbeatTimeoutMs(this.#requestTimeoutMs);
+    if (isOverdue && this.#stream.slot.evictSilent()) this.#cancel("the caller has sent no heartbeat");
     else this.#expectHeartbeat();
   }
 

@@ -85,7 +85,7 @@ export function branchesPlan(key: string, branches: ReadonlyMap<unknown, JsonPla
 export function defaultPlan(plan: JsonPlan, validator: StandardValidator): JsonPlan {
   const isAccepted = (value: unknown): boolean => {
     try {
-      // The value is a default or has passed validation, and a pure validator has no plain union.
+      // The value is the application's own default, so it needs no limit.
       const output = validate(validator, value, Number.POSITIVE_INFINITY);
       const isSame = output === value ? value !== undefined : formatJson(output) === formatJson(value);
       return isSame && survives(plan, output, value);
