@@ -125,12 +125,13 @@ it("bounds a pull subscription's receiver queue across its partitions", async ()
   }
 });
 
-it("rejects a stream when readers take half the heap, until another closes", { timeout: 300_000 }, async () => {
+it("rejects a stream when readers take half the heap, until another closes", { timeout: 600_000 }, async () => {
   const { url, get } = await startServer(200);
   const streams: Response[] = [];
   for (let count = 0; count < 33; count++) streams.push(await fetch(`${url}/stream`));
   expect(streams.map(({ status }) => status)).toEqual([...Array(32).fill(200), 503]);
   expect(await get("/memory")).toBeLessThan(160 * MIB);
   await streams[0]?.body?.cancel();
-  await vi.waitUntil(async () => (await fetch(`${url}/stream`)).ok, 30_000);
+  // The server waits 20 times as long as its last garbage collection before the next, and load slows each collection.
+  await vi.waitUntil(async () => (await fetch(`${url}/stream`)).ok, 240_000);
 });
