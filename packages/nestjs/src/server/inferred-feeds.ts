@@ -2,7 +2,7 @@
 // `cancelWhenAbandoned`. Released programs depend on these rules. Add none: those two options say what a handler needs.
 import { type Slots, STATUS_INTERVAL_MS } from "@pulsewire/client/internal";
 
-/** What the service knows about an Observable whose caller seems to have gone. */
+/** An Observable whose caller seems to have gone. */
 export interface AbandonedCall {
   /** Whether the caller has used `streamFrom()`. */
   readonly isStream: boolean;
