@@ -82,8 +82,8 @@ function encodeBody(body: Uint8Array, parts: DefinitionParts): Encoded {
   const { validator, maxValidationBytes, whenMissing, schema } = parts;
   if (validator === undefined) return encode(schema.decode(body), parts);
   const json = decoder.decode(body);
-  // Unlike a consumer, this does not take a rejected null for a missing field. In a body, it may have been NaN.
-  const rules = { refusesNullsIn: () => () => true };
+  // Unlike a consumer, this tells null from a missing field, as `send()` does. A null in a body may have been NaN.
+  const rules = { refusesNullsIn: () => () => true, requiresNulls: true };
   const value = validatingParser({ validator, maxValidationBytes }, "unsafe", rules, planOf)(json, whenMissing);
   const plan = planOf(validator);
   if (!plan.isPure) {

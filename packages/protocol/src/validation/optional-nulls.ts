@@ -123,7 +123,7 @@ export function withoutSuspects(
  * Returns a value that only a coercion accepts. That tells a coercion from a transform such as `value ?? 0`, which
  * handles null on purpose. It is a function, because JSON has none.
  */
-function probe(onCoerce?: () => void): unknown {
+export function probe(onCoerce?: () => void): unknown {
   return Object.assign(() => {}, {
     [Symbol.toPrimitive]: () => {
       onCoerce?.();

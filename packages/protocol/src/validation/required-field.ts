@@ -3,6 +3,7 @@ import { type ArkNode, branchesOf } from "./arktype-nodes.ts";
 import type { Fields } from "./fields.ts";
 import { keyOf, type ValidationIssue } from "./issues.ts";
 import { definitionOf, isSchema, shapeOf } from "./schema-nodes.ts";
+import type { StandardValidator } from "./standard-schema.ts";
 
 /** Stands for every index of an array. */
 const ITEM = 0;
@@ -37,6 +38,11 @@ export function requiredFields(validator: object): (issue: ValidationIssue) => b
     }
     return position.isRequired;
   };
+}
+
+/** Like {@link requiredFields}, for a field that cannot be null either. A required field of ArkType may allow null. */
+export function nonNullFields(validator: StandardValidator): (issue: ValidationIssue) => boolean {
+  return validator["~standard"].vendor === "arktype" ? () => false : requiredFields(validator);
 }
 
 function advance({ schemas, next }: Position, key: Key): Position {

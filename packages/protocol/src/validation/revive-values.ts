@@ -4,7 +4,7 @@ import { keyOf, type ValidationIssue } from "./issues.ts";
 import { isLeftOut } from "./optional-nulls.ts";
 
 /** The fields that Zod, Valibot and ArkType add to an issue. The lists hold the issues of a union's branches. */
-interface DetailedIssue extends ValidationIssue {
+export interface DetailedIssue extends ValidationIssue {
   readonly code?: string;
   readonly kind?: string;
   readonly expected?: unknown;

@@ -5,8 +5,9 @@ import { replaceInUnions } from "./arktype-unions.ts";
 import { TooCostlyError } from "./cost/validation-limit.ts";
 import type { ValidationIssue } from "./issues.ts";
 import type { Planner } from "./json-plan.ts";
+import { withMissingNulls } from "./missing-nulls.ts";
 import { copyOf, hasCoercedNull, nullTrial, type RefusesNulls, withoutSuspects } from "./optional-nulls.ts";
-import { requiredFields } from "./required-field.ts";
+import { nonNullFields, requiredFields } from "./required-field.ts";
 import { isWrongType, type Replace, rejectedValue, replaceRejected, revive } from "./revive-values.ts";
 import { outputOf, resultOf, type Validation, type ValidationResult } from "./standard-schema.ts";
 import { fillMissing, type WhenMissing } from "./when-missing.ts";
@@ -19,11 +20,13 @@ interface FieldRules {
   /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
   repair?(value: unknown, issues: readonly ValidationIssue[]): boolean;
   refusesNullsIn(value: unknown): RefusesNulls;
+  /** Set for a publisher's input, in which a missing field does not stand for null. */
+  readonly requiresNulls?: boolean;
 }
 
 /**
- * Returns a function that parses and validates JSON. It restores dates and bigints, and takes null in an optional field
- * for a missing field.
+ * Returns a function that parses and validates JSON. It restores dates and bigints. It takes null in an optional field
+ * for a missing field, and a missing nullable field for null.
  */
 export function validatingParser(
   { validator, maxValidationBytes }: Validation,
@@ -79,8 +82,8 @@ export function validatingParser(
     if (plan?.isPure && plan.check === undefined) return undefined;
     try {
       const value = parse();
-      const read = (each: unknown): unknown => outputOf(() => repair(each, true, whenMissing));
-      return withoutSuspects(value, check, read, rules?.refusesNullsIn(value));
+      const output = (each: unknown): unknown => outputOf(() => repair(each, true, whenMissing));
+      return withoutSuspects(value, check, output, rules?.refusesNullsIn(value));
     } catch {
       // The first failure describes the value as it is stored.
       return undefined;
@@ -89,8 +92,18 @@ export function validatingParser(
 
   function resultFor(json: string, whenMissing?: WhenMissing): ValidationResult {
     const parse = (): unknown => fillMissing(parseJson(json, integers), whenMissing);
+    const result = read(parse, whenMissing !== undefined || json.includes("null"), whenMissing);
+    if (!result.issues || rules?.requiresNulls) return result;
+    return withMissingNulls(result, {
+      parse,
+      check,
+      read: (each) => read(each, true, whenMissing),
+      refusesNull: nonNullFields(validator),
+    });
+  }
+
+  function read(parse: () => unknown, hasNull: boolean, whenMissing?: WhenMissing): ValidationResult {
     const input = parse();
-    const hasNull = whenMissing !== undefined || json.includes("null");
     try {
       const stored = check(input);
       if (!stored.issues && !(hasNull && hasCoercedNull(input, stored.value))) return stored;

@@ -1,0 +1,117 @@
+import { defineTopic } from "@pulsewire/protocol/topics";
+import { type } from "arktype";
+import * as v from "valibot";
+import { describe, expect, it } from "vitest";
+import { z } from "zod";
+import { z as z3 } from "zod/v3";
+import { jsonSchema } from "../../src/schema/json/json-schema.ts";
+
+const zodOrder = (z: typeof z3) => {
+  const line = z.object({ sku: z.string().nullable(), count: z.number() });
+  return z.object({
+    id: z.number(),
+    note: z.string().nullable(),
+    coupon: z.string().nullish(),
+    at: z.date().nullable(),
+    lines: z.array(line),
+    gift: line.nullable(),
+  });
+};
+const valibotLine = v.object({ sku: v.nullable(v.string()), count: v.number() });
+const arkLine = type({ sku: "string | null", count: "number" });
+const ORDERS = {
+  Zod: zodOrder(z as never),
+  "Zod 3": zodOrder(z3),
+  Valibot: v.object({
+    id: v.number(),
+    note: v.nullable(v.string()),
+    coupon: v.nullish(v.string()),
+    at: v.nullable(v.date()),
+    lines: v.array(valibotLine),
+    gift: v.nullable(valibotLine),
+  }),
+  ArkType: type({
+    id: "number",
+    note: "string | null",
+    "coupon?": "string | null",
+    at: "Date | null",
+    lines: arkLine.array(),
+    gift: arkLine.or("null"),
+  }),
+};
+
+const READERS = {
+  "a consumer": (validator: unknown, json: string) => jsonSchema({ validator } as never).decode(Buffer.from(json)),
+  "a page": (validator: unknown, json: string) =>
+    defineTopic({ name: "t", validator: validator as z.ZodType }).parse(json),
+};
+
+describe.each(Object.entries(READERS))("a field that is missing, in %s", (_, read) => {
+  describe.each(Object.entries(ORDERS))("with %s", (_, order) => {
+    it("is null at any depth if the validator requires it and allows null", () => {
+      const json =
+        '{"id":1,"at":"2026-05-01T10:15:30.000Z","lines":[{"count":1},{"sku":"a","count":2}],"gift":{"count":3}}';
+      expect(read(order, json)).toStrictEqual({
+        id: 1,
+        note: null,
+        at: new Date("2026-05-01T10:15:30Z"),
+        lines: [
+          { sku: null, count: 1 },
+          { sku: "a", count: 2 },
+        ],
+        gift: { sku: null, count: 3 },
+      });
+    });
+
+    it("is the only issue if it does not allow null", () => {
+      const issues = [{ path: ["id"], message: expect.stringMatching(/undefined|missing|Required/) }];
+      expect(() => read(order, '{"lines":[{"count":1}]}')).toThrow(expect.objectContaining({ issues }));
+    });
+  });
+
+  it("takes a default before null", () => {
+    expect(read(z.object({ a: z.int().nullable().default(5), b: z.int().nullable() }), "{}")).toEqual({
+      a: 5,
+      b: null,
+    });
+  });
+
+  it.each([z.coerce.number(), z.coerce.date(), z.coerce.bigint(), z.preprocess(Number, z.number())])(
+    "is not coerced from null (%#)",
+    (field) => {
+      const issues = [expect.objectContaining({ path: ["a"] })];
+      expect(() => read(z.object({ a: field }), "{}")).toThrow(expect.objectContaining({ issues }));
+    },
+  );
+
+  it("is null in a coerced field that allows null", () => {
+    expect(read(z.object({ a: z.coerce.number().nullable() }), "{}")).toEqual({ a: null });
+  });
+
+  it("is null in the one branch of a union that fits otherwise", () => {
+    const kinds = [
+      z.object({ kind: z.literal("a"), x: z.int().nullable() }),
+      z.object({ kind: z.literal("b"), y: z.int().nullable() }),
+    ] as const;
+    const ark = type({ kind: "'a'", x: "number | null" }).or({ kind: "'b'", y: "number | null" });
+    const variant = v.variant("kind", [v.object({ kind: v.literal("b"), y: v.nullable(v.number()) })]);
+    for (const union of [z.union(kinds), z.discriminatedUnion("kind", kinds), ark, variant])
+      expect(read(union, '{"kind":"b"}')).toStrictEqual({ kind: "b", y: null });
+  });
+
+  it("does not choose between branches that only lack fields", () => {
+    const union = z.union([z.object({ a: z.int().nullable() }), z.object({ b: z.int(), c: z.int().nullable() })]);
+    expect(() => read(union, '{"b":1}')).toThrow(TypeError);
+  });
+});
+
+it("lets whenMissing fill a nullable field first", () => {
+  const validator = z.object({ amount: z.int().nullable(), note: z.string().nullable() });
+  const topic = defineTopic({ name: "t", validator, whenMissing: { amount: (stored) => stored.cents } });
+  expect(topic.parse('{"cents":5}')).toEqual({ amount: 5, note: null });
+});
+
+it("still rejects a value to send that lacks a nullable field", () => {
+  const topic = defineTopic({ name: "t", validator: z.object({ note: z.string().nullable() }) });
+  expect(() => topic.stringify({} as never)).toThrow("note");
+});

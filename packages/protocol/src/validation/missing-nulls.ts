@@ -1,0 +1,104 @@
+// Java omits a field that is null. Standard Schema does not say which fields allow null, so they are set on trial.
+import { isContainer } from "./fields.ts";
+import { pathOf, type ValidationIssue } from "./issues.ts";
+import { looksCoerced, probe } from "./optional-nulls.ts";
+import type { DetailedIssue } from "./revive-values.ts";
+import type { ValidationResult } from "./standard-schema.ts";
+
+type Path = readonly (string | number)[];
+
+/** Inside a union, ArkType reports one field at a time. */
+const MAX_ROUNDS = 32;
+
+/** How the caller reads a value. */
+export interface Reading {
+  /** Returns a new copy of the stored value. */
+  parse(): unknown;
+  /** Validates a value as it is. */
+  check(value: unknown): unknown;
+  /** Validates and repairs the value that its argument returns. */
+  read(parse: () => unknown): ValidationResult;
+  /** Saves the trial of a field that is known to refuse null. */
+  refusesNull(issue: ValidationIssue): boolean;
+}
+
+/** Reads an invalid value again, with null in each missing field that allows it. */
+export function withMissingNulls(
+  failure: ValidationResult,
+  { parse, check, read, refusesNull }: Reading,
+): ValidationResult {
+  if (failure.issues?.every(refusesNull) !== false) return failure;
+  const stored = parse();
+  const nulls = new Map<string, Path>();
+  const tried = new Set<string>();
+  const parseWith = (fill: (id: string) => unknown): unknown => {
+    const value = parse();
+    for (const [id, path] of nulls) Object(valueAt(value, path.slice(0, -1)))[`${path.at(-1)}`] = fill(id);
+    return value;
+  };
+  /** Returns whether it has changed any null. */
+  const adjust = (result: ValidationResult): boolean => {
+    const [triedCount, nullCount] = [tried.size, nulls.size];
+    for (const path of missingPaths(result.issues?.filter((issue) => !refusesNull(issue)) ?? [], stored)) {
+      const id = JSON.stringify(path);
+      // A field that also refuses null is reported as missing.
+      if (tried.has(id)) nulls.delete(id);
+      else nulls.set(id, path);
+      tried.add(id);
+    }
+    const hasChanged = (): boolean => tried.size > triedCount || nulls.size < nullCount;
+    if (hasChanged() || nulls.size === 0) return hasChanged();
+    // A coercion would turn null into 0 or 1970. Without an output, only a probe shows it.
+    if (result.issues) check(parseWith((id) => probe(() => nulls.delete(id))));
+    else for (const [id, path] of nulls) if (looksCoerced(valueAt(result.value, path))) nulls.delete(id);
+    return hasChanged();
+  };
+  try {
+    let result = failure;
+    for (let round = 0; round < MAX_ROUNDS; round++) {
+      if (!adjust(result)) return result;
+      if (nulls.size === 0) break;
+      result = read(() => parseWith(() => null));
+    }
+  } catch {
+    // A transform cannot handle null. The first failure describes the value as it is stored.
+  }
+  return failure;
+}
+
+/** Returns the paths of the missing fields that issues name. */
+function missingPaths(issues: readonly DetailedIssue[], stored: unknown): Path[] {
+  // The branches of a recursive Zod union share their issues, so visiting each use would take exponential time.
+  const unions = new Map<object, (Path | undefined)[]>();
+
+  /** Undefined stands for an issue with another cause. */
+  function pathsOf(issue: DetailedIssue, base: Path): (Path | undefined)[] {
+    const path = [...base, ...pathOf(issue)];
+    const parent = valueAt(stored, path.slice(0, -1));
+    const key = path.at(-1) ?? "__proto__";
+    if (key !== "__proto__" && isContainer(parent) && !Array.isArray(parent) && !Object.hasOwn(parent, key))
+      return [path];
+    const { errors = [], unionErrors = [] } = issue;
+    const known = unions.get(issue.errors ?? issue);
+    if (known !== undefined) return known;
+    // The paths of Zod 4 start at the union, and those of Zod 3 and ArkType at the root.
+    const branches = [
+      ...errors.map((each) =>
+        Array.isArray(each) ? each.flatMap((one) => pathsOf(one, path)) : pathsOf(each as DetailedIssue, []),
+      ),
+      ...unionErrors.map((each) => each.issues.flatMap((one) => pathsOf(one, []))),
+    ].filter((paths) => paths.every(Boolean));
+    // If several branches only lack fields, nulls could select the wrong one, and drop the fields of the right one.
+    const found = branches.length === 1 ? branches.flat() : [undefined];
+    unions.set(issue.errors ?? issue, found);
+    return found;
+  }
+
+  const paths = [...issues].flatMap((issue) => pathsOf(issue, []));
+  return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()].filter((path) => path !== undefined);
+}
+
+/** Follows a path. It never reaches a prototype. */
+function valueAt(root: unknown, path: Path): unknown {
+  return path.reduce((value, key) => (isContainer(value) && Object.hasOwn(value, key) ? value[key] : undefined), root);
+}
