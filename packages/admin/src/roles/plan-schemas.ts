@@ -4,6 +4,7 @@ import { PulsarError, type SchemaInfo } from "@pulsewire/client";
 import {
   adapterOf,
   fromServerError,
+  generateRemedy,
   isSameSchema,
   parseWriterDefinition,
   registerSchema,
@@ -17,6 +18,7 @@ import {
   producerCheckOf,
   reasonOf,
   type SchemaCheck,
+  silentLogger,
   unlessThrown,
   versionsToCheck,
 } from "@pulsewire/protocol/internal";
@@ -39,8 +41,11 @@ export async function planSchemas(
   const versions = new PlannedVersions(cluster, target, stored);
   const lookup = { schema: async (_: string, version?: Uint8Array) => versions.get(version) };
   const refused: SchemaInfo[] = [];
+  const warnings: string[] = [];
+  const logger = { ...silentLogger, warn: (text: string) => void warnings.push(text) };
   for (const { role, info, isWriter, isReader } of uses) {
     if (refused.some((other) => isSameSchema(other, info))) continue;
+    if (isUnpinned(info, stored)) warnings.push(unpinnedWarning(role, target));
     const registers = isWriter || versions.get() === undefined;
     // An untyped half of a pair takes the topic's.
     if (!isWriter && adapterOf(info)?.completeWith !== undefined) continue;
@@ -60,15 +65,29 @@ export async function planSchemas(
       const { type, schemaData, properties } = form;
       plan.changes.push({ kind: "schema", target, schema: { type, schemaData, properties } });
     };
-    await registerSchema(info, { topic: target, lookup }, declare, registers).catch((error: unknown) => {
+    await registerSchema(info, { topic: target, lookup, logger }, declare, registers).catch((error: unknown) => {
       if (!PulsarError.isPulsarError(error) || error.code !== "INCOMPATIBLE_SCHEMA") throw error;
       report(error.message.replace(` (topic ${JSON.stringify(target)})`, ""));
     });
   }
   // A new version could lock out a service that works today.
-  if (plan.problems.length > 0) return { ...plan, changes: [] };
+  if (plan.problems.length > 0) return { ...plan, changes: [], warnings };
   const warning = `the broker may refuse consumers that still read ${target} with its current schema; deploy them before you apply the new one`;
-  return { ...plan, warnings: (await versions.refusesCurrentReaders()) ? [warning] : [] };
+  if (await versions.refusesCurrentReaders()) warnings.push(warning);
+  return { ...plan, warnings };
+}
+
+/** Whether a schema is derived from a validator, although another client registered the topic's first one. */
+function isUnpinned(info: SchemaInfo, [first]: readonly SchemaInfo[]): boolean {
+  const adapter = adapterOf(info);
+  return adapter?.releasedForm !== undefined && first !== undefined && adapter.matches(first, "other client");
+}
+
+function unpinnedWarning(role: string, topic: string): string {
+  return (
+    `another client registered the schema of ${topic}, but the definition of ${role} has no avroDefinition. ` +
+    `In a new environment, it could register its own schema first and lock that client out; ${generateRemedy(topic)}`
+  );
 }
 
 /** A topic's stored versions, followed by those that the plan adds. The checks reject as a broker would. */

@@ -9,6 +9,13 @@ export const KIND_REMEDY: string =
   "keep every kind that the topic has. To add one, deploy the consumers first, and set the schema " +
   "compatibility strategy of the topic or its namespace to BACKWARD. To roll back, set it to ALWAYS_COMPATIBLE";
 
+/** The remedy for a schema that another client registered. */
+export function generateRemedy(topic = "<topic>"): string {
+  return `run "pulsewire schemas generate ${topic}" for a definition that fits its messages`;
+}
+
+const IF_NOT_OURS = `If another team owns the topic, ${generateRemedy()}`;
+
 /** Remedies by the broker's error and text. The first match is used. */
 const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy: string])[]>> = {
   ConsumerBusy: [
@@ -40,12 +47,12 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
     [/Invalid schema definition data for JSON/, `correct the schema's definition. ${NOT_JSON_SCHEMA}`],
     [/client-side schema type/, "publish with the topic's schema, or with Schema.autoProduceBytes"],
     [/typed \[UNION\]/, "put the union in a field of a record"],
-    [/schema type/, "use a schema of the topic's type, or another topic"],
+    [/schema type/, `use a schema of the topic's type, or another topic. ${IF_NOT_OURS}`],
     [/ALWAYS_INCOMPATIBLE/, "use the topic's schema, or change its compatibility strategy"],
     [/has a kind that was added or removed/, KIND_REMEDY],
     [
       /was added or removed|changed its type|the definitions differ/,
-      "keep each field's type and add or remove only fields with a default in the Avro definition, or use another topic",
+      `keep each field's type and add or remove only fields with a default in the Avro definition, or use another topic. ${IF_NOT_OURS}`,
     ],
     [/Invalid schema|SchemaParseException|AvroTypeException/, "correct the schema's definition"],
     [/^/, "use a schema that is compatible with the topic's, or another topic"],

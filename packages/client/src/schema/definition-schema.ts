@@ -10,6 +10,7 @@ import {
 import { InvalidConfigurationError } from "../errors.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
 import type { Schema } from "./schema.ts";
+import { acceptingAnySchema } from "./untyped-topic.ts";
 
 /** Deriving an Avro definition is too slow to repeat for each tenant's topic. */
 const schemas = new WeakMap<DefinitionParts, Schema<unknown>>();
@@ -26,7 +27,7 @@ export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
   if (schema === undefined) {
     schema =
       avroDefinition === false
-        ? unregisteredSchema({ validator, maxValidationBytes }, planOf, whenMissing)
+        ? acceptingAnySchema(unregisteredSchema({ validator, maxValidationBytes }, planOf, whenMissing))
         : jsonSchema(
             { validator, maxValidationBytes, definition: avroDefinition as JsonSchemaOptions["definition"] },
             whenMissing,

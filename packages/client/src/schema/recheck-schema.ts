@@ -12,10 +12,11 @@ import {
   warnOnce,
 } from "@pulsewire/protocol/internal";
 import { strategyOf } from "../connection/explain-conflict.ts";
+import { generateRemedy } from "../connection/refusals.ts";
 import { describeTarget } from "../connection/server-errors.ts";
 import { IncompatibleSchemaError, type PulsarError } from "../errors.ts";
 import type { TopicSchema } from "../lookup/lookup-service.ts";
-import { adapterOf, type Check } from "./schema-adapter.ts";
+import { adapterOf, type Check, type Refusal } from "./schema-adapter.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
 
 const OLDER_VERSION_REMEDY =
@@ -48,7 +49,8 @@ export async function recheck(
     const fit = adapterOf(info)?.fitTo?.(registered, check);
     if (fit === undefined) return { forms: [] };
     if (fit.refusal !== undefined) {
-      const remedy = result === undefined ? fit.refusal.remedy : OLDER_VERSION_REMEDY;
+      const isOwnOlder = result !== undefined && fit.refusal.remedy !== undefined;
+      const remedy = isOwnOlder ? OLDER_VERSION_REMEDY : remedyFor(fit.refusal, parentTopicOf(target.topic));
       const message = `${fit.refusal.problem} (strategy ${strategy})${describeTarget(refusal)}; ${remedy}`;
       const context = { topic, producerName, consumerName, subscription, serverError, serverMessage };
       return { forms: [], error: new IncompatibleSchemaError(message, context) };
@@ -57,6 +59,11 @@ export async function recheck(
     if (versions !== "all") break;
   }
   return result ?? { forms: [] };
+}
+
+function remedyFor({ remedy, mayBeOtherClient }: Refusal, topic: string): string {
+  if (remedy === undefined) return `another client registered the topic's schema, so ${generateRemedy(topic)}`;
+  return mayBeOtherClient ? `${remedy}. If another client registered the schema, ${generateRemedy(topic)}` : remedy;
 }
 
 /** Finds a compatible version with the same fields, for a topic that accepts no new one. */
@@ -93,15 +100,28 @@ export function warnIfUnreadable(info: SchemaInfo, target: SchemaTarget, subscri
         forward: false,
         findsRenames: true,
       });
-      if (fit?.refusal !== undefined) warnOfMismatch(target, fit.refusal.problem);
+      if (fit?.refusal !== undefined) warnOfMismatch(target, fit.refusal.problem, fit.refusal.remedy === undefined);
     })
     // The caller reports a failed subscription, and the next reconnect repeats a failed lookup.
     .catch(() => {});
 }
 
-export function warnOfMismatch({ topic: name, logger = silentLogger }: SchemaTarget, reason: string): void {
+/** @param isOtherClient whether another client registered the topic's schema */
+export function warnOfMismatch(target: SchemaTarget, reason: string, isOtherClient: boolean): void {
+  const remedy = isOtherClient ? `; ${generateRemedy(parentTopicOf(target.topic))}` : "";
+  warnOfSchema(target, (topic) => `some messages of ${topic} may not fit the validator: ${reason}${remedy}`);
+}
+
+/** Warns that a producer has connected, although its validator differs from another client's schema. */
+export function warnOfMisfit(target: SchemaTarget, reason: string): void {
+  warnOfSchema(
+    target,
+    (topic) =>
+      `the validator does not fit the schema that another client registered for ${topic}: ${reason}; ${generateRemedy(topic)}`,
+  );
+}
+
+function warnOfSchema({ topic: name, logger = silentLogger }: SchemaTarget, text: (topic: string) => string): void {
   const topic = parentTopicOf(name);
-  warnOnce(logger, "PULSEWIRE_SCHEMA_MISMATCH", `some messages of ${topic} may not fit the validator: ${reason}`, {
-    topic,
-  });
+  warnOnce(logger, "PULSEWIRE_SCHEMA_MISMATCH", text(topic), { topic });
 }

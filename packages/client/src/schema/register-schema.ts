@@ -2,9 +2,11 @@ import type { SchemaInfo } from "@pulsewire/protocol";
 import { isSameDefinition } from "@pulsewire/protocol/internal";
 import { hasCode } from "../util/has-code.ts";
 import { autoConsume } from "./auto/auto-consume.ts";
+import { keepingOtherSchema } from "./other-clients-schema.ts";
 import { warnIfUnreadable } from "./recheck-schema.ts";
+import { requestAfterRejection } from "./request-after-rejection.ts";
 import { adapterOf, type InfoWithFallback } from "./schema-adapter.ts";
-import { firstForm, otherForms } from "./schema-forms.ts";
+import { type FirstForm, firstForm, otherForms } from "./schema-forms.ts";
 import { findVersion, type SchemaTarget } from "./topic-versions.ts";
 
 /**
@@ -27,17 +29,23 @@ async function tryForms<R>(
   request: (info: SchemaInfo) => Promise<R>,
   isProducer: boolean,
 ): Promise<R> {
-  const first = target.preferred ?? (isProducer ? await firstForm(info, target) : info);
+  const choose = async (): Promise<FirstForm> => (isProducer ? firstForm(info, target) : { form: info });
+  const guarded = ({ otherClients }: FirstForm): typeof request =>
+    otherClients === undefined ? request : keepingOtherSchema(info, otherClients, target, request);
+  const chosen = target.preferred === undefined ? await choose() : { form: target.preferred };
+  const first = chosen.form;
+  let declare = guarded(chosen);
   try {
-    return await request(first);
+    return await declare(first);
   } catch (refusal) {
     if (!hasCode(refusal, "INCOMPATIBLE_SCHEMA")) throw refusal;
+    if (target.preferred !== undefined) declare = guarded(await choose());
     const tried = [first];
     for await (const form of otherForms(info, target, refusal, isProducer)) {
       if (tried.some((other) => isSameDefinition(form, other))) continue;
       tried.push(form);
       try {
-        return await requestAfterRejection(() => request(form));
+        return await requestAfterRejection(() => declare(form));
       } catch (error) {
         if (!hasCode(error, "INCOMPATIBLE_SCHEMA")) throw error;
       }
@@ -62,12 +70,4 @@ export function registerConsumerSchema<R>(
     // Unlike no schema, AUTO_CONSUME still lets a consumer that declares one join the empty topic.
     registerSchema(latest === undefined ? autoConsume.info : completeWith(latest.info), target, request, false),
   );
-}
-
-/** Apache Pulsar frees a producer or consumer id only after it has sent an error. Until then it repeats that error, once. */
-export function requestAfterRejection<R>(request: () => Promise<R>): Promise<R> {
-  return request().catch((stale: unknown) => {
-    if (/already failed to register|that failed is already present/.test(String(stale))) return request();
-    throw stale;
-  });
 }

@@ -13,8 +13,9 @@ export interface InfoWithFallback extends SchemaInfo {
  * - `avro`: it has the validator's Avro types but no shape, as earlier releases register it.
  * - `any avro`: the same, but it may also lack the defaults.
  * - `foreign`: another client registered it, it is compatible, and it has all of the validator's fields.
+ * - `other client`: another client registered it, whatever its fields are.
  */
-export type Likeness = "shape" | "avro" | "any avro" | "foreign";
+export type Likeness = "shape" | "avro" | "any avro" | "foreign" | "other client";
 
 /** The directions in which a compatibility strategy compares a new schema with a registered one. */
 export interface Directions {
@@ -34,7 +35,10 @@ export interface Check extends Directions {
 
 export interface Refusal {
   readonly problem: string;
-  readonly remedy: string;
+  /** Undefined if another client registered the schema. Its JSON may differ from it, so no advice about fields is safe. */
+  readonly remedy: string | undefined;
+  /** Set if that may be so, although the schema could also come from a validator. */
+  readonly mayBeOtherClient?: boolean | undefined;
 }
 
 export type Fit =

@@ -7,21 +7,32 @@ import { recheck, warnOfMismatch } from "./recheck-schema.ts";
 import { adapterOf, alignWith, type InfoWithFallback, type Likeness, matches } from "./schema-adapter.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
 
+export interface FirstForm {
+  readonly form: SchemaInfo;
+  /** The topic's versions, newest first. Only set if other clients registered all of them, and none matches. */
+  readonly otherClients?: readonly [SchemaInfo, ...SchemaInfo[]] | undefined;
+}
+
 /**
  * Returns what a producer declares first. Brokers check everything against the latest version, so a producer must not
  * register an older version again in another form, or replace another client's schema without need.
  */
-export async function firstForm(info: SchemaInfo, target: SchemaTarget): Promise<SchemaInfo> {
+export async function firstForm(info: SchemaInfo, target: SchemaTarget): Promise<FirstForm> {
   const adapter = adapterOf(info);
   const latest = adapter?.releasedForm && (await findVersion(target));
-  if (latest === undefined) return info;
+  if (latest === undefined) return { form: info };
+  const versions: SchemaInfo[] = [];
   for await (const registered of versionsFrom(latest, target)) {
-    if (isSameDefinition(info, registered)) return info;
-    if (matches(info, registered, "foreign")) return registered;
-    if (matches(info, registered, "shape") || matches(info, registered, "avro"))
-      return registered === latest.info ? info : registered;
+    if (isSameDefinition(info, registered)) return { form: info };
+    if (matches(info, registered, "foreign")) return { form: registered };
+    if (matches(info, registered, "shape") || matches(info, registered, "avro")) {
+      const gainsShape = registered === latest.info && !matches(info, registered, "other client");
+      return { form: gainsShape ? info : registered };
+    }
+    versions.push(registered);
   }
-  return info;
+  const areOthers = versions.every((version) => matches(info, version, "other client"));
+  return { form: info, otherClients: areOthers ? [latest.info, ...versions.slice(1)] : undefined };
 }
 
 /**
@@ -41,7 +52,7 @@ export async function* otherForms(
   if (isProducer) yield* matchingVersion(info, latest, target, "shape");
   yield alignWith(info, latest.info);
   const result = await recheck(info, latest, target, refusal, isProducer);
-  if (result.doubt !== undefined) warnOfMismatch(target, result.doubt);
+  if (result.doubt !== undefined) warnOfMismatch(target, result.doubt, matches(info, latest.info, "other client"));
   for (const form of result.forms) {
     yield form;
     // Another producer may have registered a version meanwhile, which the check has not seen.

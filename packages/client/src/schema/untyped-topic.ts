@@ -2,10 +2,22 @@ import type { SchemaInfo } from "@pulsewire/protocol";
 import type { ValidatingEncode } from "@pulsewire/protocol/internal";
 import { TOPIC_WITHOUT_SCHEMA } from "../connection/refusals.ts";
 import { hasCode } from "../util/has-code.ts";
-import { requestAfterRejection } from "./register-schema.ts";
+import { requestAfterRejection } from "./request-after-rejection.ts";
 import type { Schema } from "./schema.ts";
 
 type Subscribe<R> = (info: SchemaInfo | undefined) => Promise<R>;
+
+/** Spreading a schema keeps it, and all copies of the package share it. */
+const ACCEPTS_ANY = Symbol.for("pulsewire.acceptsAnySchema");
+
+/** Marks a schema that registers nothing, and whose consumers can read a topic that gets a schema later. */
+export function acceptingAnySchema<S extends object>(schema: S): S {
+  return { ...schema, [ACCEPTS_ANY]: true };
+}
+
+export function acceptsAnySchema(schema: object): boolean {
+  return ACCEPTS_ANY in schema;
+}
 
 /**
  * A broker refuses a consumer's schema on a topic that is in use without one, as it is once a page has connected. A

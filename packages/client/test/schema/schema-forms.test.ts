@@ -47,7 +47,7 @@ it.each<[string, SchemaInfo, SchemaInfo, string | undefined]>([
   );
 });
 
-it("keeps another client's schema, unless the validator adds a field", async () => {
+it("keeps another client's schema, even if the validator adds a field", async () => {
   const declared = (info: SchemaInfo) =>
     registerSchema(
       info,
@@ -55,7 +55,7 @@ it("keeps another client's schema, unless the validator adds a field", async () 
       async (form) => form,
     );
   expect(await declared(object({ id: text.nullish(), cents: z.int() }))).toBe(java);
-  expect(await declared(object({ id: text.nullish(), cents: z.int(), tip: text.optional() }))).not.toBe(java);
+  expect(await declared(object({ id: text.nullish(), cents: z.int(), tip: text.optional() }))).toBe(java);
 });
 
 it("checks again if another producer registers a version meanwhile", async () => {

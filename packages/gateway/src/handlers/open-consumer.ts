@@ -8,6 +8,7 @@ import {
   type SessionNames,
 } from "@pulsewire/protocol/websocket";
 import { untrustedPattern } from "../patterns/untrusted-pattern.ts";
+import { readingSchemaOf } from "../topics/defined-reading.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
 import { ConsumerHandler } from "./consumer-handler.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
@@ -15,11 +16,15 @@ import type { OpenHandlerOptions } from "./open-handler.ts";
 /** Creates a session's consumer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openConsumer(
   names: SessionNames,
-  { client, faults, query, memory, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
+  { client, faults, query, memory, cryptoKeyReader, allowTopics, signal, forceClose }: OpenHandlerOptions,
   { isMultiTopic }: { readonly isMultiTopic: boolean } = { isMultiTopic: false },
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
-  const settings = { ...toSettings(parameters, names), cryptoKeyReader };
+  const settings = {
+    ...toSettings(parameters, names),
+    cryptoKeyReader,
+    schema: readingSchemaOf(names.topics, allowTopics),
+  };
   const selected = isMultiTopic ? selectTopics(names, query) : { topic: names.topics[0] ?? "" };
   const consumer = await client.subscribe({ ...settings, ...memory.limits, ...selected }, { signal });
   return new ConsumerHandler({

@@ -1,6 +1,7 @@
 import type { Reader } from "@pulsewire/client";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
 import { MAX_RECEIVER_QUEUE_SIZE, parseReaderParameters } from "@pulsewire/protocol/websocket";
+import { readingSchemaOf } from "../topics/defined-reading.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
 import { ReaderHandler } from "./reader-handler.ts";
 import { parseStart, parseStartAfter } from "./reader-start.ts";
@@ -8,7 +9,7 @@ import { parseStart, parseStartAfter } from "./reader-start.ts";
 /** Creates a session's reader with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openReader(
   topic: string,
-  { client, faults, query, memory, feeds, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
+  { client, faults, query, memory, feeds, cryptoKeyReader, allowTopics, signal, forceClose }: OpenHandlerOptions,
 ): Promise<ReaderHandler> {
   const {
     receiverQueueSize = MAX_RECEIVER_QUEUE_SIZE,
@@ -28,6 +29,7 @@ export async function openReader(
         readerName: readerName === "" ? undefined : readerName,
         cryptoFailureAction,
         cryptoKeyReader,
+        schema: readingSchemaOf([topic], allowTopics),
         reportsNull: query.get("reportNull") === "true",
       },
       memory,

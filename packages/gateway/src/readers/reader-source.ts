@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import type { CryptoKeyReader, Reader, ReaderOptions } from "@pulsewire/client";
+import type { CryptoKeyReader, Reader, ReaderOptions, Schema } from "@pulsewire/client";
 import { GENERATED_NAME } from "@pulsewire/client/internal";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import type { SessionMemory } from "../peer/session-memory.ts";
@@ -13,6 +13,8 @@ export interface ReaderSource {
   readonly cryptoFailureAction: ReaderOptions["cryptoFailureAction"];
   /** The same for all sessions of a gateway. */
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
+  /** The same for all sessions of a topic. */
+  readonly schema?: Schema<Uint8Array> | undefined;
   /** Whether the client asked for `isNull`. */
   readonly reportsNull: boolean;
 }
@@ -36,7 +38,7 @@ export function sharingKeyOf({ client, topic, readerName, cryptoFailureAction, r
 }
 
 export async function createReader(
-  { client, topic, readerName, cryptoKeyReader, cryptoFailureAction }: ReaderSource,
+  { client, topic, readerName, cryptoKeyReader, cryptoFailureAction, schema }: ReaderSource,
   { limits }: SessionMemory,
   start: StartOptions,
   signal: AbortSignal,
@@ -44,6 +46,6 @@ export async function createReader(
   // Same format as the client's default name, but generated here because statistics report it.
   const subscription = `reader-${randomBytes(5).toString("hex")}`;
   const name = { subscriptionName: subscription, [GENERATED_NAME]: true };
-  const options = { ...limits, ...start, ...name, topic, readerName, cryptoKeyReader, cryptoFailureAction };
+  const options = { ...limits, ...start, ...name, topic, readerName, cryptoKeyReader, cryptoFailureAction, schema };
   return { reader: await client.createReader(options, { signal }), subscription };
 }

@@ -11,6 +11,7 @@ import {
 } from "@pulsewire/protocol";
 import { isReplicatedSubscription } from "../../geo-replication.ts";
 import { autoConsume } from "../../schema/auto/auto-consume.ts";
+import { acceptsAnySchema } from "../../schema/untyped-topic.ts";
 import { isRetryPartition } from "../dead-letter/retry-topics.ts";
 import type { SubscriptionType } from "../options/consumer-options.ts";
 import type { PartitionContext } from "../partition-context.ts";
@@ -35,11 +36,13 @@ export function isOrdered(type: SubscriptionType): boolean {
 }
 
 /**
- * A retry topic holds the writers' schemas, so the reader's is neither registered there nor checked. Unlike no schema,
- * AUTO_CONSUME still lets a consumer that declares one join the empty topic.
+ * Unlike no schema, AUTO_CONSUME still lets a consumer that declares one join the empty topic. A retry topic holds the
+ * writers' schemas, so the reader's is neither registered there nor checked.
  */
 export function declaredSchema<T>({ options }: PartitionContext<T>): SchemaInfo | undefined {
-  return (options.schema.info !== undefined && isRetryPartition(options) ? autoConsume : options.schema).info;
+  const { schema } = options;
+  return ((schema.info === undefined ? acceptsAnySchema(schema) : isRetryPartition(options)) ? autoConsume : schema)
+    .info;
 }
 
 export function toSubscribe<T>(

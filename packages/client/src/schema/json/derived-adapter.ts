@@ -1,4 +1,4 @@
-import type { SchemaInfo } from "@pulsewire/protocol";
+import { type SchemaInfo, unpackKeyValueSchema } from "@pulsewire/protocol";
 import { type AvroSchema, unlessThrown } from "@pulsewire/protocol/internal";
 import { avroInfo, parseWriterDefinition } from "../avro/avro-info.ts";
 import type { Check, Fit, InfoWithFallback, Likeness, Refusal, SchemaAdapter } from "../schema-adapter.ts";
@@ -10,12 +10,6 @@ import { storeShape, takeShape } from "../shape/shape-property.ts";
 import { alignRecords } from "./align-records.ts";
 import { formatDefinition } from "./format-definition.ts";
 import { reconcileTypes } from "./reconcile-types.ts";
-
-const FOLLOW_REMEDY =
-  "give the validator the fields and types of the topic's schema, and make any other field optional";
-const FOREIGN_REMEDY =
-  "If another client registered the topic's schema, and its messages fit the validator, pass that schema as " +
-  "avroDefinition (definition in Schema.json())";
 
 interface Registered {
   readonly avro: AvroSchema;
@@ -38,6 +32,7 @@ export class DerivedAdapter implements SchemaAdapter {
   }
 
   matches(registered: SchemaInfo, likeness: Likeness = "shape"): boolean {
+    if (likeness === "other client") return isFromOtherClient(registered);
     const isMatch = ({ avro, shape, isExact }: Registered): boolean => {
       if (likeness === "shape") return isSameShape(this.#shape, shape);
       if (likeness === "foreign") {
@@ -64,12 +59,8 @@ export class DerivedAdapter implements SchemaAdapter {
       const isKept = !isExact && isForeign(avro);
       const refusal = this.#findRefusal(shape, { ...check, forward: check.forward || (isKept && check.isProducer) });
       if (refusal !== undefined) {
-        const mayBeForeign = isKept || (!isExact && avro.type === "record" && avro.name !== "Value");
-        return {
-          refusal: mayBeForeign
-            ? { ...refusal, remedy: `${isKept ? FOLLOW_REMEDY : refusal.remedy}. ${FOREIGN_REMEDY}` }
-            : refusal,
-        };
+        if (isFromOtherClient(registered)) return { refusal: { problem: refusal.problem, remedy: undefined } };
+        return { refusal: { ...refusal, mayBeOtherClient: !isExact && hasOwnName(avro) } };
       }
       const doubt = check.backward && findConflict(shape, this.#shape, { isStrict: true });
       const forms = (): SchemaInfo[] => {
@@ -103,6 +94,23 @@ export function withShape(info: SchemaInfo, shape: Shape): SchemaInfo {
   const avro = parseWriterDefinition(formatDefinition(parseWriterDefinition(info)));
   storeShape(avro, shape);
   return formatDefinition(avro);
+}
+
+/** Whether a JSON schema, or a JSON half of a pair, was certainly not derived from a validator. */
+export function isFromOtherClient(info: SchemaInfo): boolean {
+  if (info.type === "KEY_VALUE") {
+    const { key, value } = unpackKeyValueSchema(info);
+    return isFromOtherClient(key) || isFromOtherClient(value);
+  }
+  // Python and Go register no properties.
+  const isOther = ({ avro, isExact }: Registered): boolean =>
+    !isExact && (isForeign(avro) || (hasOwnName(avro) && Object.keys(info.properties).length === 0));
+  return compare(info, isOther) === true;
+}
+
+/** A derived record is named Value, unless the validator has a title or an id. */
+function hasOwnName(root: AvroSchema): boolean {
+  return root.type === "record" && root.name !== "Value";
 }
 
 function compare<R>(registered: SchemaInfo, use: (registered: Registered) => R): R | undefined {

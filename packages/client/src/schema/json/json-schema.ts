@@ -25,6 +25,7 @@ import type { Schema } from "../schema.ts";
 import type { InfoWithFallback } from "../schema-adapter.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
 import { markUndescribed } from "../undescribed-validator.ts";
+import { acceptingAnySchema } from "../untyped-topic.ts";
 import { UnstorableFieldError } from "./avro-of-json-schema.ts";
 import { type Derived, deriveInfo } from "./derived-info.ts";
 import { JsonDefaults } from "./json-defaults.ts";
@@ -104,7 +105,7 @@ export function jsonSchema<T>(
     const unregistered = bigints
       ? unregisteredSchema(validation, planOf, whenMissing)
       : jsonSchema({ ...options, definition: false });
-    return markUndescribed(unregistered as Schema<T>, failure);
+    return markUndescribed(acceptingAnySchema(unregistered as Schema<T>), failure);
   }
   const schema = output && parse(output, isChecked);
   const integers = bigints ? "unsafe" : "none";
@@ -124,7 +125,7 @@ export function jsonSchema<T>(
   const invalidType = info !== undefined && schema === undefined ? rootTypeOf(info) : undefined;
   // Brokers accept some JSON Schemas from the first producer, so a test may pass where a restart would fail.
   if (invalidType === "object") warnOnce(silentLogger, "PULSEWIRE_JSON_SCHEMA", JSON_SCHEMA_WARNING);
-  return {
+  const created: Schema<T> = {
     info,
     // Apache Pulsar never responds to a producer with such a definition.
     ...(info !== undefined && invalidType === "record" ? { load: async () => parseOwnDefinition(info) } : {}),
@@ -140,6 +141,7 @@ export function jsonSchema<T>(
       }
     },
   };
+  return info === undefined ? acceptingAnySchema(created) : created;
 }
 
 /** @throws InvalidConfigurationError */

@@ -96,7 +96,7 @@ export function isForeign(root: AvroSchema): boolean {
  * The Python client makes a field nullable unless it is marked as required, and gives it no default. A derived record is
  * named Value, unless the validator has a title or an id.
  */
-function isFromPython(root: AvroSchema): boolean {
+export function isFromPython(root: AvroSchema): boolean {
   if (root.type !== "record" || root.name === "Value" || root.name.startsWith("__schema")) return false;
   return root.fields.some((field) => startsWithNull(field) && field.default === undefined);
 }
