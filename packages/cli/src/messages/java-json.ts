@@ -1,5 +1,5 @@
 import { checkValue } from "@pulsewire/client/internal";
-import { type AvroSchema, isRecord } from "@pulsewire/protocol/internal";
+import { type AvroRecord, type AvroSchema, isRecord } from "@pulsewire/protocol/internal";
 import { isNonFinite } from "./scalar-json.ts";
 import type { Warn } from "./warnings.ts";
 
@@ -24,10 +24,7 @@ export function checkJson(definition: AvroSchema, json: unknown, warn: Warn): vo
 function isJavaJson(schema: AvroSchema, json: unknown): boolean {
   if (json === undefined || json === null) return false;
   if (schema.type === "union") return schema.types.some((branch) => isJavaJson(branch, json));
-  // Such as Date, Object, Duration, JsonNode and every interface.
-  if (schema.type === "record") {
-    return schema.fields.length === 0 || /^(?:javax?|org\.joda|com\.fasterxml)\./.test(schema.fullName);
-  }
+  if (schema.type === "record") return isOpaqueRecord(schema);
   if (schema.type === "float" || schema.type === "double") return isNonFinite(json);
   const isNumber = typeof json === "number" || typeof json === "bigint";
   const { logicalType, "java-class": javaClass } = schema.props;
@@ -39,7 +36,26 @@ function isJavaJson(schema: AvroSchema, json: unknown): boolean {
     return isNumber || typeof json === "string" || Array.isArray(json);
   }
   if (javaClass === "java.lang.Character" || javaClass === "[C") return typeof json === "string";
-  // A map whose keys are not strings is defined as an array of pairs.
-  const isPairs = schema.type === "array" && schema.items.type === "record";
-  return isPairs && schema.items.fullName.startsWith("org.apache.avro.reflect.Pair") && isRecord(json);
+  return schema.type === "array" && mapValuesOf(schema) !== undefined && isRecord(json);
+}
+
+/** Whether a record's fields say nothing about its JSON, as for Date, Object, Duration, JsonNode and every interface. */
+export function isOpaqueRecord({ fields, fullName }: AvroRecord): boolean {
+  return fields.length === 0 || /^(?:javax?|org\.joda|com\.fasterxml)\./.test(fullName);
+}
+
+/** Returns the type of a map's values. Java defines a map whose keys are not strings as an array of pairs. */
+export function mapValuesOf(schema: AvroSchema): AvroSchema | undefined {
+  if (schema.type === "map") return schema.values;
+  if (schema.type !== "array" || schema.items.type !== "record") return undefined;
+  // The usual Java client has its own copy of Avro, under a longer package name.
+  const isPair = /(?:^|\.)org\.apache\.avro\.reflect\.Pair/.test(schema.items.fullName);
+  return isPair ? schema.items.fields.find(({ name }) => name === "value")?.schema : undefined;
+}
+
+/** Returns the class that a type was derived from, if the schema names it. */
+export function javaClassOf(schema: AvroSchema): string | undefined {
+  if (schema.type === "record") return schema.fullName;
+  const name = schema.type === "union" ? undefined : schema.props["java-class"];
+  return typeof name === "string" ? name : undefined;
 }

@@ -23,6 +23,25 @@ export function parseWithDecimals(text: string): unknown {
   return parseJson(marked.join(""));
 }
 
+/** Returns the digits of a decimal from {@link parseWithDecimals}, and undefined for any other value. */
+export function decimalText(json: unknown): string | undefined {
+  return typeof json === "string" && json.startsWith(DECIMAL_MARK) ? json.slice(DECIMAL_MARK.length) : undefined;
+}
+
+/** Parses JSON values that follow each other, with {@link parseWithDecimals}. A syntax error names its value's line. */
+export function splitValues(text: string): unknown[] {
+  const starts: number[] = [];
+  for (const { token, depth, at } of jsonTokens(text)) if (depth === 0 && !"]}".includes(token)) starts.push(at);
+  return starts.map((at, index) => {
+    try {
+      return parseWithDecimals(text.slice(at, starts[index + 1]));
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      throw new SyntaxError(`the value that starts in line ${text.slice(0, at).split(/\r\n?|\n/).length} is not JSON`);
+    }
+  });
+}
+
 export function formatWithDecimals(json: unknown): string {
   return formatJson(json).replace(MARKED_DECIMAL, "$1");
 }

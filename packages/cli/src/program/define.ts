@@ -24,6 +24,8 @@ export function define(
     /** Rules and limits, which the help prints as they are after the examples. */
     readonly notes?: string;
     readonly examples: readonly string[];
+    /** Set if the command needs other URLs than the rest of its group. */
+    readonly urls?: readonly UrlName[];
   },
 ): Command {
   const command = parent.command(usage).description(description).addHelpText("after", examples(definition.examples));
@@ -32,7 +34,8 @@ export function define(
     const [{ Context }, run] = await Promise.all([import("../context.ts"), definition.run()]);
     const context = new Context(command.optsWithGlobals(), targetOf(command));
     try {
-      for (const url of urlsNeededBy(parent.parent === null ? command : parent)) await context.confirmUrl(url);
+      for (const url of definition.urls ?? urlsNeededBy(parent.parent === null ? command : parent))
+        await context.confirmUrl(url);
       await run(context, ...(args as never[]));
     } finally {
       await context.close();

@@ -1,9 +1,9 @@
 import type { Command } from "commander";
-import { wholeNumber } from "../arguments.ts";
+import { positiveInteger, wholeNumber } from "../arguments.ts";
 import { define, group } from "./define.ts";
 
 export function addSchemaCommands(program: Command): void {
-  const schemas = group(program, "schemas", "list, show, create and delete a topic's schemas");
+  const schemas = group(program, "schemas", "manage a topic's schemas, or generate a definition from one");
   const loadSchemas = () => import("../commands/schemas.ts");
   define(schemas, "list <topic>", "list the versions of a topic's schema", {
     run: async () => (await loadSchemas()).list,
@@ -13,6 +13,24 @@ export function addSchemaCommands(program: Command): void {
     run: async () => (await loadSchemas()).show,
     examples: ["schemas show orders", "schemas show orders 0"],
   }).argument("[version]", "default: the latest", wholeNumber);
+  define(schemas, "generate <topic>", "print a TypeScript definition for another team's topic", {
+    run: async () => (await import("../commands/generate.ts")).generate,
+    urls: ["serviceUrl"],
+    examples: ["schemas generate orders > orders.ts", "schemas generate orders --samples orders.jsonl > orders.ts"],
+    notes: `
+It changes nothing, and needs only the service URL and the consume permission.
+
+The JSON that Java and Python write differs from their schemas, so it also reads
+recent messages, up to 16 MiB. It marks each field that they do not confirm, and
+prints none of their values. A file of samples holds JSON values, one array of
+them, or the output of "read". For a key/value topic, each value has the form
+{"key":…,"value":…}.
+
+It prints TypeScript in a pipe too. With --json, that is the field "source".`,
+  })
+    .argument("[version]", "default: the latest", wholeNumber)
+    .option("-n, --count <n>", "sample at most this many messages", positiveInteger, 200)
+    .option("--samples <file>", "sample this file instead of the topic, or standard input for -");
   define(schemas, "create <topic> [file]", "register a schema from a file or standard input", {
     run: async () => (await loadSchemas()).create,
     examples: [

@@ -1,0 +1,115 @@
+// Collects sample values from a topic or a file. Decimals keep their digits, which tell a time from a count.
+import { type Message, MessageId, type ReaderSettings } from "@pulsewire/client";
+import { type SchemaInfo, unpackKeyValue, unpackKeyValueSchema } from "@pulsewire/protocol";
+import { isNonPersistent, isRecord, isScalable, reasonOf, unlessThrown } from "@pulsewire/protocol/internal";
+import type { Context } from "../context.ts";
+import { CommandError, EXIT } from "../errors.ts";
+import type { Codec } from "../messages/codec.ts";
+import { parseWithDecimals, splitValues } from "../messages/json-text.ts";
+import { openReader, storedMessages } from "../messages/reading.ts";
+import { compareEntries } from "../messages/receiving.ts";
+import { decodeTextFile, readInput } from "../text-file.ts";
+
+const MAX_BYTES = 16 * 1024 * 1024;
+/** Each partition costs a reader, so a few partitions fill the sample. */
+const MIN_PER_PARTITION = 10;
+
+export interface Samples {
+  readonly samples: readonly unknown[];
+  readonly writers: readonly SchemaInfo[];
+  /** The number of messages that were read, but are empty, encrypted, not JSON or not the owner's. */
+  readonly skipped: number;
+}
+
+/** Reads up to `count` recent messages of a topic. */
+export async function sampleTopic(
+  context: Context,
+  partitions: readonly string[],
+  info: SchemaInfo,
+  count: number,
+): Promise<Samples> {
+  const messages: Message<Codec>[] = [];
+  let bytes = 0;
+  for (const [index, partition] of partitions.entries()) {
+    const remaining = count - messages.length;
+    if (remaining === 0 || bytes >= MAX_BYTES || isNonPersistent(partition)) break;
+    const share = Math.min(remaining, Math.max(MIN_PER_PARTITION, Math.ceil(remaining / (partitions.length - index))));
+    const end = messages.length + share;
+    for await (const message of recentMessages(context, partition, share)) {
+      bytes += message.data.length;
+      if (messages.push(message) === end || bytes >= MAX_BYTES) break;
+    }
+  }
+  const writerOf = (message: Message<Codec>): SchemaInfo | undefined => unlessThrown(() => message.value?.schema.info);
+  const writers = [...new Set(messages.map(writerOf))].filter((writer) => writer?.type === info.type) as SchemaInfo[];
+  // Some clients omit the schema version, but so does any producer without a schema.
+  const owners = messages.filter((message) => writerOf(message)?.type === (writers.length > 0 ? info.type : undefined));
+  const samples = owners.flatMap((message) => unlessThrown(() => [sampleOf(message, info)]) ?? []);
+  return { samples, writers, skipped: messages.length - samples.length };
+}
+
+/** Yields the last entries of the current ledger, and then the earliest messages, in case that ledger is short. */
+async function* recentMessages(context: Context, partition: string, count: number): AsyncGenerator<Message<Codec>> {
+  const read = (settings: ReaderSettings<Codec>) =>
+    storedMessages(context, partition, {
+      receiverQueueSize: Math.min(count, 100),
+      receiverQueueSizeBytes: MAX_BYTES,
+      ...settings,
+    });
+  const start = isScalable(partition) ? undefined : await recentStart(context, partition, count);
+  if (start !== undefined)
+    for await (const group of read({ startMessageId: start, startMessageIdInclusive: true })) yield* group;
+  for await (const group of read({ startMessageId: "earliest", readCompacted: !isScalable(partition) })) {
+    const earlier = group.filter(({ messageId }) => start === undefined || compareEntries(messageId, start) < 0);
+    yield* earlier;
+    if (earlier.length < group.length) return;
+  }
+}
+
+async function recentStart(context: Context, partition: string, count: number): Promise<MessageId | undefined> {
+  const reader = await openReader(context, partition, { startMessageId: "latest", receiverQueueSize: 1 });
+  const [last] = (await reader?.getLastMessageIds({ signal: context.signal })) ?? [];
+  await reader?.close();
+  if (last === undefined || last.entryId < 0n) return undefined;
+  const first = last.entryId - BigInt(count - 1);
+  return new MessageId(last.ledgerId, first < 0n ? 0n : first);
+}
+
+/** @throws Error if the message has no JSON */
+function sampleOf({ data, keyBytes, isNull }: Message<Codec>, info: SchemaInfo): unknown {
+  const parse = (bytes: Uint8Array): unknown => parseWithDecimals(new TextDecoder().decode(bytes));
+  if (info.type !== "KEY_VALUE") return parse(data);
+  const pair = unpackKeyValueSchema(info);
+  const parts = pair.encodingType === "INLINE" ? unpackKeyValue(data) : { key: keyBytes, value: isNull ? null : data };
+  const half = (name: "key" | "value"): unknown =>
+    parts[name] && pair[name].type === "JSON" ? parse(parts[name]) : null;
+  return { key: half("key"), value: half("value") };
+}
+
+/**
+ * Reads up to `count` JSON values from a file. They may follow each other, be in one array, or be the output of `read`.
+ *
+ * @param isList whether a value of the topic is itself an array
+ */
+export async function sampleFile(context: Context, file: string, count: number, isList: boolean): Promise<Samples> {
+  try {
+    const bytes = await readInput(file, context.signal);
+    if (bytes.length > MAX_BYTES) throw new Error(`it is larger than ${MAX_BYTES / 1024 / 1024} MiB`);
+    const values = splitValues(decodeTextFile(bytes)).flatMap((value) =>
+      Array.isArray(value) && !isList ? value : [value],
+    );
+    if (values.length === 0) throw new Error("it is empty");
+    return { samples: values.slice(0, count).map(withoutEnvelope), writers: [], skipped: 0 };
+  } catch (error) {
+    context.signal.throwIfAborted();
+    throw new CommandError(`cannot read the samples in ${file}: ${reasonOf(error)}`, EXIT.usage);
+  }
+}
+
+/** Returns the value of a message that `read` or `consume` has printed, and anything else unchanged. */
+function withoutEnvelope(json: unknown): unknown {
+  if (!isRecord(json) || !["messageId", "topic", "publishTime", "properties"].every((name) => name in json))
+    return json;
+  const exact = Buffer.from(String(json["valueBase64"] ?? ""), "base64").toString();
+  return unlessThrown(() => parseWithDecimals(exact)) ?? json["value"] ?? null;
+}
