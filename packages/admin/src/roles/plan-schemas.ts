@@ -77,10 +77,10 @@ export async function planSchemas(
   return { ...plan, warnings };
 }
 
-/** Whether a schema is derived from a validator, although another client registered the topic's first one. */
-function isUnpinned(info: SchemaInfo, [first]: readonly SchemaInfo[]): boolean {
+/** Whether a schema is derived from a validator, although another client registered one for the topic. */
+function isUnpinned(info: SchemaInfo, stored: readonly SchemaInfo[]): boolean {
   const adapter = adapterOf(info);
-  return adapter?.releasedForm !== undefined && first !== undefined && adapter.matches(first, "other client");
+  return adapter?.releasedForm !== undefined && stored.some((version) => adapter.matches(version, "other client"));
 }
 
 function unpinnedWarning(role: string, topic: string): string {

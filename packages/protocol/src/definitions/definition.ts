@@ -101,6 +101,7 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
   /**
    * The Avro definition to register with the broker, or false for none, like `definition` in `Schema.json()`. By
    * default it is derived from the validator. A validator that cannot describe itself as JSON Schema registers none.
+   * For another team's topic, `pulsewire schemas generate` prints a definition with their schema here.
    * Pages do not apply this definition's defaults and aliases.
    */
   readonly avroDefinition?: object | string | false | undefined;

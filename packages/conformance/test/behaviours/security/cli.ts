@@ -1,9 +1,11 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Schema, TokenAuthentication } from "@pulsewire/client";
 import { expect } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import { cliJson, jsonLines, runCli } from "../../../src/cli/run-cli.ts";
+import { keepMessages } from "../../../src/suite/keep-messages.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
 /** Tests for the `pulsewire` command. */
@@ -34,6 +36,24 @@ export function cli(behaviour: DeclareBehaviour<OwnBroker>): void {
     expect(await failure(...trust, "--token", "not.a.token")).toMatchObject({ code: 5, check: "authentication" });
     expect(await failure(...trust, "--token", broker.token("nobody"))).toMatchObject({ code: 5, check: "permission" });
     expect(await failure(...trust, "--token", broker.token("reader"))).toEqual({ code: 0 });
+  });
+
+  behaviour("lets a role that may only consume generate a definition, without the admin API", async (context) => {
+    const { admin, broker, topic } = context;
+    const schema = Schema.json({
+      definition: { type: "record", name: "Note", fields: [{ name: "text", type: "string" }] },
+    });
+    const client = context.connect({ authentication: new TokenAuthentication(broker.token("admin")) });
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await keepMessages(client, topic);
+    await (await client.createProducer({ topic, schema })).send({ value: { text: "a" } });
+    await admin.topics.grantPermission(topic, "reader", ["consume"]);
+    const run = (role: string) =>
+      runCli(context, ["schemas", "generate", topic], {
+        env: { PULSAR_TOKEN: broker.token(role), PULSAR_ADMIN_URL: "" },
+      });
+    expect(await run("reader")).toMatchObject({ code: 0, stderr: expect.stringContaining("Sampled 1 message.") });
+    expect(await run("nobody")).toMatchObject({ code: 5, stdout: "" });
   });
 
   behaviour("accepts pulsewire with the credentials of a client.conf", async (context) => {

@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- A Spring Boot service that owns topics. It is built like the Java peer. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.springframework.boot</groupId>
+    <artifactId>spring-boot-starter-parent</artifactId>
+    <version>3.5.16</version>
+    <relativePath/>
+  </parent>
+  <groupId>org.pulsewire</groupId>
+  <artifactId>conformance-spring-peer</artifactId>
+  <version>0.1.0</version>
+  <properties>
+    <peer.build>${project.basedir}/target</peer.build>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-pulsar</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-json</artifactId>
+    </dependency>
+  </dependencies>
+  <build>
+    <directory>${peer.build}</directory>
+    <outputDirectory>${peer.build}/classes</outputDirectory>
+  </build>
+</project>
