@@ -84,6 +84,35 @@ describe.each(Object.entries(READERS))("a field that is missing, in %s", (_, rea
     },
   );
 
+  it("is not coerced from null behind a transform", () => {
+    const renamed = z.object({ paid_at: z.coerce.date() }).transform((stored) => ({ paidAt: stored.paid_at }));
+    const rounded = z.object({ a: z.coerce.number().transform((cents) => cents.toFixed(2)) });
+    for (const validator of [renamed, rounded]) expect(() => read(validator, "{}")).toThrow(TypeError);
+  });
+
+  it("gets the result of a transform that handles null", () => {
+    expect(
+      read(
+        z.object({
+          a: z
+            .int()
+            .nullable()
+            .transform((count) => count ?? 0),
+        }),
+        "{}",
+      ),
+    ).toEqual({ a: 0 });
+  });
+
+  it("does not turn an invalid value into another branch", () => {
+    const union = z.union([
+      z.object({ id: z.string(), amount: z.int() }),
+      z.object({ id: z.string(), reason: z.string().nullable() }),
+    ]);
+    for (const amount of ["12.5", '"12"'])
+      expect(() => read(union, `{"id":"a","amount":${amount}}`)).toThrow(TypeError);
+  });
+
   it("is null in a coerced field that allows null", () => {
     expect(read(z.object({ a: z.coerce.number().nullable() }), "{}")).toEqual({ a: null });
   });

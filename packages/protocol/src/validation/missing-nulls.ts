@@ -1,7 +1,7 @@
 // Java omits a field that is null. Standard Schema does not say which fields allow null, so they are set on trial.
 import { isContainer } from "./fields.ts";
 import { pathOf, type ValidationIssue } from "./issues.ts";
-import { looksCoerced, probe } from "./optional-nulls.ts";
+import { probe } from "./optional-nulls.ts";
 import type { DetailedIssue } from "./revive-values.ts";
 import type { ValidationResult } from "./standard-schema.ts";
 
@@ -31,6 +31,7 @@ export function withMissingNulls(
   const stored = parse();
   const nulls = new Map<string, Path>();
   const tried = new Set<string>();
+  const unions: Path[] = [];
   const parseWith = (fill: (id: string) => unknown): unknown => {
     const value = parse();
     for (const [id, path] of nulls) Object(valueAt(value, path.slice(0, -1)))[`${path.at(-1)}`] = fill(id);
@@ -39,7 +40,7 @@ export function withMissingNulls(
   /** Returns whether it has changed any null. */
   const adjust = (result: ValidationResult): boolean => {
     const [triedCount, nullCount] = [tried.size, nulls.size];
-    for (const path of missingPaths(result.issues?.filter((issue) => !refusesNull(issue)) ?? [], stored)) {
+    for (const path of missingPaths(result.issues?.filter((issue) => !refusesNull(issue)) ?? [], stored, unions)) {
       const id = JSON.stringify(path);
       // A field that also refuses null is reported as missing.
       if (tried.has(id)) nulls.delete(id);
@@ -48,15 +49,15 @@ export function withMissingNulls(
     }
     const hasChanged = (): boolean => tried.size > triedCount || nulls.size < nullCount;
     if (hasChanged() || nulls.size === 0) return hasChanged();
-    // A coercion would turn null into 0 or 1970. Without an output, only a probe shows it.
-    if (result.issues) check(parseWith((id) => probe(() => nulls.delete(id))));
-    else for (const [id, path] of nulls) if (looksCoerced(valueAt(result.value, path))) nulls.delete(id);
+    // A coercion would turn null into 0 or 1970. A probe finds it in each field that the output does not show as null.
+    const isKept = (id: string): boolean => !result.issues && valueAt(result.value, nulls.get(id) ?? []) === null;
+    if (![...nulls.keys()].every(isKept)) check(parseWith((id) => (isKept(id) ? null : probe(() => nulls.delete(id)))));
     return hasChanged();
   };
   try {
     let result = failure;
     for (let round = 0; round < MAX_ROUNDS; round++) {
-      if (!adjust(result)) return result;
+      if (!adjust(result)) return result.issues || keepsFields(stored, result.value, unions) ? result : failure;
       if (nulls.size === 0) break;
       result = read(() => parseWith(() => null));
     }
@@ -66,8 +67,19 @@ export function withMissingNulls(
   return failure;
 }
 
-/** Returns the paths of the missing fields that issues name. */
-function missingPaths(issues: readonly DetailedIssue[], stored: unknown): Path[] {
+/** An invalid value of one branch may fit another with nulls. That branch would drop some of its fields. */
+function keepsFields(stored: unknown, output: unknown, unions: readonly Path[]): boolean {
+  const keeps = (before: unknown, after: unknown): boolean =>
+    !isContainer(before) || Object.keys(before).every((key) => isContainer(after) && key in after);
+  return unions.every((path) => keeps(valueAt(stored, path), valueAt(output, path)));
+}
+
+/**
+ * Returns the paths of the missing fields that issues name.
+ *
+ * @param entered receives the paths of the unions that contain those fields
+ */
+function missingPaths(issues: readonly DetailedIssue[], stored: unknown, entered: Path[]): Path[] {
   // The branches of a recursive Zod union share their issues, so visiting each use would take exponential time.
   const unions = new Map<object, (Path | undefined)[]>();
 
@@ -90,6 +102,7 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown): Path[]
     ].filter((paths) => paths.every(Boolean));
     // If several branches only lack fields, nulls could select the wrong one, and drop the fields of the right one.
     const found = branches.length === 1 ? branches.flat() : [undefined];
+    if (branches.length === 1) entered.push(path);
     unions.set(issue.errors ?? issue, found);
     return found;
   }
