@@ -65,7 +65,12 @@ export async function planSchemas(
       const { type, schemaData, properties } = form;
       plan.changes.push({ kind: "schema", target, schema: { type, schemaData, properties } });
     };
-    await registerSchema(info, { topic: target, lookup, logger }, declare, registers).catch((error: unknown) => {
+    await registerSchema(
+      info,
+      { topic: target, lookup, logger, strategy: () => versions.strategy() },
+      declare,
+      registers,
+    ).catch((error: unknown) => {
       if (!PulsarError.isPulsarError(error) || error.code !== "INCOMPATIBLE_SCHEMA") throw error;
       report(error.message.replace(` (topic ${JSON.stringify(target)})`, ""));
     });
@@ -122,19 +127,19 @@ class PlannedVersions {
     const planned = this.#all.slice(this.#stored.length);
     if (this.#stored.length > 0) await this.#askBroker(form);
     // The broker cannot compare with a version that it does not have yet.
-    if (planned.length > 0) this.#compare(planned, form, producerCheckOf(await this.#strategy()));
+    if (planned.length > 0) this.#compare(planned, form, producerCheckOf(await this.strategy()));
   }
 
   /** The broker's route makes the check for producers. On a topic without versions, the reader's will be the first. */
   async checkReader(form: SchemaInfo): Promise<void> {
-    this.#compare(this.#all.length > 0 ? this.#all : [form], form, consumerCheckOf(await this.#strategy()));
+    this.#compare(this.#all.length > 0 ? this.#all : [form], form, consumerCheckOf(await this.strategy()));
   }
 
   /** Whether the planned versions make the broker refuse a consumer that has the latest stored one. */
   async refusesCurrentReaders(): Promise<boolean> {
     const current = this.#stored.at(-1);
     if (current === undefined || current === this.#all.at(-1)) return false;
-    const check = consumerCheckOf(await this.#strategy());
+    const check = consumerCheckOf(await this.strategy());
     try {
       this.#compare(this.#all, current, check);
       return false;
@@ -144,7 +149,7 @@ class PlannedVersions {
   }
 
   /** The broker's answer shows its default to a tenant's admin too, but it fails if old versions conflict. */
-  async #strategy(): Promise<string | undefined> {
+  async strategy(): Promise<string | undefined> {
     const [known] = [...this.#stored.slice(-1), ...this.#all];
     const answer = known && (await this.#askBroker(known).catch(() => undefined));
     return answer ?? (await this.#cluster.policy<string>("schema-compatibility", this.#topic));

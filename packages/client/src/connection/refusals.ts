@@ -69,8 +69,9 @@ const REMEDIES: Readonly<Record<string, readonly (readonly [text: RegExp, remedy
 const JAVA_EXCEPTION = /\b(?:org\.apache|java)\.[\w.$]{1,200}Exception: /g;
 
 /** Returns what the user can do about a broker's refusal, if it is a known one. */
-export function remedyOf(serverError: string, text: string): string | undefined {
-  return REMEDIES[serverError]?.find(([pattern]) => pattern.test(text))?.[1];
+export function remedyOf(serverError: string, text: string, topic?: string): string | undefined {
+  const remedy = REMEDIES[serverError]?.find(([pattern]) => pattern.test(text))?.[1];
+  return topic === undefined ? remedy : remedy?.replace("<topic>", () => topic);
 }
 
 /** Removes the names of Java exceptions, and a cause that only repeats the text. */

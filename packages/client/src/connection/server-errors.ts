@@ -90,7 +90,7 @@ export function fromServerError(
   const fullText = (relayed ?? serverMessage) || name;
   const text = (name === "IncompatibleSchema" ? explainConflict(fullText) : undefined) ?? fullText;
   const target = describeTarget(context);
-  const remedy = remedyOf(name, text);
+  const remedy = remedyOf(name, text, context.topic);
   const explained = remedy === undefined ? text + target : `${withoutJavaNames(text)}${target}; ${remedy}`;
   return new Class(explained, { ...context, serverError, serverMessage });
 }

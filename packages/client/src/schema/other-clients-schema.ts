@@ -1,7 +1,13 @@
 // Brokers check consumers against a topic's latest schema. A producer that registered its validator's form after
 // another client's schema could therefore stop that client's consumers.
 import { packKeyValueSchema, type SchemaInfo, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { findIncompatibility, isSameDefinition, producerCheckOf, unlessThrown } from "@pulsewire/protocol/internal";
+import {
+  asBuffer,
+  findIncompatibility,
+  isSameDefinition,
+  producerCheckOf,
+  unlessThrown,
+} from "@pulsewire/protocol/internal";
 import { strategyOf } from "../connection/explain-conflict.ts";
 import { hasCode } from "../util/has-code.ts";
 import { avroInfo, parseWriterDefinition } from "./avro/avro-info.ts";
@@ -12,7 +18,7 @@ import { requestAfterRejection } from "./request-after-rejection.ts";
 import { adapterOf } from "./schema-adapter.ts";
 import type { SchemaTarget } from "./topic-versions.ts";
 
-/** Has no default, so a definition with it cannot read any other. It is never set, so the definition stays true. */
+/** A field without a default, which makes a backward check fail. Its type fits messages that lack it. */
 const PROBE_FIELD = { name: "pulsewire_strategy_probe", type: "null" };
 
 /**
@@ -37,25 +43,35 @@ export function keepingOtherSchema<R>(
     if (misfit !== undefined) warnOfMisfit(target, misfit.problem);
     return response;
   };
+  /** Declares the latest schema if the strategy would register a form that only passes a backward check. */
+  const declareUnder = (strategy: string | undefined, form: SchemaInfo): Promise<R> => {
+    const check = producerCheckOf(strategy);
+    const isAccepted = !check.forward && (check.versions !== "all" || versions.every((each) => canRead(form, each)));
+    return declare(isAccepted ? latest : form);
+  };
   return async (form) => {
-    if (versions.some((version) => isSameSchema(version, form))) return request(form);
-    if (misfit === undefined) return request(latest);
+    if (versions.some((version) => isSameSchema(version, form))) return declare(form);
+    if (misfit === undefined) return declare(latest);
     // FORWARD may accept this form. The other client can then read it, and consumers with this validator need it.
     if (!canRead(form, latest)) return declare(form);
     const probe = withProbeField(form, latest);
     if (canRead(latest, form) || canRead(probe, latest)) return declare(latest);
-    // BACKWARD would register this form, and FULL refuses it. Only a refusal names the strategy, and every strategy but
-    // ALWAYS_COMPATIBLE refuses the probe. That one checks no consumer.
+    // BACKWARD would register this form, and FULL refuses it.
+    if (target.strategy !== undefined) return declareUnder(await target.strategy(), form);
+    // Only a refusal names the strategy. Every strategy refuses the probe, except ALWAYS_COMPATIBLE, which locks no one out.
     try {
       return await declare(probe);
     } catch (refusal) {
       if (!hasCode(refusal, "INCOMPATIBLE_SCHEMA")) throw refusal;
-      // It names none where only administrators register schemas. They declare the latest schema too.
-      const check = producerCheckOf(strategyOf(refusal.serverMessage ?? "") ?? "BACKWARD");
-      const isAccepted = !check.forward && (check.versions !== "all" || versions.every((each) => canRead(form, each)));
-      return declare(isAccepted ? latest : form);
+      // With auto-update off, the refusal names no strategy. The producer must connect, because `apply` registers nothing.
+      return declareUnder(strategyOf(refusal.serverMessage ?? "") ?? "BACKWARD", form);
     }
   };
+}
+
+/** Whether a version is a probe, which ALWAYS_COMPATIBLE has let a producer register. */
+export function isProbe({ schemaData }: SchemaInfo): boolean {
+  return asBuffer(schemaData).includes(PROBE_FIELD.name);
 }
 
 /** Repeats the broker's comparison, for a JSON schema or a pair that has one. */

@@ -3,6 +3,7 @@ import type { SchemaInfo } from "@pulsewire/protocol";
 import { isSameDefinition } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../errors.ts";
 import type { TopicSchema } from "../lookup/lookup-service.ts";
+import { isProbe } from "./other-clients-schema.ts";
 import { recheck, warnOfMismatch } from "./recheck-schema.ts";
 import { adapterOf, alignWith, type InfoWithFallback, type Likeness, matches } from "./schema-adapter.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
@@ -29,10 +30,11 @@ export async function firstForm(info: SchemaInfo, target: SchemaTarget): Promise
       const gainsShape = registered === latest.info && !matches(info, registered, "other client");
       return { form: gainsShape ? info : registered };
     }
-    versions.push(registered);
+    if (!isProbe(registered)) versions.push(registered);
   }
-  const areOthers = versions.every((version) => matches(info, version, "other client"));
-  return { form: info, otherClients: areOthers ? [latest.info, ...versions.slice(1)] : undefined };
+  const [newest, ...older] = versions;
+  const areOthers = newest !== undefined && versions.every((version) => matches(info, version, "other client"));
+  return { form: info, otherClients: areOthers ? [newest, ...older] : undefined };
 }
 
 /**

@@ -8,6 +8,8 @@ export interface SchemaTarget {
   readonly lookup: Pick<LookupService, "schema">;
   /** The form to declare first, such as the one that the topic accepted before a reconnect. */
   readonly preferred?: SchemaInfo | undefined;
+  /** Returns the topic's compatibility strategy. Only the admin API can read it. */
+  readonly strategy?: (() => Promise<string | undefined>) | undefined;
   readonly logger?: Logger | undefined;
   readonly signal?: AbortSignal | undefined;
 }

@@ -58,6 +58,13 @@ it("keeps another client's schema, even if the validator adds a field", async ()
   expect(await declared(object({ id: text.nullish(), cents: z.int(), tip: text.optional() }))).toBe(java);
 });
 
+it("keeps another client's schema after a reconnect at which the accepted form is refused", async () => {
+  const preferred = object({ cents: text });
+  const request = async (form: SchemaInfo) => (form === preferred ? Promise.reject(refusal("BACKWARD")) : form);
+  const own = object({ id: text.nullish(), cents: z.int(), tip: text.optional() });
+  expect(await registerSchema(own, { ...topicWith(() => java), preferred }, request)).toBe(java);
+});
+
 it("checks again if another producer registers a version meanwhile", async () => {
   let latest = object({ note: text.optional() });
   const request = async ({ schemaData }: SchemaInfo) => {

@@ -31,6 +31,13 @@ export const TEST_FAULTS: readonly Fault[] = [
     caughtBy: "client/test/producer/defined-message.test.ts",
   },
   {
+    name: "a producer with a further field replaces another client's schema",
+    file: "client/src/schema/other-clients-schema.ts",
+    find: "if (misfit === undefined) return declare(latest);",
+    replace: "if (misfit === undefined) return declare(form);",
+    caughtBy: "client/test/schema/schema-forms.test.ts",
+  },
+  {
     name: "a close runs the rest of a batch that the broker would not repeat",
     file: "client/src/handling/jobs/partial-batches.ts",
     find: "if (asking === undefined) return true;",

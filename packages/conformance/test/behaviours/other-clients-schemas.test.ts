@@ -109,6 +109,50 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     await client.subscribe({ topic: topic.name, subscription: "owner", schema: texts });
   });
 
+  behaviour("declares a Python schema that only its missing properties reveal", async (context) => {
+    const { client, join, versionsOf } = await setUp(context, "BACKWARD");
+    const { info, ...codec } = Schema.json({
+      definition: { type: "record", name: "Foo", fields: [{ name: "value", type: "long" }] },
+    });
+    for (const value of [z.int(), z.number()]) {
+      const topic = await join(z.object({ value }), { ...codec, info: { ...info, properties: {} } } as never);
+      await client.createProducer({ topic });
+      expect(await versionsOf(topic)).toBe(1);
+    }
+  });
+
+  behaviour("is refused under BACKWARD_TRANSITIVE if it cannot read an older version", async (context) => {
+    const { client, join } = await setUp(context, "BACKWARD_TRANSITIVE");
+    const first = Schema.json({
+      definition: { ...definition, fields: [...definition.fields, nullable("note", "boolean")] },
+    });
+    const topic = await join(widened.extend({ note: z.string().optional() }), first as never);
+    await client.createProducer({ topic: topic.name, schema: java });
+    await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "INCOMPATIBLE_SCHEMA" });
+  });
+
+  behaviour(
+    "registers one version for a wider field under ALWAYS_COMPATIBLE, but apply registers none",
+    async (context) => {
+      const { client, join, versionsOf } = await setUp(context, "ALWAYS_COMPATIBLE");
+      const topic = await join(widened);
+      const plan = await planCluster(context.admin, await readCluster({ api: producerTopics({ topic }) }), {});
+      expect([...plan.changes, ...plan.problems].filter(({ kind }) => kind === "schema")).toEqual([]);
+      for (const _ of [1, 2]) await client.createProducer({ topic });
+      await client.subscribe({ topic: topic.name, subscription: "owner", schema: java });
+      expect(await versionsOf(topic)).toBe(2);
+    },
+  );
+
+  behaviour("still evolves a topic that has a version from a validator before another client's", async (context) => {
+    const { client, versionsOf } = await setUp(context, "BACKWARD");
+    const topic = defineTopic({ name: context.topic, validator: added });
+    await client.createProducer({ topic: defineTopic({ name: topic.name, validator: z.object({ name: same.name }) }) });
+    await client.createProducer({ topic: topic.name, schema: java });
+    await client.createProducer({ topic });
+    expect(await versionsOf(topic)).toBe(3);
+  });
+
   behaviour("still evolves a topic that has a version from a validator", async (context) => {
     const { client, versionsOf } = await setUp(context, "BACKWARD");
     const topicWith = (validator: z.ZodObject) => defineTopic({ name: context.topic, validator });

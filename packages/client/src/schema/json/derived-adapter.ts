@@ -96,7 +96,7 @@ export function withShape(info: SchemaInfo, shape: Shape): SchemaInfo {
   return formatDefinition(avro);
 }
 
-/** Whether a JSON schema, or a JSON half of a pair, was certainly not derived from a validator. */
+/** Whether a JSON schema, or a JSON half of a pair, has a trait that no validator gives it. */
 export function isFromOtherClient(info: SchemaInfo): boolean {
   if (info.type === "KEY_VALUE") {
     const { key, value } = unpackKeyValueSchema(info);
