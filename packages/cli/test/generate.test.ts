@@ -34,15 +34,15 @@ function fieldsOf(fields: object[], samples: string, properties?: Record<string,
     .map((line) =>
       line
         .trim()
-        .replace(".nullable().default(null)", "")
+        .replace(".nullish()", "")
         .replace(/,(?= \/\/|$)/, ""),
     );
 }
 
 it.each([
   ["seconds", INSTANT, "1777630530.123000000", "instant"],
-  ["whole seconds", INSTANT, "1777630530", "instant"],
-  ["milliseconds", INSTANT, "1777630530123", "epochMillis"],
+  ["whole seconds", INSTANT, "1777630530", "instant // unconfirmed"],
+  ["milliseconds", INSTANT, "1777630530123", "z.int()"],
   ["microseconds", INSTANT, "1777630530123000", "z.union([z.number(), z.bigint()]) // unconfirmed"],
   ["a custom time format", INSTANT, '"01.05.2026 10:15"', "z.string() // unconfirmed"],
   ["an enum with other names", COLOR, '"red"', "z.string() // unconfirmed"],
@@ -75,6 +75,13 @@ it("requires a renamed primitive, and drops its name in the schema", () => {
   ]);
 });
 
+it("confirms neither name if producers disagree on one", () => {
+  expect(fieldsOf([{ name: "totalCents", type: "long" }], '{"total_cents":1} {"totalCents":2}')).toEqual([
+    "total_cents: z.int64().optional() // unconfirmed",
+    "totalCents: z.int64().optional() // unconfirmed",
+  ]);
+});
+
 it("does not take a getter's number for a time that no sample has", () => {
   expect(fieldsOf([nullable("shippedAt", INSTANT)], '{"total":19.90}')).toEqual([
     "total: z.number().nullable() // unconfirmed",
@@ -84,6 +91,8 @@ it("does not take a getter's number for a time that no sample has", () => {
 
 it.each([
   ["an any-getter", [nullable("attributes", MAP)], '{"alice":"a"} {"bob":"b"}'],
+  ["a map that is the whole value", [nullable("m", { type: "map", values: "int" })], '{"alice":1} {"alice":2,"bob":3}'],
+  ["an any-getter that the schema omits", [nullable("id", "string")], '{"id":"a","alice":"a"} {"id":"b","bob":"b"}'],
   ["a map under another name", [nullable("line", LINE)], '{"byUser":{"alice":1}}'],
   [
     "many unknown keys",
@@ -94,6 +103,7 @@ it.each([
 ])("prints no keys that may be data: %s", (_, fields, samples) => {
   const { lines } = generateDefinition({ name: "t", version: 0n, info: infoOf(fields), samples: splitValues(samples) });
   expect(lines.join("\n")).not.toMatch(/alice|bob/);
+  expect(lines).toContain("export const Event = z.looseObject({");
 });
 
 it("prints the definition of a primitive schema", () => {

@@ -38,7 +38,7 @@ export async function generate(
   else await terminal.lines(lines);
   if (!needsSamples(info))
     return terminal.note(`Sampled no messages, because ${info.type} values follow their schema.`);
-  const unusable = skipped === 0 ? "" : `, and skipped ${skipped} without the owner's JSON`;
+  const unusable = skipped === 0 ? "" : `, and skipped ${skipped} (empty, encrypted, not JSON or without the schema)`;
   const marked = unconfirmed === 0 ? "" : ` Check the ${counted(unconfirmed, "field")} marked "unconfirmed".`;
   terminal.note(`Sampled ${counted(count, "message")}${unusable}.${marked}`);
   if (count > 0) return;

@@ -6,8 +6,9 @@ import { CommandError } from "../errors.ts";
 import { isPrimitive, parseDefinition } from "../messages/codec.ts";
 import { counted } from "../terminal/text.ts";
 import { declareAvroType } from "./avro-source.ts";
+import { findRecords, simplified } from "./json-fields.ts";
 import type { Client } from "./json-scalars.ts";
-import { findTypes, simplified } from "./json-types.ts";
+import { typeOf } from "./json-types.ts";
 import { SourceFile } from "./source-file.ts";
 import { comment, definitionConstant, indented, quoted } from "./source-text.ts";
 import { declareValidator } from "./zod-source.ts";
@@ -37,7 +38,7 @@ interface Part extends Pick<TopicDescription, "info" | "samples"> {
 const PINNED = "The owner's schema, which producers and consumers declare unchanged. Don't edit it.";
 const UNCONFIRMED =
   'The samples did not confirm the fields marked "unconfirmed". Their JSON may have another name or format, so check ' +
-  "them with the topic's owner, or generate this file again once messages have them.";
+  "them with the topic's owner, or generate this file again once the owner's own messages have them.";
 
 /** Whether the values of a schema are, or contain, JSON. Other encodings follow their schema. */
 export function needsSamples(info: SchemaInfo): boolean {
@@ -124,8 +125,8 @@ function validatorOf(file: SourceFile, schema: AvroSchema, part: Part): { valida
   };
   // A message of another kind, such as a producer without a schema may send, must not erase every field.
   const objects = schema.type === "record" ? part.samples.filter(isRecord) : [];
-  const { root, records } = findTypes(schema, objects.length > 0 ? objects : part.samples, origin);
-  return { validator: declareValidator(file, root.type, records), note: root.note ?? "" };
+  const root = typeOf(schema, objects.length > 0 ? objects : part.samples, origin.client);
+  return { validator: declareValidator(file, root.type, findRecords(root.type, origin)), note: root.note ?? "" };
 }
 
 function clientOf({ properties, schemaData }: SchemaInfo, schema: AvroSchema): Client {

@@ -14,8 +14,17 @@ export interface Form {
   readonly helper?: HelperName;
   readonly symbols?: AvroEnum;
   readonly note?: string;
+  readonly isInstant?: boolean;
+  /** The first one that applies to all samples replaces the note. */
+  readonly caveats?: readonly Caveat[];
   /** Whether a sample has this form. It is never null. */
   fits(sample: unknown): boolean;
+}
+
+interface Caveat {
+  readonly note: string;
+  readonly isUnconfirmed?: boolean;
+  applies(sample: unknown): boolean;
 }
 
 const DAY = String.raw`\d{4}-\d\d-\d\d`;
@@ -30,6 +39,13 @@ const isDecimal = (sample: unknown): boolean => decimalText(sample) !== undefine
 const isInteger = (sample: unknown): boolean => typeof sample === "number" || typeof sample === "bigint";
 const isNumber = (sample: unknown): boolean => isInteger(sample) || isDecimal(sample);
 const sizeOf = (sample: unknown): number => Math.abs(Number(decimalText(sample) ?? sample));
+const isMillis = (sample: unknown): boolean =>
+  isInteger(sample) && sizeOf(sample) >= UNIT_BOUNDARY && sizeOf(sample) < 1e14;
+
+const NO_FRACTION: Caveat = {
+  applies: (sample) => isString(sample) && !sample.includes("."),
+  note: "No sample has milliseconds. If the owner's class has a @JsonFormat pattern, use z.string() instead.",
+};
 
 function isText(pattern: string): Form["fits"] {
   const whole = new RegExp(`^${pattern}$`);
@@ -49,7 +65,13 @@ function localTime(helper: HelperName, pattern: string, min: number, max: number
 
 function pointInTime(helper: HelperName, isCount: Form["fits"]): Form {
   const isIso = isText(String.raw`${DAY}T${TIME}(?:Z|[+-]\d\d:\d\d)`);
-  return { code: helper, helper, fits: (sample) => isIso(sample) || isCount(sample) };
+  return {
+    code: helper,
+    helper,
+    isInstant: true,
+    caveats: [NO_FRACTION],
+    fits: (sample) => isIso(sample) || isCount(sample),
+  };
 }
 
 const BOOLEAN: Form = { code: "z.boolean()", fits: (sample) => typeof sample === "boolean" };
@@ -63,7 +85,8 @@ const NON_FINITE: Form = {
   fits: (sample) => isNumber(sample) || isNonFinite(sample),
 };
 const EXACT_DECIMAL: Form = {
-  ...NUMBER,
+  code: "decimal",
+  helper: "decimal",
   fits: (sample) => isNumber(sample) && significantDigits(decimalText(sample) ?? String(sample)) <= EXACT_DIGITS,
 };
 const DECIMALS = [EXACT_DECIMAL, { ...ANY_NUMBER, note: "Some samples have more digits than a number keeps." }, STRING];
@@ -77,12 +100,26 @@ const LOCAL_DATE = localTime("localDate", DAY, 3, 3);
 const LOCAL_TIME = localTime("localTime", TIME, 2, 4);
 const LOCAL_DATE_TIME = localTime("localDateTime", `${DAY}T${TIME}`, 5, 7);
 const DATE = pointInTime("epochMillis", (sample) => isInteger(sample) && sizeOf(sample) < 1e15);
-const INSTANTS = [
-  pointInTime("instant", (sample) => isNumber(sample) && sizeOf(sample) < (isDecimal(sample) ? 1e12 : UNIT_BOUNDARY)),
-  pointInTime("epochMillis", (sample) => DATE.fits(sample) && sizeOf(sample) >= UNIT_BOUNDARY && sizeOf(sample) < 1e14),
+const INSTANTS: readonly Form[] = [
+  {
+    ...pointInTime(
+      "instant",
+      (sample) => isNumber(sample) && sizeOf(sample) < (isDecimal(sample) ? 1e12 : UNIT_BOUNDARY),
+    ),
+    caveats: [
+      {
+        applies: isInteger,
+        isUnconfirmed: true,
+        note: "The samples have whole seconds. Check that the owner reads ISO 8601.",
+      },
+      NO_FRACTION,
+    ],
+  },
+  // No mapper does this by default, so the owner may have a deserializer that only reads numbers.
+  { code: "z.int()", note: "Milliseconds since 1970.", isInstant: true, fits: isMillis },
 ];
 
-/** What Jackson writes for a class that the schema names. */
+/** Jackson's forms for the classes that a schema names. */
 const BY_JAVA_CLASS: ReadonlyMap<string | undefined, readonly Form[]> = new Map([
   ["java.lang.Byte", [{ code: "z.int().min(-128).max(127)", fits: isSigned(8) }]],
   ["java.lang.Short", [{ code: "z.int().min(-32768).max(32767)", fits: isSigned(16) }]],
@@ -101,7 +138,7 @@ const BY_JAVA_CLASS: ReadonlyMap<string | undefined, readonly Form[]> = new Map(
   ["java.time.LocalDateTime", [LOCAL_DATE_TIME]],
 ]);
 
-/** What Jackson writes for a logical type, without its unit. */
+/** Jackson's forms for the logical types, without their unit. */
 const BY_LOGICAL_TYPE: ReadonlyMap<string, readonly Form[]> = new Map([
   ["decimal", DECIMALS],
   ["date", [LOCAL_DATE]],
@@ -172,9 +209,11 @@ export function formOfSamples(samples: readonly unknown[]): Form | undefined {
   return samples.length === 0 ? undefined : forms.find((form) => samples.every(form.fits));
 }
 
-/** Whether samples show that they are times. A whole number could count anything. */
+/** Whether samples show that they are times. A small whole number could count anything. */
 export function showsTime(samples: readonly unknown[]): boolean {
-  return samples.every((sample) => !isNumber(sample) || /^-?\d{6,}\.\d{9}$/.test(decimalText(sample) ?? ""));
+  return samples.every(
+    (sample) => !isNumber(sample) || isMillis(sample) || /^-?\d{6,}\.\d{9}$/.test(decimalText(sample) ?? ""),
+  );
 }
 
 function significantDigits(text: string): number {

@@ -11,8 +11,8 @@ import { compareEntries } from "../messages/receiving.ts";
 import { decodeTextFile, readInput } from "../text-file.ts";
 
 const MAX_BYTES = 16 * 1024 * 1024;
-/** Each partition costs a reader, so a few partitions fill the sample. */
-const MIN_PER_PARTITION = 10;
+/** A tiny message counts as this much, so that the limit also bounds their number. */
+const MIN_MESSAGE_BYTES = 256;
 
 export interface Samples {
   readonly samples: readonly unknown[];
@@ -29,16 +29,11 @@ export async function sampleTopic(
   count: number,
 ): Promise<Samples> {
   const messages: Message<Codec>[] = [];
-  let bytes = 0;
-  for (const [index, partition] of partitions.entries()) {
-    const remaining = count - messages.length;
-    if (remaining === 0 || bytes >= MAX_BYTES || isNonPersistent(partition)) break;
-    const share = Math.min(remaining, Math.max(MIN_PER_PARTITION, Math.ceil(remaining / (partitions.length - index))));
-    const end = messages.length + share;
-    for await (const message of recentMessages(context, partition, share)) {
-      bytes += message.data.length;
-      if (messages.push(message) === end || bytes >= MAX_BYTES) break;
-    }
+  const budget = { bytes: MAX_BYTES };
+  for (const partition of partitions) {
+    if (messages.length === count || budget.bytes <= 0 || isNonPersistent(partition)) break;
+    for (const message of await recentMessages(context, partition, count - messages.length, budget))
+      messages.push(message);
   }
   const writerOf = (message: Message<Codec>): SchemaInfo | undefined => unlessThrown(() => message.value?.schema.info);
   const writers = [...new Set(messages.map(writerOf))].filter((writer) => writer?.type === info.type) as SchemaInfo[];
@@ -48,30 +43,48 @@ export async function sampleTopic(
   return { samples, writers, skipped: messages.length - samples.length };
 }
 
-/** Yields the last entries of the current ledger, and then the earliest messages, in case that ledger is short. */
-async function* recentMessages(context: Context, partition: string, count: number): AsyncGenerator<Message<Codec>> {
-  const read = (settings: ReaderSettings<Codec>) =>
-    storedMessages(context, partition, {
-      receiverQueueSize: Math.min(count, 100),
-      receiverQueueSizeBytes: MAX_BYTES,
-      ...settings,
-    });
-  const start = isScalable(partition) ? undefined : await recentStart(context, partition, count);
-  if (start !== undefined)
-    for await (const group of read({ startMessageId: start, startMessageIdInclusive: true })) yield* group;
-  for await (const group of read({ startMessageId: "earliest", readCompacted: !isScalable(partition) })) {
-    const earlier = group.filter(({ messageId }) => start === undefined || compareEntries(messageId, start) < 0);
-    yield* earlier;
-    if (earlier.length < group.length) return;
+/**
+ * Returns the last messages of a partition's current ledger. If that is short, it adds the partition's earliest ones.
+ *
+ * @param budget is reduced by the bytes that are read
+ */
+async function recentMessages(
+  context: Context,
+  partition: string,
+  count: number,
+  budget: { bytes: number },
+): Promise<Message<Codec>[]> {
+  async function* read(settings: ReaderSettings<Codec>): AsyncGenerator<Message<Codec>> {
+    const queue = { receiverQueueSize: Math.min(count, 100), receiverQueueSizeBytes: MAX_BYTES };
+    for await (const group of storedMessages(context, partition, { ...queue, ...settings })) {
+      for (const message of group) {
+        if (budget.bytes <= 0) return;
+        budget.bytes -= Math.max(message.data.length, MIN_MESSAGE_BYTES);
+        yield message;
+      }
+    }
   }
+  const messages: Message<Codec>[] = [];
+  const start = isScalable(partition) ? undefined : await recentStart(context, partition, count);
+  if (start !== undefined) {
+    for await (const message of read({ startMessageId: start, startMessageIdInclusive: true }))
+      if (messages.push(message) > count) messages.shift();
+  }
+  if (messages.length === count) return messages;
+  for await (const message of read({ startMessageId: "earliest", readCompacted: !isScalable(partition) })) {
+    if ((start !== undefined && compareEntries(message.messageId, start) >= 0) || messages.push(message) === count)
+      break;
+  }
+  return messages;
 }
 
+/** Returns the entry at which the last `count` messages start, if their batches have the size of the last one. */
 async function recentStart(context: Context, partition: string, count: number): Promise<MessageId | undefined> {
   const reader = await openReader(context, partition, { startMessageId: "latest", receiverQueueSize: 1 });
   const [last] = (await reader?.getLastMessageIds({ signal: context.signal })) ?? [];
   await reader?.close();
   if (last === undefined || last.entryId < 0n) return undefined;
-  const first = last.entryId - BigInt(count - 1);
+  const first = last.entryId - BigInt(Math.ceil(count / Math.max(1, last.batchIndex + 1)) - 1);
   return new MessageId(last.ledgerId, first < 0n ? 0n : first);
 }
 

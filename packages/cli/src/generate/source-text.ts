@@ -73,7 +73,7 @@ export function docComment(text: string | undefined): string[] {
     : ["/**", ...lines.map((line) => ` * ${line}`), " */"];
 }
 
-/** Wraps a text, and keeps it from ending its comment or from holding a directive such as `@ts-nocheck`. */
+/** Wraps prose into lines, and keeps it from ending its comment or from holding a directive such as `@ts-nocheck`. */
 function proseLines(text: string): string[] {
   const safe = text.replaceAll("*/", "*\\/").replace(/(?<![A-Za-z\d])@/g, "\\@");
   const lines: string[] = [];

@@ -1,11 +1,12 @@
 // Prints the types of a JSON topic as Zod validators.
 import type { AvroEnum, AvroRecord } from "@pulsewire/protocol/internal";
+import type { JsonField, JsonRecord } from "./json-fields.ts";
 import type { Form } from "./json-scalars.ts";
-import type { JsonField, JsonRecord, JsonType } from "./json-types.ts";
+import type { JsonType } from "./json-types.ts";
 import type { SourceFile } from "./source-file.ts";
 import { callWithList, comment, docComment, indented, propertyName } from "./source-text.ts";
 
-const DATA_KEYS = "The samples have further keys, which may be data. They are kept, but not checked.";
+const OPEN = "The samples have keys that the schema lacks. Any key that is not listed here is kept, but not checked.";
 
 interface Expression {
   readonly code: string;
@@ -70,10 +71,10 @@ class ZodPrinter {
     const name = this.#file.names.ofType(record.name);
     this.#names.set(record, name);
     this.#unfinished.add(record);
-    const { fields = [], hasDataKeys } = this.#records.get(record) ?? {};
-    const lines = [...(hasDataKeys ? comment(DATA_KEYS) : []), ...fields.flatMap((field) => this.#linesOf(field))];
+    const { fields = [], isOpen } = this.#records.get(record) ?? {};
+    const lines = [...(isOpen ? comment(OPEN) : []), ...fields.flatMap((field) => this.#linesOf(field))];
     this.#unfinished.delete(record);
-    const start = `export const ${name} = z.${hasDataKeys ? "looseObject" : "object"}({`;
+    const start = `export const ${name} = z.${isOpen ? "looseObject" : "object"}({`;
     this.#declare(name, record.doc, [start, ...indented(lines), "});"]);
     return name;
   }
@@ -82,10 +83,9 @@ class ZodPrinter {
     this.#file.declare([...docComment(doc), ...lines, `export type ${name} = z.infer<typeof ${name}>;`]);
   }
 
-  #linesOf({ name, doc, note = "", type, isConfirmed, whenOmitted }: JsonField): string[] {
-    let expression = this.expressionOf(type);
-    if (whenOmitted === "null") expression = wrap(expression, "", ".default(null)", "z.ZodDefault<");
-    if (whenOmitted === "omitted") expression = wrap(expression, "", ".optional()", "z.ZodOptional<");
+  #linesOf({ name, doc, note = "", type, isConfirmed, isOptional }: JsonField): string[] {
+    const value = this.expressionOf(type);
+    const expression = isOptional ? wrap(value, "", ".optional()", "z.ZodOptional<") : value;
     const { recursiveType } = expression;
     const code = expression.code.replace(/\.nullable\(\)\.optional\(\)$/, ".nullish()");
     const mark = isConfirmed ? "" : " // unconfirmed";

@@ -22,9 +22,10 @@ It changes nothing, and needs only the service URL and the consume permission.
 
 The JSON that Java and Python write differs from their schemas, so it also reads
 recent messages, up to 16 MiB. It marks each field that they do not confirm, and
-prints none of their values. A file of samples holds JSON values, one array of
-them, or the output of "read". For a key/value topic, each value has the form
-{"key":…,"value":…}.
+prints none of their values. It cannot tell your own messages from the owner's.
+
+A file of samples holds JSON values, one array of them, or the output of
+"read --json". For a key/value topic, each value is {"key":…,"value":…}.
 
 It prints TypeScript in a pipe too. With --json, that is the field "source".`,
   })

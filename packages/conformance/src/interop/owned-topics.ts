@@ -35,13 +35,12 @@ const order = {
   note: "leave at the door",
 };
 
+const emptyOrder = { sequence: 0n, total_cents: 0n };
+
 const orders = {
   owner: "spring",
   samples: ["Order", "empty Order"],
-  values: [
-    order,
-    { ...Object.fromEntries(Object.keys(order).map((name) => [name, null])), sequence: 0n, total_cents: 0n },
-  ],
+  values: [order, emptyOrder],
   seen: [
     "3f2b8c1e-7a4d-4e9b-8c55-0d1e2f3a4b5c | 9007199254740993 | 3 | PAID | 19.9 | 2026-05-01T10:15:30.123Z | " +
       "2026-05-01T10:15:30.123Z | 2026-05-01T10:15:30Z | 2026-05-01 | 2026-05-01T10:15 | {coupon=SPRING26} | " +
@@ -52,7 +51,12 @@ const orders = {
 
 export const OWNED_TOPICS: Readonly<Record<string, OwnedTopic>> = {
   orders: { ...orders, schema: "Order" },
-  "orders-with-boot-mapper": { ...orders, schema: "Order boot-mapper" },
+  "orders-with-boot-mapper": {
+    ...orders,
+    schema: "Order boot-mapper",
+    // This mapper writes nulls.
+    values: [order, { ...Object.fromEntries(Object.keys(order).map((name) => [name, null])), ...emptyOrder }],
+  },
   customers: {
     owner: "spring",
     schema: "Customer",
@@ -63,10 +67,11 @@ export const OWNED_TOPICS: Readonly<Record<string, OwnedTopic>> = {
         active: true,
         label: "customer 2",
         since: at,
-        referrer: { id: 1n, active: true, label: "customer 1", since: null, referrer: null },
+        currency: "EUR",
+        referrer: { id: 1n, active: true, label: "customer 1", currency: "EUR" },
       },
     ],
-    seen: ["Customer[2, true, 2026-05-01T10:15:30.123Z, Customer[1, true, null, null]]"],
+    seen: ["Customer[2, true, 2026-05-01T10:15:30.123Z, Customer[1, true, null, null, EUR], EUR]"],
   },
   visits: {
     owner: "spring",

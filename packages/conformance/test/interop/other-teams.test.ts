@@ -79,6 +79,14 @@ onEachBroker("another team's topic", (declare, broker) => {
     await expect(`${JSON.stringify(captured, null, 2)}\n`).toMatchFileSnapshot("../behaviours/data/other-teams.json");
   });
 
+  behaviour("a field that Node omits keeps its initial value in Java", async (context) => {
+    const { topic, definition } = await definitionOf(context, owners.spring(), "Customer", ["Customer"]);
+    await (await context.connect().createProducer({ topic: definition })).send({
+      value: { active: true, label: null },
+    });
+    expect((await heard(owners.spring(), topic, "Customer", 2))[1]).toBe("Customer[null, true, null, null, EUR]");
+  });
+
   behaviour("Python reads the name of an enum's member", async (context) => {
     const { topic, definition } = await definitionOf(context, owners.python(), "Product", ["Product"]);
     await (await context.connect().createProducer({ topic: definition })).send({

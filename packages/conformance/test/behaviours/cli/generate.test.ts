@@ -121,7 +121,7 @@ onEachBroker(
           expect(await context.admin.schemas.getAllSchemas(topic)).toHaveLength(1);
           files.push(generated);
         }
-        expect(files[0]?.definition.parse('{"children":[],"größe":1}')).toMatchObject({ constructor: null, f0: null });
+        expect(files[0]?.definition.parse('{"children":[],"größe":1}')).toMatchObject({ constructor: null });
         expect(await compile(files)).toBe("");
       },
       ...LONG,
@@ -135,10 +135,11 @@ onEachBroker(
         const client = connect();
         await keepMessages(client, topic);
         const schema = Schema.json<object>({ definition: record("early", "late", "second") });
-        const options = { schema, batchingEnabled: false };
+        const options = { schema, batchingMaxMessages: 10 };
         const first = await client.createProducer({ topic: `${topic}-partition-0`, ...options });
-        for (let index = 0; index < 40; index++)
-          await first.send({ value: index < 20 ? { early: "a" } : { late: "a" } });
+        await first.sendMany(
+          Array.from({ length: 300 }, (_, index) => ({ value: index < 280 ? { early: "a" } : { late: "a" } })),
+        );
         const second = await client.createProducer({ topic: `${topic}-partition-1`, ...options });
         await second.send({ value: { second: "a" } });
         await (await client.createProducer({ topic: `${topic}-partition-1` })).send({
@@ -147,13 +148,46 @@ onEachBroker(
         const before = await stateOf(context, topic);
 
         const { source, stderr } = await generate(context, [topic, "--count", "20"]);
-        expect(stderr).toBe(
-          'Sampled 11 messages, and skipped 1 without the owner\'s JSON. Check the 1 field marked "unconfirmed".\n',
-        );
-        expect(source.match(/\w+(?=:.*\/\/ unconfirmed)|stray/g)).toEqual(["early"]);
+        expect(stderr).toBe('Sampled 20 messages. Check the 2 fields marked "unconfirmed".\n');
+        expect(source.match(/\w+(?=:.*\/\/ unconfirmed)|stray/g)).toEqual(["early", "second"]);
+        const all = await generate(context, [topic, "--count", "1000"]);
+        expect([all.stderr, all.source.includes("stray")]).toEqual([
+          expect.stringMatching(/^Sampled 301 messages, and skipped 1 .*\)\.\n$/),
+          false,
+        ]);
         expect(await stateOf(context, topic)).toEqual(before);
         const [json] = await cliJson(context, "schemas", "generate", `${topic}-partition-1`, "--json");
         expect(json).toMatchObject({ version: 0, sampled: 1, source: expect.stringContaining(`name: "${topic}",`) });
+      },
+      ...LONG,
+    );
+
+    behaviour(
+      "stops sampling after 16 MiB",
+      async (context) => {
+        const client = context.connect();
+        await keepMessages(client, context.topic);
+        const schema = Schema.json<object>({ definition: record("text") });
+        const producer = await client.createProducer({ topic: context.topic, schema, compressionType: "ZLIB" });
+        for (let count = 0; count < 6; count++) await producer.send({ value: { text: "a".repeat(4 * 1024 * 1024) } });
+        expect((await generate(context, [context.topic])).stderr).toBe("Sampled 4 messages.\n");
+      },
+      ...LONG,
+    );
+
+    behaviour(
+      "reads each millisecond of an instant exactly, and a decimal of any size",
+      async (context) => {
+        await replay(context.connect(), context.topic, orders);
+        const { definition } = await generate(context, [context.topic, "--samples", "-"], orders.theirs[0]?.data);
+        const read = (fields: string) => Object(definition.parse(`{"sequence":0,"total_cents":0,${fields}}`));
+        for (const seconds of [1, 1077630530, 1777630530]) {
+          for (let millis = 0; millis < 1000; millis++) {
+            const { placedAt } = read(`"placedAt":${seconds}.${String(millis).padStart(3, "0")}000000`);
+            expect(placedAt.getTime()).toBe(seconds * 1000 + millis);
+          }
+        }
+        expect(read('"total":12345678901234567890').total).toBe(Number(12345678901234567890n));
       },
       ...LONG,
     );

@@ -74,6 +74,7 @@ public final class Events {
     @JsonIgnore private String password = "secret";
     @JsonProperty("since") private Instant createdAt;
     private Customer referrer;
+    public String currency = "EUR";
 
     public boolean isActive() { return isActive; }
     public void setActive(boolean active) { isActive = active; }
@@ -83,7 +84,7 @@ public final class Events {
 
     @Override
     public String toString() {
-      return "Customer[" + getId() + ", " + isActive + ", " + createdAt + ", " + referrer + "]";
+      return "Customer[" + getId() + ", " + isActive + ", " + createdAt + ", " + referrer + ", " + currency + "]";
     }
   }
 
