@@ -3,6 +3,7 @@ package shop;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -68,6 +69,7 @@ public final class Events {
   }
 
   /** A bean, whose JSON follows its getters and whose schema follows its fields. */
+  @JsonPropertyOrder(alphabetic = true) // The order of getters differs between runs, which would change the capture.
   public static class Customer extends Entity {
     private boolean isActive;
     private int version;
