@@ -82,6 +82,12 @@ it("confirms neither name if producers disagree on one", () => {
   ]);
 });
 
+it("finds a subclass's name and a renamed field beside a map that no sample has", () => {
+  const fields = [nullable("id", "int"), nullable("reference", "string"), nullable("meta", MAP)];
+  const found = fieldsOf(fields, '{"type":"a","id":1,"ref":"a"} {"type":"b","id":2}');
+  expect(found.map((line) => line.split(":")[0])).toEqual(["type", "id", "ref", "reference", "meta"]);
+});
+
 it("does not take a getter's number for a time that no sample has", () => {
   expect(fieldsOf([nullable("shippedAt", INSTANT)], '{"total":19.90}')).toEqual([
     "total: z.number().nullable() // unconfirmed",

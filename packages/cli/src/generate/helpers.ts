@@ -1,7 +1,6 @@
 // The conversions that a generated file declares if it needs them. Each accepts its own output, which Jackson reads too.
 
 export type HelperName =
-  | "decimal"
   | "digits"
   | "isoDay"
   | "isoTime"
@@ -18,10 +17,6 @@ interface Helper {
 
 /** In the order in which a file declares them. */
 export const HELPERS: Readonly<Record<HelperName, Helper>> = {
-  decimal: {
-    source: `/** Rounds beyond about 15 digits. */
-const decimal = z.union([z.number(), z.bigint().transform(Number)]);`,
-  },
   instant: {
     source: `/** Reads seconds since 1970 or ISO 8601, to the millisecond. Sends ISO 8601. */
 const instant = z.union([

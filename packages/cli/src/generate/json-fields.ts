@@ -103,6 +103,7 @@ function recordOf(record: AvroRecord, samples: readonly Fields[], { client, reti
   const extras = withoutData(
     tooMany ? [] : others.map(([key, found]) => extraOf(key, found, samples.length, unseen, client)),
     unseen,
+    keys.size > 0,
   );
   // Java always writes a primitive, so a publisher must not set it under a name that the samples lack.
   const renamed = new Set(extras.flatMap(({ candidates }) => (candidates.length === 1 ? candidates : [])));
@@ -126,7 +127,7 @@ function pairByName(fields: readonly AvroField[], values: ReadonlyMap<string, un
   const names = new Set(fields.map(({ name }) => name));
   const free = new Map([...values.keys()].filter((key) => !names.has(key)).map((key) => [simplified(key), key]));
   const keys = new Map<AvroField, string[]>();
-  // A field without its own name in the samples has the better claim to a similar one.
+  // A field without its own name in the samples is matched with a similar one first.
   for (const field of fields.toSorted((a, b) => Number(values.has(a.name)) - Number(values.has(b.name)))) {
     const similar = [field.name, ...field.aliases].map(simplified).find((name) => free.has(name)) ?? "";
     const found = [free.get(similar), values.has(field.name) ? field.name : undefined].filter(
@@ -144,7 +145,7 @@ function nameNoteOf(field: AvroField, name: string, keys: readonly string[] | un
     return client === "java" && /^is[A-Z]/.test(name)
       ? 'If the class has a getter for it, its JSON name has no "is".'
       : "";
-  return keys.length > 1 ? `Some samples have ${keys[0]}. If those are the owner's, it ignores this field.` : "";
+  return keys.length > 1 ? `Some samples have ${keys[0]}. If the owner sent those, it ignores this field.` : "";
 }
 
 /** A key that the schema lacks gets the type of the unseen fields that fit its values, if they agree on one. */
@@ -182,14 +183,12 @@ function extraOf(
 }
 
 /** Drops the keys that may be data. `@JsonAnyGetter` and `@JsonValue` write the entries of a map as if they were fields. */
-function withoutData(extras: readonly Extra[], unseen: readonly AvroField[]): Extra[] {
-  const hasMap = unseen.some(({ schema }) => isMap(schema));
+function withoutData(extras: readonly Extra[], unseen: readonly AvroField[], hasOwnFields: boolean): Extra[] {
+  const isOnlyMap = !hasOwnFields && unseen.some(({ schema }) => isMap(schema));
   const occasional = extras.filter(({ isInEverySample }) => !isInEverySample);
   return extras.filter(({ field, candidates, isInEverySample }) => {
     const mayBeRenamed = candidates.some(({ schema }) => !isMap(schema));
-    const isField = isInEverySample
-      ? mayBeRenamed || !hasMap
-      : mayBeRenamed && !hasMap && occasional.length <= unseen.length;
+    const isField = isInEverySample ? mayBeRenamed || !isOnlyMap : mayBeRenamed && occasional.length <= unseen.length;
     return isField && FIELD_NAME.test(field.name);
   });
 }

@@ -85,8 +85,7 @@ const NON_FINITE: Form = {
   fits: (sample) => isNumber(sample) || isNonFinite(sample),
 };
 const EXACT_DECIMAL: Form = {
-  code: "decimal",
-  helper: "decimal",
+  ...NUMBER,
   fits: (sample) => isNumber(sample) && significantDigits(decimalText(sample) ?? String(sample)) <= EXACT_DIGITS,
 };
 const DECIMALS = [EXACT_DECIMAL, { ...ANY_NUMBER, note: "Some samples have more digits than a number keeps." }, STRING];

@@ -11,6 +11,8 @@ import { compareEntries } from "../messages/receiving.ts";
 import { decodeTextFile, readInput } from "../text-file.ts";
 
 const MAX_BYTES = 16 * 1024 * 1024;
+/** Other partitions may be empty, and each one costs several requests. */
+const MIN_PER_PARTITION = 50;
 /** A tiny message counts as this much, so that the limit also bounds their number. */
 const MIN_MESSAGE_BYTES = 256;
 
@@ -30,9 +32,11 @@ export async function sampleTopic(
 ): Promise<Samples> {
   const messages: Message<Codec>[] = [];
   const budget = { bytes: MAX_BYTES };
-  for (const partition of partitions) {
-    if (messages.length === count || budget.bytes <= 0 || isNonPersistent(partition)) break;
-    for (const message of await recentMessages(context, partition, count - messages.length, budget))
+  for (const [index, partition] of partitions.entries()) {
+    const remaining = count - messages.length;
+    if (remaining === 0 || budget.bytes <= 0 || isNonPersistent(partition)) break;
+    const share = Math.max(MIN_PER_PARTITION, Math.ceil(remaining / (partitions.length - index)));
+    for (const message of await recentMessages(context, partition, Math.min(share, remaining), budget))
       messages.push(message);
   }
   const writerOf = (message: Message<Codec>): SchemaInfo | undefined => unlessThrown(() => message.value?.schema.info);

@@ -58,12 +58,12 @@ export function keepingOtherSchema<R>(
     if (canRead(latest, form) || canRead(probe, latest)) return declare(latest);
     // BACKWARD would register this form, and FULL refuses it.
     if (target.strategy !== undefined) return declareUnder(await target.strategy(), form);
-    // Only a refusal names the strategy. Every strategy refuses the probe, except ALWAYS_COMPATIBLE, which locks no one out.
+    // Only a refusal names the strategy. Every strategy refuses the probe, except ALWAYS_COMPATIBLE, which checks no consumer.
     try {
       return await declare(probe);
     } catch (refusal) {
       if (!hasCode(refusal, "INCOMPATIBLE_SCHEMA")) throw refusal;
-      // With auto-update off, the refusal names no strategy. The producer must connect, because `apply` registers nothing.
+      // With auto-update off, the refusal names no strategy. Assume BACKWARD, under which `apply` adds no version.
       return declareUnder(strategyOf(refusal.serverMessage ?? "") ?? "BACKWARD", form);
     }
   };

@@ -113,6 +113,22 @@ describe.each(Object.entries(READERS))("a field that is missing, in %s", (_, rea
       expect(() => read(union, `{"id":"a","amount":${amount}}`)).toThrow(TypeError);
   });
 
+  it("does not turn an invalid value into another branch that differs only inside", () => {
+    const branches = [{ amount: z.int() }, { reason: z.string().nullable() }].map((fields) =>
+      z.object({ p: z.object(fields) }),
+    );
+    expect(() => read(z.union(branches), '{"p":{"amount":"12"}}')).toThrow(TypeError);
+  });
+
+  it("is null in a union after the owner has added a field", () => {
+    const union = z.union([
+      z.object({ k: z.literal("a"), x: z.int().nullable() }),
+      z.object({ k: z.literal("b") }),
+      z.null(),
+    ]);
+    expect(read(union, '{"k":"a","added":1}')).toEqual({ k: "a", x: null });
+  });
+
   it("is null in a coerced field that allows null", () => {
     expect(read(z.object({ a: z.coerce.number().nullable() }), "{}")).toEqual({ a: null });
   });

@@ -153,6 +153,20 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     expect(await versionsOf(topic)).toBe(3);
   });
 
+  behaviour("repairs a replaced schema once the topic's schemas are deleted", async (context) => {
+    const { client, join } = await setUp(context, "BACKWARD");
+    const { name } = await join(widened);
+    const listen = () => client.subscribe({ topic: name, subscription: "owner", schema: java });
+    const pin = () =>
+      client.createProducer({ topic: defineTopic({ name, validator: added, avroDefinition: definition }) });
+    await context.admin.schemas.createSchema(name, Schema.json({ validator: widened }));
+    await pin();
+    await expect(listen()).rejects.toMatchObject({ code: "INCOMPATIBLE_SCHEMA" });
+    await context.admin.schemas.deleteSchema(name);
+    await pin();
+    await listen();
+  });
+
   behaviour("still evolves a topic that has a version from a validator", async (context) => {
     const { client, versionsOf } = await setUp(context, "BACKWARD");
     const topicWith = (validator: z.ZodObject) => defineTopic({ name: context.topic, validator });

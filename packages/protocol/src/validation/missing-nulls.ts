@@ -31,7 +31,7 @@ export function withMissingNulls(
   const stored = parse();
   const nulls = new Map<string, Path>();
   const tried = new Set<string>();
-  const unions: Path[] = [];
+  const rejected: Path[] = [];
   const parseWith = (fill: (id: string) => unknown): unknown => {
     const value = parse();
     for (const [id, path] of nulls) Object(valueAt(value, path.slice(0, -1)))[`${path.at(-1)}`] = fill(id);
@@ -40,7 +40,7 @@ export function withMissingNulls(
   /** Returns whether it has changed any null. */
   const adjust = (result: ValidationResult): boolean => {
     const [triedCount, nullCount] = [tried.size, nulls.size];
-    for (const path of missingPaths(result.issues?.filter((issue) => !refusesNull(issue)) ?? [], stored, unions)) {
+    for (const path of missingPaths(result.issues?.filter((issue) => !refusesNull(issue)) ?? [], stored, rejected)) {
       const id = JSON.stringify(path);
       // A field that also refuses null is reported as missing.
       if (tried.has(id)) nulls.delete(id);
@@ -54,10 +54,13 @@ export function withMissingNulls(
     if (![...nulls.keys()].every(isKept)) check(parseWith((id) => (isKept(id) ? null : probe(() => nulls.delete(id)))));
     return hasChanged();
   };
+  /** An invalid value of one branch may fit another with nulls. That branch would drop the invalid field. */
+  const dropsRejected = (output: unknown): boolean =>
+    rejected.some((path) => (valueAt(stored, path) ?? null) !== null && valueAt(output, path) === undefined);
   try {
     let result = failure;
     for (let round = 0; round < MAX_ROUNDS; round++) {
-      if (!adjust(result)) return result.issues || keepsFields(stored, result.value, unions) ? result : failure;
+      if (!adjust(result)) return result.issues || !dropsRejected(result.value) ? result : failure;
       if (nulls.size === 0) break;
       result = read(() => parseWith(() => null));
     }
@@ -67,19 +70,12 @@ export function withMissingNulls(
   return failure;
 }
 
-/** An invalid value of one branch may fit another with nulls. That branch would drop some of its fields. */
-function keepsFields(stored: unknown, output: unknown, unions: readonly Path[]): boolean {
-  const keeps = (before: unknown, after: unknown): boolean =>
-    !isContainer(before) || Object.keys(before).every((key) => isContainer(after) && key in after);
-  return unions.every((path) => keeps(valueAt(stored, path), valueAt(output, path)));
-}
-
 /**
  * Returns the paths of the missing fields that issues name.
  *
- * @param entered receives the paths of the unions that contain those fields
+ * @param rejected receives the paths of the stored values that an issue names, also in a branch of a union
  */
-function missingPaths(issues: readonly DetailedIssue[], stored: unknown, entered: Path[]): Path[] {
+function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejected: Path[]): Path[] {
   // The branches of a recursive Zod union share their issues, so visiting each use would take exponential time.
   const unions = new Map<object, (Path | undefined)[]>();
 
@@ -93,6 +89,7 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown, entered
     const { errors = [], unionErrors = [] } = issue;
     const known = unions.get(issue.errors ?? issue);
     if (known !== undefined) return known;
+    rejected.push(path);
     // The paths of Zod 4 start at the union, and those of Zod 3 and ArkType at the root.
     const branches = [
       ...errors.map((each) =>
@@ -102,7 +99,6 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown, entered
     ].filter((paths) => paths.every(Boolean));
     // If several branches only lack fields, nulls could select the wrong one, and drop the fields of the right one.
     const found = branches.length === 1 ? branches.flat() : [undefined];
-    if (branches.length === 1) entered.push(path);
     unions.set(issue.errors ?? issue, found);
     return found;
   }

@@ -150,6 +150,7 @@ onEachBroker(
         const { source, stderr } = await generate(context, [topic, "--count", "20"]);
         expect(stderr).toBe('Sampled 20 messages. Check the 2 fields marked "unconfirmed".\n');
         expect(source.match(/\w+(?=:.*\/\/ unconfirmed)|stray/g)).toEqual(["early", "second"]);
+        expect((await generate(context, [topic])).source.match(/\w+(?=:.*\/\/ unconfirmed)/g)).toBeNull();
         const all = await generate(context, [topic, "--count", "1000"]);
         expect([all.stderr, all.source.includes("stray")]).toEqual([
           expect.stringMatching(/^Sampled 301 messages, and skipped 1 .*\)\.\n$/),
@@ -176,7 +177,7 @@ onEachBroker(
     );
 
     behaviour(
-      "reads each millisecond of an instant exactly, and a decimal of any size",
+      "reads each millisecond of an instant exactly",
       async (context) => {
         await replay(context.connect(), context.topic, orders);
         const { definition } = await generate(context, [context.topic, "--samples", "-"], orders.theirs[0]?.data);
@@ -187,7 +188,6 @@ onEachBroker(
             expect(placedAt.getTime()).toBe(seconds * 1000 + millis);
           }
         }
-        expect(read('"total":12345678901234567890').total).toBe(Number(12345678901234567890n));
       },
       ...LONG,
     );
