@@ -126,7 +126,20 @@ it.each<[unknown, string]>([
   [{ type: "long", logicalType: "timestamp-micros" }, "1.500000000"],
   [{ type: "int", logicalType: "date" }, "[2025,3,1]"],
   [{ type: "int", "java-class": "java.lang.Character" }, '"x"'],
-  [{ type: "array", items: { ...INNER, name: "org.apache.avro.reflect.PairIntegerString" } }, '{"2":"a","1":"b"}'],
+  [
+    {
+      type: "array",
+      items: {
+        type: "record",
+        name: "org.apache.avro.reflect.PairIntegerString",
+        fields: [
+          { name: "key", type: "int" },
+          { name: "value", type: "string" },
+        ],
+      },
+    },
+    '{"2":"a","1":"b"}',
+  ],
   ["double", '"NaN"'],
 ])("publishes the JSON that Java writes for %j", async (type, text) => {
   const parser = new Parser(

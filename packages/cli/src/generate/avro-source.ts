@@ -21,23 +21,17 @@ export function declareAvroType(file: SourceFile, root: AvroSchema): string {
   const names = new Map<AvroRecord | AvroEnum, string>();
 
   function typeOf(schema: AvroSchema): string {
-    switch (schema.type) {
-      case "record":
-      case "enum":
-        return names.get(schema) ?? declare(schema);
-      case "array":
-        return schema.items.type === "union" ? `(${typeOf(schema.items)})[]` : `${typeOf(schema.items)}[]`;
-      case "map":
-        return `Record<string, ${typeOf(schema.values)}>`;
-      case "union": {
-        const named = (branch: AvroSchema): string => `{ ${propertyName(branchName(branch))}: ${typeOf(branch)} }`;
-        const values = schema.types.filter(({ type }) => type !== "null").map(isWrapped(schema) ? named : typeOf);
-        return [...new Set(values), ...(values.length < schema.types.length ? ["null"] : [])].join(" | ") || "never";
-      }
-      default:
-        if (conversionOf(schema) === undefined) return SCALARS[schema.type];
-        return schema.props["logicalType"] === "timestamp-millis" ? "Date" : "string";
+    if (schema.type === "record" || schema.type === "enum") return names.get(schema) ?? declare(schema);
+    if (schema.type === "map") return `Record<string, ${typeOf(schema.values)}>`;
+    if (schema.type === "array")
+      return schema.items.type === "union" ? `(${typeOf(schema.items)})[]` : `${typeOf(schema.items)}[]`;
+    if (schema.type === "union") {
+      const named = (branch: AvroSchema): string => `{ ${propertyName(branchName(branch))}: ${typeOf(branch)} }`;
+      const values = schema.types.filter(({ type }) => type !== "null").map(isWrapped(schema) ? named : typeOf);
+      return [...new Set(values), ...(values.length < schema.types.length ? ["null"] : [])].join(" | ") || "never";
     }
+    if (conversionOf(schema) === undefined) return SCALARS[schema.type];
+    return schema.props["logicalType"] === "timestamp-millis" ? "Date" : "string";
   }
 
   function declare(schema: AvroRecord | AvroEnum): string {

@@ -18,13 +18,13 @@ export interface Form {
   /** The first one that applies to all samples replaces the note. */
   readonly caveats?: readonly Caveat[];
   /** Whether a sample has this form. It is never null. */
-  fits(sample: unknown): boolean;
+  readonly fits: (sample: unknown) => boolean;
 }
 
 interface Caveat {
   readonly note: string;
   readonly isUnconfirmed?: boolean;
-  applies(sample: unknown): boolean;
+  readonly applies: (sample: unknown) => boolean;
 }
 
 const DAY = String.raw`\d{4}-\d\d-\d\d`;
@@ -184,7 +184,11 @@ function plainFormsOf(schema: AvroSchema, client: Client): readonly Form[] {
       return [client === "java" ? BASE64 : STRING];
     case "enum":
       return enumFormsOf(schema, client);
-    default:
+    case "null":
+    case "record":
+    case "array":
+    case "map":
+    case "union":
       return [];
   }
 }

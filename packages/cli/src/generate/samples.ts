@@ -4,6 +4,7 @@ import { type SchemaInfo, unpackKeyValue, unpackKeyValueSchema } from "@pulsewir
 import { isNonPersistent, isRecord, isScalable, reasonOf, unlessThrown } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT } from "../errors.ts";
+import { fromBase64 } from "../messages/base64.ts";
 import type { Codec } from "../messages/codec.ts";
 import { parseWithDecimals, splitValues } from "../messages/json-text.ts";
 import { openReader, storedMessages } from "../messages/reading.ts";
@@ -127,6 +128,6 @@ export async function sampleFile(context: Context, file: string, count: number, 
 function withoutEnvelope(json: unknown): unknown {
   if (!isRecord(json) || !["messageId", "topic", "publishTime", "properties"].every((name) => name in json))
     return json;
-  const exact = Buffer.from(String(json["valueBase64"] ?? ""), "base64").toString();
+  const exact = Buffer.from(fromBase64(json["valueBase64"]) ?? []).toString();
   return unlessThrown(() => parseWithDecimals(exact)) ?? json["value"] ?? null;
 }

@@ -39,7 +39,10 @@ export function compile(files: readonly Generated[], compiler = "typescript"): P
   const tsc = join(createRequire(COMPILERS).resolve(`${compiler}/package.json`), "../bin/tsc");
   const compilerOptions = {
     ...Object.fromEntries(STRICT.map((name) => [name, true])),
-    ...{ noEmit: true, module: "nodenext", target: "es2023", types: ["node"] },
+    noEmit: true,
+    module: "nodenext",
+    target: "es2023",
+    types: ["node"],
   };
   const project = join(files[0]?.file ?? "", "../tsconfig.json");
   return writeFile(project, JSON.stringify({ compilerOptions, files: files.map(({ file }) => file) })).then(

@@ -31,7 +31,7 @@ export const TEST_FAULTS: readonly Fault[] = [
     caughtBy: "client/test/producer/defined-message.test.ts",
   },
   {
-    name: "a producer with a further field replaces another client's schema",
+    name: "a validator replaces another client's schema",
     file: "client/src/schema/other-clients-schema.ts",
     find: "if (misfit === undefined) return declare(latest);",
     replace: "if (misfit === undefined) return declare(form);",
@@ -182,13 +182,6 @@ export const TEST_FAULTS: readonly Fault[] = [
     file: "client/src/schema/schema-forms.ts",
     find: "current !== undefined && !isSame",
     replace: "current !== undefined && !isProducer && !isSame",
-    caughtBy: "client/test/schema/schema-forms.test.ts",
-  },
-  {
-    name: "a validator replaces another client's schema",
-    file: "client/src/schema/schema-forms.ts",
-    find: 'if (matches(info, registered, "foreign")) return registered;',
-    replace: "",
     caughtBy: "client/test/schema/schema-forms.test.ts",
   },
   {

@@ -44,10 +44,10 @@ async function setUp(context: Context, strategy: string) {
     client,
     warnings,
     /** Returns a definition for a new topic that has the owner's schema. */
-    async join<V extends z.ZodObject>(validator: V, schema: Schema<never> = java as never) {
+    join: async (validator: z.ZodObject, schema: Schema<never> = java as never) => {
       const name = context.newTopic();
       await client.createProducer({ topic: name, schema });
-      return defineTopic({ name, validator: validator as z.ZodObject });
+      return defineTopic({ name, validator });
     },
     versionsOf: async ({ name }: { name: string }) => (await context.admin.schemas.getAllSchemas(name)).length,
   };
@@ -226,9 +226,12 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     const page = new PulsarWebSocketClient({ serviceUrl: gateway.url.replace("http", "ws") });
     await page.createReader({ topic: foos });
     await page.subscribe({ topic: foos, subscription: "page" });
-    await client
-      .subscribe({ topic, subscription: "owner", schema: java })
-      .finally(() => page.close().then(gateway.close));
+    try {
+      await client.subscribe({ topic, subscription: "owner", schema: java });
+    } finally {
+      await page.close();
+      await gateway.close();
+    }
   });
 
   behaviour("locks the owner out if it comes first unpinned, until the guide's repair", async (context) => {

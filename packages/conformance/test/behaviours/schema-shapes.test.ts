@@ -190,7 +190,7 @@ onEachBroker("shapes of validators", (behaviour) => {
     expect(await admin.schemas.getAllSchemas(topic)).toHaveLength(1);
     expect(warnings).toEqual([expect.stringContaining('allows null for field "id"')]);
     await expect(start(client, topic, order({ cents: text }))).rejects.toThrow(
-      /"cents" changed its type.*avroDefinition/,
+      /"cents" changed its type.*pulsewire schemas generate/,
     );
     await expect(start(client, `${topic}-2`, foreign("string", null), order({ cents: z.int() }))).rejects.toThrow(
       '"cents" may be missing',

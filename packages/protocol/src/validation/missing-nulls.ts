@@ -13,13 +13,13 @@ const MAX_ROUNDS = 32;
 /** How the caller reads a value. */
 export interface Reading {
   /** Returns a new copy of the stored value. */
-  parse(): unknown;
+  readonly parse: () => unknown;
   /** Validates a value as it is. */
-  check(value: unknown): unknown;
+  readonly check: (value: unknown) => unknown;
   /** Validates and repairs the value that its argument returns. */
-  read(parse: () => unknown): ValidationResult;
+  readonly read: (parse: () => unknown) => ValidationResult;
   /** Saves the trial of a field that is known to refuse null. */
-  refusesNull(issue: ValidationIssue): boolean;
+  readonly refusesNull: (issue: ValidationIssue) => boolean;
 }
 
 /** Reads an invalid value again, with null in each missing field that allows it. */
