@@ -8,7 +8,7 @@ interface CapturedMessage {
   readonly key?: string | undefined;
 }
 
-/** What a topic's owner registered and sent, and what Node sent back. The owner has read all of it correctly. */
+/** A topic's schema, its owner's messages and Node's copies of them. The owner has read all of them correctly. */
 export interface CapturedTopic {
   readonly type: SchemaInfo["type"];
   readonly schemaData: string;

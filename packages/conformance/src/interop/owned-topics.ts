@@ -6,9 +6,9 @@ export interface OwnedTopic {
   readonly schema: string;
   /** The service's names for the values that it sends. */
   readonly samples: readonly string[];
-  /** What a generated definition reads for each sample. */
+  /** The value that a generated definition reads for each sample. */
   readonly values: readonly unknown[];
-  /** What the service prints once Node has sent those values back. */
+  /** The service's text for each of those values, once Node has sent it back. */
   readonly seen: readonly string[];
 }
 
