@@ -37,7 +37,7 @@ export interface Refusal {
   readonly problem: string;
   /** Undefined if another client registered the schema. Its JSON may differ from it, so no advice about fields is safe. */
   readonly remedy: string | undefined;
-  /** Set if that may be so, although the schema could also come from a validator. */
+  /** Set if the schema could come from another client or from a validator. */
   readonly mayBeOtherClient?: boolean | undefined;
 }
 

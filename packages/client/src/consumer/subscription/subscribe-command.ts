@@ -40,9 +40,9 @@ export function isOrdered(type: SubscriptionType): boolean {
  * writers' schemas, so the reader's is neither registered there nor checked.
  */
 export function declaredSchema<T>({ options }: PartitionContext<T>): SchemaInfo | undefined {
-  const { schema } = options;
-  return ((schema.info === undefined ? acceptsAnySchema(schema) : isRetryPartition(options)) ? autoConsume : schema)
-    .info;
+  const { info } = options.schema;
+  const readsAnySchema = info === undefined ? acceptsAnySchema(options.schema) : isRetryPartition(options);
+  return readsAnySchema ? autoConsume.info : info;
 }
 
 export function toSubscribe<T>(
