@@ -53,7 +53,6 @@ export class Client {
   async subscribe(config: ConsumerConfig): Promise<Consumer> {
     const { client, logger } = handles.of(this);
     const { listener } = config;
-    // The listener may be called before `subscribe()` resolves.
     let consumer: Consumer | undefined;
     const wrap = (native: NativeConsumer<Uint8Array>): Consumer => (consumer ??= toConsumer(native));
     try {

@@ -1,4 +1,11 @@
-import { Deferred, type Listener, rejected, type TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import {
+  Deferred,
+  type Listener,
+  rejectedLater,
+  TimeSlice,
+  type TypedEmitter,
+  untilAborted,
+} from "@pulsewire/protocol/internal";
 import {
   AlreadyClosedError,
   InvalidConfigurationError,
@@ -26,6 +33,7 @@ import { ListenerLoop } from "./receiving/listener-loop.ts";
 import { MessageIterator } from "./receiving/message-iterator.ts";
 import { isServingHandlers } from "./receiving/message-listener.ts";
 import { type MessageTaker, takerOf } from "./receiving/message-taker.ts";
+import { refusalOf, YieldingQueue } from "./receiving/yielding-queue.ts";
 
 /**
  * The base of single-partition and multi-topic consumers. Delivers the messages in the subclass's queue through
@@ -40,6 +48,7 @@ export abstract class BaseConsumer<T> {
   readonly #context: ConsumerContext;
   readonly #emitter: TypedEmitter<ConsumerEvents>;
   readonly #recorder: ConsumerStatisticsRecorder;
+  readonly #slice: TimeSlice;
   readonly #ended: Deferred<void> = new Deferred();
   /** With multiple partitions, the parent consumer closes the interceptors. */
   readonly #hasParent: boolean;
@@ -67,6 +76,7 @@ export abstract class BaseConsumer<T> {
     this.#hasParent = hasParent;
     this.#emitter = createEmitter(context.logger);
     this.#recorder = new ConsumerStatisticsRecorder(context.clock);
+    this.#slice = new TimeSlice(context.clock);
     if (hasParent) return;
     const warnings = new ConsumerWarnings(this, context, takerOf(options.messageListener) !== undefined);
     this.#warnings = warnings;
@@ -120,7 +130,7 @@ export abstract class BaseConsumer<T> {
 
   receive(given?: ReceiveOptions): Promise<Message<T>> {
     const options = this.callOptions("receive()", given);
-    if (this.#hasListener) return rejected(this.#listenerError());
+    if (this.#hasListener) return rejectedLater(this.#listenerError());
     if (!isReceiveObserved()) return this.#take(options);
     return receiveWithDiagnostics(
       this.#diagnosed,
@@ -132,14 +142,12 @@ export abstract class BaseConsumer<T> {
 
   batchReceive(given?: CallOptions): Promise<Message<T>[]> {
     const { signal } = this.callOptions("batchReceive()", given);
-    if (this.#hasListener) return rejected(this.#listenerError());
-    this.#batches ??= new BatchReceiver(this.incoming, this.#options.batchReceivePolicy, this.#context.clock);
-    const batches = this.#batches;
-    if (!isReceiveObserved()) return ignoreRejection(batches.receive(signal));
+    if (this.#hasListener) return rejectedLater(this.#listenerError());
+    if (!isReceiveObserved()) return this.#takeBatch(signal);
     return receiveWithDiagnostics(
       this.#diagnosed,
       true,
-      () => ignoreRejection(batches.receive(signal)),
+      () => this.#takeBatch(signal),
       (messages) => messages,
     );
   }
@@ -185,6 +193,7 @@ export abstract class BaseConsumer<T> {
     this.#warnings?.onStateChange({ state: "closing" });
     if (listenerStopped !== undefined) await listenerStopped;
     this.incoming.queue.close(error);
+    this.#slice.stop();
     this.#emitter.emit("stateChange", { state: "closing" });
     const companionClosed = this.#companion?.close();
     await this.shutDown(error);
@@ -219,7 +228,15 @@ export abstract class BaseConsumer<T> {
     const taker = takerOf(messageListener);
     const loop =
       taker ??
-      new ListenerLoop(this.incoming, messageListener, this, this.#emitter, this.#options, this.#context.logger);
+      new ListenerLoop(
+        this.incoming,
+        this.#slice,
+        messageListener,
+        this,
+        this.#emitter,
+        this.#options,
+        this.#context.logger,
+      );
     this.#listener = loop;
     loop.start(this.incoming as Incoming<unknown>, this);
   }
@@ -268,7 +285,10 @@ export abstract class BaseConsumer<T> {
 
   /** The messages to deliver, after any interceptors. */
   get #queue(): MessageQueue<Message<T>> {
-    this.#intercepted ??= this.incoming.interception?.around(this.incoming.queue) ?? this.incoming.queue;
+    if (this.#intercepted === undefined) {
+      const queue = new YieldingQueue(this.incoming.queue, this.#slice);
+      this.#intercepted = this.incoming.interception?.around(queue) ?? queue;
+    }
     return this.#intercepted;
   }
 
@@ -284,9 +304,15 @@ export abstract class BaseConsumer<T> {
   #take({ timeoutMs, signal }: ReceiveOptions): Promise<Message<T>> {
     if (timeoutMs !== undefined && (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs))) {
       const problem = { option: "timeoutMs", given: String(timeoutMs), expected: "a number of milliseconds" };
-      return rejected(new InvalidConfigurationError("receive options", [problem]));
+      return rejectedLater(new InvalidConfigurationError("receive options", [problem]));
     }
     return this.#queue.take({ timeoutMs, signal, onTimeout: this.#createTimeoutError });
+  }
+
+  #takeBatch(signal: AbortSignal | undefined): Promise<Message<T>[]> {
+    const { incoming } = this;
+    this.#batches ??= new BatchReceiver(incoming, this.#slice, this.#options.batchReceivePolicy, this.#context.clock);
+    return refusalOf(incoming.queue, signal) ?? ignoreRejection(this.#batches.receive(signal));
   }
 
   #listenerError(): NotAllowedError {

@@ -43,6 +43,7 @@ import type { Incoming } from "./receiving/incoming.ts";
 import { permitsOfRawEntry } from "./receiving/permits.ts";
 import { ReceivedMessage } from "./receiving/received-message.ts";
 import { ReceiverQueue } from "./receiving/receiver-queue.ts";
+import { refusalOf } from "./receiving/yielding-queue.ts";
 import { ClosedTopicRecovery } from "./subscription/closed-topic-recovery.ts";
 import { FailoverRole } from "./subscription/failover-role.ts";
 import { FirstChunkSearch } from "./subscription/first-chunk-search.ts";
@@ -457,8 +458,9 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
 
   /** Whether there is an unread message. Queries the broker only if necessary. */
   hasMessageAvailable(given?: CallOptions): Promise<boolean> {
-    const call = this.callOptions("hasMessageAvailable()", given);
-    return ignoreRejection(untilAborted(call?.signal, () => this.#position.hasMessageAvailable()));
+    const { signal } = this.callOptions("hasMessageAvailable()", given);
+    const check = (): Promise<boolean> => this.#position.hasMessageAvailable();
+    return refusalOf(this.#queue, signal) ?? ignoreRejection(untilAborted(signal, check));
   }
 
   unsubscribe(given?: UnsubscribeOptions): Promise<void> {

@@ -252,7 +252,7 @@ export class Scheduler implements MessageTaker {
       return false;
     ready.shift();
     if (jobs.length === 0 || source?.incoming.queue.closedWith !== undefined) return true;
-    this.#pacing.onCallStarted(nowMs);
+    this.#pacing.onCallStarted();
     const running = new RunningCall(0, this.#clock, nowMs);
     const call: Call = { jobs, running, isAwaited: true, diagnostics: undefined };
     calls.push(call);

@@ -112,7 +112,7 @@ describe("close", () => {
     await consumer.acknowledge(await consumer.receive());
     consumer.negativeAcknowledge(await consumer.receive());
     consumer.receive({ timeoutMs: 60_000 }).catch(() => {});
-    expect(broker.clock.pendingTimers).toBe(4);
+    expect(broker.clock.pendingTimers).toBe(5);
     await consumer.close();
     expect(broker.clock.pendingTimers).toBe(0);
   });

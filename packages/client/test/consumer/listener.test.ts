@@ -18,6 +18,7 @@ it("close() waits for the listener when a message arrives in the same tick", asy
       await own.acknowledge(message);
     },
   });
+  await broker.clock.advance(0);
   broker.connection.deliver(single(0, "a"));
   const closed = consumer.close();
   expect(await outcome(closed)).toBe("pending");

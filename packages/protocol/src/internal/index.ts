@@ -50,6 +50,7 @@ export * from "./printing.ts";
 export * from "./reader-report.ts";
 export * from "./reason-of.ts";
 export * from "./server-refusal.ts";
+export * from "./time-slice.ts";
 export * from "./timers.ts";
 export * from "./type-guards.ts";
 export * from "./typed-emitter.ts";

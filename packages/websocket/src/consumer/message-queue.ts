@@ -1,4 +1,11 @@
-import { type Clock, Deferred, LinkedQueue, rejected } from "@pulsewire/protocol/internal";
+import {
+  type Clock,
+  Deferred,
+  LinkedQueue,
+  rejectedLater,
+  setImmediate,
+  TimeSlice,
+} from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 
@@ -11,6 +18,7 @@ export type ReceiveOptions = WaitOptions;
  */
 export class MessageQueue<M> {
   readonly #clock: Clock;
+  readonly #slice: TimeSlice;
   readonly #onTaken: (message: M) => void;
   readonly #waiters: LinkedQueue<Deferred<M>> = new LinkedQueue();
   #messages: (M | undefined)[] = [];
@@ -20,6 +28,7 @@ export class MessageQueue<M> {
   /** @param onTaken called as each message is delivered */
   constructor(clock: Clock, onTaken: (message: M) => void) {
     this.#clock = clock;
+    this.#slice = new TimeSlice(clock);
     this.#onTaken = onTaken;
   }
 
@@ -45,8 +54,9 @@ export class MessageQueue<M> {
 
   /** Takes the next message, waiting if necessary. */
   take({ signal, timeoutMs }: ReceiveOptions = {}): Promise<M> {
-    if (this.#closedWith !== undefined) return rejected(this.#closedWith);
-    if (signal?.aborted) return rejected(signal.reason);
+    if (this.#closedWith !== undefined) return rejectedLater(this.#closedWith);
+    if (signal?.aborted) return rejectedLater(signal.reason);
+    if (this.#slice.mustYield()) return this.#slice.afterYield(() => this.take({ signal, timeoutMs }));
     const message = this.#shift();
     if (message !== undefined) return Promise.resolve(message);
     const waiter = new Deferred<M>().ignoreRejection();
@@ -69,7 +79,7 @@ export class MessageQueue<M> {
       return Promise.resolve({ done: true, value: undefined });
     };
     const next = (): Promise<IteratorResult<M, undefined>> => {
-      if (isDone || signal?.aborted) return end();
+      if (isDone) return end();
       return this.take({ signal }).then(
         (value) => ({ done: false, value }),
         (error: unknown) => {
@@ -104,6 +114,7 @@ export class MessageQueue<M> {
   close(error: PulsarError): void {
     this.#closedWith ??= error;
     this.clear();
+    this.#slice.stop();
     for (const waiter of this.#waiters.drain()) waiter.reject(error);
   }
 
@@ -114,6 +125,8 @@ export class MessageQueue<M> {
     this.#taken += 1;
     // Compacts once half is consumed, which keeps the copying linear.
     if (this.#taken >= this.length) this.clear(this.length);
+    // Browsers do their I/O on another thread, and a hidden tab would delay the slice's timer by up to a minute.
+    if (setImmediate !== undefined) this.#slice.start();
     this.#onTaken(message);
     return message;
   }

@@ -39,6 +39,7 @@ import { READER_FIELDS } from "../printed-fields.ts";
 import { ignoreRejection, isAnyTrue, publicCall, settleAll } from "../promises.ts";
 import type { Incoming } from "../receiving/incoming.ts";
 import { takerOf } from "../receiving/message-taker.ts";
+import { refusalOf } from "../receiving/yielding-queue.ts";
 import type { PartitionCursor } from "../subscription/read-position.ts";
 import { chooseSeekTarget } from "../subscription/seek.ts";
 import { isList, toList } from "../to-list.ts";
@@ -257,9 +258,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   /** Whether any partition has an unread message. Queries the brokers only if necessary. */
   hasMessageAvailable(given?: CallOptions): Promise<boolean> {
     const call = this.callOptions("hasMessageAvailable()", given);
-    const { closedWith } = this.#queue;
-    if (closedWith !== undefined) return rejected(closedWith);
-    if (call.signal?.aborted === true) return rejected(call.signal.reason);
+    const refusal = refusalOf(this.#queue, call.signal);
+    if (refusal !== undefined) return refusal;
     if (this.#queue.length > 0) return Promise.resolve(true);
     // A disconnected partition must not delay the result when another has a message.
     return ignoreRejection(isAnyTrue(this.#set.all.map((partition) => partition.hasMessageAvailable(call))));

@@ -1,4 +1,4 @@
-import { type Clock, untilAborted } from "@pulsewire/protocol/internal";
+import { type Clock, type TimeSlice, untilAborted } from "@pulsewire/protocol/internal";
 import { type PulsarError, TimeoutError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ResolvedBatchReceivePolicy } from "./batch-receive-policy.ts";
@@ -10,13 +10,15 @@ import type { Incoming } from "./incoming.ts";
  */
 export class BatchReceiver<T> {
   readonly #incoming: Incoming<T>;
+  readonly #slice: TimeSlice;
   readonly #policy: ResolvedBatchReceivePolicy;
   readonly #clock: Clock;
   readonly #timeoutError: TimeoutError = new TimeoutError("batch receive timed out");
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(incoming: Incoming<T>, policy: ResolvedBatchReceivePolicy, clock: Clock) {
+  constructor(incoming: Incoming<T>, slice: TimeSlice, policy: ResolvedBatchReceivePolicy, clock: Clock) {
     this.#incoming = incoming;
+    this.#slice = slice;
     this.#policy = policy;
     this.#clock = clock;
   }
@@ -28,7 +30,10 @@ export class BatchReceiver<T> {
   receive(signal: AbortSignal | undefined): Promise<Message<T>[]> {
     const startedAtMs = this.#clock.monotonicNow();
     const before = this.#last;
-    const batch = untilAborted(signal, () => before).then(() => this.#collect(startedAtMs, signal));
+    const collect = (): Promise<Message<T>[]> => this.#collect(startedAtMs, signal);
+    const batch = untilAborted(signal, () => before).then(() =>
+      this.#slice.mustYield() ? this.#slice.afterYield(collect) : collect(),
+    );
     // Wait for `before` too, so that aborting a queued call keeps the order. Drop the results to avoid retaining them.
     this.#last = Promise.allSettled([before, batch]).then(() => {});
     return batch;
@@ -77,6 +82,7 @@ export class BatchReceiver<T> {
       bytes += message.data.length;
       batch.push(interception?.beforeConsume(message) ?? message);
     }
+    if (batch.length > 0) this.#slice.start();
     return batch;
   }
 

@@ -1,16 +1,18 @@
 import { AsyncLocalStorage, type AsyncResource } from "node:async_hooks";
-import { Deferred, type Logger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import { Deferred, type Logger, type TimeSlice, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
 import { isDefaultLogger } from "../../faults/default-logger.ts";
 import { failureReasonOf, listenerFailures } from "../../faults/failure-reason.ts";
 import { isKeyGroup } from "../../key-groups.ts";
 import type { Message } from "../../message.ts";
 import { BusyMap } from "../../util/busy-map.ts";
 import { newScope } from "../../util/root-context.ts";
+import { nextTurn } from "../../util/sleep.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
 import { callListener } from "../diagnostics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { Incoming } from "./incoming.ts";
 import { type MessageListener, mayClose } from "./message-listener.ts";
+import { YieldingQueue } from "./yielding-queue.ts";
 
 interface Call {
   readonly loop: object;
@@ -26,6 +28,7 @@ const running: AsyncLocalStorage<Call> = new AsyncLocalStorage();
  */
 export class ListenerLoop<T> {
   readonly #incoming: Incoming<T>;
+  readonly #slice: TimeSlice;
   readonly #listener: MessageListener<T>;
   readonly #consumer: Consumer<T>;
   readonly #emitter: TypedEmitter<ConsumerEvents>;
@@ -46,6 +49,7 @@ export class ListenerLoop<T> {
 
   constructor(
     incoming: Incoming<T>,
+    slice: TimeSlice,
     listener: MessageListener<T>,
     consumer: Consumer<T>,
     emitter: TypedEmitter<ConsumerEvents>,
@@ -54,6 +58,7 @@ export class ListenerLoop<T> {
   ) {
     this.#logger = logger;
     this.#incoming = incoming;
+    this.#slice = slice;
     this.#listener = listener;
     this.#consumer = consumer;
     this.#emitter = emitter;
@@ -87,7 +92,9 @@ export class ListenerLoop<T> {
 
   async #run(): Promise<void> {
     const { signal } = this.#stop;
-    const { queue } = this.#incoming;
+    const queue = new YieldingQueue(this.#incoming.queue, this.#slice);
+    // The caller of `subscribe()` gets the consumer first, because the listener may refer to it.
+    await nextTurn();
     while (!signal.aborted) {
       if (this.#held >= this.#concurrency) {
         await this.#freed();
@@ -124,19 +131,28 @@ export class ListenerLoop<T> {
     }
   }
 
+  /** Leaves the finished call's context, so that the next call does not inherit what that one set. */
+  #resume(key: string): void {
+    this.#scope.runInAsyncScope(() => this.#callInOrder(key, this.#nextOf(key)));
+  }
+
   #callInOrder(key: string, first: Message<T> | undefined): void {
-    // Leaves the finished call's context, so that the next call does not inherit what that one set.
-    const resume = (): void => this.#scope.runInAsyncScope(() => this.#callInOrder(key, this.#nextOf(key)));
+    const resume = (): void => this.#resume(key);
     let message = first;
     while (message !== undefined && this.#call(message, resume)) message = this.#nextOf(key);
   }
 
-  /** Takes the next message that waits for the key, or else frees the key. */
+  /** Takes the next message that waits for the key, or else frees the key. After a yield, it continues by itself. */
   #nextOf(key: string): Message<T> | undefined {
     const waiting = this.#waiting.get(key) ?? [];
+    if (waiting.length > 0 && this.#slice.mustYield()) {
+      void this.#slice.afterYield(() => this.#resume(key));
+      return undefined;
+    }
     for (let next = waiting.shift(); next !== undefined && !this.#stop.signal.aborted; next = waiting.shift()) {
+      this.#slice.start();
       if (this.#incoming.partitionOf(next)?.handOver(next) === true) return next;
-      this.#held -= 1;
+      this.#free();
     }
     this.#waiting.delete(key);
     return undefined;
@@ -197,6 +213,10 @@ export class ListenerLoop<T> {
 
   #done(call: Call): void {
     this.#stopAwaiting(call);
+    this.#free();
+  }
+
+  #free(): void {
     this.#held -= 1;
     const onFreed = this.#onFreed;
     this.#onFreed = undefined;

@@ -35,8 +35,8 @@ export class MessageIterator<T> implements AsyncIterableIterator<Message<T>> {
   }
 
   #next(): Promise<IteratorResult<Message<T>, undefined>> {
-    if (this.#isDone || this.#signal.aborted) return this.return();
-    const message = this.#queue.tryTake();
+    if (this.#isDone) return this.return();
+    const message = this.#signal.aborted ? undefined : this.#queue.tryTake();
     if (message === undefined) return ignoreRejection(this.#wait());
     return Promise.resolve({ done: false, value: message });
   }

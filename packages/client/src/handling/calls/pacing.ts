@@ -1,30 +1,27 @@
-import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { type Clock, type Timer, TimeSlice } from "@pulsewire/protocol/internal";
 import type { Jobs } from "../jobs/job.ts";
 import type { RateLimit } from "./rate-limit.ts";
-
-/** Handlers that never wait for I/O yield this often. Otherwise acknowledgements and a lost partition would wait too. */
-const TIME_SLICE_MS = 20;
 
 /** Delays a scheduler's next call for the rate limit, or to let the event loop run. */
 export class Pacing {
   readonly #clock: Clock;
   readonly #rate: RateLimit | undefined;
   readonly #onDue: () => void;
+  readonly #slice: TimeSlice;
   #rateTimer: Timer | undefined;
   /** The call whose wait for the rate limit has just ended. */
   #reserved: Jobs | undefined;
-  #sliceTimer: Timer | undefined;
-  #sliceEndMs = Number.POSITIVE_INFINITY;
 
   /** @param onDue called when a delayed call may start */
   constructor(clock: Clock, rate: RateLimit | undefined, onDue: () => void) {
     this.#clock = clock;
     this.#rate = rate;
     this.#onDue = onDue;
+    this.#slice = new TimeSlice(clock, onDue);
   }
 
   mustYield(nowMs: number): boolean {
-    return nowMs > this.#sliceEndMs;
+    return this.#slice.mustYield(nowMs);
   }
 
   /** Returns whether the rate limit lets the call start now. If it does not start in `onDue`, it loses its reservation. */
@@ -35,16 +32,14 @@ export class Pacing {
     return waitMs <= 0;
   }
 
-  onCallStarted(nowMs: number): void {
-    if (this.#sliceTimer !== undefined) return;
-    this.#sliceEndMs = nowMs + TIME_SLICE_MS;
-    this.#sliceTimer = this.#clock.setTimeout(this.#onSliceEnded, TIME_SLICE_MS / 2);
+  onCallStarted(): void {
+    this.#slice.start();
   }
 
   stop(): void {
-    for (const timer of [this.#rateTimer, this.#sliceTimer]) this.#clock.clearTimeout(timer);
-    this.#rateTimer = this.#sliceTimer = undefined;
-    this.#sliceEndMs = Number.POSITIVE_INFINITY;
+    this.#clock.clearTimeout(this.#rateTimer);
+    this.#rateTimer = undefined;
+    this.#slice.stop();
   }
 
   #onRateAllows(jobs: Jobs): void {
@@ -53,10 +48,4 @@ export class Pacing {
     this.#onDue();
     this.#reserved = undefined;
   }
-
-  readonly #onSliceEnded = (): void => {
-    this.#sliceTimer = undefined;
-    this.#sliceEndMs = Number.POSITIVE_INFINITY;
-    this.#onDue();
-  };
 }

@@ -1,4 +1,4 @@
-import { Deferred } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, TimeSlice } from "@pulsewire/protocol/internal";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { TableChange } from "./table-view.ts";
 
@@ -9,6 +9,7 @@ type Result<T> = IteratorResult<TableChange<T>, undefined>;
  * collapse into the latest value.
  */
 export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
+  readonly #slice: TimeSlice;
   readonly #lookUp: (key: string) => T | undefined;
   readonly #onEnd: (stream: ChangeStream<T>) => void;
   /** Maps each changed key to whether it existed the last time the iterator could have seen it. */
@@ -22,7 +23,8 @@ export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
   #failure: { readonly error: unknown } | undefined;
 
   /** @param onEnd called once when the stream ends */
-  constructor(lookUp: (key: string) => T | undefined, onEnd: (stream: ChangeStream<T>) => void) {
+  constructor(clock: Clock, lookUp: (key: string) => T | undefined, onEnd: (stream: ChangeStream<T>) => void) {
+    this.#slice = new TimeSlice(clock);
     this.#lookUp = lookUp;
     this.#onEnd = onEnd;
   }
@@ -45,11 +47,13 @@ export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
   }
 
   next(): Promise<Result<T>> {
+    if (this.#slice.mustYield()) return this.#slice.afterYield(() => this.next());
     this.#unread ??= this.#changed.keys();
     const { value: key } = this.#unread.next();
     if (key === undefined) this.#unread = undefined;
     else {
       this.#changed.delete(key);
+      this.#slice.start();
       return Promise.resolve({ done: false, value: this.#toChange(key) });
     }
     // The table may fail before the caller awaits this promise.
@@ -71,6 +75,7 @@ export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
     this.#failure = failure;
     this.#changed.clear();
     this.#unread = undefined;
+    this.#slice.stop();
     this.#onEnd(this);
     for (const call of this.#waiting.drain()) this.#settle(call);
   }

@@ -126,6 +126,7 @@ export class ReaderTableView<T> implements TableView<T> {
     const { signal } = callOptions("changes()", given, this.#context.logger);
     const stopListening = onAbort(signal, () => stream.end());
     const stream = new ChangeStream<T>(
+      this.#context.clock,
       (key) => this.#entries.get(key),
       () => {
         this.#streams.delete(stream);

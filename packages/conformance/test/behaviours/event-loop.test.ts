@@ -1,0 +1,108 @@
+import { Deferred } from "@pulsewire/protocol/internal";
+import { expect } from "vitest";
+import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { numbered } from "../../src/suite/receiving.ts";
+import { LISTENERS, SOURCES } from "./ways-to-receive.ts";
+
+type Context = BehaviourContext<BrokerUnderTest>;
+
+const BACKLOG = 8;
+/** Longer than a time slice. */
+const WORK_MS = 21;
+
+/** Returns a function that tells the current turn of the event loop. */
+function countTurns(context: Context): () => number {
+  let turn = 0;
+  let immediate = setImmediate(function count() {
+    turn += 1;
+    immediate = setImmediate(count);
+  });
+  context.onEnd(async () => clearImmediate(immediate));
+  return () => turn;
+}
+
+/** Synchronous work for each message of the backlog. `done` resolves with the most calls in one turn. */
+function busyHandler(context: Context) {
+  const currentTurn = countTurns(context);
+  const turns: number[] = [];
+  const done = new Deferred<number>();
+  const call = (): void => {
+    turns.push(currentTurn());
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WORK_MS);
+    if (turns.length < BACKLOG) return;
+    done.resolve(Math.max(...turns.map((turn) => turns.filter((other) => other === turn).length)));
+  };
+  return { call, done: done.promise };
+}
+
+/** Publishes one batch, so that it fills the receiver queue at once. */
+async function fill({ connect, topic }: Context, keyOf = (_: string) => "k"): Promise<void> {
+  await using producer = await connect().createProducer({ topic });
+  await producer.sendMany(numbered(BACKLOG).map((text) => ({ value: Buffer.from(text), key: keyOf(text) })));
+}
+
+/** The first message can go straight to a waiting call, and then starts no time slice. */
+const MAX_CALLS_IN_A_TURN = 2;
+
+onEachBroker("the event loop", (behaviour) => {
+  for (const [way, open] of Object.entries(SOURCES)) {
+    behaviour(`runs while a loop works through a backlog with ${way}, and after each refusal`, async (context) => {
+      await fill(context);
+      const source = await open(context);
+      const { call, done } = busyHandler(context);
+      for (let count = 0; count < BACKLOG; count++) {
+        await source.next();
+        call();
+      }
+      expect(await done).toBeLessThanOrEqual(MAX_CALLS_IN_A_TURN);
+
+      const currentTurn = countTurns(context);
+      const turnOfRefusal = (signal?: AbortSignal) => source.next(signal).then(() => expect.unreachable(), currentTurn);
+      const expectLaterTurns = async (signal?: AbortSignal): Promise<void> => {
+        const turns = [await turnOfRefusal(signal), await turnOfRefusal(signal), await turnOfRefusal(signal)];
+        expect(new Set(turns).size).toBe(turns.length);
+      };
+      if (!way.includes("drop-in")) await expectLaterTurns(AbortSignal.abort());
+      await source.close();
+      await expectLaterTurns();
+    });
+  }
+
+  for (const [way, start] of Object.entries(LISTENERS)) {
+    behaviour(`runs while ${way} works through a backlog`, async (context) => {
+      await fill(context);
+      const { call, done } = busyHandler(context);
+      await start(context, call);
+      expect(await done).toBeLessThanOrEqual(MAX_CALLS_IN_A_TURN);
+    });
+
+    behaviour(`runs once before ${way} is called, so its creator has the result`, async (context) => {
+      // One partition's backlog arrives while the others still subscribe.
+      await context.admin.topics.createPartitionedTopic(context.topic, BACKLOG);
+      await fill(context, (text) => text);
+      for (let round = 0; round < 3; round++) {
+        let isStarted = false;
+        const firstCall = new Deferred<boolean>();
+        const receiver = await start(context, () => firstCall.resolve(isStarted));
+        isStarted = true;
+        expect(await firstCall.promise).toBe(true);
+        await receiver.close();
+      }
+    });
+  }
+
+  behaviour("runs while a loop works through a table view's changes", async (context) => {
+    const view = await context.connect().createTableView({ topic: context.topic });
+    const changes = view.changes();
+    await fill(context, (text) => text);
+    await view.refresh();
+    const { call, done } = busyHandler(context);
+    for (let count = 0; count < BACKLOG; count++) {
+      await changes.next();
+      call();
+    }
+    expect(await done).toBeLessThanOrEqual(MAX_CALLS_IN_A_TURN);
+  });
+});
