@@ -50,7 +50,18 @@ it("ends the calls that wait for the event loop when the consumer closes", async
   expect(broker.clock.pendingTimers).toBe(0);
 });
 
-it("keeps a listener going if a redelivery drops a key's waiting messages during a yield", async () => {
+it("calls a listener only after the code that awaits its consumer", async () => {
+  const broker = new FakeConsumerBroker();
+  const messageListener = vi.fn();
+  await broker.subscribe({ messageListener });
+  broker.connection.deliver(single(0, "a"));
+  for (let tick = 0; tick < 100; tick++) await Promise.resolve();
+  expect(messageListener).not.toHaveBeenCalled();
+  await flushPromises();
+  expect(messageListener).toHaveBeenCalledOnce();
+});
+
+it("keeps a listener going if a seek drops a key's waiting messages during a yield", async () => {
   const broker = new FakeConsumerBroker();
   const first = new Deferred<void>();
   const values: (string | null)[] = [];
@@ -66,9 +77,9 @@ it("keeps a listener going if a redelivery drops a key's waiting messages during
   first.resolve();
   await flushPromises();
   expect(values).toEqual(["a"]);
-  consumer.redeliverUnacknowledgedMessages();
+  await consumer.seek("latest");
   await broker.clock.advance(10);
-  broker.connection.deliver(single(1, "again", { metadata }));
+  broker.connection.deliver(single(2, "new", { metadata }));
   await broker.clock.advance(0);
-  expect(values).toEqual(["a", "again"]);
+  expect(values).toEqual(["a", "new"]);
 });
