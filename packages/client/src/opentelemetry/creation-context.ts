@@ -1,5 +1,6 @@
 import {
   type Context,
+  context,
   type Link,
   propagation,
   ROOT_CONTEXT,
@@ -32,11 +33,16 @@ export function withContextOf(message: Message<unknown>, base: Context): Context
 }
 
 /** Injects a context into a copy of the message. Returns the original if there is nothing to inject. */
-export function injectContext<T>(message: ProducerMessage<T>, context: Context): ProducerMessage<T> {
+export function injectContext<T>(message: ProducerMessage<T>, creation: Context): ProducerMessage<T> {
   // Leave invalid properties for the producer to reject.
   if (message.properties !== undefined && !isContainer(message.properties)) return message;
   const carried: Record<string, string> = {};
-  propagation.inject(context, carried);
+  context.with(creation, () => {
+    // Sentry 11 injects only the active context, which its context manager derives from the given one.
+    // Without a context manager, the root context stays active.
+    const active = context.active();
+    propagation.inject(active === ROOT_CONTEXT ? creation : active, carried);
+  });
   if (Object.keys(carried).length === 0) return message;
   return { ...message, properties: { ...message.properties, ...carried } };
 }
