@@ -1,8 +1,9 @@
-import { AsyncResource } from "node:async_hooks";
+import type { AsyncResource } from "node:async_hooks";
 import type { MessageId } from "@pulsewire/protocol";
 import { Deferred, onAbort, queueMicrotask, reasonOf } from "@pulsewire/protocol/internal";
 import { SendManyError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
+import { newScope } from "../util/root-context.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import type { SendTarget } from "./send-target.ts";
 
@@ -161,7 +162,7 @@ export class MessageLists {
   }
 
   #pause(list: MessageList): void {
-    this.#paused.set(list, new AsyncResource("PulsarSendMany"));
+    this.#paused.set(list, newScope());
     const signal = list.options?.signal;
     const forget = onAbort(signal, () => this.#abort(list, signal?.reason));
     list.result.promise.then(forget, forget);

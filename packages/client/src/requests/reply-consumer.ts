@@ -1,4 +1,3 @@
-import { AsyncResource } from "node:async_hooks";
 import { isNonPersistent, now, onAbort } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import { internalsOf, retriedRefusalOf } from "../client-internals.ts";
@@ -13,7 +12,7 @@ import type { ProducerMessage } from "../producer-message.ts";
 import type { Problem } from "../readiness/register.ts";
 import type { Schema } from "../schema/schema.ts";
 import { BusyMap } from "../util/busy-map.ts";
-import { inRootContext } from "../util/root-context.ts";
+import { inRootContext, newScope } from "../util/root-context.ts";
 import type { CallerReports } from "./caller-reports.ts";
 import { explainTimeout } from "./explain-timeout.ts";
 import type { PendingRequest, ReplyPacket } from "./pending-request.ts";
@@ -108,7 +107,7 @@ export class ReplyConsumer {
     schema?: Schema<unknown>,
   ): PendingRequest {
     const id = newRequestId(this.#callerId);
-    const context = new AsyncResource("PulsewireRequest");
+    const context = newScope();
     const request: PendingRequest = {
       id,
       topic,
