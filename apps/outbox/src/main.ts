@@ -18,7 +18,7 @@ const client = new PulsarClient({ serviceUrl: PULSAR_SERVICE_URL });
 const stops = await Promise.all(services.map(async ([, start]) => start(pool, client)));
 
 await new Promise((resolve) => {
-  process.once("SIGINT", resolve).once("SIGTERM", resolve);
+  process.on("SIGINT", resolve).on("SIGTERM", resolve);
   console.log("Ready. Press Ctrl-C to stop.");
 });
 

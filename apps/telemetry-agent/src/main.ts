@@ -18,7 +18,7 @@ const producer = await client.createProducer({
 });
 
 const stop = new AbortController();
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => stop.abort());
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => stop.abort());
 
 function publish(measurement: Measurement): void {
   producer.send({ value: measurement, eventTime: measurement.at }).catch((error: unknown) => {

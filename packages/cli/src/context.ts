@@ -1,7 +1,6 @@
-import { constants } from "node:os";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { type Logger, PulsarClient } from "@pulsewire/client";
-import { anySignal, reasonOf, silentLogger } from "@pulsewire/protocol/internal";
+import { anySignal, reasonOf, silentLogger, waitForSignal } from "@pulsewire/protocol/internal";
 import { CommandError, EXIT, Stopped } from "./errors.ts";
 import { type Comparison, compareClusters, lookupTopicOf, type Target } from "./same-cluster.ts";
 import {
@@ -44,15 +43,11 @@ export class Context {
     this.flags = flags;
     this.signal = this.#controller.signal;
     this.terminal = new Terminal(flags.json, this.signal);
-    for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-      const exitCode = 128 + constants.signals[name];
-      // A second signal has its default effect.
-      process.once(name, () => {
-        this.terminal.hint("");
-        this.#controller.abort(new Stopped("interrupted", exitCode));
-        setTimeout(() => process.exit(exitCode), GRACE_MS).unref();
-      });
-    }
+    void waitForSignal().then((exitCode) => {
+      this.terminal.hint("");
+      this.#controller.abort(new Stopped("interrupted", exitCode));
+      setTimeout(() => process.exit(exitCode), GRACE_MS).unref();
+    });
   }
 
   /** Resolved on first use, so that `pulsewire context` can repair broken settings. */

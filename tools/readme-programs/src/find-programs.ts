@@ -72,7 +72,7 @@ const options = { client: { serviceUrl: "pulsar://localhost:6650" }, server: { s
 class AppModule {}
 const service = await NestFactory.createMicroservice(AppModule, PulsarModule.microservice());
 await service.listen();
-process.once("SIGTERM", () => service.close());
+process.on("SIGTERM", () => service.close());
 `;
 
 /** Returns the definition, the service and the Express API of the guide to requests as one program. */

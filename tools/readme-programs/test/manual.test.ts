@@ -51,6 +51,16 @@ it("names earlier releases only in upgrading.md", () => {
   expect(naming).toEqual(["upgrading.md"]);
 });
 
+// signal-exit, which execa uses, ends the process if a signal's other listeners have removed themselves.
+it("has no page or sample that listens for a signal with once()", () => {
+  const paths = ["*.md", "apps/*/src/*", "packages/*/src/*", "scripts/add", ":!packages/conformance"];
+  const files = execFileSync("git", ["ls-files", "--", ...paths], { cwd: repository, encoding: "utf8" })
+    .trim()
+    .split("\n");
+  const listensOnce = /\.(once|prependOnceListener)\(\s*["'`]SIG|\bprocess\s*\.once\(\s*\w|\bonce\(process,/u;
+  expect(files.filter((file) => listensOnce.test(readFileSync(join(repository, file), "utf8")))).toEqual([]);
+});
+
 it("has every page and heading that a source file mentions", () => {
   const search = (pattern: string, ...paths: string[]): string[] =>
     execFileSync("git", ["grep", "-IohE", pattern, "--", ...paths], { cwd: repository, encoding: "utf8" })

@@ -9,7 +9,7 @@ const consumer = await client.subscribe({
   subscriptionInitialPosition: "Earliest",
   schema: Schema.string,
 });
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => void client.close()); // ends the loop
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void client.close()); // ends the loop
 
 console.log("waiting for messages (Ctrl-C to stop)");
 for await (const message of consumer) {

@@ -7,7 +7,7 @@ const reader = await client.createReader({
   startMessageId: "earliest", // or "latest", or a message id
   schema: Schema.string,
 });
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => void client.close()); // ends the loop
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void client.close()); // ends the loop
 
 console.log("reading (Ctrl-C to stop)");
 for await (const { messageId, publishTime, value } of reader) {

@@ -19,5 +19,5 @@ const server = createServer((_request, response) => {
 }).listen(port, "127.0.0.1");
 
 for (const signal of ["SIGTERM", "SIGINT"]) {
-  process.once(signal, () => void client.close().then(() => server.close()));
+  process.on(signal, () => void client.close().then(() => server.close()));
 }

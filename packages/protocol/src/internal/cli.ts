@@ -42,15 +42,16 @@ function formatValue(value: unknown): string {
   return JSON.stringify(value, (_key, inner: unknown) => (typeof inner === "bigint" ? inner.toString() : inner));
 }
 
-/** Resolves on the first signal. A second signal exits immediately. */
-export function waitForSignal(): Promise<void> {
+/** Resolves on the first signal, with its exit code. A second signal exits immediately. */
+export function waitForSignal(): Promise<number> {
   return new Promise((resolve) => {
     let isStopping = false;
     for (const [signal, code] of Object.entries(SIGNALS)) {
+      // With `once`, a library's exit hook would find no other listener, and end the process.
       process.on(signal, () => {
         if (isStopping) process.exit(code);
         isStopping = true;
-        resolve();
+        resolve(code);
       });
     }
   });
