@@ -94,6 +94,14 @@ it("warns of decorators and options that have no effect", async () => {
   );
 });
 
+it("warns of a predicate in nonRetriable", async () => {
+  @Controller()
+  class Orders {
+    @PulsarEvent(pulsar.topic(), { nonRetriable: [(() => true) as never] }) store(): void {}
+  }
+  expect(await warningsOf({ controllers: [Orders] })).toEqual([expect.stringContaining("ignores nonRetriable[0]")]);
+});
+
 it("warns of @PulsarEvent if the only server has its own transportId", async () => {
   @Controller()
   class Orders {

@@ -4,6 +4,7 @@ import { NotSupportedError } from "../errors.ts";
 import type { StoppingError } from "./calls/running-call.ts";
 import type { Dispatch } from "./dispatch.ts";
 import { consumerOptionsOf } from "./plan/consumer-options.ts";
+import { unmatchableClassesOf } from "./plan/error-classes.ts";
 import type { HandlingPlan } from "./plan/handling-plan.ts";
 import { explainSubscribeError } from "./reports/explain-subscribe-error.ts";
 import { HandlingState } from "./reports/handling-state.ts";
@@ -37,6 +38,9 @@ export class Processor {
     this.#services = { ...services, statistics: this.statistics, dispatch: createDispatch(this.statistics) };
     this.#scheduler = new Scheduler(plan, this.#services);
     this.consumerOptions = consumerOptionsOf(plan, this.#scheduler);
+    for (const text of unmatchableClassesOf(plan.options.nonRetriable)) {
+      services.reports.onWarning(plan.label, "PULSEWIRE_NEVER_MATCHES", text);
+    }
   }
 
   /** Undefined before {@link subscribe} and after {@link leave}. */

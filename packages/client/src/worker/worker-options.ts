@@ -90,7 +90,7 @@ export interface WorkerSettings<T = Uint8Array, Topic = string>
   readonly retry?: RetryOptions | undefined;
   /** False disables dead-lettering, so failed messages are retried forever, backing off to the maximum delay. */
   readonly deadLetter?: DeadLetterOptions | false | undefined;
-  /** Error classes that dead-letter a message without retries. Default none. */
+  /** Error classes that dead-letter a message without retries. A predicate matches nothing. Default none. */
   readonly nonRetriable?: readonly ErrorClass[] | undefined;
   /**
    * Milliseconds until an attempt fails with TimeoutError and its signal aborts. The wait for a batch to fill does not

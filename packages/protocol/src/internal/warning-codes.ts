@@ -8,6 +8,7 @@ interface Warnings {
   PULSEWIRE_FAILURE_SUMMARY: "Counts the frequent failures that were not printed one by one.";
   PULSEWIRE_IGNORED_OPTION: "An option has no effect. Correct or remove it.";
   PULSEWIRE_MIXED_VERSIONS: "The client is older than the package that uses it. [Upgrade all packages together](../upgrading.md).";
+  PULSEWIRE_NEVER_MATCHES: "An option has a value that can never match, such as a pattern in place of an exact name, or a predicate in place of an error class.";
   PULSEWIRE_REFUSED: "The broker refuses a credential, grant or schema. Apply the printed remedy. No restart is needed.";
   // Connections
   PULSEWIRE_BROKER_UNREACHABLE: "The client cannot connect, and keeps trying. Correct `serviceUrl`, or start a broker with `npx pulsewire broker`.";
@@ -63,7 +64,6 @@ interface Warnings {
   // Express and the gateway
   PULSEWIRE_CALLBACK_RESULT: "A callback such as `authorize` returned an invalid value. The warning lists the valid values.";
   PULSEWIRE_CALLBACK_TIMEOUT: "A callback timed out. Fix it, or raise `callbackTimeoutMs`.";
-  PULSEWIRE_NEVER_MATCHES: "An option has a value that can never match, such as a pattern in place of an exact name.";
   PULSEWIRE_REQUEST_FAILED: "A route failed its readiness check, could not serve a request or lost an accepted message. The code also reports a stream that was closed at the memory limit.";
   PULSEWIRE_ROUNDED_INTEGER: '`express.json()` may have rounded an integer beyond 2^53. Use `express.raw({ type: "json" })` and `losslessJson()`.';
   PULSEWIRE_SEVERAL_SIGNATURES: "A request is signed with several secrets of `hmac()`. If you detect replays by their signature, keep only the newest `secret`.";

@@ -1,3 +1,4 @@
+import { isInstanceOfAny } from "../plan/error-classes.ts";
 import type { ErrorClass } from "../plan/handling-options.ts";
 import { DONE, type Outcome } from "./outcome.ts";
 
@@ -45,6 +46,6 @@ export function outcomeOfError(error: unknown, reason: string, nonRetriable: rea
   const control = controlOf(error);
   if (control?.kind === "skip") return DONE;
   if (control?.kind === "retry") return { kind: "failed", reason, error, delayMs: control.delayMs };
-  const isFatal = control?.kind === "deadLetter" || nonRetriable.some((type) => error instanceof type);
+  const isFatal = control?.kind === "deadLetter" || isInstanceOfAny(error, nonRetriable);
   return { kind: isFatal ? "fatal" : "failed", reason, error };
 }

@@ -206,7 +206,7 @@ function isShared(type: string): boolean {
   return type === "Shared" || type === "Key_Shared";
 }
 
-/** Checks each class, because a circular import in the application can leave one undefined. */
+/** An entry that is not a class only causes a warning, when the handler starts. */
 function areClasses(value: unknown): value is readonly ErrorClass[] {
-  return Array.isArray(value) && value.every((type) => typeof type === "function");
+  return Array.isArray(value);
 }

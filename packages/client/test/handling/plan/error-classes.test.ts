@@ -1,0 +1,62 @@
+import { silentLogger } from "@pulsewire/protocol/internal";
+import { expect, it, vi } from "vitest";
+import { FakeConsumerBroker } from "../../consumer/consumer-fixture.ts";
+import { single } from "../../consumer/entries.ts";
+import { outcome } from "../../test-kit.ts";
+import { create } from "../../worker/worker-fixture.ts";
+
+/** Runs a worker with two attempts whose handler throws `error`. */
+async function run(nonRetriable: readonly unknown[], error: unknown) {
+  const broker = new FakeConsumerBroker();
+  const warn = vi.fn();
+  Object.assign(broker.context, { logger: { ...silentLogger, warn } });
+  const handler = vi.fn(() => Promise.reject(error));
+  const retry = { mode: "inline", maxAttempts: 2, onExhausted: "ack" };
+  await create({ nonRetriable, handler, retry, deadLetter: false }, broker);
+  const warnings = [...warn.mock.calls];
+  broker.connection.deliver(single(0, "a"));
+  await outcome(Promise.resolve());
+  await broker.clock.advance(5000);
+  return { warnings, attempts: handler.mock.calls.length };
+}
+
+const isAny = (): boolean => true;
+
+it.for<[string, unknown]>([
+  ["a predicate", isAny],
+  ["a bound predicate", isAny.bind(null)],
+  ["an async function", async () => true],
+  ["a method", Array.isArray],
+  ["a name", "RangeError"],
+  ["an instance", new RangeError("no such card")],
+  ["null", null],
+  ["undefined", undefined],
+])("warns of %s in nonRetriable, which matches nothing", async ([, entry]) => {
+  expect(await run([TypeError, entry], new RangeError("no such card"))).toMatchObject({
+    warnings: [[expect.stringContaining("ignores nonRetriable[1]"), { code: "PULSEWIRE_NEVER_MATCHES" }]],
+    attempts: 2,
+  });
+});
+
+it("matches a class that follows a predicate", async () => {
+  expect(await run([isAny, RangeError], new RangeError("no such card"))).toMatchObject({ attempts: 1 });
+});
+
+function OldStyleError(): void {}
+
+const isRejected = (error: { response: { status: number } }): boolean => error.response.status === 400;
+const withCheck = (type: object): object => Object.defineProperty(type, Symbol.hasInstance, { value: isRejected });
+const rejected = { response: { status: 400 } };
+
+it.for<[string, unknown, unknown]>([
+  ["a bound class", RangeError.bind(null), new RangeError("no such card")],
+  ["a constructor function", OldStyleError, Object.create(OldStyleError.prototype)],
+  ["a class with Symbol.hasInstance", withCheck(class extends Error {}), rejected],
+  ["a function with Symbol.hasInstance", withCheck(() => {}), rejected],
+])("matches %s without a warning", async ([, entry, error]) => {
+  expect(await run([entry], error)).toEqual({ warnings: [], attempts: 1 });
+});
+
+it("retries an error for which Symbol.hasInstance throws", async () => {
+  expect(await run([withCheck(class extends Error {})], new Error("offline"))).toEqual({ warnings: [], attempts: 2 });
+});
