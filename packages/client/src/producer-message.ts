@@ -49,7 +49,7 @@ export interface ProducerMessage<T> {
   readonly sequenceId?: bigint | number | undefined;
   /** Earliest delivery time, as a Date or milliseconds since the epoch. Shared and Key_Shared subscriptions only. */
   readonly deliverAt?: number | Date | undefined;
-  /** Delivery delay in milliseconds. Cannot be combined with `deliverAt`. */
+  /** Delivery delay in milliseconds. A negative delay counts as 0. Cannot be combined with `deliverAt`. */
   readonly deliverAfterMs?: number | undefined;
   /** Overrides the namespace's replication clusters. */
   readonly replicationClusters?: readonly string[] | undefined;

@@ -245,7 +245,7 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
    * The delay only works on Shared and Key_Shared, or with a scalable retry topic. Otherwise the copy arrives at once,
    * and the client warns. As in the Java client, this call takes no transaction.
    *
-   * @param delayMs delay in milliseconds, or 0 for none
+   * @param delayMs delay in milliseconds, or 0 for none. A negative delay counts as 0.
    */
   reconsumeLater(
     messages: Message<T> | readonly Message<T>[],

@@ -32,7 +32,7 @@ import type {
 } from "./consumer.ts";
 import { describeRefusal } from "./consumer-problems.ts";
 import type { DeadLetters } from "./dead-letter/dead-letters.ts";
-import { checkDelay, ReconsumeLater } from "./dead-letter/reconsume-later.ts";
+import { ReconsumeLater, readDelay } from "./dead-letter/reconsume-later.ts";
 import { publishAcknowledged } from "./diagnostics.ts";
 import { ConsumerInterception } from "./interceptors.ts";
 import { type PartitionConsumerOptions, PartitionContext } from "./partition-context.ts";
@@ -368,8 +368,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   negativeAcknowledge(messages: Acknowledgeable<T>, given?: NegativeAcknowledgeOptions): void {
     const options = this.callOptions("negativeAcknowledge()", given);
     const { connection, autoAcknowledge } = this.#partition;
-    const delayMs = options?.delayMs;
-    if (delayMs !== undefined) checkDelay("negativeAcknowledge", delayMs);
+    const delayMs = options?.delayMs === undefined ? undefined : readDelay("negativeAcknowledge", options.delayMs);
     // A reconnect redelivers everything anyway, and messages acknowledged on delivery cannot be redelivered.
     if (connection !== undefined && !autoAcknowledge) this.#acknowledger.negativeAcknowledge(messages, delayMs);
     this.#receiverQueue.memory?.recountSoon();

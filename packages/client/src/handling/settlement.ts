@@ -2,7 +2,7 @@ import type { MessageId } from "@pulsewire/protocol";
 import { deadLetterTopicOf, isNonPersistent, retryTopicOf } from "@pulsewire/protocol/internal";
 import { retriedRefusalOf } from "../client-internals.ts";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
-import { checkDelay } from "../consumer/dead-letter/reconsume-later.ts";
+import { readDelay } from "../consumer/dead-letter/reconsume-later.ts";
 import { type Copy, RefusedCopies } from "../consumer/dead-letter/refused-copies.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
@@ -84,8 +84,8 @@ export class Settlement {
     this.held.onSettled(job);
   }
 
-  nack(job: Job, delayMs: number = this.#backoffMs(job), confirmation?: Promise<boolean>): void {
-    checkDelay("negativeAcknowledge", delayMs);
+  nack(job: Job, givenMs: number = this.#backoffMs(job), confirmation?: Promise<boolean>): void {
+    const delayMs = readDelay("negativeAcknowledge", givenMs);
     this.#postpone(job, Math.max(MIN_NACK_DELAY_MS, delayMs));
     if (this.#redeliversInProcess(job)) job.received = classOf(job.received).redeliver(job.received);
     else if (confirmation === undefined || job.isOverdue) this.#requestRedelivery(job, delayMs);
@@ -99,10 +99,10 @@ export class Settlement {
   }
 
   /** Copies the message to the retry topic. Rejects like `reconsumeLater`. After a failed publish, it is redelivered. */
-  async retryLater(job: Job, delayMs: number): Promise<void> {
+  async retryLater(job: Job, givenMs: number): Promise<void> {
     const { consumer } = job.entry.partition;
-    if (this.#plan.options.retry.mode !== "retryTopic") return consumer.reconsumeLater(job.received, delayMs);
-    checkDelay("reconsumeLater", delayMs);
+    if (this.#plan.options.retry.mode !== "retryTopic") return consumer.reconsumeLater(job.received, givenMs);
+    const delayMs = readDelay("reconsumeLater", givenMs);
     this.#postpone(job, delayMs);
     await this.#copy(job, delayMs);
   }
@@ -179,7 +179,7 @@ export class Settlement {
       if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
     }
     const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
-    const chosenMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : undefined;
+    const chosenMs = Number.isSafeInteger(wantedMs) ? Math.max(0, wantedMs) : undefined;
     if (failure.isExcused) return this.#excuse(job, chosenMs ?? 0);
     const delayMs = chosenMs ?? this.#backoffMs(job);
     // In the retry topic, an undecodable entry's bytes would pass for a message.

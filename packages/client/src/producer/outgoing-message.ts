@@ -316,10 +316,14 @@ function setDelivery<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, 
     outgoing.deliverAtTime = toTime("deliverAt", deliverAt);
     return;
   }
-  if (typeof deliverAfterMs !== "number" || !(deliverAfterMs >= 0) || deliverAfterMs > Number.MAX_SAFE_INTEGER / 2) {
-    throw invalid("deliverAfterMs", deliverAfterMs, "a non-negative number of milliseconds");
+  if (
+    typeof deliverAfterMs !== "number" ||
+    !Number.isFinite(deliverAfterMs) ||
+    deliverAfterMs > Number.MAX_SAFE_INTEGER / 2
+  ) {
+    throw invalid("deliverAfterMs", deliverAfterMs, "a number of milliseconds");
   }
-  outgoing.deliverAtTime = Math.ceil(clock.now() + deliverAfterMs);
+  outgoing.deliverAtTime = Math.ceil(clock.now() + Math.max(0, deliverAfterMs));
 }
 
 function setReplication<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>): void {

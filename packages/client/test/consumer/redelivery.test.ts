@@ -52,7 +52,10 @@ describe("negative acknowledgement", () => {
     expect(named()).toEqual([1]);
     await broker.clock.advance(500);
     expect(named()).toEqual([1, 0]);
-    expect(() => consumer.negativeAcknowledge(a, { delayMs: -1 })).toThrow("delayMs must be a non-negative integer");
+    consumer.negativeAcknowledge(a, { delayMs: -1 });
+    await broker.clock.advance(500);
+    expect(named()).toEqual([1, 0, 0]);
+    expect(() => consumer.negativeAcknowledge(a, { delayMs: Number.NaN })).toThrow("delayMs must be an integer");
   });
 
   it("uses one timer for all messages, and none when idle", async () => {

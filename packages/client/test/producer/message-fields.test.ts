@@ -120,6 +120,14 @@ describe("a message", () => {
     expect(times).toEqual([now + 5, now + 6, now + 7]);
   });
 
+  it("with a negative delay is due at once", async () => {
+    const broker = new FakeBroker();
+    const producer = await broker.create();
+    const now = broker.clock.now();
+    for (const deliverAfterMs of [-0.5, -5, -2 * now]) void send(producer, { value: "a", deliverAfterMs });
+    expect(broker.connection.sends().map(({ metadata }) => metadata.deliverAtTime)).toEqual([now, now, now]);
+  });
+
   it.each<[string, unknown]>([
     ["message", undefined],
     ["message", "text"],
@@ -136,7 +144,9 @@ describe("a message", () => {
     ["sequenceId", { value: "v", sequenceId: 2 ** 53 }],
     ["sequenceId", { value: "v", sequenceId: 2n ** 63n }],
     ["deliverAt", { value: "v", deliverAt: "soon" }],
-    ["deliverAfterMs", { value: "v", deliverAfterMs: -1 }],
+    ["deliverAfterMs", { value: "v", deliverAfterMs: Number.NaN }],
+    ["deliverAfterMs", { value: "v", deliverAfterMs: Number.NEGATIVE_INFINITY }],
+    ["deliverAfterMs", { value: "v", deliverAfterMs: "-1" }],
     ["deliverAfterMs", { value: "v", deliverAfterMs: 1, deliverAt: 1 }],
     ["replicationClusters", { value: "v", replicationClusters: "west" }],
     ["replicationClusters", { value: "v", replicationClusters: ["west"], disableReplication: true }],

@@ -281,6 +281,20 @@ onEachBroker("reconsumeLater", (behaviour) => {
     await expect(next.receive({ timeoutMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });
   });
 
+  behaviour("delivers a message and its retry at once if their delays are negative", async ({ connect, topic }) => {
+    const client = connect();
+    const consumer = await client.subscribe({
+      topic,
+      subscription: "s",
+      subscriptionType: "Shared",
+      retryEnable: true,
+    });
+    const producer = await client.createProducer({ topic });
+    await producer.send({ value: Buffer.from("x"), deliverAfterMs: -60_000 });
+    await consumer.reconsumeLater(await consumer.receive({ timeoutMs: 10_000 }), -60_000);
+    expect((await consumer.receive({ timeoutMs: 10_000 })).properties).toMatchObject({ DELAY_TIME: "0" });
+  });
+
   behaviour("rejects without retryEnable, with an invalid delay or with a message id", async ({ connect, topic }) => {
     const client = connect();
     const plain = await client.subscribe({ topic, subscription: "plain" });
@@ -289,7 +303,7 @@ onEachBroker("reconsumeLater", (behaviour) => {
     await producer.send({ value: Buffer.from("x") });
     const message = await retrying.receive({ timeoutMs: 10_000 });
     await expect(plain.reconsumeLater(message, 0)).rejects.toMatchObject({ code: "NOT_ALLOWED" });
-    await expect(retrying.reconsumeLater(message, -1)).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
+    await expect(retrying.reconsumeLater(message, Number.NaN)).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
     const id = message.messageId as unknown as typeof message;
     await expect(retrying.reconsumeLater(id, 0)).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
   });

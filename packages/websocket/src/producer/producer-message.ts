@@ -10,7 +10,10 @@ export interface ProducerMessage<T> {
   readonly eventTime?: number | Date | undefined;
   /** Earliest delivery time, as epoch milliseconds or a Date. Applies to Shared and Key_Shared subscriptions only. */
   readonly deliverAt?: number | Date | undefined;
-  /** Delivery delay, measured from when the service receives the message. Incompatible with `deliverAt`. */
+  /**
+   * Delivery delay, measured from when the service receives the message. A negative delay counts as 0. Incompatible with
+   * `deliverAt`.
+   */
   readonly deliverAfterMs?: number | undefined;
   /** Overrides the namespace's replication clusters for this message. */
   readonly replicationClusters?: readonly string[] | undefined;

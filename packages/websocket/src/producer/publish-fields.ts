@@ -67,8 +67,8 @@ export function toPublishFields<T>(message: ProducerMessage<T>, key: string | un
   }
   if (deliverAfterMs !== undefined) {
     if (deliverAt !== undefined) throw invalid("deliverAfterMs", deliverAfterMs, "omitted when deliverAt is set");
-    if (!(deliverAfterMs >= 0 && deliverAfterMs <= Number.MAX_SAFE_INTEGER)) {
-      throw invalid("deliverAfterMs", deliverAfterMs, "a number of at least 0");
+    if (!((deliverAfterMs >= 0 || Number.isFinite(deliverAfterMs)) && deliverAfterMs <= Number.MAX_SAFE_INTEGER)) {
+      throw invalid("deliverAfterMs", deliverAfterMs, "a number of milliseconds");
     }
   }
   return {
@@ -77,7 +77,7 @@ export function toPublishFields<T>(message: ProducerMessage<T>, key: string | un
     replicationClusters,
     eventTime: eventTime === undefined ? undefined : formatEventTime(toMs("eventTime", eventTime)),
     deliverAt: deliverAt === undefined ? undefined : toMs("deliverAt", deliverAt),
-    deliverAfterMs: deliverAfterMs === undefined ? undefined : Math.ceil(deliverAfterMs),
+    deliverAfterMs: deliverAfterMs === undefined ? undefined : Math.max(0, Math.ceil(deliverAfterMs)),
   };
 }
 

@@ -23,6 +23,10 @@ it("encodes every field in the service's format", () => {
   });
 });
 
+it("sends a negative delay as 0", () => {
+  expect(toPublishFields({ value: "a", deliverAfterMs: -5 }).deliverAfterMs).toBe(0);
+});
+
 describe("validation before sending", () => {
   const wrong: readonly (readonly [string, Record<string, unknown>])[] = [
     ["key", { key: new Uint8Array() }],
@@ -35,7 +39,9 @@ describe("validation before sending", () => {
     ["eventTime", { eventTime: new Date(Number.NaN) }],
     ["eventTime", { eventTime: -1 }],
     ["deliverAt", { deliverAt: Number.POSITIVE_INFINITY }],
-    ["deliverAfterMs", { deliverAfterMs: -1 }],
+    ["deliverAfterMs", { deliverAfterMs: Number.NaN }],
+    ["deliverAfterMs", { deliverAfterMs: Number.NEGATIVE_INFINITY }],
+    ["deliverAfterMs", { deliverAfterMs: "-1" }],
     ["deliverAfterMs", { deliverAfterMs: 5, deliverAt: 5 }],
   ];
 

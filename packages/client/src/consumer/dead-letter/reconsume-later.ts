@@ -59,7 +59,7 @@ export class ReconsumeLater<T> {
   /** Messages that fail to publish are negatively acknowledged. */
   #run(
     messages: readonly Message<T>[],
-    delayMs: number,
+    givenMs: number,
     { properties = {}, signal }: ReconsumeLaterOptions = {},
     acknowledge: (message: Message<T>) => Promise<void>,
   ): Promise<void> {
@@ -74,8 +74,9 @@ export class ReconsumeLater<T> {
       const text = "reconsumeLater() on a pattern consumer requires deadLetterPolicy.retryLetterTopic";
       return rejected(new NotAllowedError(text, errorContext));
     }
+    let delayMs: number;
     try {
-      checkDelay("reconsumeLater", delayMs);
+      delayMs = readDelay("reconsumeLater", givenMs);
     } catch (error) {
       return rejected(error);
     }
@@ -96,9 +97,13 @@ export class ReconsumeLater<T> {
   }
 }
 
-/** @param call method name for the error message @throws InvalidConfigurationError for an invalid delay */
-export function checkDelay(call: string, delayMs: number): void {
-  if (Number.isSafeInteger(delayMs) && delayMs >= 0) return;
-  const problem = { option: "delayMs", given: String(delayMs), expected: "a non-negative integer" };
+/**
+ * Returns the delay to use. As in the Java client, a negative delay counts as 0.
+ *
+ * @param call method name for the error message @throws InvalidConfigurationError for an invalid delay
+ */
+export function readDelay(call: string, delayMs: number): number {
+  if (Number.isSafeInteger(delayMs)) return Math.max(0, delayMs);
+  const problem = { option: "delayMs", given: String(delayMs), expected: "an integer" };
   throw new InvalidConfigurationError(call, [problem]);
 }
