@@ -179,7 +179,7 @@ export class Settlement {
       if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
     }
     const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
-    const chosenMs = Number.isSafeInteger(wantedMs) ? Math.max(0, wantedMs) : undefined;
+    const chosenMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : undefined;
     if (failure.isExcused) return this.#excuse(job, chosenMs ?? 0);
     const delayMs = chosenMs ?? this.#backoffMs(job);
     // In the retry topic, an undecodable entry's bytes would pass for a message.

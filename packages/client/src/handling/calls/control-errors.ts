@@ -14,10 +14,7 @@ export type Control =
 export class RetryLaterError extends Error {
   override readonly name: string = "RetryLaterError";
 
-  /**
-   * @param delayMs replaces the retry backoff, unless it is not finite. A negative delay counts as 0. `retry.maxDelayMs`
-   * does not limit it.
-   */
+  /** @param delayMs replaces the retry backoff, unless it is negative or not finite. `retry.maxDelayMs` does not limit it. */
   constructor(message: string, delayMs?: number, options?: { readonly cause?: unknown }) {
     super(message, options);
     withControl(this, { kind: "retry", delayMs });

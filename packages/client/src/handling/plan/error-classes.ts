@@ -13,24 +13,19 @@ export function isInstanceOfAny(error: unknown, classes: readonly ErrorClass[]):
 }
 
 /** Describes each entry that is not a class. Each text continues a sentence that starts with the handler's name. */
-export function unmatchableClassesOf(nonRetriable: readonly unknown[]): string[] {
+export function unmatchableClassesOf(nonRetriable: readonly ErrorClass[]): string[] {
   return nonRetriable.flatMap((type, index) => {
-    if (isConstructor(type) || hasOwnInstanceCheck(type)) return [];
-    const remedy = type === undefined ? "check for a circular import" : "list a class, or throw a DeadLetterError";
-    return [`ignores nonRetriable[${index}], because it is not a class: ${remedy}`];
+    if (isConstructor(type) || Object.hasOwn(type, Symbol.hasInstance)) return [];
+    return [`ignores nonRetriable[${index}], because it is not a class: list a class, or throw a DeadLetterError`];
   });
 }
 
 /** Calls none of the application's code. A bound class counts, although it has no `prototype`. */
-function isConstructor(type: unknown): boolean {
+function isConstructor(type: ErrorClass): boolean {
   try {
-    Reflect.construct(Object, [], type as ErrorClass);
+    Reflect.construct(Object, [], type);
     return true;
   } catch {
     return false;
   }
-}
-
-function hasOwnInstanceCheck(type: unknown): boolean {
-  return Object.hasOwn(Object(type), Symbol.hasInstance);
 }

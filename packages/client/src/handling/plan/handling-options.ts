@@ -206,7 +206,7 @@ function isShared(type: string): boolean {
   return type === "Shared" || type === "Key_Shared";
 }
 
-/** An entry that is not a class only causes a warning, when the handler starts. */
+/** Checks each class, because a circular import in the application can leave one undefined. */
 function areClasses(value: unknown): value is readonly ErrorClass[] {
-  return Array.isArray(value);
+  return Array.isArray(value) && value.every((type) => typeof type === "function");
 }

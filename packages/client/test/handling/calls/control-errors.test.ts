@@ -7,7 +7,7 @@ it.for([
   [50, 50],
   [undefined, 1000],
   [Number.NaN, 1000],
-  [Number.NEGATIVE_INFINITY, 1000],
+  [-1, 1000],
 ] as const)(
   "retries a RetryLaterError with a delay of %s after %i ms, despite nonRetriable",
   async ([given, delayMs]) => {
@@ -22,11 +22,3 @@ it.for([
     expect(failures).toMatchObject([{ error, attempt: 1, reason: "rate limited" }]);
   },
 );
-
-it("retries at once if the delay of a RetryLaterError is negative", async () => {
-  const handler = vi.fn<() => Promise<void>>().mockRejectedValueOnce(new RetryLaterError("rate limited", -5));
-  const { advance } = await start(["a"], { handler });
-  await advance(0);
-  await advance(1);
-  expect(handler).toHaveBeenCalledTimes(2);
-});

@@ -27,10 +27,6 @@ it.for<[string, unknown]>([
   ["a bound predicate", isAny.bind(null)],
   ["an async function", async () => true],
   ["a method", Array.isArray],
-  ["a name", "RangeError"],
-  ["an instance", new RangeError("no such card")],
-  ["null", null],
-  ["undefined", undefined],
 ])("warns of %s in nonRetriable, which matches nothing", async ([, entry]) => {
   expect(await run([TypeError, entry], new RangeError("no such card"))).toMatchObject({
     warnings: [[expect.stringContaining("ignores nonRetriable[1]"), { code: "PULSEWIRE_NEVER_MATCHES" }]],
