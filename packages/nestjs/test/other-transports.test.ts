@@ -11,9 +11,12 @@ import {
   RmqRecordBuilder,
   Transport,
 } from "@nestjs/microservices";
-import { lastValueFrom } from "rxjs";
-import { afterEach, beforeEach, describe, expect, it, type TestContext } from "vitest";
-import { PulsarClientProxy, type PulsarContext, PulsarRecord, PulsarServer } from "../src/index.ts";
+import { Schema } from "@pulsewire/client";
+import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
+import { lastValueFrom, of } from "rxjs";
+import { afterEach, beforeEach, describe, expect, it, type TestContext, vi } from "vitest";
+import { z } from "zod";
+import { PulsarClientProxy, type PulsarContext, PulsarRecord, PulsarRequest, PulsarServer } from "../src/index.ts";
 import { usePulsar } from "../src/testing/index.ts";
 import { createProxy, listen } from "./support.ts";
 
@@ -220,6 +223,99 @@ describe("records", () => {
     const proxy = proxyOf(test);
     Object(proxy).subscribeToResponseOf("a");
     await expect(lastValueFrom(proxy.emitBatch("a", { messages: [] } as never))).rejects.toThrow("pass an array");
+  });
+});
+
+describe("strings that hold JSON", () => {
+  const CODE = "[PULSEWIRE_JSON_STRING]";
+  const json = JSON.stringify({ cents: 5000 });
+
+  it.for([json, "[1,2]", "{}", ' {\n  "id": 1\n}\n'])("delivers %j unchanged, and warns once", async (text) => {
+    const seen: unknown[] = [];
+    await serve(["event", "a", (data) => seen.push(data)]);
+    await pulsar.emit("a", text);
+    await pulsar.emit("a", text);
+    await pulsar.waitUntilHandled("a");
+    expect(seen).toEqual([text, text]);
+    expectWarnings(CODE);
+  });
+
+  it("names each topic, also for a record, a batch and a request", async (test) => {
+    await serve(["request", "c", () => 0]);
+    await pulsar.emit("a", new PulsarRecord(json, { key: "k" }));
+    await lastValueFrom(proxyOf(test).emitBatch("b", [0, json, json]));
+    await pulsar.send("c", json);
+    expectWarnings(...["a", "b", "c"].map((topic) => `/${topic}: a string that holds JSON`));
+  });
+
+  it("warns once about the replies of each handler", async () => {
+    await serve(["request", "a", () => json], ["request", "b", () => of(0, json, json)]);
+    for (const topic of ["a", "a", "b"]) expect(await pulsar.send(topic, 0)).toBe(json);
+    expectWarnings(...["a", "b"].map((topic) => `reply of the handler for persistent://public/default/${topic}: a`));
+  });
+
+  it.for([{ key: "k", value: json }, { value: json }, { value: "[1]" }])(
+    "warns about both the wrapper and the string in %j",
+    async (record) => {
+      await serve(["request", "a", () => record]);
+      expect(await pulsar.send("a", record)).toEqual(record);
+      expectWarnings("Kafka's", CODE, "not unwrapped in a reply", CODE);
+    },
+  );
+
+  it("delivers bytes, instances and primitives as the Kafka guide says, without a warning", async () => {
+    class Payment {
+      readonly cents = 5000;
+      readonly card = "4242";
+      toString(): string {
+        return json;
+      }
+    }
+    class PublicPayment extends Payment {
+      toJSON(): object {
+        return { cents: this.cents };
+      }
+    }
+    await serve(["request", "a", (data) => data]);
+    const values = [Buffer.from(json), new Payment(), new PublicPayment(), 42, true];
+    const received = await Promise.all(values.map((value) => pulsar.send("a", value)));
+    expect(received).toEqual([Buffer.from(json), { cents: 5000, card: "4242" }, { cents: 5000 }, 42, true]);
+    expectWarnings();
+  });
+
+  it("does not warn about other values", async () => {
+    await serve(["request", "a", (data) => data]);
+    for (const value of ["", "text", "42", "null", '"quoted"', "{name}", "[a] or [b]", { body: json }, [json]]) {
+      expect(await pulsar.send("a", value)).toEqual(value);
+    }
+    await pulsar.emit("b", new PulsarRecord({ key: "k", value: json }));
+    expectWarnings();
+  });
+
+  it("does not warn if a definition or schema declares the string", async (test) => {
+    const request = defineRequest({ name: "a", validator: z.string(), reply: z.string() });
+    @Controller()
+    class Echo {
+      @PulsarRequest(request)
+      echo(text: string): string {
+        return text;
+      }
+    }
+    await start(Echo);
+    expect(await pulsar.send(request, json)).toBe(json);
+    await pulsar.emit(defineTopic({ name: "b", validator: z.string() }), json);
+    await pulsar.emit("c", new PulsarRecord(json, { schema: Schema.string }));
+    const proxy = createProxy(test, { client: pulsar.client, producer: { schema: Schema.string } });
+    await lastValueFrom(proxy.emit("d", json));
+    expectWarnings();
+  });
+
+  it("parses neither ordinary strings nor those that follow the warning", async (test) => {
+    const parse = vi.spyOn(JSON, "parse");
+    test.onTestFinished(() => parse.mockRestore());
+    const texts = ["text", "[info] started", json, json];
+    for (const text of texts) await pulsar.emit("a", text);
+    expect(parse.mock.calls.filter(([text]) => texts.includes(text))).toEqual([[json]]);
   });
 });
 

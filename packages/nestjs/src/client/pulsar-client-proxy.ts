@@ -33,9 +33,10 @@ import { checkDefinition } from "../definitions.ts";
 import { HEALTH, type HealthSource } from "../health-source.ts";
 import { loggerOf } from "../logger.ts";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
+import { JsonStringWarning } from "../migration/json-strings.ts";
 import { nestedOptionProblems } from "../migration/options.ts";
 import { senderPatternAdvice } from "../migration/patterns.ts";
-import { recordAdvice } from "../migration/records.ts";
+import { innerValueOf, recordAdvice } from "../migration/records.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { announce, announceRequest } from "../outgoing.ts";
 import { DeclaringClient } from "../topics/client-topics.ts";
@@ -95,6 +96,7 @@ export class PulsarClientProxy extends ClientProxy {
   readonly #options: ResolvedProxyOptions;
   readonly #logger = loggerOf("PulsarClientProxy");
   readonly #advice: Advice = new Advice(this.#logger);
+  readonly #jsonStrings: JsonStringWarning = new JsonStringWarning(this.#logger);
   readonly #listeners: Set<(failure: PulsarSendError) => void> = new Set();
   /** Replaced when the proxy reopens, because a closed log no longer limits repeats. */
   #log: OperatorLog = new OperatorLog("the proxy", this.#logger);
@@ -448,7 +450,10 @@ export class PulsarClientProxy extends ClientProxy {
     const { requestTimeoutMs: _, properties, ...options } = record.options;
     const isEncoded = to.definition !== undefined || options.schema !== undefined || this.#options.hasSchema(to.topic);
     // A schema says what the value is, and rejects a wrapper.
-    if (!isEncoded) this.#advice.warn(to.topic, recordAdvice(packet.data));
+    if (!isEncoded) {
+      this.#advice.warn(to.topic, recordAdvice(packet.data));
+      this.#jsonStrings.check(to.topic, innerValueOf(packet.data));
+    }
     const parts = own && partsOf(to.definition);
     const { value } = record;
     const payload = parts ? encodeInput(value, parts) : isEncoded ? { value, properties: {} } : encodePayload(value);

@@ -3,7 +3,7 @@
 import type { Logger } from "@pulsewire/client";
 
 /** Topic names can come from data, so their number has no bound. */
-const MAX_WARNINGS = 100;
+export const MAX_WARNINGS = 100;
 
 /** Logs each warning once. */
 export class Advice {

@@ -1,6 +1,7 @@
 // Recognises the wrappers that other transports remove from a value. Here they become part of the payload.
 import { NatsRecord, RmqRecord } from "@nestjs/microservices";
 import { isPulsarRecord } from "../client/pulsar-record.ts";
+import { looksLikeJson } from "./json-strings.ts";
 
 const KAFKA_FIELDS: readonly string[] = ["key", "value", "headers", "partition", "timestamp"];
 
@@ -17,6 +18,12 @@ export function replyAdvice(reply: unknown): string | undefined {
   return wrapper && `${wrapper} is not unwrapped in a reply, so the caller receives the whole object; ${remedy}`;
 }
 
+/** Returns the value inside a `PulsarRecord` or a Kafka message, and any other data unchanged. */
+export function innerValueOf(data: unknown): unknown {
+  if (isPulsarRecord(data)) return data.value;
+  return typeof data === "object" && data !== null && isKafkaMessage(data) ? valueFieldOf(data) : data;
+}
+
 function wrapperOf(data: unknown): string | undefined {
   if (typeof data !== "object" || data === null) return undefined;
   if (data instanceof RmqRecord) return "an RmqRecord";
@@ -26,8 +33,13 @@ function wrapperOf(data: unknown): string | undefined {
 
 function isKafkaMessage(data: object): boolean {
   if (!Object.hasOwn(data, "value") || !Object.keys(data).every((name) => KAFKA_FIELDS.includes(name))) return false;
-  // Avoids running a getter. A bare `{ value: 21 }` is far more often a measurement than a Kafka message.
-  const value: unknown = Object.getOwnPropertyDescriptor(data, "value")?.value;
-  const isDocument = typeof value === "string" ? value.startsWith("{") : typeof value === "object" && value !== null;
+  // A bare `{ value: 21 }` is far more often a measurement than a Kafka message.
+  const value = valueFieldOf(data);
+  const isDocument = looksLikeJson(value) || (typeof value === "object" && value !== null);
   return isDocument || "key" in data || "headers" in data || "partition" in data;
+}
+
+/** Avoids running a getter. */
+function valueFieldOf(data: object): unknown {
+  return Object.getOwnPropertyDescriptor(data, "value")?.value;
 }

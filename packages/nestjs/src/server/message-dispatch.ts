@@ -23,7 +23,7 @@ import { isNonPersistent } from "@pulsewire/protocol/internal";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
 import { missingMethodAdvice, requestErrorAdvice } from "../migration/contexts.ts";
-import { replyAdvice } from "../migration/records.ts";
+import { innerValueOf, replyAdvice } from "../migration/records.ts";
 import { reasonOf } from "../reason-of.ts";
 import { AtMostOnce } from "./at-most-once.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
@@ -274,7 +274,7 @@ export class MessageDispatch implements Dispatch {
           const end = measureCall(this.#statistics.get(request), context);
           try {
             const onReply = (value: unknown): boolean => {
-              if (this.#plan.definition === undefined) this.#advise(replyAdvice(value));
+              if (this.#plan.definition === undefined) this.#checkReply(value);
               return onValue(value);
             };
             await runHandler(request.callback, this.#decode(message), context, running, onReply, onOpen);
@@ -401,6 +401,11 @@ export class MessageDispatch implements Dispatch {
       if (advice !== undefined) return { kind: "fatal", reason: advice };
       return outcomeOf(error, this.#plan.options);
     }
+  }
+
+  #checkReply(reply: unknown): void {
+    this.#advise(replyAdvice(reply));
+    this.#services.reports.jsonStrings.check(`reply of the handler for ${this.#plan.topic}`, innerValueOf(reply));
   }
 
   #advise(text: string | undefined): void {

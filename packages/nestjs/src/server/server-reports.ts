@@ -4,6 +4,7 @@ import { type FailureLog, HandlingReports, publishedPlaceOf, refusalOf } from "@
 import { escapeControls, systemClock } from "@pulsewire/protocol/internal";
 import { serverLogger as logger } from "../logger.ts";
 import { Advice, listenerAdvice } from "../migration/advice.ts";
+import { JsonStringWarning } from "../migration/json-strings.ts";
 import { explain } from "../reason-of.ts";
 
 /** Fields common to server events about a message. */
@@ -43,6 +44,7 @@ export const failureLogs: WeakMap<object, FailureLog> = new WeakMap();
 /** Adds the events and failures that only a NestJS server has. */
 export class ServerReports extends HandlingReports {
   readonly advice: Advice = new Advice(logger);
+  readonly jsonStrings: JsonStringWarning = new JsonStringWarning(logger);
   readonly #emitter: EventEmitter;
   readonly #subscription: string | undefined;
   #hasSkippedReplicated = false;

@@ -20,6 +20,7 @@ interface Warnings {
   PULSEWIRE_RENEWAL_FAILED: "A token, certificate or key could not be reloaded. The old one stays in use until it expires.";
   // Sending and schemas
   PULSEWIRE_JSON_SCHEMA: "A `definition` is JSON Schema, but must be Avro. Pass a [validator](../schemas.md#json) in its place.";
+  PULSEWIRE_JSON_STRING: "A NestJS event, request or reply is a string that holds a JSON object or array, and [arrives as a string](../from-kafka.md#values). Remove `JSON.stringify()`, or declare the string in a definition.";
   PULSEWIRE_NO_SCHEMA: "The client [cannot describe your validator](schema-compatibility.md#validators-that-register-no-schema), so the broker checks no changes to it.";
   PULSEWIRE_SCHEMA_MISMATCH: "Your validator and the topic's schema allow different messages. If another client registered the schema, [generate the definition](../other-teams.md). Otherwise make the validator accept the topic's messages.";
   PULSEWIRE_SCHEMAS_AT_RISK: "Pulsar can delete a topic's schemas with the non-persistent topic of the same name. [Give that topic a partition](requests.md#schemas-of-the-persistent-topic).";
