@@ -6,9 +6,11 @@ import { isDeepStrictEqual } from "node:util";
 import type { ClusterDeclaration } from "@pulsewire/admin";
 import { type ClusterNeeds, readCluster } from "@pulsewire/admin/internal";
 import { encodingOf, isRecord, reasonOf, systemClock, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
+import type { Context } from "./context.ts";
 import { CommandError, codeOf, EXIT } from "./errors.ts";
 import { reasonWithLocation } from "./loader/error-location.ts";
 import { importFile } from "./loader/import-file.ts";
+import { prepareWarnings } from "./loader/warnings.ts";
 import { escapeControls } from "./terminal/escape.ts";
 
 const TIMEOUT_MS = 60_000;
@@ -21,7 +23,7 @@ const STARTS: Readonly<Record<string, string>> = {
 };
 
 /** The command must not use the binary protocol afterwards. */
-export async function loadClusterFile(file: string, signal: AbortSignal): Promise<ClusterNeeds> {
+export async function loadClusterFile(file: string, { signal, terminal }: Context): Promise<ClusterNeeds> {
   const invalid = (problem: string): CommandError => new CommandError(`cannot load ${file}: ${problem}`, EXIT.usage);
   const bytes = await readFile(file, { signal }).catch((error: unknown) => {
     signal.throwIfAborted();
@@ -29,6 +31,7 @@ export async function loadClusterFile(file: string, signal: AbortSignal): Promis
   });
   if (encodingOf(bytes) !== "utf-8") throw invalid("it is saved as UTF-16; save it as UTF-8");
   forbidStarts(file);
+  const findWarnings = prepareWarnings(file);
   const restore = divertOutput();
   const onTimeout = (): Error => new Error(`it is still loading after ${TIMEOUT_MS} ms`);
   const deadline = { signal, timeoutMs: TIMEOUT_MS, onTimeout, clock: systemClock, keepsProcess: true };
@@ -54,6 +57,8 @@ export async function loadClusterFile(file: string, signal: AbortSignal): Promis
     throw invalid(reasonWithLocation(error));
   } finally {
     restore();
+    // A warning can also explain a failure, such as a missing variable. It must never cause one.
+    for (const text of await findWarnings().catch(() => [])) terminal.note(`warning: ${text}`);
   }
 }
 

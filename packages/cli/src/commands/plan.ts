@@ -38,7 +38,7 @@ const SETTLE_MS = [0, 250, 500, 1000, 2000];
 export async function plan(context: Context, file: string, flags: Flags): Promise<void> {
   const { terminal } = context;
   if (!flags.offline) await context.confirmUrl("adminUrl");
-  const needs = await loadClusterFile(file, context.signal);
+  const needs = await loadClusterFile(file, context);
   if (flags.offline) return await terminal.lines(allCommandsOf(needs));
   const found = await compare(context, needs, flags);
   const problems = await allProblemsOf(context, needs, found, flags);
@@ -56,7 +56,7 @@ export async function plan(context: Context, file: string, flags: Flags): Promis
 
 export async function apply(context: Context, file: string, flags: Flags): Promise<void> {
   const { terminal, admin, signal } = context;
-  const needs = await loadClusterFile(file, signal);
+  const needs = await loadClusterFile(file, context);
   let found = await compare(context, needs, flags);
   const { changes: planned, warnings = [] } = found;
   const made = new Set<string>();

@@ -1,10 +1,13 @@
 // Loads a project with jiti, in memory and without checking its types.
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { isModuleNamespaceObject } from "node:util/types";
 import type * as Babel from "@babel/core";
 import { createJiti } from "jiti";
 import { orderFields } from "./class-fields.ts";
 import { compileDecorators, DECORATOR_HELPERS } from "./decorators.ts";
 import { addSourceMap } from "./error-location.ts";
+import { recordEarlyCode } from "./import-order.ts";
 
 type Jiti = ReturnType<typeof createJiti>;
 type Import = (specifier: string) => Promise<unknown>;
@@ -28,6 +31,22 @@ export async function importWithJiti(path: string): Promise<unknown> {
   return isModuleNamespaceObject(exports) ? exports.default : exports;
 }
 
+/** Records the code above the imports of a TypeScript file that Node has run. */
+export function inspectImportOrder(filename: string): void {
+  const plugin = (babel: typeof Babel): Babel.PluginObj => ({
+    visitor: {},
+    pre: ({ path }) => recordEarlyCode(babel, filename, path),
+  });
+  const jiti = createJiti(filename, { fsCache: false });
+  jiti.transform({
+    source: readFileSync(filename, "utf8"),
+    filename,
+    ts: true,
+    async: true,
+    babel: { plugins: [plugin] },
+  });
+}
+
 function transform({ filename = "", ...options }: Parameters<Jiti["transform"]>[0]): { code: string } {
   const jiti = createJiti(filename, OPTIONS);
   const hasCode = (specifier: string): boolean =>
@@ -37,6 +56,7 @@ function transform({ filename = "", ...options }: Parameters<Jiti["transform"]>[
     visitor: {},
     // Runs before jiti's plugins.
     pre({ path: program }) {
+      recordEarlyCode(babel, resolve(filename), program);
       program.traverse({
         ClassDeclaration: { exit: (path) => compileDecorators(babel, path, hasCode) },
         ClassBody: ({ node }) => orderFields(babel, node),
