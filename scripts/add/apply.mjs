@@ -17,8 +17,11 @@ import { ancestors, vendorPath } from "./project.mjs";
  * @param {Project} project
  * @param {ReadonlyMap<Manifest, readonly Dependency[]>} changes
  * @param {string} source the directory with the tarballs
+ * @param {object} steps
+ * @param {[string, string][]} steps.settings the package manager's own files to write before the install
+ * @param {(() => [string, string][])[]} steps.corrections each returns files that need another install, if any
  */
-export async function apply({ root, target, packageManager }, changes, source) {
+export async function apply({ root, target, packageManager }, changes, source, { settings, corrections }) {
   const vendor = join(root.folder, vendorPath);
   const files = new Map([
     // Most .gitignore files of Node projects list *.tgz.
@@ -26,22 +29,27 @@ export async function apply({ root, target, packageManager }, changes, source) {
     // A rule such as `* text eol=lf` would corrupt the tarballs in a commit.
     [join(vendor, ".gitattributes"), "*.tgz binary\n"],
   ]);
-  for (const [manifest, dependencies] of changes) {
-    if (dependencies.length > 0) files.set(manifest.file, manifest.print());
-    for (const { tarball } of dependencies)
-      files.set(join(vendor, tarball.file), readFileSync(join(source, tarball.file)));
-  }
+  for (const { tarball } of [...changes.values()].flat())
+    files.set(join(vendor, tarball.file), readFileSync(join(source, tarball.file)));
+  const changed = [...changes.keys()].filter((manifest) => changes.get(manifest).length > 0);
+  const manifests = () => changed.map((manifest) => [manifest.file, manifest.print()]);
   const stateFiles = packageManagers[packageManager].files.map((file) => join(root.folder, file));
   const modules = [...changes.keys()].map(({ folder }) => join(folder, "node_modules"));
   const created = [dirname(vendor), vendor, join(root.folder, ".yarn"), ...modules].filter((each) => !existsSync(each));
-  const restore = snapshot([...files.keys(), ...stateFiles], created);
+  const restore = snapshot([...files.keys(), ...changed.map(({ file }) => file), ...stateFiles], created);
   const installed = () => changes.get(target).map(({ key }) => installedAt(root.folder, target.folder, key));
   const before = installed();
   try {
-    write(files);
+    write([...files, ...manifests(), ...settings]);
     await install(packageManager, root.folder, "inherit");
+    for (const correct of corrections) {
+      const corrected = correct();
+      if (corrected.length === 0) continue;
+      write(corrected);
+      await install(packageManager, root.folder, "inherit");
+    }
     // Package managers may reformat package.json.
-    write(files);
+    write(manifests());
     const isPlugAndPlay = existsSync(join(root.folder, ".pnp.cjs"));
     if (!isPlugAndPlay && installed().includes(undefined))
       throw new CommandError(`${packageManager} did not install the packages for ${target.file}; check its settings`);

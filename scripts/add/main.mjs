@@ -1,16 +1,20 @@
 // `npx <git URL> add client --dev broker` copies prebuilt scoped packages into a project and installs them.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CommandError } from "../lib/command-error.mjs";
 import { interruptedCode } from "../lib/run-command.mjs";
 import { apply } from "./apply.mjs";
-import { checkOverrides, officialClient, updateDependencies } from "./dependencies.mjs";
+import { officialClient, updateDependencies } from "./dependencies.mjs";
+import { sections } from "./manifest.mjs";
+import { prepareNestLimit } from "./nest-version.mjs";
+import { remainingUsers, withoutNestedCopies } from "./official-client.mjs";
+import { checkOverrides, updateOverride } from "./overrides.mjs";
 import { packageManagers } from "./package-manager.mjs";
 import { unsupportedPeers } from "./peer-versions.mjs";
-import { findProject, vendorPath } from "./project.mjs";
+import { findProject, membersThatList, vendorPath } from "./project.mjs";
 
 const source = fileURLToPath(new URL("../../dist/tarballs", import.meta.url));
 /** @type {import("../build/tarballs.mjs").Tarball[]} */
@@ -25,7 +29,8 @@ Also upgrades the ones that the project already has.
 Packages: ${names}
 
   -D, --dev                 the packages after this flag are dev dependencies; as the last argument, all are
-  --replace-pulsar-client   install @pulsewire/pulsar-client under the name ${officialClient}
+  --replace-pulsar-client   install @pulsewire/pulsar-client under the name ${officialClient}, also for
+                            workspace members and libraries
   --package-manager <name>  npm, pnpm or yarn (default: the project's, or npm)`;
 
 /** Returns the exit code. @param {string[]} args */
@@ -67,14 +72,38 @@ function parse(args) {
   return { help: values.help, packageManager, chosen };
 }
 
-async function add(project, chosen) {
+/** Returns the packages to add to each manifest. `replacement` also goes wherever the official client is listed. */
+async function distribute(project, chosen, replacement) {
   const { root, target, manifests } = project;
-  const update = (manifest) => updateDependencies(manifest, root, tarballs, manifest === target ? chosen : []);
-  const changes = new Map(manifests.map((manifest) => [manifest, update(manifest)]));
+  const additions = new Map(manifests.map((manifest) => [manifest, []]));
+  if (replacement !== undefined) {
+    // npm's override refers to the root's entry, and a library's copy of the drop-in finds the client there.
+    additions.set(root, [replacement]);
+    for (const member of await membersThatList(project, officialClient)) {
+      const section = sections.find((each) => member.data[each]?.[officialClient] !== undefined);
+      additions.set(member, [{ ...replacement, section }]);
+    }
+  }
+  return additions.set(target, chosen);
+}
+
+async function add(project, chosen) {
+  const { root, target } = project;
+  const replacement = chosen.find(({ key }) => key === officialClient);
+  const limitNest = prepareNestLimit(project);
+  const changes = new Map();
+  for (const [manifest, additions] of await distribute(project, chosen, replacement))
+    changes.set(manifest, updateDependencies(manifest, root, tarballs, additions));
   const dependencies = [...changes.values()].flat();
   if (dependencies.length === 0) throw new CommandError(`name at least one package: ${names}`);
   checkOverrides(project, dependencies);
-  await apply(project, changes, source).catch((error) => {
+  const dropIn = dependencies.find(({ key }) => key === officialClient)?.tarball;
+  const overrides = dropIn === undefined ? [] : await updateOverride(project, dropIn, replacement !== undefined);
+  const unlock = () => (replacement === undefined ? [] : withoutNestedCopies(project));
+  const settings = [...overrides, ...unlock()];
+  // Without a lockfile, npm takes the nested copies from node_modules.
+  const corrections = [limitNest, unlock];
+  await apply(project, changes, source, { settings, corrections }).catch((error) => {
     const problems = unsupportedPeers(root, changes);
     if (problems.length === 0 || !(error instanceof CommandError) || interruptedCode() !== undefined) throw error;
     throw new CommandError([error.message, ...problems, "Install supported versions, and run this again."].join("\n"));
@@ -83,7 +112,10 @@ async function add(project, chosen) {
   const vendor = relative(process.cwd(), join(root.folder, vendorPath));
   const installed = [...new Set(dependencies.map(({ key }) => key))].sort((a, b) => a.localeCompare(b, "en"));
   console.log(`\nInstalled ${installed.join(", ")}.`);
-  console.log(`Commit ${vendor} with package.json and the lockfile.`);
+  const others = overrides.map(([file]) => `, ${basename(file)}`).join("");
+  console.log(`Commit ${vendor} with package.json${others} and the lockfile.`);
+  const remaining = replacement === undefined ? [] : remainingUsers(project);
+  for (const problem of remaining) console.error(`Warning: ${problem}`);
   for (const problem of unsupportedPeers(root, changes)) console.error(`Warning: ${problem}`);
   if (target.data.dependencies?.pulsewire ?? target.data.devDependencies?.pulsewire)
     console.error('Warning: remove the dependency "pulsewire" and import the scoped names, or each class loads twice.');

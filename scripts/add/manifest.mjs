@@ -31,6 +31,14 @@ export function readManifest(folder, initial = {}) {
   return { folder, file, data, print };
 }
 
+/** A package that is needed in several sections goes in the first of them. */
+export const sections = ["dependencies", "optionalDependencies", "devDependencies"];
+
+/** Returns the dependencies in all sections of a package.json. */
+export function listed(data) {
+  return Object.assign({}, data.peerDependencies, ...sections.map((section) => data[section]));
+}
+
 function parse(file, text) {
   try {
     const data = JSON.parse(text);

@@ -43,6 +43,14 @@ export async function isPnpmMember(root, folder) {
   return output.split(/\r?\n/).includes(folder);
 }
 
+/** Returns the major version of the pnpm that the project runs. */
+export async function pnpmMajor(root) {
+  const { output } = await run("pnpm", ["--version"], root, "capture");
+  const major = /^(\d+)\.\d+\.\d+/m.exec(output)?.[1];
+  if (major === undefined) throw new CommandError(`pnpm did not print its version:\n${output.trim()}`);
+  return Number(major);
+}
+
 async function run(name, args, cwd, output) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([variable]) => !notInherited.test(variable)));
   // In CI, Yarn 2 and newer refuse to change the lockfile by default.

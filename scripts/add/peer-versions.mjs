@@ -1,7 +1,7 @@
 // Finds peers, such as NestJS, whose version Pulsewire does not support. The package manager decides whether they install.
 import { join, relative } from "node:path";
-import { listed } from "./dependencies.mjs";
-import { ancestors, readIfExists } from "./project.mjs";
+import { listed } from "./manifest.mjs";
+import { ancestors, readJson } from "./project.mjs";
 
 /**
  * @import { Dependency } from "./dependencies.mjs"
@@ -39,7 +39,7 @@ export function unsupportedPeers(root, changes) {
 }
 
 /** Compares a version or simple range with one such as `^11.2.0 || ^12.0.0`. Returns false for any other `spec`. */
-function isOutside(spec, range) {
+export function isOutside(spec, range) {
   const match = /^([~^=]?)(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:\.[x*])*(?:-\S+)?$/.exec(spec ?? "");
   if (match === null) return false;
   const fixed = match.slice(2, { "^": 3, "~": 4 }[match[1]]);
@@ -48,13 +48,4 @@ function isOutside(spec, range) {
     const least = choice.slice(1).split(".").map(Number);
     return major === least[0] && (minor - least[1] || patch - least[2]) >= 0;
   });
-}
-
-function readJson(file) {
-  try {
-    return JSON.parse(readIfExists(file));
-  } catch {
-    // The package manager reports a damaged file.
-    return undefined;
-  }
 }

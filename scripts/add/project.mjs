@@ -1,8 +1,8 @@
 // Finds the project around a directory: its package.json, its workspace and its package manager.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { CommandError } from "../lib/command-error.mjs";
-import { readManifest } from "./manifest.mjs";
+import { readManifest, sections } from "./manifest.mjs";
 import { isPnpmMember, npmRoot, packageManagers } from "./package-manager.mjs";
 
 /** @import { Manifest } from "./manifest.mjs" */
@@ -12,6 +12,7 @@ import { isPnpmMember, npmRoot, packageManagers } from "./package-manager.mjs";
  * @property {Manifest} target the package to add to
  * @property {Manifest} root the workspace's root, or `target` outside a workspace
  * @property {Manifest[]} manifests those two, and the workspace's other packages that use the tarballs
+ * @property {string[]} folders the root, and in a workspace all folders below it that have a package.json
  * @property {keyof typeof packageManagers} packageManager
  */
 
@@ -31,11 +32,30 @@ export async function findProject(cwd, packageManager) {
   const target = readManifest(existing ?? cwd, isEmpty ? { private: true, type: "module" } : { private: true });
   const workspace = await findWorkspace(target.folder, existing !== undefined);
   const root = workspace === undefined || workspace === target.folder ? target : readManifest(workspace);
-  const others = (workspace === undefined ? [] : usersOfTarballs(workspace))
-    .filter((folder) => folder !== target.folder)
+  const below = workspace === undefined ? [] : packagesBelow(workspace);
+  const others = below
+    .filter((folder) => folder !== target.folder && usesTarballs(root.folder, folder))
     .map((folder) => readManifest(folder));
   const manifests = [...new Set([target, root, ...others])];
-  return { target, root, manifests, packageManager: packageManager ?? detectPackageManager(root) };
+  const folders = [root.folder, ...below];
+  return { target, root, manifests, folders, packageManager: packageManager ?? detectPackageManager(root) };
+}
+
+/**
+ * Returns the packages of the workspace that list `name` in a section that is installed.
+ * @param {Project} project
+ * @param {string} name
+ */
+export async function membersThatList({ root, manifests, folders }, name) {
+  const members = [];
+  for (const folder of folders) {
+    const data = readJson(join(folder, "package.json"));
+    if (!sections.some((section) => data?.[section]?.[name] !== undefined)) continue;
+    const known = manifests.find((each) => each.folder === folder);
+    if (known !== undefined) members.push(known);
+    else if ((await findWorkspace(folder, true)) === root.folder) members.push(readManifest(folder));
+  }
+  return members;
 }
 
 /** Returns the directory and its parents, nearest first. @param {string} folder */
@@ -59,15 +79,19 @@ async function findWorkspace(folder, hasManifest) {
   return undefined;
 }
 
-/** Returns the packages below `folder` that use the workspace's tarballs. */
-function usersOfTarballs(folder, path = vendorPath) {
+function usesTarballs(root, folder) {
+  const path = relative(folder, join(root, vendorPath)).replaceAll("\\", "/");
+  return readIfExists(join(folder, "package.json")).includes(`"file:${path}/`);
+}
+
+/** Returns the folders below `folder` that have a package.json. */
+function packagesBelow(folder) {
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== "node_modules" && !entry.name.startsWith("."))
     .flatMap(({ name }) => {
       const child = join(folder, name);
-      const isUser = readIfExists(join(child, "package.json")).includes(`"file:../${path}/`);
       try {
-        return [...(isUser ? [child] : []), ...usersOfTarballs(child, `../${path}`)];
+        return [...(existsSync(join(child, "package.json")) ? [child] : []), ...packagesBelow(child)];
       } catch (error) {
         // Such as a database's directory that a container created.
         if (error.code === "EACCES" || error.code === "EPERM") return [];
@@ -91,4 +115,13 @@ function detectPackageManager({ folder, data }) {
 /** @param {string} file */
 export function readIfExists(file) {
   return existsSync(file) ? readFileSync(file, "utf8") : "";
+}
+
+/** Returns undefined if the file is missing or damaged, which the package manager reports. @param {string} file */
+export function readJson(file) {
+  try {
+    return JSON.parse(readIfExists(file).replace(/^\uFEFF/, ""));
+  } catch {
+    return undefined;
+  }
 }

@@ -13,14 +13,14 @@ export interface WatchedRegistry extends AsyncDisposable {
   requestCount(): number;
 }
 
-/** Starts a registry that redirects to the machine's own, except for Pulsewire's names. */
-export async function watchRegistry(): Promise<WatchedRegistry> {
+/** Starts a registry that redirects to the machine's own, except for the names that match `ours`. */
+export async function watchRegistry(ours = /pulsewire|pulsar-client/u): Promise<WatchedRegistry> {
   const upstream = npm(["config", "get", "registry", "--loglevel=error"], tmpdir()).trim().replace(/\/$/u, "");
   const requestsForUs: string[] = [];
   let count = 0;
   const server = createServer(({ method, url = "" }, response) => {
     count++;
-    const isOurs = /pulsewire|pulsar-client/u.test(url);
+    const isOurs = ours.test(url);
     if (isOurs) requestsForUs.push(url);
     // Audits are POST requests. They list everything that is installed, so they stay here too.
     if (method === "POST") response.setHeader("Content-Type", "application/json").end("{}");

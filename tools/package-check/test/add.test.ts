@@ -1,8 +1,8 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { useEmptyFolder } from "../src/combined-package.ts";
+import { installSettings } from "../src/install-settings.ts";
 import { createInstaller } from "../src/installer.ts";
 import { createOutsideFolder, type ProgramFiles } from "../src/outside-folder.ts";
 import { type WatchedRegistry, watchRegistry } from "../src/registry.ts";
@@ -28,17 +28,7 @@ beforeAll(async () => {
 afterEach(() => expect(registry.requestsForUs).toEqual([]));
 afterAll(() => registry[Symbol.asyncDispose]());
 
-/** Returns settings with the given Yarn on the PATH, and a new cache for it. */
-function settingsFor(yarn = "yarn"): Readonly<Record<string, string>> {
-  const home = createOutsideFolder({}, root);
-  symlinkSync(createRequire(import.meta.url).resolve(`${yarn}/bin/yarn.js`), join(home, "yarn"));
-  const PATH = `${home}${delimiter}${process.env["PATH"]}`;
-  const cache = yarn === "yarn" ? "YARN_CACHE_FOLDER" : "YARN_GLOBAL_FOLDER";
-  const { YARN_REGISTRY, ...others } = registry.settings;
-  // Yarn 2 and newer reject the settings of Yarn 1. CI makes pnpm and Yarn refuse to change a lockfile.
-  return { ...(yarn === "yarn" ? registry.settings : others), PATH, [cache]: join(home, "cache"), CI: "true" };
-}
-
+const settingsFor = (yarn?: string): Readonly<Record<string, string>> => installSettings(registry, root, yarn);
 const create = (files: ProgramFiles): string => createOutsideFolder(files, projects);
 const read = (...path: readonly string[]): string => readFileSync(join(...path), "utf8");
 const manifestIn = (folder: string): Manifest =>
@@ -206,6 +196,53 @@ it.each(["11", "12"])("adds the peers that match a NestJS %s project", async (ma
   await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs"'`, project);
 });
 
+describe("with a NestJS core that is not the newest", () => {
+  const VERSION = "11.2.1";
+  const RANGE = `>=11.0.0 <=${VERSION}`;
+  const manifest = (spec: string): string =>
+    JSON.stringify({
+      name: "api",
+      version: "1.0.0",
+      dependencies: { "@nestjs/common": spec, "@nestjs/core": spec, "reflect-metadata": "^0.2.0", rxjs: "^7.2.0" },
+    });
+  const imports = `--input-type=module --eval 'import "@pulsewire/nestjs"; import "@nestjs/microservices"'`;
+
+  it.each([
+    ["npm", "installed", "npm", "npm ci"],
+    ["npm", "only locked", "npm", "npm ci"],
+    ["pnpm", "only locked", "pnpm --no-frozen-lockfile", "pnpm install --frozen-lockfile"],
+    ["yarn", "only locked", "yarn", "yarn --frozen-lockfile"],
+    ["yarn-berry", "installed", "YARN_ENABLE_IMMUTABLE_INSTALLS=false yarn", "yarn --immutable"],
+  ])("matches it in a workspace of %s, when a range is %s", async (name, state, command, ci) => {
+    const settings = settingsFor(name.startsWith("yarn") ? name : undefined);
+    const project = create({
+      "package.json": workspaces,
+      ...(name === "pnpm" && { "pnpm-workspace.yaml": "packages: [apps/*]\n" }),
+      "apps/api/package.json": manifest(VERSION),
+    });
+    const api = join(project, "apps", "api");
+    await shell(`${command} install`, project, settings);
+    // Imitates a lockfile from the time when this version was the newest in the range.
+    writeFileSync(join(api, "package.json"), manifest("^11.0.1"));
+    if (name.startsWith("yarn")) {
+      const entry = /(@nestjs\/co(?:re|mmon)(?:@|@npm:|": "npm:))11\.2\.1(?=":|"\n {4}["r])/gu;
+      writeFileSync(join(project, "yarn.lock"), read(project, "yarn.lock").replace(entry, "$1^11.0.1"));
+    }
+    if (state === "only locked")
+      for (const folder of [project, api]) rmSync(join(folder, "node_modules"), { recursive: true, force: true });
+    await shell(`${add} nestjs`, api, settings);
+    expect(manifestIn(api).dependencies).toMatchObject({ "@nestjs/core": "^11.0.1", "@nestjs/microservices": RANGE });
+    await shell(ci, project, settings);
+    await shell(`${name === "yarn-berry" ? "yarn node" : "node"} ${imports}`, api, settings);
+  });
+
+  it("matches an exact version in a project that was never installed", async () => {
+    const project = create({ "package.json": manifest(VERSION) });
+    await shell(`${add} nestjs && node ${imports}`, project, settingsFor());
+    expect(manifestIn(project).dependencies["@nestjs/microservices"]).toBe(RANGE);
+  });
+});
+
 describe("with an unsupported peer", () => {
   const nest = (spec: string) => ({ "@nestjs/common": spec, "@nestjs/core": spec });
 
@@ -314,6 +351,26 @@ it.each<[string, string, ProgramFiles]>([
     "pnpm-workspace.yaml overrides @pulsewire/client",
     "client",
     { "pnpm-workspace.yaml": "overrides:\r\n  long: 5.3.2\r\n  '@pulsewire/client': file:old.tgz\r\n" },
+  ],
+  [
+    "package.json overrides pulsar-client",
+    "--replace-pulsar-client",
+    { "package.json": '{ "overrides": { "pulsar-client": "1.14.0" } }' },
+  ],
+  [
+    "package.json overrides pulsar-client",
+    "--replace-pulsar-client",
+    { "package.json": '{ "overrides": { "pulsar-client": { "node-addon-api": "8" } } }' },
+  ],
+  [
+    "package.json overrides pulsar-client",
+    "--replace-pulsar-client",
+    { "package.json": '{ "resolutions": { "**/pulsar-client": "1.14.0" } }', "yarn.lock": "" },
+  ],
+  [
+    "pnpm-workspace.yaml overrides pulsar-client",
+    "--replace-pulsar-client",
+    { "pnpm-workspace.yaml": "overrides: {pulsar-client: 1.14.0}\n" },
   ],
 ])("changes nothing and reports: %s", async (message, args, files) => {
   const project = create(files);
