@@ -6,8 +6,8 @@ import { FakeConsumerBroker } from "./consumer-fixture.ts";
 import { batch, single } from "./entries.ts";
 
 /** Moves the time on without running timers, as synchronous work does. */
-function block({ clock }: FakeConsumerBroker): void {
-  const laterMs = clock.monotonicNow() + 30;
+function block({ clock }: FakeConsumerBroker, ms = 30): void {
+  const laterMs = clock.monotonicNow() + ms;
   vi.spyOn(clock, "monotonicNow").mockReturnValue(laterMs);
 }
 
@@ -48,6 +48,26 @@ it("ends the calls that wait for the event loop when the consumer closes", async
   await expect(batched).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   expect(await next).toEqual({ done: true, value: undefined });
   expect(broker.clock.pendingTimers).toBe(0);
+});
+
+it.each([
+  [15, ["0", "1", "2", "3"]],
+  [30, ["0"]],
+])("yields between the reads of one turn only after a long call: %i ms", async (ms, expected) => {
+  const broker = new FakeConsumerBroker();
+  const values: (string | null)[] = [];
+  await broker.subscribe({
+    messageListener: ({ value }) => {
+      values.push(value);
+      block(broker, ms);
+    },
+  });
+  await flushPromises();
+  for (let entry = 0; entry < 4; entry++) {
+    broker.connection.deliver(single(entry, String(entry)));
+    await flushPromises();
+  }
+  expect(values).toEqual(expected);
 });
 
 it("calls a listener only after the code that awaits its consumer", async () => {

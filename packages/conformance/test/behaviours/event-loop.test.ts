@@ -43,9 +43,6 @@ async function fill({ connect, topic }: Context, keyOf = (_: string) => "k"): Pr
   await producer.sendMany(numbered(BACKLOG).map((text) => ({ value: Buffer.from(text), key: keyOf(text) })));
 }
 
-/** The first message can go straight to a waiting call, and then starts no time slice. */
-const MAX_CALLS_IN_A_TURN = 2;
-
 onEachBroker("the event loop", (behaviour) => {
   for (const [way, open] of Object.entries(SOURCES)) {
     behaviour(`runs while a loop works through a backlog with ${way}, and after each refusal`, async (context) => {
@@ -56,7 +53,7 @@ onEachBroker("the event loop", (behaviour) => {
         await source.next();
         call();
       }
-      expect(await done).toBeLessThanOrEqual(MAX_CALLS_IN_A_TURN);
+      expect(await done).toBe(1);
 
       const currentTurn = countTurns(context);
       const turnOfRefusal = (signal?: AbortSignal) => source.next(signal).then(() => expect.unreachable(), currentTurn);
@@ -75,7 +72,7 @@ onEachBroker("the event loop", (behaviour) => {
       await fill(context);
       const { call, done } = busyHandler(context);
       await start(context, call);
-      expect(await done).toBeLessThanOrEqual(MAX_CALLS_IN_A_TURN);
+      expect(await done).toBe(1);
     });
 
     behaviour(`runs once before ${way} is called, so its creator has the result`, async (context) => {
@@ -103,6 +100,6 @@ onEachBroker("the event loop", (behaviour) => {
       await changes.next();
       call();
     }
-    expect(await done).toBeLessThanOrEqual(MAX_CALLS_IN_A_TURN);
+    expect(await done).toBe(1);
   });
 });

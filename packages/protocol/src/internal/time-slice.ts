@@ -21,13 +21,23 @@ export class TimeSlice {
     this.#onEnded = onEnded;
   }
 
-  /** Call for each delivery. Starts a slice unless one is running. */
+  /** Call for each delivery from a queue. Starts a slice unless one is running. */
   start(): void {
     if (this.#timer !== undefined) return;
     this.#endMs = this.#clock.monotonicNow() + TIME_SLICE_MS;
     // The timer is due before the time is up, so that yielding never idles.
     this.#timer = this.#clock.setTimeout(this.#end, TIME_SLICE_MS / 2, true);
   }
+
+  /**
+   * Call when a message ends a wait. A receiver that keeps up with its socket gets the full time again, because a yield
+   * would only fill its queue. Node limits the reads of one turn.
+   */
+  readonly renew = (): void => {
+    const nowMs = this.#clock.monotonicNow();
+    if (!this.mustYield(nowMs)) this.#endMs = nowMs + TIME_SLICE_MS;
+    this.start();
+  };
 
   /** Whether the next delivery must wait for the event loop. @param nowMs saves reading the clock again */
   mustYield(nowMs?: number): boolean {

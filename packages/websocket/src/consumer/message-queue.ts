@@ -18,7 +18,7 @@ export type ReceiveOptions = WaitOptions;
  */
 export class MessageQueue<M> {
   readonly #clock: Clock;
-  readonly #slice: TimeSlice;
+  readonly #slice: TimeSlice | undefined;
   readonly #onTaken: (message: M) => void;
   readonly #waiters: LinkedQueue<Deferred<M>> = new LinkedQueue();
   #messages: (M | undefined)[] = [];
@@ -28,7 +28,8 @@ export class MessageQueue<M> {
   /** @param onTaken called as each message is delivered */
   constructor(clock: Clock, onTaken: (message: M) => void) {
     this.#clock = clock;
-    this.#slice = new TimeSlice(clock);
+    // Browsers do their I/O on another thread, and a hidden tab would delay the slice's timer by up to a minute.
+    this.#slice = setImmediate === undefined ? undefined : new TimeSlice(clock);
     this.#onTaken = onTaken;
   }
 
@@ -45,6 +46,7 @@ export class MessageQueue<M> {
     if (this.#closedWith !== undefined) return;
     const waiter = this.#waiters.shift();
     if (waiter !== undefined) {
+      this.#slice?.renew();
       this.#onTaken(message);
       waiter.resolve(message);
       return;
@@ -56,7 +58,7 @@ export class MessageQueue<M> {
   take({ signal, timeoutMs }: ReceiveOptions = {}): Promise<M> {
     if (this.#closedWith !== undefined) return rejectedLater(this.#closedWith);
     if (signal?.aborted) return rejectedLater(signal.reason);
-    if (this.#slice.mustYield()) return this.#slice.afterYield(() => this.take({ signal, timeoutMs }));
+    if (this.#slice?.mustYield()) return this.#slice.afterYield(() => this.take({ signal, timeoutMs }));
     const message = this.#shift();
     if (message !== undefined) return Promise.resolve(message);
     const waiter = new Deferred<M>().ignoreRejection();
@@ -114,7 +116,7 @@ export class MessageQueue<M> {
   close(error: PulsarError): void {
     this.#closedWith ??= error;
     this.clear();
-    this.#slice.stop();
+    this.#slice?.stop();
     for (const waiter of this.#waiters.drain()) waiter.reject(error);
   }
 
@@ -125,8 +127,7 @@ export class MessageQueue<M> {
     this.#taken += 1;
     // Compacts once half is consumed, which keeps the copying linear.
     if (this.#taken >= this.length) this.clear(this.length);
-    // Browsers do their I/O on another thread, and a hidden tab would delay the slice's timer by up to a minute.
-    if (setImmediate !== undefined) this.#slice.start();
+    this.#slice?.start();
     this.#onTaken(message);
     return message;
   }

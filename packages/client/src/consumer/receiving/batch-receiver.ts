@@ -52,6 +52,7 @@ export class BatchReceiver<T> {
         const queued = queue.untilQueued({ timeoutMs: leftMs, signal, onTimeout });
         for (const partition of this.#incoming.partitions()) partition.prefetchMore();
         await queued;
+        this.#slice.renew();
       }
     } catch (error) {
       const batch = this.#take();

@@ -30,7 +30,10 @@ export class YieldingQueue<M> implements MessageQueue<M> {
     if (refusal !== undefined) return refusal;
     if (this.#slice.mustYield()) return this.#slice.afterYield(() => this.take(options));
     const message = this.#takeQueued();
-    return message === undefined ? this.#queue.take(options) : Promise.resolve(message);
+    if (message !== undefined) return Promise.resolve(message);
+    const taken = this.#queue.take(options);
+    taken.then(this.#slice.renew, () => {});
+    return taken;
   }
 
   #takeQueued(): M | undefined {
