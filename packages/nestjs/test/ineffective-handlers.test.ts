@@ -99,7 +99,9 @@ it("warns of a predicate in nonRetriable", async () => {
   class Orders {
     @PulsarEvent(pulsar.topic(), { nonRetriable: [(() => true) as never] }) store(): void {}
   }
-  expect(await warningsOf({ controllers: [Orders] })).toEqual([expect.stringContaining("ignores nonRetriable[0]")]);
+  expect(await warningsOf({ controllers: [Orders] })).toEqual([
+    expect.stringContaining("nonRetriable[0], but a predicate"),
+  ]);
 });
 
 it("warns of @PulsarEvent if the only server has its own transportId", async () => {

@@ -3,6 +3,7 @@ import {
   anySignal,
   type Listener,
   readCallOptions,
+  rejectedLater,
   systemClock,
   type TopicOption,
 } from "@pulsewire/protocol/internal";
@@ -119,7 +120,7 @@ export class WebSocketClient implements AsyncDisposable {
   async #create<C extends Closable>(given: CallOptions, create: (signal: AbortSignal) => Promise<C>): Promise<C> {
     const { signal } = readCallOptions("the client", SIGNAL, given, this.#environment.options.logger);
     const closing = this.#closing.signal;
-    closing.throwIfAborted();
+    if (closing.aborted || signal?.aborted) await rejectedLater(closing.reason ?? signal?.reason);
     const creating = create(signal === undefined ? anySignal(closing) : anySignal(closing, signal));
     this.#creating.add(creating);
     try {

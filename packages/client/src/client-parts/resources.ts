@@ -9,6 +9,7 @@ import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { withConflictingVersion } from "../schema/conflicting-version.ts";
 import { isCrashTopic } from "../topics/crash-topic-name.ts";
 import { addMigrationHint } from "../topics/migration-hint.ts";
+import { nextTurn } from "../util/sleep.ts";
 import type { ClosableWorker } from "../worker/workers-shutdown.ts";
 import type { ClientParts } from "./client-parts.ts";
 import type { StatisticsEvent } from "./events.ts";
@@ -55,6 +56,8 @@ export class ClientResources {
     subscription?: string,
   ): Promise<C> {
     const call = callOptions("a call that creates a resource", given, this.#client.context.logger);
+    // A loop that catches the error and subscribes again must not hold up the close.
+    if (until.aborted || call.signal?.aborted === true) await nextTurn();
     const signal = signalOf(call, until);
     const created = this.#track(create(this.#client.context, signal), until);
     try {

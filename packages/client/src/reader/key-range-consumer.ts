@@ -50,7 +50,7 @@ export class KeyRangeConsumer<T> extends PartitionConsumer<T> {
   }
 
   override hasMessageAvailable(call?: CallOptions): Promise<boolean> {
-    if (this.queuedMessages > 0) return super.hasMessageAvailable(call);
+    if (this.queuedMessages > 0 || call?.signal?.aborted === true) return super.hasMessageAvailable(call);
     // One at a time, so that each check can use the previous scan.
     const check = this.#lastCheck.then(() => this.#check());
     this.#lastCheck = check.catch(() => {});

@@ -70,6 +70,18 @@ it.each([
   expect(values).toEqual(expected);
 });
 
+it("gives batchReceive() the full time again after it has waited for a message", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe({ batchReceivePolicy: { maxNumMessages: 1 } });
+  for (let entry = 0; entry < 4; entry++) {
+    const received = consumer.batchReceive();
+    await flushPromises();
+    broker.connection.deliver(single(entry, "a"));
+    expect(await outcome(received)).toHaveLength(1);
+    block(broker, 15);
+  }
+});
+
 it("calls a listener only after the code that awaits its consumer", async () => {
   const broker = new FakeConsumerBroker();
   const messageListener = vi.fn();

@@ -1,10 +1,12 @@
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import { connectClient } from "../../src/pulsar-client/connect-client.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered } from "../../src/suite/receiving.ts";
-import { LISTENERS, SOURCES } from "./ways-to-receive.ts";
+import { connectWebSocket } from "../../src/suite/web-socket.ts";
+import { iterate, LISTENERS, SOURCES } from "./ways-to-receive.ts";
 
 type Context = BehaviourContext<BrokerUnderTest>;
 
@@ -43,6 +45,14 @@ async function fill({ connect, topic }: Context, keyOf = (_: string) => "k"): Pr
   await producer.sendMany(numbered(BACKLOG).map((text) => ({ value: Buffer.from(text), key: keyOf(text) })));
 }
 
+/** Calls `call` as a loop that catches its errors does. */
+async function expectLaterRefusals(context: Context, call: () => Promise<unknown>): Promise<void> {
+  const currentTurn = countTurns(context);
+  const turnOfRefusal = () => call().then(() => expect.unreachable(), currentTurn);
+  const turns = [await turnOfRefusal(), await turnOfRefusal(), await turnOfRefusal()];
+  expect(new Set(turns).size).toBe(turns.length);
+}
+
 onEachBroker("the event loop", (behaviour) => {
   for (const [way, open] of Object.entries(SOURCES)) {
     behaviour(`runs while a loop works through a backlog with ${way}, and after each refusal`, async (context) => {
@@ -55,15 +65,9 @@ onEachBroker("the event loop", (behaviour) => {
       }
       expect(await done).toBe(1);
 
-      const currentTurn = countTurns(context);
-      const turnOfRefusal = (signal?: AbortSignal) => source.next(signal).then(() => expect.unreachable(), currentTurn);
-      const expectLaterTurns = async (signal?: AbortSignal): Promise<void> => {
-        const turns = [await turnOfRefusal(signal), await turnOfRefusal(signal), await turnOfRefusal(signal)];
-        expect(new Set(turns).size).toBe(turns.length);
-      };
-      if (!way.includes("drop-in")) await expectLaterTurns(AbortSignal.abort());
+      if (!way.includes("drop-in")) await expectLaterRefusals(context, () => source.next(AbortSignal.abort()));
       await source.close();
-      await expectLaterTurns();
+      await expectLaterRefusals(context, () => source.next());
     });
   }
 
@@ -101,5 +105,37 @@ onEachBroker("the event loop", (behaviour) => {
       call();
     }
     expect(await done).toBe(1);
+    await view.close();
+    await expectLaterRefusals(context, () => iterate({ messages: () => view.changes() }));
+  });
+
+  behaviour("runs after each refusal of a loop that subscribes again", async (context) => {
+    const options = { topic: context.topic, subscription: "s" };
+    const signal = AbortSignal.abort();
+    await expectLaterRefusals(context, () => context.connect().subscribe(options, { signal }));
+    await expectLaterRefusals(context, () => connectWebSocket(context).subscribe(options, { signal }));
+    for (const client of [context.connect(), connectClient(context), connectWebSocket(context)]) {
+      await client.close();
+      await expectLaterRefusals(context, () => client.subscribe(options));
+    }
+  });
+
+  behaviour("runs after each refusal of a call that asks for more messages", async (context) => {
+    const { admin, connect, topic } = context;
+    const signal = AbortSignal.abort();
+    const partitioned = context.newTopic();
+    await admin.topics.createPartitionedTopic(partitioned, 2);
+    for (const options of [{ topic: partitioned }, { topic, keyHashRanges: [{ start: 0, end: 9 }] }]) {
+      const reader = await connect().createReader({ ...options, startMessageId: "earliest" });
+      await expectLaterRefusals(context, () => reader.hasMessageAvailable({ signal }));
+      await reader.close();
+      await expectLaterRefusals(context, () => reader.hasMessageAvailable());
+    }
+    const listening = await connect().subscribe({ topic, subscription: "s", messageListener() {} });
+    await expectLaterRefusals(context, () => listening.receive());
+    await expectLaterRefusals(context, () => listening.batchReceive());
+    const webSocket = await connectWebSocket(context).createReader({ topic, startMessageId: "earliest" });
+    await webSocket.close();
+    await expectLaterRefusals(context, () => webSocket.isEndOfTopic());
   });
 });

@@ -47,7 +47,7 @@ function source<R extends Closable>(
 }
 
 /** Starts a new iteration each time, as a loop around `for await` does once that has ended. */
-async function iterate(
+export async function iterate(
   receiver: { messages(options: { signal: AbortSignal | undefined }): AsyncIterable<unknown> },
   signal?: AbortSignal,
 ): Promise<unknown> {

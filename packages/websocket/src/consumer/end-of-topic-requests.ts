@@ -1,4 +1,4 @@
-import { type Clock, Deferred, rejected } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, rejectedLater } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand } from "@pulsewire/protocol/websocket";
 import { type PulsarError, TimeoutError } from "../errors.ts";
 import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
@@ -21,8 +21,8 @@ export class EndOfTopicRequests {
 
   /** Sends a request once connected. Rejects with TimeoutError, the abort reason or the session's final error. */
   request({ signal, timeoutMs }: WaitOptions = {}): Promise<boolean> {
-    if (this.#closedWith !== undefined) return rejected(this.#closedWith);
-    if (signal?.aborted) return rejected(signal.reason);
+    if (this.#closedWith !== undefined) return rejectedLater(this.#closedWith);
+    if (signal?.aborted) return rejectedLater(signal.reason);
     const request = new Deferred<boolean>().ignoreRejection();
     this.#open.add(request);
     if (this.#send(REQUEST)) this.#inFlight.push(request);

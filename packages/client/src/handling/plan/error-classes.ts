@@ -1,3 +1,4 @@
+import { isRecord } from "@pulsewire/protocol/internal";
 import type { ErrorClass } from "./handling-options.ts";
 
 /** Whether the error is an instance of one of the classes. */
@@ -15,9 +16,17 @@ export function isInstanceOfAny(error: unknown, classes: readonly ErrorClass[]):
 /** Describes each entry that is not a class. Each text continues a sentence that starts with the handler's name. */
 export function unmatchableClassesOf(nonRetriable: readonly ErrorClass[]): string[] {
   return nonRetriable.flatMap((type, index) => {
-    if (isConstructor(type) || Object.hasOwn(type, Symbol.hasInstance)) return [];
-    return [`ignores nonRetriable[${index}], because it is not a class: list a class, or throw a DeadLetterError`];
+    if ((isConstructor(type) && !isPlainFunction(type)) || Object.hasOwn(type, Symbol.hasInstance)) return [];
+    const remedy = "list an error class, or throw a DeadLetterError";
+    return [`has a function as nonRetriable[${index}], but a predicate matches nothing: ${remedy}`];
   });
+}
+
+/** Any `function` can be constructed, but one that is meant as an error class extends another, or has members. */
+function isPlainFunction(type: ErrorClass): boolean {
+  const prototype: unknown = type.prototype;
+  if (!isRecord(prototype) || Function.prototype.toString.call(type).startsWith("class")) return false;
+  return Object.getPrototypeOf(prototype) === Object.prototype && Reflect.ownKeys(prototype).length === 1;
 }
 
 /** Calls none of the application's code. A bound class counts, although it has no `prototype`. */

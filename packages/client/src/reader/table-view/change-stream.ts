@@ -1,4 +1,4 @@
-import { type Clock, Deferred, TimeSlice } from "@pulsewire/protocol/internal";
+import { afterTurn, type Clock, Deferred, TimeSlice } from "@pulsewire/protocol/internal";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { TableChange } from "./table-view.ts";
 
@@ -58,7 +58,7 @@ export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
     }
     // The table may fail before the caller awaits this promise.
     const call = new Deferred<Result<T>>().ignoreRejection();
-    if (this.#isEnded) this.#settle(call);
+    if (this.#isEnded) afterTurn(() => this.#settle(call));
     else this.#waiting.push(call);
     return call.promise;
   }

@@ -22,14 +22,19 @@ async function run(nonRetriable: readonly unknown[], error: unknown) {
 
 const isAny = (): boolean => true;
 
+function isFatal(): boolean {
+  return true;
+}
+
 it.for<[string, unknown]>([
   ["a predicate", isAny],
+  ["a function declaration", isFatal],
   ["a bound predicate", isAny.bind(null)],
   ["an async function", async () => true],
   ["a method", Array.isArray],
 ])("warns of %s in nonRetriable, which matches nothing", async ([, entry]) => {
   expect(await run([TypeError, entry], new RangeError("no such card"))).toMatchObject({
-    warnings: [[expect.stringContaining("ignores nonRetriable[1]"), { code: "PULSEWIRE_NEVER_MATCHES" }]],
+    warnings: [[expect.stringContaining("nonRetriable[1], but a predicate"), { code: "PULSEWIRE_NEVER_MATCHES" }]],
     attempts: 2,
   });
 });
@@ -39,12 +44,16 @@ it("matches a class that follows a predicate", async () => {
 });
 
 function OldStyleError(): void {}
+Object.setPrototypeOf(OldStyleError.prototype, Error.prototype);
+
+class Refusal {}
 
 const isRejected = (error: { response: { status: number } }): boolean => error.response.status === 400;
 const withCheck = (type: object): object => Object.defineProperty(type, Symbol.hasInstance, { value: isRejected });
 const rejected = { response: { status: 400 } };
 
 it.for<[string, unknown, unknown]>([
+  ["a class that extends nothing", Refusal, new Refusal()],
   ["a bound class", RangeError.bind(null), new RangeError("no such card")],
   ["a constructor function", OldStyleError, Object.create(OldStyleError.prototype)],
   ["a class with Symbol.hasInstance", withCheck(class extends Error {}), rejected],
