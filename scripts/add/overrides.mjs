@@ -54,9 +54,16 @@ export async function updateOverride({ root: { data, file, folder }, packageMana
     if (![undefined, value, reference].includes(table?.[officialClient])) throw conflict(file, officialClient);
     return { [officialClient]: value, ...table };
   };
+  const withNpmEntry = (table) => {
+    const nested = table?.[officialClient];
+    if (typeof nested !== "object" || nested === null) return withEntry(table, reference);
+    // An object overrides the package's dependencies, and its "." the package itself.
+    if (![undefined, reference].includes(nested["."])) throw conflict(file, officialClient);
+    return { ...table, [officialClient]: { ".": reference, ...nested } };
+  };
   if (isReplacing) {
     // npm refuses an override of a direct dependency that differs from its spec, and the reference needs no upgrade.
-    if (packageManager === "npm") data.overrides = withEntry(data.overrides, reference);
+    if (packageManager === "npm") data.overrides = withNpmEntry(data.overrides);
     else if (packageManager === "yarn") data.resolutions = withEntry(data.resolutions, spec);
     else if (await usesYaml(folder, data, yaml)) yaml = withYamlEntry(yamlFile, yaml, spec);
     else data.pnpm = { ...data.pnpm, overrides: withEntry(data.pnpm?.overrides, spec) };

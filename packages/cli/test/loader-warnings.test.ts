@@ -39,6 +39,7 @@ describe("customConditions", () => {
         "base.json": base,
       },
     ],
+    ["a file that extends itself", { "tsconfig.json": base.replace("{", '{"extends":"./tsconfig.json",') }],
     [
       "one of several packages that it extends",
       {
@@ -119,6 +120,12 @@ describe("code above an import", () => {
       {},
     ],
     [
+      "a declaration that calls a package, before a later statement",
+      "c.ts:2",
+      `import dotenv from "dotenv";\nconst result = dotenv.config();\n${IMPORT}\nimport "./env";`,
+      { "node_modules/dotenv/index.js": 'exports.config = () => { process.env.SHOP = "eu"; };', "env.ts": "" },
+    ],
+    [
       "an imported file",
       "a.ts:1",
       'import { shop } from "./a"; console.log(shop);',
@@ -139,6 +146,13 @@ describe("code above an import", () => {
 
   it("reads the setting from a module that is imported first", async () => {
     expect(await run(`import "./env";\n${IMPORT}`)).toEqual({ code: 0, stderr: "eu\n" });
+  });
+
+  it("does not warn of harmless declarations once the settings are loaded first", async () => {
+    const declarations = `const folder = join("a", "b"); export const ROLES = Object.freeze(["a"]);
+      const lazy = () => load(); function load() {}`;
+    const source = `import "./env"; import { join } from "node:path"; ${declarations}\n${IMPORT}`;
+    expect(await run(source)).toEqual({ code: 0, stderr: "eu\n" });
   });
 
   it.for<[string, string, Files]>([

@@ -125,6 +125,23 @@ it("replaces a library's own copy with npm, in a project without a lockfile", as
   expect(await shell("node editions.cjs nest-pulsar pinned", project)).toBe("first\nfirst\n");
 });
 
+it("keeps npm's overrides of the official client's own dependencies", async () => {
+  const project = create(
+    {
+      "package.json": json("app", {
+        dependencies: { ...official(), pinned: "file:pinned.tgz" },
+        overrides: { "pulsar-client": { tar: "^7" } },
+      }),
+      "editions.cjs": editions,
+    },
+    { pinned: { "package.json": json("pinned", { dependencies: official("1.14.0") }) } },
+  );
+  await shell(`npm install && ${add} --replace-pulsar-client && npm ci`, project, settingsFor("npm"));
+  expect(await shell("node editions.cjs pinned", project)).toBe("first\n");
+  const { overrides } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
+  expect(overrides).toEqual({ "pulsar-client": { ".": "$pulsar-client", tar: "^7" } });
+});
+
 it.each([
   ["the newest pnpm", "overrides", "# Pins\r\noverrides: # ours\r\n    ms: 2.1.1\r\n\r\nsaveExact: true"],
   ["the newest pnpm", "overrides on one line", "overrides: { ms: 2.1.1 }\n"],

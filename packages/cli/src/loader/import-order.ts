@@ -15,7 +15,7 @@ interface EarlyCode {
   readonly isDeclaration: boolean;
 }
 
-const earlyCode = new Map<string, EarlyCode>();
+const earlyCode = new Map<string, readonly EarlyCode[]>();
 
 /** Returns whether tsc compiles a file of the project to CommonJS. */
 export function compilesToCommonJs(file: string): boolean {
@@ -36,22 +36,25 @@ export function recordEarlyCode(
   const body = program.get("body");
   const specifiers = body.map(loadedSpecifier);
   const above = body.slice(0, specifiers.findLastIndex((each) => each !== undefined) + 1);
-  const statement = above.find((each) => !each.isDeclaration() && !each.isEmptyStatement());
-  const first = statement ?? above.find(({ node }) => declaresWithCall(types, node));
-  if (first === undefined) return;
-  const specifier = specifiers.slice(body.indexOf(first)).find((each) => each !== undefined) ?? "";
-  earlyCode.set(file, { line: first.node.loc?.start.line ?? 1, specifier, isDeclaration: statement === undefined });
+  const found = above.flatMap((statement, index) => {
+    const isDeclaration = statement.isDeclaration();
+    if (statement.isEmptyStatement() || (isDeclaration && !mayLoadSettings(types, statement))) return [];
+    const specifier = specifiers.slice(index).find((each) => each !== undefined) ?? "";
+    return { line: statement.node.loc?.start.line ?? 1, specifier, isDeclaration };
+  });
+  earlyCode.set(file, found);
 }
 
 /** A declaration is reported only if loading the project has changed `process.env`. */
 export function importOrderWarnings(hasChangedEnvironment: boolean): string[] {
-  return [...earlyCode]
-    .filter(([file, { isDeclaration }]) => (hasChangedEnvironment || !isDeclaration) && compilesToCommonJs(file))
-    .map(
-      ([file, { line, specifier }]) =>
-        `${relative(".", file)}:${line} runs after the import of "${specifier}" here, but before it when tsc compiles it. ` +
-        'Move that code to a module that you import first, as in import "./env"',
+  return [...earlyCode].flatMap(([file, found]) => {
+    const first = found.find(({ isDeclaration }) => hasChangedEnvironment || !isDeclaration);
+    if (first === undefined || !compilesToCommonJs(file)) return [];
+    return (
+      `${relative(".", file)}:${first.line} runs after the import of "${first.specifier}" here, but before it when tsc ` +
+      'compiles it. Move that code to a module that you import first, as in import "./env"'
     );
+  });
 }
 
 /** Returns the module that a statement loads, unless it is one of Node's or provides only types. */
@@ -65,14 +68,21 @@ function loadedSpecifier({ node, scope }: Statement): string | undefined {
   return isLoaded ? node.source.value : undefined;
 }
 
-function declaresWithCall(types: typeof Babel.types, node: Babel.types.Statement): boolean {
+/** Whether a declaration passes `process.env` to a call, or calls a function of the project or of a package. */
+function mayLoadSettings(types: typeof Babel.types, { node, scope }: Statement): boolean {
   const declaration = node.type === "ExportNamedDeclaration" ? node.declaration : node;
   if (declaration?.type !== "VariableDeclaration") return false;
-  let hasCall = false;
+  const isForeign = (callee: Babel.types.Node): boolean => {
+    if (callee.type === "MemberExpression") return callee.object.type === "CallExpression" || isForeign(callee.object);
+    const origin = callee.type === "Identifier" ? scope.getBinding(callee.name)?.path.parent : undefined;
+    return origin !== undefined && !(origin.type === "ImportDeclaration" && isBuiltin(origin.source.value));
+  };
+  const isEnvironment = (argument: Babel.types.Node): boolean => types.matchesPattern(argument, "process.env");
+  let mayLoad = false;
   for (const { init } of declaration.declarations.filter((each) => !types.isFunction(each.init))) {
     types.traverseFast(init, (each) => {
-      hasCall ||= each.type === "CallExpression" && !types.isIdentifier(each.callee, { name: "require" });
+      mayLoad ||= each.type === "CallExpression" && (isForeign(each.callee) || each.arguments.some(isEnvironment));
     });
   }
-  return hasCall;
+  return mayLoad;
 }
