@@ -360,7 +360,7 @@ it.each<[string, string, ProgramFiles]>([
   [
     "package.json overrides pulsar-client",
     "--replace-pulsar-client",
-    { "package.json": '{ "overrides": { "pulsar-client": { "node-addon-api": "8" } } }' },
+    { "package.json": '{ "overrides": { "pulsar-client": { ".": "1.14.0" } } }' },
   ],
   [
     "package.json overrides pulsar-client",
