@@ -62,7 +62,7 @@ export async function updateOverride({ root: { data, file, folder }, packageMana
     return { ...table, [officialClient]: { ".": reference, ...nested } };
   };
   if (isReplacing) {
-    // npm refuses an override of a direct dependency that differs from its spec, and the reference needs no upgrade.
+    // npm refuses an override that differs from a direct dependency's spec. The reference always matches that spec.
     if (packageManager === "npm") data.overrides = withNpmEntry(data.overrides);
     else if (packageManager === "yarn") data.resolutions = withEntry(data.resolutions, spec);
     else if (await usesYaml(folder, data, yaml)) yaml = withYamlEntry(yamlFile, yaml, spec);

@@ -150,7 +150,7 @@ describe("code above an import", () => {
 
   it("does not warn of harmless declarations once the settings are loaded first", async () => {
     const declarations = `const folder = join("a", "b"); export const ROLES = Object.freeze(["a"]);
-      const lazy = () => load(); function load() {}`;
+      const names = "a,b".split(",").map(String); const lazy = () => load(); function load() {}`;
     const source = `import "./env"; import { join } from "node:path"; ${declarations}\n${IMPORT}`;
     expect(await run(source)).toEqual({ code: 0, stderr: "eu\n" });
   });

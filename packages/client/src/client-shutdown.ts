@@ -1,5 +1,5 @@
 import { setMaxListeners } from "node:events";
-import { anySignal, onAbort, waitFor } from "@pulsewire/protocol/internal";
+import { anySignal, onAbort, rejectedLater, waitFor } from "@pulsewire/protocol/internal";
 import type { ResolvedClientOptions } from "./connection/client-options.ts";
 import type { ClientContext, Closable } from "./core/client-context.ts";
 import type { KeepAlive } from "./core/keep-alive.ts";
@@ -126,6 +126,12 @@ export function requireOpen(until: AbortSignal): void {
 export function signalOf({ signal }: CallOptions, until: AbortSignal): AbortSignal {
   requireOpen(until);
   return signal === undefined ? until : anySignal(until, signal);
+}
+
+/** Returns the result of a call that a close or an abort has already decided. Its caller may catch the error and loop. */
+export function earlyRefusalOf({ signal }: CallOptions, until: AbortSignal): Promise<never> | undefined {
+  if (until.aborted) return rejectedLater(closedError());
+  return signal?.aborted === true ? rejectedLater(signal.reason) : undefined;
 }
 
 function closedError(): AlreadyClosedError {

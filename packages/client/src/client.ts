@@ -10,7 +10,7 @@ import type {
   WorkerValue,
 } from "./client-parts/inference.ts";
 import { type ClientResources, statisticsOf } from "./client-parts/resources.ts";
-import { type ClientShutdown, requireOpen, signalOf } from "./client-shutdown.ts";
+import { type ClientShutdown, earlyRefusalOf, requireOpen, signalOf } from "./client-shutdown.ts";
 import type { ClientOptions } from "./connection/client-options.ts";
 import type { ServiceInfo } from "./connection/service-target.ts";
 import type { Consumer, Seekable } from "./consumer/consumer.ts";
@@ -219,6 +219,8 @@ export class PulsarClient {
   async newTransaction(options: TransactionOptions = {}, given?: CallOptions): Promise<Transaction> {
     const call = callOptions("newTransaction()", given, this.#context.logger);
     const settings = callOptions("a transaction", options, this.#context.logger);
+    const refusal = earlyRefusalOf(call, this.#shutdown.listenersDone);
+    if (refusal !== undefined) return refusal;
     const signal = signalOf(call, this.#shutdown.listenersDone);
     return withCallerStack(call.signal, () => this.#parts.transactions.open(settings, signal, this.#resources.open));
   }

@@ -100,7 +100,7 @@ it("warns of a predicate in nonRetriable", async () => {
     @PulsarEvent(pulsar.topic(), { nonRetriable: [(() => true) as never] }) store(): void {}
   }
   expect(await warningsOf({ controllers: [Orders] })).toEqual([
-    expect.stringContaining("nonRetriable[0], but a predicate"),
+    expect.stringContaining("nonRetriable[0], but never calls it"),
   ]);
 });
 

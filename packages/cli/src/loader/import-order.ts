@@ -73,7 +73,8 @@ function mayLoadSettings(types: typeof Babel.types, { node, scope }: Statement):
   const declaration = node.type === "ExportNamedDeclaration" ? node.declaration : node;
   if (declaration?.type !== "VariableDeclaration") return false;
   const isForeign = (callee: Babel.types.Node): boolean => {
-    if (callee.type === "MemberExpression") return callee.object.type === "CallExpression" || isForeign(callee.object);
+    if (callee.type === "MemberExpression") return isForeign(callee.object);
+    if (callee.type === "CallExpression") return types.isIdentifier(callee.callee, { name: "require" });
     const origin = callee.type === "Identifier" ? scope.getBinding(callee.name)?.path.parent : undefined;
     return origin !== undefined && !(origin.type === "ImportDeclaration" && isBuiltin(origin.source.value));
   };

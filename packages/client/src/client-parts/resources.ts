@@ -1,5 +1,5 @@
 import { untilAborted } from "@pulsewire/protocol/internal";
-import { requireOpen, signalOf } from "../client-shutdown.ts";
+import { earlyRefusalOf, requireOpen, signalOf } from "../client-shutdown.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { withCallerStack } from "../core/caller-stack.ts";
 import type { Closable } from "../core/client-context.ts";
@@ -9,7 +9,6 @@ import { type CallOptions, callOptions } from "../options/call-options.ts";
 import { withConflictingVersion } from "../schema/conflicting-version.ts";
 import { isCrashTopic } from "../topics/crash-topic-name.ts";
 import { addMigrationHint } from "../topics/migration-hint.ts";
-import { nextTurn } from "../util/sleep.ts";
 import type { ClosableWorker } from "../worker/workers-shutdown.ts";
 import type { ClientParts } from "./client-parts.ts";
 import type { StatisticsEvent } from "./events.ts";
@@ -56,8 +55,8 @@ export class ClientResources {
     subscription?: string,
   ): Promise<C> {
     const call = callOptions("a call that creates a resource", given, this.#client.context.logger);
-    // A loop that catches the error and subscribes again must not hold up the close.
-    if (until.aborted || call.signal?.aborted === true) await nextTurn();
+    const refusal = earlyRefusalOf(call, until);
+    if (refusal !== undefined) return refusal;
     const signal = signalOf(call, until);
     const created = this.#track(create(this.#client.context, signal), until);
     try {

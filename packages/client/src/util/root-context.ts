@@ -1,7 +1,7 @@
 import { AsyncResource } from "node:async_hooks";
 
 class Scope extends AsyncResource {
-  /** Jest's `--detectOpenHandles` reports every live resource that does not deny keeping the process alive. */
+  /** Jest's `--detectOpenHandles` reports a live resource unless its `hasRef()` returns false. */
   hasRef(): boolean {
     return false;
   }

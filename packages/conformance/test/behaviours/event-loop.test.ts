@@ -117,6 +117,7 @@ onEachBroker("the event loop", (behaviour) => {
     for (const client of [context.connect(), connectClient(context), connectWebSocket(context)]) {
       await client.close();
       await expectLaterRefusals(context, () => client.subscribe(options));
+      if ("newTransaction" in client) await expectLaterRefusals(context, () => client.newTransaction());
     }
   });
 

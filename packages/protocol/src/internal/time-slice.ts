@@ -66,7 +66,7 @@ export class TimeSlice {
   };
 }
 
-/** Refuses a receive in a later turn of the event loop, because its caller may catch the error and call again. */
+/** Rejects in a later turn of the event loop, because the caller may catch the error and call again. */
 export function rejectedLater(error: unknown): Promise<never> {
   const refusal = new Deferred<never>().ignoreRejection();
   afterTurn(() => refusal.reject(error));

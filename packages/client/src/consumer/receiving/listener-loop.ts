@@ -131,7 +131,7 @@ export class ListenerLoop<T> {
     }
   }
 
-  /** Leaves the finished call's context, so that the next call does not inherit what that one set. */
+  /** Exits the finished call's async context, so that the next call does not inherit it. */
   #resume(key: string): void {
     this.#scope.runInAsyncScope(() => this.#callInOrder(key, this.#nextOf(key)));
   }

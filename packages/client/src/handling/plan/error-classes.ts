@@ -18,11 +18,11 @@ export function unmatchableClassesOf(nonRetriable: readonly ErrorClass[]): strin
   return nonRetriable.flatMap((type, index) => {
     if ((isConstructor(type) && !isPlainFunction(type)) || Object.hasOwn(type, Symbol.hasInstance)) return [];
     const remedy = "list an error class, or throw a DeadLetterError";
-    return [`has a function as nonRetriable[${index}], but a predicate matches nothing: ${remedy}`];
+    return [`has a function as nonRetriable[${index}], but never calls it as a predicate: ${remedy}`];
   });
 }
 
-/** Any `function` can be constructed, but one that is meant as an error class extends another, or has members. */
+/** Whether this is a `function` whose prototype has no base class and no members, and so is probably a predicate. */
 function isPlainFunction(type: ErrorClass): boolean {
   const prototype: unknown = type.prototype;
   if (!isRecord(prototype) || Function.prototype.toString.call(type).startsWith("class")) return false;

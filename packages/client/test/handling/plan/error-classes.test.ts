@@ -34,7 +34,7 @@ it.for<[string, unknown]>([
   ["a method", Array.isArray],
 ])("warns of %s in nonRetriable, which matches nothing", async ([, entry]) => {
   expect(await run([TypeError, entry], new RangeError("no such card"))).toMatchObject({
-    warnings: [[expect.stringContaining("nonRetriable[1], but a predicate"), { code: "PULSEWIRE_NEVER_MATCHES" }]],
+    warnings: [[expect.stringContaining("nonRetriable[1], but never calls it"), { code: "PULSEWIRE_NEVER_MATCHES" }]],
     attempts: 2,
   });
 });
