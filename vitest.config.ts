@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { buildFirst } from "./scripts/test-runner/build-first.mjs";
 import { isFilteredOut } from "./scripts/test-runner/module-tags.mjs";
 
 type Settings = NonNullable<TestProjectInlineConfiguration["test"]>;
@@ -96,7 +97,7 @@ function project(name: string, folder: string, settings: Settings): TestProjectI
     exclude: [...configDefaults.exclude, "**/{.pulsewire,dist}/**", ...(settings.exclude ?? [])],
   };
   // Projects can only run together if they have the same number of workers.
-  return { test: { ...test, sequence: { groupOrder: Number(test.maxWorkers) } } };
+  return { plugins: [buildFirst], test: { ...test, sequence: { groupOrder: Number(test.maxWorkers) } } };
 }
 
 function unit(name: string, { exclude = [], ...settings }: Settings): TestProjectInlineConfiguration {

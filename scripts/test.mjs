@@ -57,6 +57,8 @@ try {
   // A cached module has its imports resolved, which would go stale when a file moves.
   env.PULSEWIRE_MODULE_CACHE = join(repository, ".pulsewire", "module-cache");
   remove(env.PULSEWIRE_MODULE_CACHE);
+  // The first step builds everything, so Vitest need not.
+  env.PULSEWIRE_SKIP_BUILD = "1";
   await runSteps(env, !isAll);
   if (isAll && flags.only === undefined && results.failed.length === 0) {
     for (const [group, isChosen] of chosen) if (!isChosen) results.failed.push(`no step runs the tests of ${group}`);

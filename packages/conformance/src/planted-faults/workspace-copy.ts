@@ -116,7 +116,9 @@ export function packageOf({ file }: Fault): string {
 }
 
 function runNode(cwd: string, ...args: string[]): Promise<Exit> {
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !OUTER_SETTINGS.test(name)));
+  const inherited = Object.entries(process.env).filter(([name]) => !OUTER_SETTINGS.test(name));
+  // The copy builds the fault's package itself, with more lenient flags than Vitest's build would use.
+  const env = { ...Object.fromEntries(inherited), PULSEWIRE_SKIP_BUILD: "1" };
   return new Promise((resolve) => {
     execFile(process.execPath, args, { cwd, env, timeout: TIMEOUT_MS, maxBuffer: Infinity }, (error, stdout, stderr) =>
       resolve({ isSuccess: error === null, output: stdout + stderr }),
