@@ -1,39 +1,45 @@
 name: release
 
+# Publishing to npm is a person's decision, so no push, tag or schedule starts this workflow.
 on:
-  push:
-    branches: [main]
+  workflow_dispatch:
+    inputs:
+      version:
+        description: The version to publish to npm. It must match package.json.
+        required: true
 
 permissions:
-  contents: write
-  pull-requests: write
+  contents: read
   # Required for npm provenance, which links each package to this repository and commit.
   id-token: write
 
 concurrency: release
 
 jobs:
-  release:
+  publish:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           node-version: "24"
+      - name: Check the version
+        env:
+          REQUESTED: ${{ inputs.version }}
+        run: |
+          version="$(node -p 'require("./package.json").version')"
+          if [ "$REQUESTED" != "$version" ]; then echo "this commit has version $version" >&2; exit 1; fi
       - name: Install the pinned pnpm
         run: node scripts/pnpm.mjs --print-path >> "$GITHUB_PATH"
       - run: pnpm install --frozen-lockfile
       - run: pnpm build
       - run: pnpm check:packages
-      # Opens the version bump pull request, or publishes once it is merged.
-      - uses: changesets/action@v1
-        with:
-          version: pnpm release:version
-          publish: pnpm release:publish
+      - name: Publish
         env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
-          # The action writes this token to .npmrc.
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+        # Without the secret, npm's trusted publishing applies.
+        run: |
+          registry="$(npm config get registry)"
+          if [ -n "$NPM_TOKEN" ]; then echo "${registry#https:}:_authToken=$NPM_TOKEN" >> ~/.npmrc; fi
+          pnpm release:publish
