@@ -18,16 +18,18 @@ import { ancestors, vendorPath } from "./project.mjs";
  * @param {ReadonlyMap<Manifest, readonly Dependency[]>} changes
  * @param {string} source the directory with the tarballs
  * @param {object} steps
+ * @param {[string, string]} steps.record the file that names the version and the commit
  * @param {[string, string][]} steps.settings the package manager's own files to write before the install
  * @param {(() => [string, string][])[]} steps.corrections each returns files that need another install, if any
  */
-export async function apply({ root, target, packageManager }, changes, source, { settings, corrections }) {
+export async function apply({ root, target, packageManager }, changes, source, { record, settings, corrections }) {
   const vendor = join(root.folder, vendorPath);
   const files = new Map([
     // Most .gitignore files of Node projects list *.tgz.
     [join(vendor, ".gitignore"), "!*.tgz\n"],
     // A rule such as `* text eol=lf` would corrupt the tarballs in a commit.
     [join(vendor, ".gitattributes"), "*.tgz binary\n"],
+    record,
   ]);
   for (const { tarball } of [...changes.values()].flat())
     files.set(join(vendor, tarball.file), readFileSync(join(source, tarball.file)));

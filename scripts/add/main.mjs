@@ -7,6 +7,7 @@ import { parseArgs } from "node:util";
 import { CommandError } from "../lib/command-error.mjs";
 import { interruptedCode } from "../lib/run-command.mjs";
 import { apply } from "./apply.mjs";
+import { buildRecord, describeInstall, installedBuild } from "./build-record.mjs";
 import { officialClient, updateDependencies } from "./dependencies.mjs";
 import { sections } from "./manifest.mjs";
 import { prepareNestLimit } from "./nest-version.mjs";
@@ -19,12 +20,15 @@ import { findProject, membersThatList, vendorPath } from "./project.mjs";
 const source = fileURLToPath(new URL("../../dist/tarballs", import.meta.url));
 /** @type {import("../build/tarballs.mjs").Tarball[]} */
 const tarballs = JSON.parse(readFileSync(join(source, "index.json"), "utf8"));
+/** @type {import("./build-record.mjs").Build} */
+const build = JSON.parse(readFileSync(join(source, "version.json"), "utf8"));
 const names = tarballs.map(({ shortNames }) => shortNames[0]).join(", ");
 
 const usage = `Usage: npx <git URL> add [packages] [--dev packages]
 
 Copies prebuilt @pulsewire packages to ${vendorPath} and installs them.
-Also upgrades the ones that the project already has.
+Also upgrades the ones that the project already has, and records the version and
+the commit in ${vendorPath}/version.json.
 
 Packages: ${names}
 
@@ -90,6 +94,7 @@ async function distribute(project, chosen, replacement) {
 async function add(project, chosen) {
   const { root, target } = project;
   const replacement = chosen.find(({ key }) => key === officialClient);
+  const previous = installedBuild(project);
   const limitNest = prepareNestLimit(project);
   const changes = new Map();
   for (const [manifest, additions] of await distribute(project, chosen, replacement))
@@ -101,9 +106,10 @@ async function add(project, chosen) {
   const overrides = dropIn === undefined ? [] : await updateOverride(project, dropIn, replacement !== undefined);
   const unlock = () => (replacement === undefined ? [] : withoutNestedCopies(project));
   const settings = [...overrides, ...unlock()];
+  const record = buildRecord(project, build);
   // Without a lockfile, npm takes the nested copies from node_modules.
   const corrections = [limitNest, unlock];
-  await apply(project, changes, source, { settings, corrections }).catch((error) => {
+  await apply(project, changes, source, { record, settings, corrections }).catch((error) => {
     const problems = unsupportedPeers(root, changes);
     if (problems.length === 0 || !(error instanceof CommandError) || interruptedCode() !== undefined) throw error;
     throw new CommandError([error.message, ...problems, "Install supported versions, and run this again."].join("\n"));
@@ -112,6 +118,7 @@ async function add(project, chosen) {
   const vendor = relative(process.cwd(), join(root.folder, vendorPath));
   const installed = [...new Set(dependencies.map(({ key }) => key))].sort((a, b) => a.localeCompare(b, "en"));
   console.log(`\nInstalled ${installed.join(", ")}.`);
+  console.log(describeInstall(previous, build));
   const others = overrides.map(([file]) => `, ${basename(file)}`).join("");
   console.log(`Commit ${vendor} with package.json${others} and the lockfile.`);
   const remaining = replacement === undefined ? [] : remainingUsers(project);

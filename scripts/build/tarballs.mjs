@@ -1,6 +1,7 @@
 // Packs the scoped packages for `pulsewire add`, which copies the tarballs into a project.
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { create } from "tar";
@@ -8,6 +9,7 @@ import { copy, remove } from "../lib/files.mjs";
 import { publishedPackages } from "../lib/published-packages.mjs";
 import { repository } from "../pnpm.mjs";
 
+/** @import { Build } from "../add/build-record.mjs" */
 /** @import { PublishedPackage } from "../lib/published-packages.mjs" */
 
 /**
@@ -21,7 +23,7 @@ import { repository } from "../pnpm.mjs";
  */
 
 /**
- * Writes one tarball per published package, and index.json, to `target`.
+ * Writes one tarball per published package, index.json and version.json to `target`.
  * @param {string} target
  * @param {(source: PublishedPackage) => string} builtFolder returns the directory with the package's `files`
  */
@@ -39,6 +41,22 @@ export function buildTarballs(target, builtFolder) {
     return { name, shortNames: [subpath, basename(folder)], file, needs, peers: Object.fromEntries(peers), supports };
   });
   writeFileSync(join(target, "index.json"), JSON.stringify(index));
+  // Kept outside the tarballs, so that a package that has not changed keeps its file name.
+  writeFileSync(join(target, "version.json"), JSON.stringify(describeBuild(repository)));
+}
+
+/**
+ * Returns the version and the commit of the source in `root`.
+ * @param {string} root
+ * @returns {Build}
+ */
+export function describeBuild(root) {
+  const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  // npm downloads a GitHub repository as an archive without .git. `git archive` writes the commit into this file.
+  const commit = existsSync(join(root, ".git"))
+    ? execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" })
+    : readFileSync(join(root, "scripts/build/archived-commit.txt"), "utf8");
+  return { version, commit: /^[0-9a-f]{40,}/.exec(commit)?.[0] };
 }
 
 /**

@@ -21,6 +21,8 @@ it("works as printed, from an empty folder to a locked-down cluster", { timeout:
   expect(output).toContain("pass 1");
 
   expect(existsSync(join(cwd, "node_modules/@pulsewire/client/dist/esm/index.js.map"))).toBe(true);
+  const commit = await shell("git rev-parse HEAD", join(root, "repository"));
+  expect(JSON.parse(readFileSync(join(cwd, "vendor/pulsewire/version.json"), "utf8")).commit).toBe(commit.trim());
 
   const startApi = /^.* api\.ts(?=\n```)/mu.exec(guide.text)?.[0] ?? expect.unreachable("no command for api.ts");
   await expect(shell(startApi, cwd, settings), "a second API").rejects.toThrow("EADDRINUSE");
