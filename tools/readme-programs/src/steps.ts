@@ -1,4 +1,4 @@
-/** The test's steps while a program runs. CONTRIBUTING.md describes the syntax. */
+/** The test's steps while a program runs. docs/contributing/conventions.md describes the syntax. */
 export type Step =
   | { readonly kind: "send"; readonly topic: string; readonly value: string }
   | { readonly kind: "request"; readonly method: string; readonly path: string; readonly body: string | undefined }

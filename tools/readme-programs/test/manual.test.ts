@@ -13,6 +13,8 @@ const linkedPages = (text: string): string[] =>
     .map(({ target }) => target)
     .filter((target) => !target.startsWith("../"));
 
+const { version } = JSON.parse(read("../package.json")) as { readonly version: string };
+const releases = readdirSync(join(repository, "tools/compatibility/releases")).filter((name) => name !== "README.md");
 const index = read("README.md");
 const pages = readdirSync(docs, { recursive: true, encoding: "utf8" })
   .map((path) => path.replaceAll("\\", "/"))
@@ -23,6 +25,7 @@ const guidesWithoutProgram = [
   "delivery-guarantees.md",
   "runtimes.md",
   "troubleshooting.md",
+  "upgrading-older-builds.md",
   "upgrading.md",
 ];
 
@@ -45,10 +48,18 @@ it("ends each guide with links to the next steps", () => {
   expect(guides.filter((page) => !/^Next steps\s.*\]\(/su.test(lastSection(page)))).toEqual([]);
 });
 
-it("names earlier releases only in upgrading.md", () => {
-  const releases = readdirSync(join(repository, "tools/compatibility/releases")).filter((name) => name !== "README.md");
-  const naming = pages.filter((page) => releases.some((commit) => read(page).includes(commit.slice(0, 7))));
-  expect(naming).toEqual(["upgrading.md"]);
+it("names earlier releases only in the upgrade guides", () => {
+  const earlier = releases.filter((name) => name !== version);
+  const naming = pages.filter((page) => earlier.some((name) => read(page).includes(name.slice(0, 7))));
+  expect(naming.toSorted()).toEqual(["upgrading-older-builds.md", "upgrading.md"]);
+});
+
+it("has the current version in the changelog, the upgrade guide, the README and the recorded releases", () => {
+  const firstVersion = (text: string): string | undefined => /\d+\.\d+\.\d+/u.exec(text)?.[0];
+  expect(firstVersion(read("../CHANGELOG.md").match(/^## .*/gmu)?.join() ?? "")).toBe(version);
+  expect(firstVersion(read("upgrading.md"))).toBe(version);
+  expect(read("../README.md")).toContain(`The current version is ${version}.`);
+  expect(releases).toContain(version);
 });
 
 // signal-exit, which execa uses, ends the process if a signal's other listeners have removed themselves.
