@@ -11,26 +11,29 @@ export interface Dispatch {
   readonly statistics?: HandlerStatistics;
   /** Handles one message, or a handler's batch. Must end once `running` is aborted. */
   call(attempts: Attempts, running: RunningCall, slots: Slots): Outcome | Promise<Outcome>;
-  /** Returns an outcome if the message needs no call, so it waits for neither a batch nor the rate limit. Never fails. */
+  /**
+   * Checks whether a message needs a handler call. If not, returns its outcome, so that it waits for neither a batch
+   * nor the rate limit. Never fails.
+   */
   screen(message: Message<unknown>): Outcome | undefined | Promise<Outcome | undefined>;
   /** Starts the batches that the dispatch is collecting itself. Urgent ones do not wait for the rate limit. */
   flush?(isUrgent: boolean): void;
-  /** Gets the unstored requests that a closing instance will not run. Never rejects. */
+  /** Fails the requests that a closing instance will not run, and that the broker has no copy of. Never rejects. */
   onDropped?(messages: readonly Message<unknown>[]): Promise<unknown>;
 }
 
 /**
- * One attempt to handle a message. Only its first settlement counts. Without one, the call's outcome settles it, unless
- * the outcome is `UNSETTLED`.
+ * One attempt to handle a message. To settle it is to call `ack`, `nack`, `retryLater` or `deadLetter`, and only the
+ * first such call counts. Without one, the handler call's outcome settles it, unless that outcome is `UNSETTLED`.
  */
 export interface Attempt {
-  /** Starts at 1. */
+  /** The number of this attempt, starting at 1. */
   readonly number: number;
   readonly message: Message<unknown>;
   /** The message before any consumer interceptor replaced it. */
   readonly original: Message<unknown>;
   readonly consumer: Consumer<unknown>;
-  /** A key for a WeakMap. Retries in process have the same one, and a redelivery by the broker has another. */
+  /** Identifies this delivery, as a WeakMap key. A retry in process keeps it, and a redelivery gets another. */
   readonly deliveryKey: object;
   /** Whether the message must stay out of a handler's batch. */
   readonly runsAlone: boolean;

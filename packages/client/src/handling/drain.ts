@@ -9,19 +9,31 @@ import { type HandlingPlan, retriesKeepSlots } from "./plan/handling-plan.ts";
 import type { Services } from "./services.ts";
 import type { Workload } from "./workload.ts";
 
-/** A call only starts if the time left is this many times what it needs, so that the timeout seldom interrupts one. */
+/**
+ * A call only starts if the time left is this many times its expected duration, so that the close timeout seldom
+ * interrupts one.
+ */
 const MARGIN = 1.25;
 
-/** With this many acknowledgements withheld, the handler works, and leaving a failed message would repeat them all. */
+/**
+ * From this many withheld acknowledgements, a close also runs a failed message's last attempt. They show that the
+ * handler works, and leaving the failed message would repeat all their messages.
+ */
 const MANY_WITHHELD = 100;
 
-/** How long an ordered close waits idly for retries, in total. No other instance gets its keys or partitions meanwhile. */
+/**
+ * How long a close with `ordering` waits idly for retries, in total. No other instance gets the keys or partitions
+ * meanwhile.
+ */
 const MAX_IDLE_MS = 2000;
 
 /** The longest wait for a broker to show whether it redelivers batches whole. */
 const MAX_ASK_MS = 1000;
 
-/** Says what a closing scheduler still runs: the rest of its started batches, where leaving them would repeat messages. */
+/**
+ * Decides which jobs a closing scheduler still runs. It finishes the producer's batches that it has started, if leaving
+ * them to the broker would repeat their finished messages.
+ */
 export class Drain {
   readonly ended: Deferred<void> = new Deferred();
   /** Whether a drain was requested with a timeout of 0. */
@@ -34,7 +46,7 @@ export class Drain {
   readonly #times: CallTimes;
   readonly #calls: readonly Call[];
   readonly #batches: PartialBatches;
-  /** Calls that are ready but not needed. A later message of their key can change that. */
+  /** Ready calls that the close does not need to run. A later message with their key can make them necessary. */
   readonly #parked: Jobs[] = [];
   readonly #ranks: Map<HeldEntry, number> = new Map();
   #deadlineMs = Number.POSITIVE_INFINITY;
@@ -84,7 +96,7 @@ export class Drain {
     return this.#repeatsIfLeft(entry) === false;
   }
 
-  /** Returns undefined while that is unknown. */
+  /** Whether leaving the entry unfinished may repeat finished messages. Undefined until the broker has answered. */
   #repeatsIfLeft(entry: HeldEntry): boolean | undefined {
     const leftMs = this.#deadlineMs - this.#clock.monotonicNow();
     if (entry.batchSize <= 1 || leftMs <= 0) return true;
@@ -94,7 +106,7 @@ export class Drain {
     return this.#batches.repeatsWhole(entry, Math.min(MAX_ASK_MS, Math.ceil(leftMs / 10)));
   }
 
-  /** The number of jobs in entries that do not continue. They must not keep their slots from the other entries. */
+  /** The number of jobs in entries that the close takes no more of. Their slots must be free for the other entries. */
   get unneededJobs(): number {
     return this.#held.entries.reduce((sum, entry) => sum + (this.continues(entry) ? 0 : entry.jobs.length), 0);
   }
@@ -104,14 +116,17 @@ export class Drain {
     return (first.state === "waiting" || first.state === "delayed") && !this.needs(first);
   };
 
-  /** Returns the calls to run, entry by entry. If the entries took turns, the time could run out with none finished. */
+  /**
+   * Returns the calls that the close needs, sorted by entry, and parks the others. If the entries took turns, the time
+   * could run out with none finished.
+   */
   select(ready: readonly Jobs[]): Jobs[] {
     const needed: Jobs[] = [];
     for (const jobs of [...this.#parked.splice(0), ...ready]) {
       if (!this.#ranks.has(jobs[0].entry)) this.#ranks.set(jobs[0].entry, this.#ranks.size);
       (jobs.some(this.needs) ? needed : this.#parked).push(jobs);
     }
-    // All other calls may be waiting for one job to run alone.
+    // A job that must run alone goes first, because all other calls may be waiting for it.
     const rankOf = ([job]: Jobs): number => (job.skipsBatching ? -1 : (this.#ranks.get(job.entry) ?? 0));
     return needed.sort((a, b) => rankOf(a) - rankOf(b));
   }
@@ -121,7 +136,8 @@ export class Drain {
     const lane = this.#lanes.get(job.lane);
     const jobs = lane?.[0] === job ? lane : [job];
     if (!this.hasTime(job.retry?.dueAtMs, this.#timeToFinish(job, jobs))) return false;
-    // Awaited batches finish in turn, because work on a later one would repeat if an earlier one were given up.
+    // Batches that withheld acknowledgements wait for are finished oldest first. Work on a later one would repeat if an
+    // earlier one were given up.
     const isAwaited = jobs.some(({ entry }) => entry.blockers === 0 && this.#held.isAwaited(entry));
     if (job.retry === undefined)
       return isAwaited || jobs.some(({ entry }) => entry.isStarted && this.#repeatsIfLeft(entry));
@@ -132,7 +148,10 @@ export class Drain {
     );
   };
 
-  /** Whether to stay open for a retry or an answer. Call it only when nothing runs, because the wait is counted. */
+  /**
+   * Whether the close should wait for a delayed retry, or for a broker to show whether it redelivers batches whole.
+   * Call it only when nothing runs, because it counts the wait towards `MAX_IDLE_MS`.
+   */
   keepsWaiting(): boolean {
     const delayed = this.#held.jobs.filter((job) => job.state === "delayed" && this.needs(job));
     // `needs` may have asked a broker, whose answer can make more calls necessary.
@@ -149,7 +168,10 @@ export class Drain {
 
   readonly #preventsRepeats = ({ entry }: Job): boolean => entry.hasProgress && this.#repeatsIfLeft(entry) === true;
 
-  /** The least time that the job and the rest of its entry need. If it does not fit, continuing only adds repeats. */
+  /**
+   * Estimates the least time that the job and the rest of its entry need. If that is more than the close has left,
+   * continuing only adds repeats.
+   */
   #timeToFinish({ entry, received }: Job, lane: readonly Job[]): number {
     const { ordering, concurrency } = this.#plan.options;
     const { nextMs, fastestMs, firstAttempts } = this.#times;

@@ -4,7 +4,10 @@ import { activeMessagesOf, type HandlingPlan, retriesKeepSlots } from "./plan/ha
 import type { RuleSet } from "./rule-set.ts";
 import type { Source, Workload } from "./workload.ts";
 
-/** Less than the round trip of a check. With a small queue, such a handler would wait for one check per message. */
+/**
+ * A handler is quick if its calls are shorter than this, which is less than a queue check's round trip (see
+ * `Workload.queueChecks`). With a small receiver queue, such a handler would wait for one check per message.
+ */
 const QUICK_CALL_MS = 1;
 
 /** Decides when a message leaves the receiver queue and becomes a job. */
@@ -15,7 +18,7 @@ export class Intake {
   readonly #advance: () => void;
   /** The sources whose next message is awaited. */
   readonly #watched: WeakSet<Source> = new WeakSet();
-  /** Sources take turns, so that one's backlog cannot hold up another. */
+  /** The index of the source that was asked last. Sources take turns, so that one's backlog cannot hold up another. */
   #turn = 0;
 
   constructor(plan: HandlingPlan, workload: Workload, rules: RuleSet, advance: () => void) {
@@ -32,14 +35,14 @@ export class Intake {
     const job = this.take(this.accepts);
     const { queueChecks, times } = this.#workload;
     if (job !== undefined) return job;
-    // A wait makes the receiver queue grow. During a check of that queue, only a quick handler should get more messages.
+    // Waiting for a message makes the receiver queue grow. During a queue check, only a quick handler needs that.
     if (queueChecks > 0 && !(times.isKnown && times.nextMs < QUICK_CALL_MS)) return undefined;
     this.#watch(source);
     for (const leftover of leftovers) this.#watch(leftover);
     return undefined;
   }
 
-  /** Takes an accepted message, whatever the limits. */
+  /** Takes a queued message that `accepts` allows and returns its job, without checking that there is room for it. */
   take(accepts: (next: Message<unknown>) => boolean): Job | undefined {
     const { source: main, leftovers, held } = this.#workload;
     for (let left = leftovers.length; left >= 0; left--) {
@@ -52,10 +55,10 @@ export class Intake {
     return undefined;
   }
 
-  /** Whether the order, the drain, the rules and the limits allow this message. */
+  /** Whether a queued message may be taken, given the ordering, any close in progress, the rules and the limits. */
   readonly accepts = (next: Message<unknown>): boolean => {
     const { lanes, drain, held, limits } = this.#workload;
-    // A partition's receiver queue serves as its lane, so a blocked partition cannot crowd out the others.
+    // A busy partition's messages wait in its own receiver queue, so that they cannot crowd out other partitions.
     if (this.#plan.options.ordering === "topic" && lanes.get(next.topic) !== undefined) return false;
     if (drain !== undefined) return drain.continues(held.entryOf(next));
     if (!this.#rules.mayTake(next)) return false;

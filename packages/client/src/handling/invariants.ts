@@ -1,7 +1,10 @@
 import type { Job } from "./jobs/job.ts";
 import type { Workload } from "./workload.ts";
 
-/** Describes the first invariant that a workload breaks, if any. The simulation asks after each of its steps. */
+/**
+ * Describes the first invariant that a scheduler's state breaks, if any. The conformance simulation calls this after
+ * each of its steps.
+ */
 export function brokenInvariantOf(workload: Workload): string | undefined {
   const { held, lanes, calls } = workload;
   let count = 0;

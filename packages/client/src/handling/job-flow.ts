@@ -13,11 +13,15 @@ import type { Services } from "./services.ts";
 import type { Settlement } from "./settlement.ts";
 import type { Workload } from "./workload.ts";
 
-/** A retry waits at most this long for its failure to be confirmed, because a crash would lose its count and delay. */
+/**
+ * The longest that a retry stays in process while the circuit breaker decides whether its failure is part of an outage.
+ * The wait is limited because a crash would lose the retry's attempt count and delay.
+ */
 const MAX_UNCONFIRMED_MS = 30_000;
 
 /**
- * Moves a job through its life, and is the only writer of `job.state`.
+ * Moves a {@link Job} through the steps below, and is the only writer of `job.state`. Screening checks whether the
+ * message needs a handler call at all. Settling acknowledges, retries or dead-letters it.
  *
  *     add -> lane -> screening -> ready -> (the scheduler's call) -> settling -> released
  *             ^                                                         |
@@ -67,7 +71,7 @@ export class JobFlow {
     this.#services.statistics.held += 1;
     this.#workload.history.onTaken(job);
     this.#rules.onTaken(job);
-    // A redelivery waits for the earlier delivery of its message. With ordering, the lane already sees to that.
+    // A redelivery waits for the earlier delivery of its message. With ordering, its lane already makes it wait.
     const isOrdered = this.#plan.options.ordering !== "none" && job.lane !== undefined;
     const earlier = isOrdered ? undefined : this.#workload.held.earlierDeliveryOf(job);
     if (earlier === undefined || this.#rules.givesUpOn(earlier)) this.#joinLane(job);
@@ -121,7 +125,7 @@ export class JobFlow {
     });
   }
 
-  /** @param rules the rules that may still keep the job */
+  /** Queues a job for a call, or adds it to a handler's batch, unless one of `rules` keeps it back. */
   #makeReady(job: Job, rules: RuleSet = this.#rules): void {
     job.state = "waiting";
     if (rules.keeps(job)) return;
@@ -151,11 +155,11 @@ export class JobFlow {
     }
   }
 
-  /** Returns a promise if the last job is not settled or delayed at once. */
+  /** Applies a call's outcome to its jobs. Returns a promise if the last job is not settled or delayed at once. */
   onCallEnded(jobs: Jobs, outcome: Outcome): Promise<void> | undefined {
     let settled: Promise<void> | undefined;
     for (const job of jobs) {
-      // Only a message that has failed alone may become a dead letter.
+      // Only a message that has failed alone may become a dead letter, so a handler's batch is split first.
       job.skipsBatching = jobs.length > 1 && isFinal(outcome, job.attempt, this.#plan.options.retry.maxAttempts);
       if (!job.skipsBatching) settled = this.#settle(job, outcome);
       else if (job.entry.isRevoked) this.#drop(job);
@@ -217,7 +221,10 @@ export class JobFlow {
     if (this.#plan.options.retry.mode !== "inline") this.#onTurn(this.#workload.lanes.leave(job));
   }
 
-  /** The broker's count cannot be lowered, so the retry stays in process if an outage shows during its delay. */
+  /**
+   * Waits to learn whether the job's failure is part of an outage. If so, the retry stays in process, because the
+   * broker's count of attempts cannot be lowered afterwards.
+   */
   async #awaitConfirmation(job: Job): Promise<void> {
     const { retry } = job;
     const isConfirmed = await retry?.confirmation;
@@ -237,7 +244,7 @@ export class JobFlow {
     if (job.redelivery?.state === "waiting") this.#joinLane(job.redelivery);
   }
 
-  // Other ways out.
+  // Sharing, revoking and ending delays early.
 
   share(job: Job): void {
     this.#clock.clearTimeout(job.timer);
@@ -253,7 +260,9 @@ export class JobFlow {
     for (const job of entry.jobs.filter((each) => isWaiting(each) || each.state === "delayed")) this.#drop(job);
   }
 
-  /** Passes on the delayed retries that go through the broker, so that a close need not wait for them. */
+  /**
+   * Hands the delayed `retryTopic` and `nack` retries to the broker at once, so that a close need not wait for them.
+   */
   publishDelayed(): void {
     for (const job of this.#workload.held.jobs)
       if (job.state === "delayed" && job.retry?.via !== "process") this.#delay(job);

@@ -8,7 +8,10 @@ import type { Source, Workload } from "./workload.ts";
 
 const IDLE_CHECK_MS = 100;
 
-/** Adds the consumers of leftover retry topics to a workload, unless the plan only waits for certain requests. */
+/**
+ * Lets a scheduler take messages from leftover retry topics: those from the handler's earlier configuration. Returns
+ * undefined if the scheduler only handles certain requests (see `RequestPlan.isWanted`).
+ */
 export function leftoverTakerOf(
   { label, requests }: HandlingPlan,
   { reports, clock }: Services,

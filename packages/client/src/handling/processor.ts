@@ -13,7 +13,7 @@ import { Scheduler } from "./scheduler.ts";
 import type { Services } from "./services.ts";
 
 export interface ProcessorServices extends Omit<Services, "dispatch" | "statistics"> {
-  /** The dispatch adds its handlers to the statistics. */
+  /** Creates the dispatch, which adds its handlers to the given statistics. */
   readonly createDispatch: (statistics: MessageStatistics) => Dispatch;
 }
 
@@ -43,7 +43,7 @@ export class Processor {
     }
   }
 
-  /** Undefined before {@link subscribe} and after {@link leave}. */
+  /** The current consumer. Undefined before {@link subscribe} and after {@link leave}. */
   get consumer(): Consumer<unknown> | undefined {
     return this.#subscribed?.consumer;
   }
@@ -59,9 +59,9 @@ export class Processor {
   }
 
   /**
-   * Why this handler cannot do its job, with the remedy: it has failed, is refused its subscription, or is stuck on a
-   * refused retry or dead letter. Continues a sentence that starts with the handler's name. Undefined for a move, a lost
-   * partition or an outage, and without a consumer. Also see {@link isTerminated}.
+   * Why this handler cannot work, with the remedy: it has failed, is refused its subscription, or is stuck on a refused
+   * retry or dead letter. Continues a sentence that starts with the handler's name. Undefined without a consumer, and
+   * for a topic that moves, a lost partition or an outage. Also see {@link isTerminated}.
    */
   get problem(): string | undefined {
     return this.#subscribed === undefined ? undefined : (this.#subscribed.state.problem ?? this.#scheduler.problem);
@@ -90,7 +90,7 @@ export class Processor {
     return this.#scheduler.slots;
   }
 
-  /** Whether a handler has returned, and has yet to settle its message. */
+  /** Whether a handler has returned without settling (such as acknowledging) its message, and still has to. */
   get awaitsSettlement(): boolean {
     return this.#scheduler.awaitsSettlement;
   }
@@ -120,7 +120,7 @@ export class Processor {
     await this.#detach(await this.#attach(createConsumer));
   }
 
-  /** Closes the consumer after the running calls. Waiting messages use up no attempt, and {@link subscribe} may follow. */
+  /** Closes the consumer after the running calls. Waiting messages use up no attempt. {@link subscribe} may follow. */
   leave(): Promise<void> {
     const { consumer } = this;
     this.#subscribed = undefined;
@@ -138,7 +138,7 @@ export class Processor {
 
   /**
    * Begins the shutdown, and resolves once the started work has ended. No call starts after the shortest `timeoutMs`.
-   * Unstored requests continue until {@link abort}.
+   * The exception is requests that the broker keeps no copy of, which continue until {@link abort}.
    */
   drain(timeoutMs: number): Promise<void> {
     this.#isDraining = true;
@@ -167,7 +167,7 @@ export class Processor {
     const consumer = await createConsumer().catch((error: unknown) => {
       throw explainSubscribeError(error, this.#plan);
     });
-    // An application can give NestJS a client from another copy of this package.
+    // The consumer has not started the scheduler if the application gave NestJS a client from an older package.
     if (!this.#scheduler.hasConsumer) {
       await consumer.close();
       throw new NotSupportedError("the PulsarClient is older than @pulsewire/nestjs: update @pulsewire/client");

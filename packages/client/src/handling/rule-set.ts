@@ -22,7 +22,7 @@ type RulesByMethod = { readonly [Method in (typeof PER_MESSAGE)[number]]: readon
 /** Passes each question and event to a scheduler's rules, in their order. */
 export class RuleSet implements Required<Rule> {
   readonly #all: readonly Rule[];
-  /** The rules that have each frequent method. Looking for it in every rule would slow down every message. */
+  /** For each method in `PER_MESSAGE`, the rules that implement it. Asking every rule would slow down every message. */
   readonly #with: RulesByMethod;
 
   constructor(rules: readonly Rule[]) {

@@ -7,13 +7,14 @@ import type { Services } from "./services.ts";
 import type { Workload } from "./workload.ts";
 
 /**
- * The stages of a scheduler's work with one consumer. A closing scheduler may announce a phase several times. In
- * `drained`, its calls have ended, and it waits for any messages that a rule still shares.
+ * The stages of a scheduler's work with one consumer. In `draining`, it finishes the started work before the consumer
+ * closes. In `drained`, its calls have ended, and it waits for any messages that a rule is still moving to the retry
+ * topic. A closing scheduler may announce a phase several times.
  */
 export type Phase = "running" | "draining" | "drained" | "stopped";
 
 /**
- * An optional behaviour of a scheduler, such as a protection. To add one, write its file in `rules/` and list it in
+ * An optional behaviour of a scheduler, such as `circuitBreaker`. To add one, write its file in `rules/` and list it in
  * `rules-of.ts`. A rule keeps its own data, reads the {@link Workload} and acts through its {@link Commands}. It may
  * also set `outageSinceMs` and `queueChecks`, shorten the drain, and set the fields that {@link Job} marks for rules.
  *
@@ -30,13 +31,14 @@ export interface Rule {
   mayTake?(next: Message<unknown>): boolean;
   /** Returns true if a redelivery of the job's message should run without waiting for the job's result. */
   givesUpOn?(job: Job): boolean;
-  /** Returns an outcome if the job needs no call. */
+  /** Returns an outcome to end the job's attempt without a handler call. */
   screen?(job: Job): Outcome | undefined;
   /** Returns true to keep a job that is ready to run, until the rule passes it to `handBack` or `runNext`. */
   keeps?(job: Job): boolean;
   /**
-   * Returns false to hold up the next call. The rule must call `advance` once its answer may have changed. A close waits
-   * for the calls that it needs. To leave them to the broker, call `workload.drain?.limitTo(0)` in `onAdvance`.
+   * Returns false to hold up the next call. The rule must call `advance` once its answer may have changed. A close
+   * waits for a held-up call that it needs. To leave such messages to the broker instead, call
+   * `workload.drain?.limitTo(0)` in `onAdvance`.
    */
   mayStart?(jobs: Jobs): boolean;
   /** Returns a failure to use in place of the given one. A promise delays the job's settlement, and must not reject. */
@@ -67,9 +69,9 @@ export interface Rule {
   onFailed?(settled: Promise<void> | undefined): void;
   /** The job is settled, has a planned retry, or is left for its handler to settle. */
   onSettled?(job: Job): void;
-  /** A shared message could not be published, so its job runs here. */
+  /** `Commands.share` could not copy a message to the retry topic, so its job runs in this instance. */
   onShareFailed?(): void;
-  /** An application's test asks to end the running waits. */
+  /** Ends the rule's delays at once, because an application's test asks to skip them. */
   skipDelays?(): void;
 }
 
@@ -89,7 +91,7 @@ export interface Commands {
   wouldTake(next: Message<unknown>): boolean;
 }
 
-/** What a rule is created with. */
+/** The parts of a scheduler that a rule gets when it is created. */
 export interface RuleContext {
   readonly plan: HandlingPlan;
   readonly services: Services;

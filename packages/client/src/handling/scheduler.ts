@@ -32,8 +32,9 @@ import { Workload } from "./workload.ts";
 const current: AsyncLocalStorage<Call> = new AsyncLocalStorage();
 
 /**
- * Starts and ends handler calls, for workers and NestJS alike. {@link Intake} supplies the jobs, {@link JobFlow} moves
- * them between calls, and each optional behaviour is a {@link Rule}. Every event ends in {@link #advance}.
+ * Starts and ends handler calls, for workers and NestJS alike. {@link Intake} turns queued messages into jobs,
+ * {@link JobFlow} moves each job through its steps, and {@link Settlement} acknowledges, retries or dead-letters it.
+ * Each optional behaviour, such as the circuit breaker, is a {@link Rule}. Every event ends in {@link #advance}.
  */
 export class Scheduler implements MessageTaker {
   readonly keepsOrder: boolean;
@@ -98,12 +99,12 @@ export class Scheduler implements MessageTaker {
     return this.#workload.calls.includes(current.getStore() as Call);
   }
 
-  /** The calls that hold a `concurrency` slot, and the caller's own. */
+  /** The `concurrency` limit, the running calls, and the call that the calling code runs in, if any. */
   get slots(): { readonly limit: number; readonly running: readonly object[]; readonly current: object | undefined } {
     return { limit: this.#plan.options.concurrency, running: this.#workload.calls, current: current.getStore() };
   }
 
-  /** Whether a handler has returned, and has yet to settle its message. */
+  /** Whether a handler has returned without settling (such as acknowledging) its message, and still has to. */
   get awaitsSettlement(): boolean {
     return this.#services.statistics.held > this.#workload.held.jobs.filter(({ isSettled }) => !isSettled).length;
   }
@@ -114,17 +115,20 @@ export class Scheduler implements MessageTaker {
     return started.map(({ partition, ledger, entry }) => `${partition.topic} ${ledger}:${entry}`);
   }
 
-  /** Call before subscribing. Rejects like `subscribe`. */
+  /** Opens the rules' own topics. Call before subscribing. Rejects like `subscribe`. */
   open(signal: AbortSignal): Promise<void> {
     return this.#rules.open(signal);
   }
 
-  /** Call once the last consumer is closed. */
+  /** Closes whatever the rules have opened. Call once the last consumer is closed. */
   close(): Promise<void> {
     return this.#rules.close();
   }
 
-  /** Called by the consumer once it has subscribed. After {@link reset}, another consumer can call it. */
+  /**
+   * Starts to take messages from a consumer, which calls this once it has subscribed. After {@link reset}, another
+   * consumer can call it.
+   */
   start(incoming: Incoming<unknown>, consumer: Consumer<unknown>): void {
     const workload = this.#workload;
     this.#services.statistics.watch(consumer);
@@ -232,13 +236,13 @@ export class Scheduler implements MessageTaker {
     if (workload.drain !== undefined) this.#endIfDrained(workload.drain);
   };
 
-  /** Continues after a wait. During a close, the dispatch's batches must not wait to fill. */
+  /** Advances after a wait. During a close, it also starts the dispatch's batches, which must not wait to fill. */
   readonly #afterWait = (): void => {
     this.#advance();
     if (this.#workload.drain !== undefined) this.#flushDispatch();
   };
 
-  /** Returns false if no call can start now. */
+  /** Starts the next ready call, or discards it if it can no longer run. Returns false if no call can start yet. */
   #startNext(): boolean {
     const { ready, calls, slots, isPaused, source } = this.#workload;
     const next = ready.peek();
@@ -295,7 +299,7 @@ export class Scheduler implements MessageTaker {
     return settled;
   }
 
-  /** Keeps only the calls that the drain needs in the ready queue. */
+  /** Removes from the ready queue the calls that the close does not need. */
   #park(drain: Drain): void {
     const { ready } = this.#workload;
     this.#flow.batches?.flush();
@@ -303,7 +307,7 @@ export class Scheduler implements MessageTaker {
   }
 
   #flushDispatch(): void {
-    // A collected batch waits at most a second for the rate limit.
+    // A collected batch waits at most a second for the rate limit, so it is urgent if the close cannot spare that.
     this.#services.dispatch.flush?.(this.#workload.drain?.canWait(1000) !== true);
   }
 

@@ -19,12 +19,15 @@ export interface HandlingClient {
   subscribe(options: ConsumerOptions, call: CallOptions): Promise<Consumer<Uint8Array>>;
 }
 
-/** What the engine's parts use from outside. */
+/** The dependencies that a scheduler gets from outside, and passes to its parts and rules. */
 export interface Services {
   readonly clock: Clock;
-  /** Schedulers with the same client wait for each other's solo runs. */
+  /**
+   * Opens the rules' own topics. It also groups schedulers: while one runs a message alone because it may cause
+   * crashes, the others with the same client wait.
+   */
   readonly client: HandlingClient;
-  /** Several schedulers can share a rate limit. */
+  /** The limit of `maxMessagesPerSecond`, which several schedulers can share. */
   readonly rate: RateLimit | undefined;
   readonly dispatch: Dispatch;
   readonly reports: HandlingReports;

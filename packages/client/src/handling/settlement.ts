@@ -17,10 +17,15 @@ import type { HandlingPlan } from "./plan/handling-plan.ts";
 import { BreakerAdvice } from "./reports/breaker-advice.ts";
 import type { Services } from "./services.ts";
 
-/** A redelivery in process has the same minimum delay as a negative acknowledgement that goes to the broker. */
+/**
+ * The minimum delay of a negative acknowledgement that is redelivered in process. One sent to the broker has the same.
+ */
 const MIN_NACK_DELAY_MS = 100;
 
-/** Acknowledges, retries or dead-letters a job. A job that is left unsettled with a `retry` waits in process. */
+/**
+ * Settles jobs: acknowledges a message, copies it to the retry or dead letter topic, or leaves it to the broker. A job
+ * that is left unsettled with a `retry` waits in process.
+ */
 export class Settlement {
   readonly held: HeldMessages;
   readonly history: AttemptHistory;
@@ -43,7 +48,7 @@ export class Settlement {
     this.refused = new RefusedCopies({
       clock: services.clock,
       retriedRefusalOf: (topic) => retriedRefusalOf(services.client, topic),
-      // A refused retry that has returned would have had to wait for its delay anyway.
+      // A delayed job does not count as stuck on its refused retry, because it would have had to wait anyway.
       held: (kind) =>
         this.held.jobs
           .filter(({ state, entry }) => !entry.isLost && (kind === "dead letter" || state !== "delayed"))
@@ -98,7 +103,10 @@ export class Settlement {
     this.abandon(job);
   }
 
-  /** Copies the message to the retry topic. Rejects like `reconsumeLater`. After a failed publish, it is redelivered. */
+  /**
+   * Copies the message to the retry topic. Rejects like `reconsumeLater`. If the publish fails, the broker redelivers
+   * the message.
+   */
   async retryLater(job: Job, givenMs: number): Promise<void> {
     const { consumer } = job.entry.partition;
     if (this.#plan.options.retry.mode !== "retryTopic") return consumer.reconsumeLater(job.received, givenMs);
@@ -113,7 +121,7 @@ export class Settlement {
     if (receivedEntryOf(job.received).writer?.isUnavailable !== true) return false;
     const failures = (this.#schemaFailures.get(job) ?? 0) + 1;
     this.#schemaFailures.set(job, failures);
-    // A broker that has lost the schema fails in the same way, so the wait must end.
+    // A schema that the broker has lost looks like one that is briefly unavailable, so the wait must end.
     if (failures >= retry.maxAttempts) return false;
     const dueAtMs = this.#services.clock.monotonicNow() + redeliveryDelayMs(retry, failures - 1);
     job.retry = { dueAtMs, via: "process" };
@@ -172,7 +180,7 @@ export class Settlement {
     // An aborted transaction makes the broker redeliver.
     if (failure.isTransient) entry.expectRedelivery();
     if (isFinal(failure, attempt, retry.maxAttempts)) {
-      // The instance that has the message now may still succeed.
+      // No dead letter if another instance may have the message, because that instance may still succeed.
       if (entry.isLost) return this.abandon(job);
       if (await this.deadLetter(job, reason)) return this.#advice.onDeadLetter(failure);
       reports.onExhausted?.(received, reason);
@@ -191,9 +199,10 @@ export class Settlement {
     else if (delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
   }
 
+  /** Plans the retry of a job that failed in an outage, at no cost in attempts. */
   #excuse(job: Job, delayMs: number): void {
     this.#postpone(job, delayMs, "process", 0);
-    // An ack timeout counts the attempt before the call has ended.
+    // The ack timeout counts an attempt before its call has ended, so that attempt must be given back.
     this.history.refund(job, job.attempt);
     if (job.isOverdue) this.#requestRedelivery(job, delayMs);
   }
@@ -229,7 +238,10 @@ export class Settlement {
     job.resetValue();
   }
 
-  /** A retry stays in process if the broker would break the order, miscount, or repeat a batch's other messages. */
+  /**
+   * Whether a negatively acknowledged message is redelivered in process. It is if the broker would break the order,
+   * miscount the attempts, or repeat a batch's other messages.
+   */
   #redeliversInProcess(job: Job): boolean {
     const { state, isOverdue, attempt, entry } = job;
     const { retry, subscriptionType } = this.#plan.options;
@@ -245,6 +257,7 @@ export class Settlement {
     return redeliveryDelayMs(this.#plan.options.retry, attempt - 1);
   }
 
+  /** Marks the job as settled. Returns false if it already was. */
   #claim(job: Job): boolean {
     if (job.isSettled) return false;
     job.isSettled = true;

@@ -3,7 +3,10 @@ import type { Workload } from "./workload.ts";
 
 const CHECK_MS = 10;
 
-/** Precedes the usual drain if requests are not stored, because no other instance can get those that have arrived. */
+/**
+ * Answers the received requests before a close, if the broker keeps no copy of them. No other instance could get those
+ * requests. Runs before the usual `Drain`.
+ */
 export class UnstoredDrain {
   readonly #workload: Workload;
   readonly #services: Services;
@@ -21,7 +24,10 @@ export class UnstoredDrain {
     return this.#ended;
   }
 
-  /** Fails the requests that wait, so that their callers need not time out. An aborted call sends its own error. */
+  /**
+   * Fails the requests that are not running, so that their callers need not time out. An aborted call sends its own
+   * error.
+   */
   failWaiting(): void {
     const { source, held } = this.#workload;
     const messages = held.jobs

@@ -18,11 +18,14 @@ import type { Settlement } from "./settlement.ts";
 export interface Source {
   readonly incoming: Incoming<unknown>;
   readonly consumer: Consumer<unknown>;
-  /** Set if some of the messages may be for another handler. */
+  /** Whether a queued message may be taken. Set if the topic may also hold messages for another handler. */
   readonly mayTake?: (next: Message<unknown>) => boolean;
 }
 
-/** The facts that a scheduler's parts and rules share, so that they need not call each other. */
+/**
+ * The state that a scheduler's parts and rules share, such as its jobs and running calls, so that they need not call
+ * each other.
+ */
 export class Workload {
   readonly held: HeldMessages;
   readonly history: AttemptHistory;
@@ -36,14 +39,21 @@ export class Workload {
   readonly times: CallTimes = new CallTimes();
   /** The current consumer and its receiver queues. */
   source: Source | undefined;
-  /** The consumers of retry topics that other options have left. They close with the current consumer. */
+  /**
+   * Consumers that drain retry topics from this handler's earlier configuration. They close with the current consumer.
+   */
   readonly leftovers: Source[] = [];
   /** Set once the scheduler is closing, or leaving its consumer. */
   drain: Drain | undefined;
   isPaused = false;
-  /** The number of running checks for which a rule keeps messages in their queue. Each ends with `advance`. */
+  /**
+   * The number of queue checks in progress. In a queue check, a rule keeps messages in the receiver queue while it
+   * waits for the broker, as `maxCrashes` does to look up their crashes. The rule calls `advance` afterwards.
+   */
   queueChecks = 0;
-  /** When the current outage began. Set by a rule, and undefined without an outage. */
+  /**
+   * When the circuit breaker detected the current outage of the handler's dependencies. Undefined without an outage.
+   */
   outageSinceMs: number | undefined;
 
   constructor(plan: HandlingPlan, { held, history }: Settlement, clock: Clock, advance: () => void) {

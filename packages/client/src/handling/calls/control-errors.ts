@@ -2,10 +2,10 @@ import { isInstanceOfAny } from "../plan/error-classes.ts";
 import type { ErrorClass } from "../plan/handling-options.ts";
 import { DONE, type Outcome } from "./outcome.ts";
 
-/** Released copies of the NestJS package use this name. */
+/** The property that holds an error's `Control`. Its name is fixed, because released NestJS packages use it. */
 const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.control");
 
-/** A settlement that a handler requests by throwing. */
+/** The action that a handler requests by throwing: retry its message, dead-letter it or skip it. */
 export type Control =
   | { readonly kind: "retry"; readonly delayMs: number | undefined }
   | { readonly kind: "deadLetter" | "skip" };
@@ -14,7 +14,10 @@ export type Control =
 export class RetryLaterError extends Error {
   override readonly name: string = "RetryLaterError";
 
-  /** @param delayMs replaces the retry backoff, unless it is negative or not finite. `retry.maxDelayMs` does not limit it. */
+  /**
+   * @param delayMs replaces the retry backoff, unless it is negative or not finite. `retry.maxDelayMs` does not limit
+   * it.
+   */
   constructor(message: string, delayMs?: number, options?: { readonly cause?: unknown }) {
     super(message, options);
     withControl(this, { kind: "retry", delayMs });

@@ -3,13 +3,15 @@ export interface Failure {
   readonly kind: "failed" | "fatal";
   readonly reason: string;
   readonly error?: unknown;
-  /** Replaces the backoff. */
+  /** The delay before the next attempt, in place of the backoff. */
   readonly delayMs?: number | undefined;
   /** The message is not at fault, so it is retried even after its last attempt. */
   readonly isTransient?: true;
   /** The failure is part of an outage, so it uses up no attempt. */
   readonly isExcused?: true;
-  /** Set if the failure may be the start of an outage. Resolves with true if it is not. */
+  /**
+   * Set if the failure may be the start of an outage. Resolves with true once a later call's success rules that out.
+   */
   readonly confirmation?: Promise<boolean>;
 }
 
@@ -20,10 +22,10 @@ export type Outcome =
 
 export const DONE: Outcome = { kind: "done" };
 
-/** Done without any work, so it does not show that the handler's dependencies are up. */
+/** The message is done without any work, so this outcome does not show that the handler's dependencies are up. */
 export const SKIPPED: Outcome = { kind: "done", isSkipped: true };
 
-/** The handler settles the message, possibly later. */
+/** The handler acknowledges or retries the message itself, possibly after it has returned. */
 export const UNSETTLED: Outcome = { kind: "unsettled" };
 
 /** The attempt does not count, and the message is left to the broker. */

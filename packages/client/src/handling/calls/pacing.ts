@@ -24,7 +24,10 @@ export class Pacing {
     return this.#slice.mustYield(nowMs);
   }
 
-  /** Returns whether the rate limit lets the call start now. If it does not start in `onDue`, it loses its reservation. */
+  /**
+   * Returns whether the rate limit lets the call start at once. If not, it reserves a later start and calls `onDue` at
+   * that time. A call that does not start during `onDue` loses its reservation.
+   */
   reserve(jobs: Jobs): boolean {
     if (this.#rateTimer !== undefined) return false;
     const waitMs = this.#reserved === jobs ? 0 : (this.#rate?.reserve(jobs.length) ?? 0);

@@ -1,14 +1,14 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 import { RingQueue } from "../../util/ring-queue.ts";
 
-/** Timers fire late, so a high rate is only reached if the calls of this period may start at once. */
+/** The calls that are due within this period may start together. Timers fire late, so a high rate needs such bursts. */
 const BURST_MS = 10;
 
 /** Spaces handler calls evenly, so that no second has more messages than the rate. Several schedulers can share one. */
 export class RateLimit {
   readonly perSecond: number;
   readonly #clock: Clock;
-  /** The start time of each message, from a second ago on. */
+  /** The start times of the last second's messages, and of those reserved for later. */
   readonly #starts: RingQueue<number> = new RingQueue();
   #nextAtMs = Number.NEGATIVE_INFINITY;
 

@@ -15,7 +15,9 @@ export class RunningCall {
   onAbort: ((reason: Error) => void) | undefined;
   /** Why the call was aborted. Once this is set, the handler is no longer waited for. */
   reason: Error | undefined;
-  /** False for a call that nothing can repeat, so that {@link interrupt} would only lose its work. */
+  /**
+   * Whether {@link interrupt} may abort the signal. False for a call that is never repeated, whose work would be lost.
+   */
   isInterruptible = true;
   #signalled: Error | undefined;
   #controller: AbortController | undefined;
@@ -30,7 +32,9 @@ export class RunningCall {
     this.abortAfter(timeoutMs);
   }
 
-  /** The signal is created lazily: most handlers never use it, and it costs more than the rest of the call. */
+  /**
+   * The handler's abort signal. Created lazily: most handlers never use it, and it costs more than the rest of a call.
+   */
   get signal(): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
@@ -67,7 +71,9 @@ export class RunningCall {
     return child;
   }
 
-  /** Aborts the signal but keeps waiting, so that a handler which ignores it cannot overlap with its key's next call. */
+  /**
+   * Aborts the signal without ending the call, so that a handler which ignores it cannot overlap its key's next call.
+   */
   interrupt(reason: Error): void {
     if (!this.isInterruptible && this.reason === undefined) return;
     this.#signalled ??= reason;

@@ -6,7 +6,10 @@ interface Work {
   readonly drain: unknown;
 }
 
-/** Counts the `concurrency` slots. A call can release its slot while it waits for something that may never happen. */
+/**
+ * Counts the `concurrency` slots, of which each running call takes one. A call can release its slot while it waits for
+ * something that may never happen.
+ */
 export class Slots {
   readonly limit: number;
   readonly #work: Work;
@@ -39,7 +42,7 @@ export class Slots {
     return this.#work.drain !== undefined;
   }
 
-  /** The call must still be running. Idempotent. */
+  /** Frees the slot of a call, which must still be running. Idempotent. */
   release(call: RunningCall): void {
     this.#released.add(call);
     this.#handOver();
@@ -55,7 +58,7 @@ export class Slots {
     });
   }
 
-  /** Call after removing it from the running calls. */
+  /** Passes an ended call's slot to a call that waits in {@link reacquire}. Remove it from the running calls first. */
   onEnded(call: RunningCall): void {
     if (this.#released.size === 0) return;
     this.#released.delete(call);

@@ -3,7 +3,7 @@ import type { ReceivedMessage } from "../../consumer/receiving/received-message.
 import type { Message } from "../../message.ts";
 import { receivedEntryOf } from "./job.ts";
 
-/** Returns a received message as the application sees it, which hides a detour through the retry topic. */
+/** Returns a received message as the application sees it: a copy from the retry topic looks like its original. */
 export function asPublished(received: Message<unknown>): Message<unknown> {
   return receivedEntryOf(received).source.restore?.(received as ReceivedMessage<unknown>) ?? received;
 }

@@ -6,23 +6,34 @@ import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { HeldEntry, HeldPartition } from "./held-entry.ts";
 import type { Job } from "./job.ts";
 
-/** The records need a limit, because one is left behind whenever its redelivery goes to another instance. */
+/**
+ * The most messages whose progress is remembered. A record is left behind whenever its message is redelivered to
+ * another instance.
+ */
 const MAX_RECORDS = 20_000;
 
 /**
- * A revoked batch returns at once, unless it has gone to another instance. A disconnect after this time may be an
- * administrator's replay, which must run the copied messages again.
+ * How long to expect the redelivery of a batch that the broker has taken back. It comes at once, unless it has gone to
+ * another instance. A disconnect after this time may be an administrator's replay, which must also run the messages
+ * that have a copy on the retry or dead letter topic.
  */
 const RETURN_MS = 2000;
 
+/** The remembered state of a message, which its redelivery continues from. */
 interface Progress {
   readonly attempt: number;
   dueAtMs?: number | undefined;
   /** Whether `attempt` replaces the broker's count, which includes failures in an outage. */
   readonly isRefunded?: boolean;
-  /** Without this, a handler's batch that fails its last attempt and is redelivered would never be split. */
+  /**
+   * Whether the message must run alone. Without this, a handler's batch that fails its last attempt and is redelivered
+   * would never be split.
+   */
   readonly skipsBatching?: boolean;
-  /** The epoch in which a redelivery needs no call. In a later epoch, an administrator may have asked for the repeat. */
+  /**
+   * Set if the message is finished: the partition's epoch in which its redelivery needs no call. In a later epoch, an
+   * administrator may have asked for the repeat.
+   */
   readonly finishedIn?: object;
 }
 
@@ -31,7 +42,10 @@ export class AttemptHistory {
   readonly #plan: HandlingPlan;
   readonly #clock: Clock;
   readonly #records: Map<string, Progress> = new Map();
-  /** The revoked batches that have copied messages and are not taken again yet, each with the end of the wait. */
+  /**
+   * The revoked batches whose redelivery is expected, each with the time at which that wait ends. Only lists batches in
+   * which a message has a copy on the retry or dead letter topic.
+   */
   readonly #returning: WeakMap<HeldPartition, Map<HeldEntry, number>> = new WeakMap();
   #partition: HeldPartition | undefined;
   #isRetryTopic = false;
@@ -41,7 +55,9 @@ export class AttemptHistory {
     this.#clock = clock;
   }
 
-  /** Passes a batch's copied messages on to its redelivery, however many epochs have ended in between. */
+  /**
+   * Makes a redelivered batch skip the messages that already have a copy, however many epochs have ended in between.
+   */
   onTaken({ entry }: Job): void {
     const returning = this.#returning.get(entry.partition);
     if (returning === undefined) return;
@@ -63,7 +79,7 @@ export class AttemptHistory {
     }
   }
 
-  /** Call before the partition's entries are revoked. */
+  /** Extends or ends the waits for the partition's revoked batches. Call before its entries are revoked. */
   onEpochEnded(partition: HeldPartition): void {
     const returning = this.#returning.get(partition);
     const nowMs = this.#clock.monotonicNow();
@@ -75,7 +91,7 @@ export class AttemptHistory {
     }
   }
 
-  /** Sets a new job's attempt number and planned retry. Returns false if an earlier delivery has finished the message. */
+  /** Sets a new job's attempt number and planned retry. Returns false if an earlier delivery finished the message. */
   resume(job: Job): boolean {
     const known = this.#recordOf(job);
     job.attempt = known?.isRefunded ? known.attempt : Math.max(this.storedAttemptOf(job), known?.attempt ?? 1);
@@ -94,12 +110,12 @@ export class AttemptHistory {
     return 1 + copies + (entry.isCountedByBroker || isManual ? received.redeliveryCount : 0);
   }
 
-  /** Whether the broker's redelivery count is a count of this message's attempts. */
+  /** Whether the broker's redelivery count equals the number of this message's failed attempts. */
   isCountedByBroker(job: Job): boolean {
     return job.entry.isCountedByBroker && this.#recordOf(job)?.isRefunded !== true;
   }
 
-  /** Sets the number of the job's next attempt, also for later deliveries of its message. */
+  /** Gives attempts back by setting the number of the job's next one, also for later deliveries of its message. */
   refund(job: Job, attempt: number): void {
     const known = this.#recordOf(job);
     const isRefunded = known?.isRefunded || job.isOverdue || this.storedAttemptOf(job) > attempt;
@@ -122,7 +138,7 @@ export class AttemptHistory {
     else if (this.#records.size > 0) this.#records.delete(keyOf(job));
   }
 
-  /** Call once the message has a copy on the retry or dead letter topic. */
+  /** Records that the message has a copy on the retry or dead letter topic, so that a redelivery can skip it. */
   onCopied(job: Job): void {
     job.entry.isStarted = job.entry.hasProgress = true;
     job.entry.copied ??= new Set();
@@ -131,7 +147,10 @@ export class AttemptHistory {
     if (job.entry.isRevoked) this.#awaitReturn(job.entry);
   }
 
-  /** An unfinished batch may return whole, which must not start a second chain of retries. */
+  /**
+   * Marks a revoked entry's copied messages as finished. The broker may redeliver their batch whole, which must not
+   * start a second chain of retries.
+   */
   onRevoked(entry: HeldEntry): void {
     if (entry.isMoved || entry.copied === undefined) return;
     this.#skipCopied(entry);
@@ -164,7 +183,7 @@ export class AttemptHistory {
   }
 }
 
-/** The key includes the publish time, because another cluster has the same ids. */
+/** Returns the key of a message's record. It includes the publish time, because another cluster has the same ids. */
 function keyOf({ received: { topic, messageId, publishTime } }: Job): string {
   return `${topic} ${messageId.toString()} ${publishTime}`;
 }

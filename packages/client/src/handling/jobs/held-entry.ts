@@ -15,7 +15,7 @@ export interface HeldPartition {
   readonly incoming: IncomingPartition<unknown>;
   /** The entries with work left, oldest delivery first. */
   readonly entries: HeldEntry[];
-  /** The open entry that was delivered last. The rest of its batch may still be in the receiver queue. */
+  /** The entry that was taken last, until it is complete. The rest of its batch may still be in the receiver queue. */
   taking?: { readonly entry: HeldEntry; readonly received: ReceivedEntry<unknown> } | undefined;
   /** For each key, the latest unfinished producer's batch, apart from `taking`. Only kept with `ordering: "key"`. */
   batchByKey: BusyMap<unknown, HeldEntry>;
@@ -29,7 +29,7 @@ export interface HeldPartition {
 
 /** The period until the broker next takes a partition's messages back. Its fields count how earlier epochs ended. */
 export interface Epoch {
-  /** The number of times that the messages may have gone to another instance. Only a rewind does not count. */
+  /** The number of times that the messages may have gone to another instance: every cause except a rewind. */
   readonly losses: number;
   /** The number of seeks and cluster switches. */
   readonly moves: number;
@@ -44,11 +44,15 @@ export class HeldEntry {
   readonly bytes: number;
   /** The key group that the broker has routed the entry by. */
   readonly keyGroup: KeyGroup | undefined;
-  /** How often the partition's deliveries have gone back to an earlier position. Within one pass, no entry repeats. */
+  /**
+   * How often the partition's deliveries had gone back to an earlier position when this entry was taken. Two deliveries
+   * of the same entry never have the same `pass`.
+   */
   readonly pass: number;
   /**
-   * Whether the broker's redelivery count is a count of attempts. That count also rises when a neighbour in a batch
-   * fails, a chunk is missing, or the key reader is down.
+   * Whether the broker's redelivery count equals the number of failed attempts. It does not for a batched, chunked or
+   * encrypted message: it also rises when another message of the batch fails, a chunk is missing, or the key reader is
+   * down.
    */
   readonly isCountedByBroker: boolean;
   /** The number of jobs whose messages keep the entry's whole payload in memory. */
@@ -67,9 +71,9 @@ export class HeldEntry {
   copied: Set<string> | undefined;
   /** The number of earlier batches that share a key with this entry and are not wholly acknowledged. */
   blockers = 0;
-  /** The entries that count this one as a blocker. */
+  /** The later entries that count this one in their `blockers`. */
   blocked: HeldEntry[] | undefined;
-  /** Finished messages whose acknowledgement waits for the blockers. */
+  /** Finished messages whose acknowledgement is withheld until `blockers` is 0. */
   withheld: MessageId[] | undefined;
   /** The keys in a producer's batch. Only kept with `ordering: "key"`. */
   keys: unknown[] | undefined;
@@ -99,7 +103,10 @@ export class HeldEntry {
     this.#mayReturn = true;
   }
 
-  /** Whether a close should finish the entry. If all its calls have failed, leaving it repeats nothing. */
+  /**
+   * Whether a close should finish the entry: it has started, and not all its calls have failed. If they all have,
+   * leaving it to the broker repeats nothing.
+   */
   get isUnderWay(): boolean {
     const hasOnlyFailed = this.jobs.length > 0 && this.jobs.every(({ retry }) => retry !== undefined);
     return this.isStarted && (this.hasProgress || !hasOnlyFailed);

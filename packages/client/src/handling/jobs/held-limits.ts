@@ -4,11 +4,16 @@ import { DEFAULT_RECEIVER_QUEUE_BYTES } from "../../consumer/options/resolve-con
 import { activeMessagesOf, type HandlingPlan, maxWaitingJobsOf } from "../plan/handling-plan.ts";
 import type { Workload } from "../workload.ts";
 
-/** The number of jobs that may wait behind running calls, unless those calls are retries or seem stuck. */
+/**
+ * The number of jobs that may wait in the lanes of running calls, not counting calls that are retries or seem stuck.
+ */
 const MAX_BEHIND_CALLS = 100;
 const STUCK_AFTER_MS = 1000;
 
-/** Limits the messages that wait in a scheduler for their key, a retry or a copy. */
+/**
+ * Limits the messages that a scheduler holds while they wait for an earlier message with their key, for a retry, or for
+ * the broker to store their copy.
+ */
 export class HeldLimits {
   readonly #workload: Workload;
   readonly #clock: Clock;
@@ -41,7 +46,10 @@ export class HeldLimits {
     this.#timer = undefined;
   }
 
-  /** A lane that moves must stay short, because another instance only gets its key once it is empty. */
+  /**
+   * Whether too many jobs wait behind calls that are making progress. Those lanes must stay short, because another
+   * instance can only take over a key once its lane is empty.
+   */
   #hasLongLanes(): boolean {
     const { lanes, calls } = this.#workload;
     if (lanes.queued < MAX_BEHIND_CALLS) return false;

@@ -12,15 +12,20 @@ import type { HandlingOptions } from "../plan/handling-options.ts";
 import { HeldEntry, type HeldPartition } from "./held-entry.ts";
 import { classOf, Job, receivedEntryOf, remove } from "./job.ts";
 
-/** A handler may settle through the consumer or never, which must not hold up other acknowledgements forever. */
+/**
+ * The longest wait for a handler to settle its message after it has returned. It may settle through the consumer or
+ * never, and that must not hold up other acknowledgements forever.
+ */
 const MAX_UNSETTLED_MS = 60_000;
 
 /** Acknowledges a message to the consumer. */
 type Send = (partition: HeldPartition, message: Message<unknown> | MessageId) => Promise<void>;
 
 /**
- * The jobs of a scheduler, by partition and entry. Also orders their acknowledgements: a broker may redeliver a
- * producer's batch whole, so a key's later entries are only acknowledged once all of that batch is.
+ * Tracks the jobs that a scheduler holds (has taken and not yet released), by partition and entry.
+ *
+ * With `ordering: "key"`, it also orders their acknowledgements. A broker may redeliver a producer's batch whole, so
+ * the acknowledgements of a key's later entries are withheld until all of that batch is acknowledged.
  */
 export class HeldMessages {
   count = 0;
@@ -36,7 +41,7 @@ export class HeldMessages {
   readonly #isolated: Set<Job> = new Set();
   /** The released jobs that their handler has yet to settle, each with the timer that ends the wait. */
   readonly #unsettled: Map<Job, Timer> = new Map();
-  /** Caches {@link isAwaited}, which a close asks for every job. */
+  /** The cached entries for which {@link isAwaited} is true. A close asks that for every job. */
   #awaited: Set<HeldEntry> | undefined;
 
   constructor(options: HandlingOptions, clock: Clock, send: Send) {
@@ -77,14 +82,17 @@ export class HeldMessages {
     return job;
   }
 
-  /** Returns the latest other job with the same message. */
+  /** Returns the job of the message's previous delivery, if that job is still held. */
   earlierDeliveryOf({ entry, received }: Job): Job | undefined {
     if (!entry.mayReturn) return undefined;
     const jobs = otherDeliveries(entry).flatMap((other) => other.jobs);
     return jobs.findLast((job) => job.received.messageId.batchIndex === received.messageId.batchIndex);
   }
 
-  /** Sends the acknowledgement and returns its receipt, or withholds it until the earlier batches of its keys finish. */
+  /**
+   * Sends the job's acknowledgement and returns its receipt. Withholds it instead while an earlier batch that shares a
+   * key with its entry is unfinished.
+   */
   acknowledge(job: Job): Promise<void> | undefined {
     const { entry } = job;
     entry.hasProgress = true;
@@ -105,12 +113,12 @@ export class HeldMessages {
   }
 
   /**
-   * Copies a message that may wait for long out of its batch. Otherwise a few failures in large batches would use up the
-   * byte limit.
+   * Gives a message that may wait long its own copy of its bytes, so that it does not keep its whole batch in memory.
+   * Otherwise a few failures in large batches would use up the byte limit.
    */
   isolate(job: Job): void {
     const { received, entry } = job;
-    // A copy for the dead letter topic needs the original metadata to be encrypted.
+    // An encrypted message stays in its batch, because its dead letter needs the original metadata to be encrypted.
     if (this.#isolated.has(job) || entry.batchSize <= 1 || received.encryptionContext !== undefined) return;
     this.#subtractBytes(job);
     classOf(received).isolate(received);
@@ -124,7 +132,10 @@ export class HeldMessages {
     else if (--entry.sharers === 0) this.bytes -= entry.bytes;
   }
 
-  /** Keeps a batch blocking its keys' later entries until a handler that has returned settles its message. */
+  /**
+   * Waits for a handler that has returned to settle the job's message. Until then, the job's batch keeps withholding
+   * the acknowledgements of its keys' later entries.
+   */
   awaitSettlement(job: Job): void {
     if (job.entry.keys === undefined) return;
     job.entry.unsettled += 1;
@@ -149,7 +160,9 @@ export class HeldMessages {
     if (isComplete(job.entry)) this.#close(job.entry);
   }
 
-  /** Marks a partition's entries as taken back, drops their withheld acknowledgements, and returns them. */
+  /**
+   * Marks a partition's entries as taken back by the broker, and returns them. Drops their withheld acknowledgements.
+   */
   revoke(source: object, cause: Invalidation): HeldEntry[] {
     const partition = this.partitions.get(source);
     if (partition === undefined) return [];
@@ -259,7 +272,10 @@ function addKey(entry: HeldEntry, key: unknown): void {
   entry.keys.push(key);
 }
 
-/** Also adds the keys of messages that another consumer acknowledged, which the broker may redeliver after an unload. */
+/**
+ * Adds every key of a partly acknowledged batch. That includes the messages which another consumer acknowledged,
+ * because the broker may redeliver them after an unload.
+ */
 function addAllKeys(entry: HeldEntry, { payload, batchSize }: ReceivedEntry<unknown>): void {
   const reader = new BatchReader(payload, batchSize);
   for (let single = reader.next(); single !== undefined; single = reader.next()) {

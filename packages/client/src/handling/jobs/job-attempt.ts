@@ -10,7 +10,7 @@ export function attemptsOf(jobs: Jobs, settlement: Settlement): Attempts {
   return attempts;
 }
 
-/** Shows a job to the handlers of one attempt. A handler that outlasts its attempt cannot settle a later one. */
+/** The handlers' view of a job during one attempt. A handler that outlasts its attempt cannot settle a later one. */
 class JobAttempt implements Attempt {
   readonly number: number;
   readonly #job: Job;

@@ -6,22 +6,28 @@ import type { HandlerDiagnostics } from "../../monitoring/channels.ts";
 import type { RunningCall } from "../calls/running-call.ts";
 import type { HeldEntry } from "./held-entry.ts";
 
-/** A planned attempt. */
+/** The time and route of a job's next attempt. */
 export interface Retry {
   readonly dueAtMs: number;
   /** Whether the job runs again in this process, is copied to the retry topic, or is negatively acknowledged. */
   readonly via: "process" | "retryTopic" | "nack";
-  /** Resolves with true once the retry may go to the broker, or with false if it must stay in this process. */
+  /**
+   * Set while the failure may be the start of an outage. Resolves with true once the retry may go to the broker, or
+   * with false if it must stay in this process.
+   */
   readonly confirmation?: Promise<boolean> | undefined;
 }
 
 /**
- * A message from the time it is taken from the consumer until it is released. `state`, `retry` and `isSettled` are
- * independent, because a NestJS handler can settle its message while it runs, or after the job is released.
+ * A message that the scheduler is working on, from when it leaves the receiver queue until the scheduler releases it.
+ * To settle a job is to acknowledge its message, copy it to the retry or dead letter topic, or leave it to the broker.
+ *
+ * `state`, `retry` and `isSettled` are independent, because a NestJS handler can settle its message while it runs, or
+ * after the job is released.
  */
 export class Job {
   readonly entry: HeldEntry;
-  /** Jobs with the same lane run one at a time, in order. A lane is named by a key or a partition. */
+  /** The key or partition whose jobs run one at a time, in order. Undefined if the job need not wait for others. */
   readonly lane: unknown;
 
   // Only `JobFlow` writes these.
@@ -31,7 +37,7 @@ export class Job {
   message: Message<unknown>;
   /** The async context that interceptors have left for the handler. */
   scope: AsyncResource | undefined;
-  /** Ends the `delayed` state. */
+  /** The timer that ends the `delayed` state. */
   timer: Timer | undefined;
   /** A later delivery of the same message, which waits for this job's result. */
   redelivery: Job | undefined;
@@ -40,7 +46,7 @@ export class Job {
 
   /** The message as the consumer received it. */
   received: ReceivedMessage<unknown>;
-  /** The number of the running attempt, or else of the next one. 0 until the job first gets its turn. */
+  /** The number of the running attempt, or else of the next one. 0 until the job is first in its lane. */
   attempt = 0;
   /** How often another call was planned. Unlike `attempt`, this also counts failures in an outage. */
   retries = 0;
@@ -53,13 +59,16 @@ export class Job {
 
   // A rule may set these, to change how the job is treated.
 
-  /** Whether the job runs without a handler's batch, because it may be the cause of a failure or crash. */
+  /** Whether the job stays out of a handler's batch, because it may be the cause of a failure or crash. */
   skipsBatching = false;
   /** Whether the message is republished for other instances instead of being handled here. */
   isForOthers = false;
-  /** Whether the broker was asked to redeliver the message during its call. The redelivery then serves as the retry. */
+  /** Whether the job's call outlasted the ack timeout. The broker's redelivery then serves as the retry. */
   isOverdue = false;
-  /** Whether the ack timeout has sent its request, which can be a tick late. A second one would use up another attempt. */
+  /**
+   * Whether the ack timeout has requested the redelivery, which it can do a timer tick late. A second request would use
+   * up another attempt.
+   */
   isRequested = false;
 
   constructor(entry: HeldEntry, message: ReceivedMessage<unknown>, lane: unknown) {
@@ -96,7 +105,10 @@ export interface Call {
   diagnostics: HandlerDiagnostics | undefined;
 }
 
-/** NestJS may use a client from another copy of the package, whose messages only its own class can read. */
+/**
+ * Returns a message's own class. NestJS may use a client from another copy of the package, whose messages only that
+ * copy's class can read.
+ */
 export function classOf(message: Message<unknown>): typeof ReceivedMessage {
   return message.constructor as typeof ReceivedMessage;
 }

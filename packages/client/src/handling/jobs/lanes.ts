@@ -1,7 +1,7 @@
 import { BusyMap } from "../../util/busy-map.ts";
 import { type Job, remove } from "./job.ts";
 
-/** A queue for each key or partition. Only the first job of a lane may run. */
+/** Keeps a queue of jobs, called a lane, for each key or partition. Only the first job of a lane may run. */
 export class Lanes {
   /** The number of jobs that wait for their turn. */
   queued = 0;
@@ -11,7 +11,7 @@ export class Lanes {
     return this.#lanes.get(lane);
   }
 
-  /** Returns whether it is the job's turn. A job that already has the turn keeps it. */
+  /** Adds a job to its lane, and returns whether it may run. A job that is already first stays first. */
   join(job: Job): boolean {
     if (job.lane === undefined) return true;
     const jobs = this.#lanes.get(job.lane);
@@ -22,7 +22,7 @@ export class Lanes {
     return false;
   }
 
-  /** Returns the job whose turn begins, if any. */
+  /** Removes a job from its lane. Returns the job that becomes first as a result, if any. */
   leave(job: Job): Job | undefined {
     const jobs = job.lane === undefined ? undefined : this.#lanes.get(job.lane);
     if (jobs === undefined) return undefined;

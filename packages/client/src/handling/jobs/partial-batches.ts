@@ -16,7 +16,10 @@ export class PartialBatches {
     return [...this.#answers.values()].includes(undefined);
   }
 
-  /** Returns undefined while the broker is asked. Without an answer in `timeoutMs`, the batch is assumed to repeat. */
+  /**
+   * Returns whether the broker would redeliver this batch whole, or undefined until it has answered. Without an answer
+   * in `timeoutMs`, the result is true.
+   */
   repeatsWhole({ partition, ledger, entry }: HeldEntry, timeoutMs: number): boolean | undefined {
     if (this.#answers.has(partition)) return this.#answers.get(partition);
     const asking = partition.incoming.keepsAcksOf?.({ ledgerId: ledger, entryId: entry });

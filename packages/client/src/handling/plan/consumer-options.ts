@@ -24,7 +24,7 @@ export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): Con
     messageListener: taker && asListener(taker),
     retryEnable: mode === "retryTopic",
     deadLetterPolicy: {
-      // Attempts are counted here, so the consumer must never dead-letter automatically.
+      // The scheduler counts the attempts, so the consumer must never dead-letter automatically.
       maxRedeliverCount: UNLIMITED_REDELIVERIES,
       deadLetterTopic,
       initialSubscriptionName: deadLetter === false ? undefined : (deadLetter.initialSubscriptionName ?? subscription),

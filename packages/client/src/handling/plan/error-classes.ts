@@ -13,7 +13,10 @@ export function isInstanceOfAny(error: unknown, classes: readonly ErrorClass[]):
   });
 }
 
-/** Describes each entry that is not a class. Each text continues a sentence that starts with the handler's name. */
+/**
+ * Returns a warning for each `nonRetriable` entry that is not a class. Each continues a sentence that starts with the
+ * handler's name.
+ */
 export function unmatchableClassesOf(nonRetriable: readonly ErrorClass[]): string[] {
   return nonRetriable.flatMap((type, index) => {
     if ((isConstructor(type) && !isPlainFunction(type)) || Object.hasOwn(type, Symbol.hasInstance)) return [];
@@ -29,7 +32,7 @@ function isPlainFunction(type: ErrorClass): boolean {
   return Object.getPrototypeOf(prototype) === Object.prototype && Reflect.ownKeys(prototype).length === 1;
 }
 
-/** Calls none of the application's code. A bound class counts, although it has no `prototype`. */
+/** Whether `type` works with `new`, without calling it. A bound class counts, although it has no `prototype`. */
 function isConstructor(type: ErrorClass): boolean {
   try {
     Reflect.construct(Object, [], type);

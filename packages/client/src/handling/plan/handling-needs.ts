@@ -4,7 +4,10 @@ import { BOTH, type Need, TRANSACTION_NEED, topicNeed, withSubscription } from "
 import { consumerOptionsOf } from "./consumer-options.ts";
 import { crashTopicOf, type HandlingPlan } from "./handling-plan.ts";
 
-/** Lists what a `Processor` needs, except the topics that depend on a pattern's matches. */
+/**
+ * Lists the topics, grants and broker features that a `Processor` needs, except the topics that depend on a pattern's
+ * matches.
+ */
 export function handlingNeeds(plan: HandlingPlan): Need[] {
   const { deadLetterTopic, options } = plan;
   const consumer = consumerOptionsOf(plan);
@@ -18,7 +21,7 @@ export function handlingNeeds(plan: HandlingPlan): Need[] {
   return plan.isTransactional ? [...needs, TRANSACTION_NEED] : needs;
 }
 
-/** Returns the longest delay that the broker is asked for. */
+/** Returns the longest retry delay that the broker is asked for, or 0 if every delay passes in process. */
 function longestRetryDelayMs({ options: { retry, deadLetter }, maxLocalDelayMs = 0 }: HandlingPlan): number {
   const retries =
     deadLetter === false && retry.onExhausted === "retry" ? Number.MAX_SAFE_INTEGER : retry.maxAttempts - 1;

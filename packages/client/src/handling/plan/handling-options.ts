@@ -19,8 +19,8 @@ export type RetryMode = "nack" | "retryTopic" | "inline";
 export interface RetryOptions {
   /**
    * Default `retryTopic` for a single topic, `nack` for several, and `inline` for non-persistent topics and for
-   * Exclusive, Failover and ordered handlers. NestJS also uses `nack` for requests, broadcasts, manual acknowledgement and
-   * transactions, and `new PulsarServer()` for every shared subscription without ordering.
+   * Exclusive, Failover and ordered handlers. NestJS also uses `nack` for requests, broadcasts, manual acknowledgement
+   * and transactions, and `new PulsarServer()` uses it for every shared subscription without ordering.
    */
   readonly mode?: RetryMode | undefined;
   /** Attempts before the message is dead-lettered. Default 5, minimum 1. */
@@ -48,7 +48,10 @@ export interface DeadLetterOptions {
 
 /** Batch limits for a handler. */
 export interface BatchOptions {
-  /** Maximum messages per batch. Minimum 1. With `maxMessagesPerSecond`, it shrinks until whole batches fit a second. */
+  /**
+   * Maximum messages per batch. Minimum 1. With `maxMessagesPerSecond`, batches may be smaller, so that each second's
+   * messages divide about evenly into them.
+   */
   readonly maxMessages: number;
   /** Milliseconds to wait for a batch to fill. Default 100, minimum 1. */
   readonly maxWaitMs?: number | undefined;
@@ -82,7 +85,10 @@ export interface HandlingDefaults
 
 const TYPE_BY_ORDERING = { none: "Shared", key: "Key_Shared", topic: "Failover" } as const;
 
-/** Applies defaults and records invalid options in `read`, the reader of `given`. */
+/**
+ * Reads the options that workers and NestJS handlers share, and applies their defaults. `read` is the reader of
+ * `given`, and records the invalid options.
+ */
 export function readHandlingOptions(
   read: BaseOptionReader,
   given: { readonly deadLetter?: unknown } | undefined,
@@ -123,8 +129,8 @@ export function readHandlingOptions(
 }
 
 /**
- * Returns the default retry mode of workers. A retry topic stores the attempt count, and does not redeliver the rest of a
- * producer's batch. But it is named after one topic, and non-persistent topics cannot redeliver at all.
+ * Returns the default retry mode of workers. A retry topic is best: it stores the attempt count, and does not redeliver
+ * the rest of a producer's batch. But it is named after one topic, and non-persistent topics cannot redeliver at all.
  */
 export function safestRetryMode(topics: {
   readonly readsNonPersistent: boolean;
@@ -134,7 +140,7 @@ export function safestRetryMode(topics: {
   return topics.mayUseRetryTopic ? "retryTopic" : "nack";
 }
 
-/** Records the protections that cannot work on these topics. */
+/** Rejects `maxCrashes` and `shareWork` in `read` if they cannot work with these topics or this subscription. */
 export function checkProtections(
   read: BaseOptionReader,
   { maxCrashes, shareWork }: HandlingOptions,
@@ -146,7 +152,7 @@ export function checkProtections(
     read.reject("shareWork", isPattern ? "false for a topic pattern" : expected);
 }
 
-/** Returns undefined if the `batch` option is not set. */
+/** Reads the `batch` option. Returns undefined if it is not set. */
 export function readBatch(read: BaseOptionReader, { ordering }: HandlingOptions): BatchOptions | undefined {
   const isGiven = read.has("batch");
   const nested = read.nested("batch");
@@ -201,12 +207,12 @@ function int32(read: BaseOptionReader, name: string, fallback: number, min: numb
   return read.integer(name, { default: fallback, min, max: MAX_TIMER_MS });
 }
 
-/** The broker counts redeliveries only on these subscriptions. */
+/** Whether the type is Shared or Key_Shared, the only ones on which the broker counts redeliveries. */
 function isShared(type: string): boolean {
   return type === "Shared" || type === "Key_Shared";
 }
 
-/** Checks each class, because a circular import in the application can leave one undefined. */
+/** Whether the value is an array of classes. A circular import in the application can leave one of them undefined. */
 function areClasses(value: unknown): value is readonly ErrorClass[] {
   return Array.isArray(value) && value.every((type) => typeof type === "function");
 }

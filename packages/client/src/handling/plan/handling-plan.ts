@@ -7,10 +7,10 @@ import { OptionReader } from "../../options/option-reader.ts";
 import { CRASH_TOPIC_PREFIX } from "../../topics/crash-topic-name.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
-/** Apache Pulsar ignores a delivery delay that is within `delayedDeliveryTickTimeMillis`. This is its default. */
+/** The default of Apache Pulsar's `delayedDeliveryTickTimeMillis`. The broker ignores a delivery delay within it. */
 export const BROKER_TICK_MS = 1000;
 
-/** What a `Processor` subscribes to, and how it handles the messages. */
+/** The configuration of a `Processor`: its topics, and how it handles their messages. */
 export interface HandlingPlan {
   /** Names the topics in logs and metrics. */
   readonly label: string;
@@ -20,19 +20,22 @@ export interface HandlingPlan {
     readonly topicsPattern?: unknown;
     readonly regexSubscriptionMode?: string | undefined;
   };
-  /** Undefined if each consumed topic has its own dead letter topic. */
+  /** The dead letter topic of all messages. Undefined if each consumed topic has its own. */
   readonly deadLetterTopic: string | undefined;
   readonly readsNonPersistent: boolean;
   /** The number of key groups that publishers should use, or 0 for none. Set for a topic definition with a key. */
   readonly keyGroups?: number | undefined;
   /** Set if each call takes several messages. */
   readonly batch?: BatchOptions | undefined;
-  /** Set if handlers settle their messages. They may do so through the consumer, so only the broker can count attempts. */
+  /**
+   * Set if handlers acknowledge their messages themselves. They may do so through the consumer, so only the broker can
+   * count attempts.
+   */
   readonly isManual?: boolean | undefined;
   readonly isTransactional?: boolean | undefined;
   /** Set if a caller may be waiting for a reply to some of the messages. */
   readonly requests?: RequestPlan | undefined;
-  /** Delays of the `retryTopic` mode up to this length pass in process, before the copy is published. */
+  /** The longest delay of the `retryTopic` mode that passes in process, before the copy is published. */
   readonly maxLocalDelayMs?: number | undefined;
   /** Whether a pattern skips the retry and dead letter topics of every subscription. */
   readonly skipsFailureTopics?: boolean | undefined;
@@ -40,25 +43,30 @@ export interface HandlingPlan {
 
 export interface RequestPlan {
   readonly isRequest: (message: Message<unknown>) => boolean;
-  /** Whether the broker keeps no copy, so that a closing instance must answer all that it has received. */
+  /** Whether the broker keeps no copy of requests, so that a closing instance must answer all that it has received. */
   readonly isUnstored?: boolean | undefined;
-  /** If set, all other messages are left to other instances, provided that the subscription can return them. */
+  /** Selects the only messages to handle. The rest are left to other instances, if the subscription can return them. */
   readonly isWanted?: ((message: Message<unknown>) => boolean) | undefined;
 }
 
-/** Returns a plan's `keyGroups`. */
+/**
+ * Returns the number of key groups that publishers to the topic should use, or undefined if its definition has no key.
+ */
 export function plannedKeyGroups(topic: string, definition: DefinitionParts | undefined): number | undefined {
   return definition?.encodeWithKey === undefined ? undefined : keyGroupsOn(topic, definition);
 }
 
-/** Returns how many messages keep the handlers busy. One more batch fills while the others run. */
+/**
+ * Returns how many messages keep the handlers busy. With `batch`, that includes one batch that fills while others run.
+ */
 export function activeMessagesOf({ options: { concurrency }, batch }: HandlingPlan): number {
   return batch === undefined ? concurrency : (concurrency + 1) * batch.maxMessages;
 }
 
-/** Returns how many jobs may wait for their key, a retry or a copy. */
+/** Returns how many jobs may wait for an earlier message with their key, a retry, or the storing of their copy. */
 export function maxWaitingJobsOf({ options: { retry, circuitBreaker } }: HandlingPlan): number {
-  // Messages leave for the retry topic within a second. Otherwise they can stay for all their attempts, or an outage.
+  // A failed message leaves for the retry topic within a second. In other modes it can stay for all its attempts, and
+  // with a circuit breaker for a whole outage.
   return retry.mode === "retryTopic" && circuitBreaker === undefined ? 1000 : 10_000;
 }
 
@@ -81,8 +89,8 @@ export function canReturnMessages({ options, consumer, readsNonPersistent }: Han
 }
 
 /**
- * The receiver queue may grow only if its messages can go back to the broker. Otherwise a handler that slows down would
- * keep them from other instances.
+ * Whether the receiver queue may grow past its default size. Its messages must be able to go back to the broker, or
+ * else a handler that slows down would keep them from other instances.
  */
 export function mayGrowQueue(plan: HandlingPlan): boolean {
   const { receiverQueueSize, maxTotalReceiverQueueSizeAcrossPartitions: total } = plan.consumer;
@@ -95,7 +103,10 @@ export function slotsPerTopicOf({ consumer, options: { concurrency } }: Handling
   return selection.kind === "pattern" ? 1 : concurrency / Math.max(1, namesOf(selection).length);
 }
 
-/** Returns the topic of `maxCrashes`. Its name has a prefix, so that a pattern like `orders.*` does not match it. */
+/**
+ * Returns the topic in which `maxCrashes` stores its counts. Its name has a prefix, so that a pattern like `orders.*`
+ * does not match it.
+ */
 export function crashTopicOf({ consumer, options }: HandlingPlan): string {
   const selection = readTopicSelection(new OptionReader("consumer options", consumer));
   const nameIn = (namespace: string): string =>

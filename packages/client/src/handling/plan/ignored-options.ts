@@ -1,4 +1,7 @@
-/** A worker's options, or those that a NestJS handler sets itself. The server's defaults may be meant for others. */
+/**
+ * A worker's options, or those that a NestJS handler sets itself. The NestJS server's defaults are left out, because
+ * they may be meant for other handlers.
+ */
 interface GivenOptions {
   readonly ordering?: string | undefined;
   readonly ackMode?: string | undefined;
@@ -7,7 +10,10 @@ interface GivenOptions {
   readonly deadLetter?: unknown;
 }
 
-/** Describes the options that others make useless. Each text continues a sentence that starts with the handler's name. */
+/**
+ * Returns a warning for each option that another option makes useless. Each continues a sentence that starts with the
+ * handler's name.
+ */
 export function ignoredOptionsOf({ ordering = "none", ackMode, consumer, retry, deadLetter }: GivenOptions): string[] {
   const texts: string[] = [];
   if (consumer?.ackTimeoutMs && ordering !== "none" && ackMode !== "manual") {

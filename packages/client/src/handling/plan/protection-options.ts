@@ -3,18 +3,18 @@ import { type BaseOptionReader, isRecord, MAX_TIMER_MS, type Resolved } from "@p
 /** Thresholds of the circuit breaker. */
 export interface CircuitBreakerOptions {
   /**
-   * Different messages that must fail in a row to open the breaker. Default 5, or 2 where a failing message holds up all
-   * later ones: with `ordering: "topic"`, and with `inline` retries without `ordering`.
+   * The number of different messages that must fail in a row to open the breaker. Default 5, or 2 where a failing
+   * message holds up all later ones: with `ordering: "topic"`, and with `inline` retries without `ordering`.
    */
   readonly failureThreshold?: number | undefined;
-  /** Milliseconds before the first probe. It doubles until a probe succeeds. Default 500. */
+  /** Milliseconds before the first probe (a trial call). The delay doubles until a probe succeeds. Default 500. */
   readonly minDelayMs?: number | undefined;
   /** Maximum milliseconds between probes. Default 10 000. */
   readonly maxDelayMs?: number | undefined;
   /**
    * How long failed messages may hold up untried ones, because of `ordering`, `keyGroups`, or the limit on waiting
-   * messages in the `nack` and `inline` modes. They may be bad messages, so after this time their probes use up attempts.
-   * Default 1 800 000 (30 minutes).
+   * messages in the `nack` and `inline` modes. The failed ones may be bad messages, so after this time their probes use
+   * up attempts. Default 1 800 000 (30 minutes).
    */
   readonly maxBlockedMs?: number | undefined;
 }
@@ -42,8 +42,8 @@ export interface ProtectionOptions {
    */
   readonly maxCrashes?: number | false | undefined;
   /**
-   * Republishes the slow jobs of a producer's batch one by one on the retry topic, so that idle instances can take them.
-   * Requires a Shared subscription and the retry mode `retryTopic`, which becomes the default.
+   * Republishes the slow jobs of a producer's batch one by one on the retry topic, so that idle instances can take
+   * them. Requires a Shared subscription and the retry mode `retryTopic`, which becomes the default.
    */
   readonly shareWork?: boolean | undefined;
 }

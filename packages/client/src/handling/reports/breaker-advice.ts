@@ -2,7 +2,7 @@ import type { Failure } from "../calls/outcome.ts";
 import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { HandlingReports } from "./handling-reports.ts";
 
-/** This many messages that use up their attempts in a row suggest an outage. */
+/** The number of messages in a row that must use up their attempts to suggest an outage. */
 const MANY_DEAD_LETTERS = 10;
 
 /** Suggests the `circuitBreaker` option once, when a run of dead letters looks like an outage. */

@@ -11,7 +11,7 @@ import { publishedPlaceOf } from "../jobs/as-published.ts";
 type Level = "warn" | "error";
 
 interface Source {
-  /** Starts each line, such as `worker "billing"`. */
+  /** The name that starts each log line, such as `worker "billing"`. */
   readonly name: string;
   readonly topic?: string;
   readonly subscription?: string;
@@ -38,7 +38,7 @@ export class HandlingReports {
 
   /** Starts to report the failures that never reach the handler. A consumer with a logger logs them itself. */
   onSubscribed(consumer: Consumer<unknown>, isLogged: boolean = !isDefaultLogger(this.#logger)): void {
-    // A NestJS handler gets a new consumer after a pause.
+    // The log closed with the previous consumer, if any: a NestJS handler gets a new one after a pause.
     this.failures.reopen();
     consumer.on("unreadableMessage", ({ error }) => {
       if (!isLogged) this.#onError("unreadable message", consumer.topic, "could not read a message", error);
@@ -80,7 +80,7 @@ export class HandlingReports {
     this.#onError("unstored dead letter", topic, text, error);
   }
 
-  /** The attempts are used up, and dead-lettering is disabled or failed. */
+  /** Called when a message has used up its attempts, and dead-lettering is disabled or has failed. */
   onExhausted?(message: Message<unknown>, reason: string): void;
 
   onSettleFailed(topic: string, error: unknown): void {
@@ -92,12 +92,18 @@ export class HandlingReports {
     this.#print("warn", code, text, { topic });
   }
 
-  /** Prints a failure, or counts it for a summary. @param kind a singular noun. Each kind has its own limit. */
+  /**
+   * Prints a failure, or counts it for a summary.
+   *
+   * @param kind a singular noun for the summary. Each kind has its own limit of printed failures.
+   */
   protected log(level: Level, code: WarningCode, kind: string, text: string, reason: string, fields = {}): void {
     if (this.failures.record(kind, reason)) this.#print(level, code, `${text}: ${reason}`, fields);
   }
 
-  /** A listener replaces the process warning, but not the user's logger. */
+  /**
+   * Whether to print the event's failure. A listener replaces the default process warning, but not the user's logger.
+   */
   #prints(event: "failed" | "deadLetter"): boolean {
     return !(isDefaultLogger(this.#logger) && this.#emitter.hasListeners?.(event));
   }

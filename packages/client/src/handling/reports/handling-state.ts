@@ -11,8 +11,8 @@ type WatchedConsumer = Consumer<unknown> &
   Pick<Closable, "problem"> & { readonly endOfInput?: "terminated" | "lost" | undefined };
 
 /**
- * Derives the state of a worker or NestJS handler from its consumer, and warns of outages. The state is `failed` once no
- * new message can arrive, even if the consumer is still open. It is left open to finish the pending retries.
+ * Derives the state of a worker or NestJS handler from its consumer, and warns of outages. The state is `failed` once
+ * no new message can arrive, even though the consumer may stay open to finish the pending retries.
  */
 export class HandlingState {
   readonly #consumer: WatchedConsumer;
@@ -76,7 +76,10 @@ export class HandlingState {
     });
   }
 
-  /** Prefers the error of a refused reconnect, such as a new schema, to the one that ended the connection. */
+  /**
+   * Returns the error to name in an outage warning. Prefers the reason for a refused reconnect, such as a new schema,
+   * to the error that ended the connection.
+   */
   #causeOfOutage(): PulsarError | undefined {
     const refusalOf = (topic = ""): PulsarError | undefined => this.#client && retriedRefusalOf(this.#client, topic);
     return refusalOf(this.#lastError?.topic) ?? refusalOf(this.#consumer.topic) ?? this.#lastError;

@@ -6,7 +6,10 @@ import { brokenInvariantOf } from "../invariants.ts";
 import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { Workload } from "../workload.ts";
 
-/** Makes a scheduler visible to the embedded broker's `waitUntilHandled` and the simulation, until its consumer ends. */
+/**
+ * Makes a scheduler visible to the embedded broker's `waitUntilHandled` and to the conformance simulation, until its
+ * consumer ends.
+ */
 export function addLocalWorker(
   plan: HandlingPlan,
   consumer: Consumer<unknown>,

@@ -18,7 +18,10 @@ interface WatchedConsumer {
   readonly ended?: Promise<void>;
 }
 
-/** Returns the statistics of the process's open consumers. Global, because it may load this package as ESM and CommonJS. */
+/**
+ * Returns the statistics of the process's open consumers. The map is global, because a process may load this package as
+ * both ESM and CommonJS.
+ */
 export function subscribedStatistics(): Map<object, MessageStatistics> {
   const shared = globalThis as { [SUBSCRIBED]?: Map<object, MessageStatistics> };
   shared[SUBSCRIBED] ??= new Map();
@@ -33,9 +36,9 @@ export class MessageStatistics {
   readonly handlers: HandlerStatistics[] = [];
   /** Requests skipped because their deadline had passed. */
   expired = 0;
-  /** Messages taken but not yet settled, including those awaiting a manual ack. */
+  /** Messages taken from the receiver queue but not yet settled, including those awaiting a manual ack. */
   held = 0;
-  /** Undefined without the `circuitBreaker` option, and while there is no consumer. */
+  /** The circuit breaker's state. Undefined without the `circuitBreaker` option, and while there is no consumer. */
   breaker: (typeof BREAKER_STATES)[number] | undefined;
   #consumer: WatchedConsumer | undefined;
 
