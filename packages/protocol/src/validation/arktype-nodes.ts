@@ -1,4 +1,4 @@
-// Reads the nodes of an ArkType validator.
+// Reads ArkType's internal form of a validator: a tree of nodes, each of which describes one type.
 import type { Fields } from "./fields.ts";
 
 export interface ArkNode {
@@ -7,14 +7,15 @@ export interface ArkNode {
   readonly branches?: readonly ArkNode[];
   /** The target of a recursive reference. */
   readonly resolution?: ArkNode;
-  /** The input of a morph. */
+  /** The input type of a morph, which is ArkType's term for a transform. */
   readonly rawIn?: ArkNode;
-  /** The same in older versions. */
+  /** The name of `rawIn` in older ArkType versions. */
   readonly in?: ArkNode;
   readonly structure?: Structure;
   allows(value: unknown): boolean;
 }
 
+/** The fields, index signatures and array items of an object or array type. */
 export interface Structure {
   readonly props: readonly Property[];
   readonly undeclared?: string;
@@ -28,6 +29,7 @@ interface Property {
   readonly optional: boolean;
 }
 
+/** Returns a union's branches, or the one branch of any other type. Follows morphs and recursive references. */
 export function branchesOf({ branches = [] }: ArkNode): ArkNode[] {
   return branches.flatMap((node) => {
     const inner = node.kind === "morph" ? (node.rawIn ?? node.in) : node.resolution;
@@ -35,11 +37,12 @@ export function branchesOf({ branches = [] }: ArkNode): ArkNode[] {
   });
 }
 
-/** Whether an object has a branch's required fields and its literals. */
+/** Whether an object has all required fields of a union's branch, and passes {@link hasLiterals}. */
 export function fits(structure: Structure, fields: Fields): boolean {
   return structure.props.every(({ key, optional }) => optional || key in fields) && hasLiterals(structure, fields);
 }
 
+/** Whether an object matches each required field whose type has only literals (ArkType's "unit" nodes). */
 export function hasLiterals({ props }: Structure, fields: Fields): boolean {
   return props.every(
     ({ key, value, optional }) =>

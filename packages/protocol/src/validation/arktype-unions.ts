@@ -1,15 +1,16 @@
-// Inside a union, ArkType stops at the first issue. Its nodes reveal the others, without a validation for each.
+// Inside a union, ArkType stops at the first issue. This finds the other rejected values by walking ArkType's type
+// nodes (see arktype-nodes.ts), which saves a validation for each.
 import { type ArkNode, branchesOf, fits, nodeAt } from "./arktype-nodes.ts";
 import { type Fields, isContainer } from "./fields.ts";
 import { isLeftOut } from "./optional-nulls.ts";
 import type { Replace } from "./revive-values.ts";
 
-/** Replaces the values that no fitting branch accepts, in place. Returns whether it replaced any. */
+/** Replaces, in place, the values that no matching union branch accepts. Returns whether it replaced any. */
 export function replaceInUnions(validator: object, root: { value: unknown }, replace: Replace): boolean {
   try {
     return replaceWithin([validator as ArkNode], root, "value", replace);
   } catch {
-    // Another version may have other nodes, and the predicate of a wrong branch may throw.
+    // Another ArkType version may have other internals, and the predicate of a wrong branch may throw.
     return false;
   }
 }

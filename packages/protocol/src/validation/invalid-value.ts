@@ -7,7 +7,7 @@ export interface ValueIssue {
   readonly path: readonly (string | number)[];
 }
 
-/** The characters of the issues that an error holds, and that a publish route returns. */
+/** The length, in characters, at which an error or a publish route's response stops listing issues. */
 export const MAX_ISSUES_LENGTH: number = 64 * 1024;
 
 export function issueLength({ message, path }: ValueIssue): number {
@@ -20,7 +20,7 @@ export class InvalidValueError extends TypeError {
   declare readonly issues: readonly ValueIssue[];
   readonly #firstIssues: readonly ValueIssue[];
 
-  /** @param findAll is only used if the first issues reach {@link MAX_ISSUES_LENGTH} */
+  /** @param findAll returns all issues. It is only called if `firstIssues` reach {@link MAX_ISSUES_LENGTH}. */
   constructor(
     message: string,
     firstIssues: readonly ValueIssue[],
@@ -30,20 +30,21 @@ export class InvalidValueError extends TypeError {
     this.#firstIssues = firstIssues;
     let all: readonly ValueIssue[] | undefined;
     const length = firstIssues.reduce((sum, issue) => sum + issueLength(issue), 0);
-    // A logger prints only enumerable properties.
+    // A long list is not enumerable, so that a logger does not print it.
     if (length < MAX_ISSUES_LENGTH) this.issues = firstIssues;
     else Object.defineProperty(this, "issues", { get: () => (all ??= findAll()) });
   }
 
-  /** Unlike `issues`, this is always cheap. */
+  /** The issues up to about {@link MAX_ISSUES_LENGTH}. Unlike `issues`, reading them never validates again. */
   get firstIssues(): readonly ValueIssue[] {
     return this.#firstIssues;
   }
 }
 
 /**
- * Returns undefined unless a schema has rejected a value. The error may come from a custom schema, or from another copy
- * of this package. An exception from inside a validator does not count, because its issues may describe another value.
+ * Returns an error's first issues, or undefined unless a schema has rejected a value. The error may come from a custom
+ * schema, or from another copy of this package. An exception from inside a validator does not count, because its issues
+ * may describe another value.
  */
 export function firstIssuesOf(error: unknown): readonly ValueIssue[] | undefined {
   const issues: unknown = Object(error).firstIssues ?? Object(error).issues;

@@ -8,12 +8,19 @@ export interface ValidationIssue {
 
 type Step = NonNullable<ValidationIssue["path"]>[number];
 
-/** Leaves room for the count within a dead letter's reason, which has 1000 characters. */
+/**
+ * The maximum length of the issues in an error message. With "and N more issues", they must fit into a dead letter's
+ * reason, which has 1000 characters.
+ */
 const MAX_TEXT_LENGTH = 800;
 const MAX_PART_LENGTH = 380;
 const MAX_LISTED = 10;
 
-/** @param findAgain returns the same issues, so that the error need not hold them all */
+/**
+ * Returns the error for a validator's issues. It holds only the first of them if they are long.
+ *
+ * @param findAgain returns the same issues again, for a caller that reads them all
+ */
 export function invalidValue(
   issues: readonly ValidationIssue[],
   findAgain: () => readonly ValidationIssue[] | undefined,
@@ -54,7 +61,7 @@ function textOf({ message, path }: ValueIssue): string {
   return (path.length === 0 ? [`${message}`] : [path.join("."), `${message}`]).map(shortened).join(": ");
 }
 
-/** A path or a message may quote the value. The end of a path names the field. */
+/** Cuts the middle out of a long path or message, which may quote the value. The end of a path names the field. */
 export function shortened(text: string): string {
   const half = MAX_PART_LENGTH / 2;
   return text.length > MAX_PART_LENGTH ? `${text.slice(0, half)}…${text.slice(-half)}` : text;

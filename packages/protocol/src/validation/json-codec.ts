@@ -1,4 +1,4 @@
-// The JSON form of validated values, for every client.
+// Encodes validated values as JSON. Every client shares this code.
 import { OPAQUE, type Planner } from "./json-plan.ts";
 import type { Validation } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
@@ -6,13 +6,18 @@ import { validatedJson } from "./validated-json.ts";
 /** The `encode` of a schema with a validator. */
 export interface ValidatingEncode {
   (value: unknown): Uint8Array;
-  /** Also returns the validator's output. It is on the function, so that a copy with another `encode` loses it. */
+  /**
+   * Encodes a value, and also returns the validator's output. It is a property of `encode`, so that a copy of the
+   * schema with another `encode` does not keep it.
+   */
   readonly withOutput?: (value: unknown) => { readonly payload: Uint8Array; readonly output: unknown };
 }
 
 /**
+ * Returns an `encode` that validates a value and writes the validator's output as JSON.
+ *
  * @param parse reads JSON as a consumer does
- * @param planOf requires that `parse` keeps the digits of large integers
+ * @param planOf pass it only if `parse` keeps the digits of large integers
  */
 export function validatingEncode(
   validation: Validation,

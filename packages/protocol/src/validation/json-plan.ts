@@ -1,4 +1,5 @@
-// What a validator's structure says about its JSON. It is worked out once, so that each message needs one validation.
+// A plan records how a validator's values convert to and from JSON. It is built once from the validator's structure, so
+// that a message normally needs only one validation.
 import { formatJson } from "../internal/json.ts";
 import { type Fields, isContainer } from "./fields.ts";
 import { toDate } from "./revive-values.ts";
@@ -9,23 +10,23 @@ export interface JsonPlan {
   readonly isPure: boolean;
   /** Restores the known dates and bigints in parsed JSON, in place. Undefined if there are none. */
   readonly restore?: ((value: unknown) => unknown) | undefined;
-  /** Whether one output of a pure validator survives JSON. Undefined if all do. */
+  /** Whether a given output of a pure validator reads back unchanged from JSON. Undefined if every output does. */
   readonly check?: ((output: unknown, input: unknown) => boolean) | undefined;
 }
 
-/** The codec takes this as an argument, so that pages do not bundle it. It changes only the speed. */
+/** Returns a validator's plan, which affects only speed. It is passed in, so that browser bundles can omit it. */
 export type Planner = (validator: StandardValidator) => JsonPlan;
 
-/** A validator whose structure is unknown. */
+/** The plan for a validator whose structure is unknown. */
 export const OPAQUE: JsonPlan = { isPure: false };
 
-/** A string, a finite number, a boolean or null. */
+/** The plan for a string, a finite number, a boolean or null. */
 export const PRIMITIVE: JsonPlan = { isPure: true };
 
 export const BIGINT: JsonPlan = {
   isPure: true,
   restore: (value) => (Number.isSafeInteger(value) ? BigInt(value as number) : value),
-  // Applications add this method to get past JSON.stringify.
+  // Applications add `toJSON` because JSON.stringify throws on a bigint. The method may write any format.
   check: () => !("toJSON" in BigInt.prototype),
 };
 
@@ -46,7 +47,7 @@ export function survives({ check }: JsonPlan, output: unknown, input: unknown): 
   return check === undefined || check(output, input);
 }
 
-/** An object with fixed fields. */
+/** Returns the plan for an object with fixed fields. */
 export function fieldsPlan(fields: readonly (readonly [string, JsonPlan])[]): JsonPlan {
   const restored = fields.filter(([, plan]) => plan.restore);
   const checked = fields.filter(([, plan]) => plan.check);
@@ -59,7 +60,7 @@ export function fieldsPlan(fields: readonly (readonly [string, JsonPlan])[]): Js
   );
 }
 
-/** An array, or a record with any keys. */
+/** Returns the plan for an array, or for a record with any keys. */
 export function itemsPlan(item: JsonPlan, isArray: boolean): JsonPlan {
   const keysOf = (value: Fields): (string | number)[] =>
     Array.isArray(value) ? [...value.keys()] : Object.keys(value);
@@ -72,7 +73,7 @@ export function itemsPlan(item: JsonPlan, isArray: boolean): JsonPlan {
   );
 }
 
-/** A union of objects, in which the value of one field selects the branch. */
+/** Returns the plan for a union of objects, in which the value of the field `key` selects the branch. */
 export function branchesPlan(key: string, branches: ReadonlyMap<unknown, JsonPlan>): JsonPlan {
   return containerPlan(
     [...branches.values()],
@@ -81,7 +82,10 @@ export function branchesPlan(key: string, branches: ReadonlyMap<unknown, JsonPla
   );
 }
 
-/** A value with a default. The default is not validated on send, and may differ each time, so each use is checked. */
+/**
+ * Returns the plan for a value with a default. Zod does not validate a default, and it may differ each time, so the
+ * plan's `check` validates each use of it.
+ */
 export function defaultPlan(plan: JsonPlan, validator: StandardValidator): JsonPlan {
   const isAccepted = (value: unknown): boolean => {
     try {
@@ -99,7 +103,7 @@ export function defaultPlan(plan: JsonPlan, validator: StandardValidator): JsonP
   };
 }
 
-/** Visits a container only if one of its parts needs it. */
+/** Returns the plan for an object or array. It has `restore` or `check` only if one of its parts does. */
 function containerPlan(
   parts: readonly JsonPlan[],
   restoreParts: (value: Fields) => void,

@@ -1,4 +1,5 @@
-// Java omits a field that is null. Standard Schema does not say which fields allow null, so they are set on trial.
+// Reads a missing nullable field as null, because Java omits a field that is null. Standard Schema does not say which
+// fields allow null, so this sets the missing fields to null and validates again.
 import { isContainer } from "./fields.ts";
 import { pathOf, type ValidationIssue } from "./issues.ts";
 import { probe } from "./optional-nulls.ts";
@@ -7,18 +8,18 @@ import type { ValidationResult } from "./standard-schema.ts";
 
 type Path = readonly (string | number)[];
 
-/** Inside a union, ArkType reports one field at a time. */
+/** Limits the attempts for one value. It may need many, because ArkType reports one field at a time inside a union. */
 const MAX_ROUNDS = 32;
 
-/** How the caller reads a value. */
+/** The parser's callbacks for one stored value. */
 export interface Reading {
   /** Returns a new copy of the stored value. */
   readonly parse: () => unknown;
-  /** Validates a value as it is. */
+  /** Validates a value without repairing it. */
   readonly check: (value: unknown) => unknown;
   /** Validates and repairs the value that its argument returns. */
   readonly read: (parse: () => unknown) => ValidationResult;
-  /** Saves the trial of a field that is known to refuse null. */
+  /** Whether an issue names a field that is known to refuse null. Null is not tried in such a field. */
   readonly refusesNull: (issue: ValidationIssue) => boolean;
 }
 
@@ -37,24 +38,28 @@ export function withMissingNulls(
     for (const [id, path] of nulls) Object(valueAt(value, path.slice(0, -1)))[`${path.at(-1)}`] = fill(id);
     return value;
   };
-  /** Returns whether it has changed any null. */
+  /** Adds the missing fields to `nulls`, and removes those that refuse or coerce null. Returns whether any changed. */
   const adjust = (result: ValidationResult): boolean => {
     const [triedCount, nullCount] = [tried.size, nulls.size];
     for (const path of missingPaths(result.issues?.filter((issue) => !refusesNull(issue)) ?? [], stored, rejected)) {
       const id = JSON.stringify(path);
-      // A field that also refuses null is reported as missing.
+      // A field that is reported again refuses null too. Without the null, the error reports it as missing.
       if (tried.has(id)) nulls.delete(id);
       else nulls.set(id, path);
       tried.add(id);
     }
     const hasChanged = (): boolean => tried.size > triedCount || nulls.size < nullCount;
     if (hasChanged() || nulls.size === 0) return hasChanged();
-    // A coercion would turn null into 0 or 1970. A probe finds it in each field that the output does not show as null.
+    // A coercion would turn null into 0 or 1970. To detect one, each field that is not null in the output gets a
+    // `probe`, which reports when it is coerced.
     const isKept = (id: string): boolean => !result.issues && valueAt(result.value, nulls.get(id) ?? []) === null;
     if (![...nulls.keys()].every(isKept)) check(parseWith((id) => (isKept(id) ? null : probe(() => nulls.delete(id)))));
     return hasChanged();
   };
-  /** An invalid value of one branch may fit another with nulls. That branch would drop the invalid field. */
+  /**
+   * Whether the output lacks a stored field that an issue named. With added nulls, a value that is invalid in one
+   * branch of a union may match another branch, which drops the invalid field.
+   */
   const dropsRejected = (output: unknown): boolean =>
     rejected.some((path) => (valueAt(stored, path) ?? null) !== null && valueAt(output, path) === undefined);
   try {
@@ -79,7 +84,7 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejecte
   // The branches of a recursive Zod union share their issues, so visiting each use would take exponential time.
   const unions = new Map<object, (Path | undefined)[]>();
 
-  /** Undefined stands for an issue with another cause. */
+  /** Returns the paths of the missing fields behind an issue. Undefined stands for any other cause. */
   function pathsOf(issue: DetailedIssue, base: Path): (Path | undefined)[] {
     const path = [...base, ...pathOf(issue)];
     const parent = valueAt(stored, path.slice(0, -1));
@@ -107,7 +112,7 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejecte
   return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()].filter((path) => path !== undefined);
 }
 
-/** Follows a path. It never reaches a prototype. */
+/** Returns the value at a path. It reads only own properties, so it never reaches a prototype. */
 function valueAt(root: unknown, path: Path): unknown {
   return path.reduce((value, key) => (isContainer(value) && Object.hasOwn(value, key) ? value[key] : undefined), root);
 }

@@ -1,37 +1,46 @@
-// Other clients write null for an optional field that is not set. Standard Schema does not say which fields are
-// optional, so a null is left out on trial: a symbol takes its place until the validator has judged the result.
+// Reads null in an optional field as a missing field, because other clients write null for a field that is not set.
+// Standard Schema does not say which fields are optional, so a null is "left out on trial": a symbol marks the field,
+// the validator gets a copy without it, and the null is put back if that does not help.
 import { type Fields, isContainer } from "./fields.ts";
 
-/** Stands for a null that the validator rejected. */
+/** Marks a null that is left out because the validator rejected it. */
 const REJECTED = Symbol();
-/** Stands for a null that the validator coerced. */
+/** Marks a null that is left out because the validator coerced it, e.g. to 0. */
 const COERCED = Symbol();
-/** Each of these names costs another reading. */
+/** The most field names that {@link withoutSuspects} tries. Each name costs at least one more validation. */
 const MAX_SUSPECTS = 32;
 
 /** Whether the rejected nulls of an object are invalid, even if the validator does not require their fields. */
 export type RefusesNulls = (parent: object) => boolean;
 
 interface NullTrial {
-  /** Returns the replacement for a rejected field, if it is a null that was not tried yet. */
+  /** Returns the marker that leaves out a rejected null, or undefined if the field has no null that may be tried. */
   readonly leaveOut: (parent: Fields, key: string) => symbol | undefined;
-  /** Returns null if the field is on trial. It is not tried again. */
+  /** Ends a field's trial for good, and returns the null to put back. Returns undefined if it is not on trial. */
   readonly putBack: (parent: Fields, key: string) => null | undefined;
-  /** Leaves out the nulls whose probes no issue has named. Returns whether there were any. */
+  /** Leaves out each null whose {@link probe} the validator has not rejected. Returns whether there were any. */
   readonly endProbes: () => boolean;
-  /** Leaves out the nulls that an output has coerced, and puts back those whose fields are not optional. */
+  /**
+   * Compares the output of a successful validation with its input. Probes the nulls that look coerced, leaves out those
+   * that are, and puts back those whose fields are not optional.
+   */
   readonly review: (output: unknown) => Review;
 }
 
 interface Review {
   /** The number of stored fields in the output, apart from nulls. */
   fieldCount: number;
-  /** False if a default replaced a rejected null, or if the output comes from a probe. */
+  /** Whether the output may be used. False if a default replaced a rejected null, or if the input held a probe. */
   isValid: boolean;
+  /** Whether the review changed the input, which then needs another validation. */
   hasChanged: boolean;
 }
 
-/** @param root holds the parsed JSON, which is changed in place */
+/**
+ * Tracks the nulls of one value that are left out, probed or put back.
+ *
+ * @param root holds the parsed JSON, which is changed in place
+ */
 export function nullTrial(root: { value: unknown }, refusesNulls?: RefusesNulls): NullTrial {
   const kept = new Map<Fields, Set<string>>();
   const probed: [Fields, string][] = [];
@@ -57,7 +66,7 @@ export function nullTrial(root: { value: unknown }, refusesNulls?: RefusesNulls)
       const stored = parent[key];
       if (field === undefined) return;
       if (isProbe(stored)) {
-        // A fallback gives 0 or false again.
+        // A coercion turns the probe into a truthy value. A fallback gives 0 or false, as it did for null.
         if (field && field !== stored) parent[key] = COERCED;
       } else if (stored !== null && !isLeftOut(stored)) {
         found.fieldCount++;
@@ -78,10 +87,11 @@ export function nullTrial(root: { value: unknown }, refusesNulls?: RefusesNulls)
 }
 
 /**
- * No issue names a null whose coercion throws, or fails a refinement of the whole object. This leaves out the nulls of
- * all coerced fields, and then puts back those of each name that the validator accepts, since a field may be nullable too.
+ * Reads a value without its suspects, which are the nulls in coerced fields. No issue names such a null if its coercion
+ * throws, or fails a refinement of the whole object. So this leaves out all suspects, then puts back those of each
+ * field name that the validator accepts, since a field may be nullable too.
  *
- * @returns undefined if there is nothing to try
+ * @returns undefined if there are no suspects, or too many
  * @throws what `read` throws if the value stays invalid
  */
 export function withoutSuspects(
@@ -120,8 +130,8 @@ export function withoutSuspects(
 }
 
 /**
- * Returns a value that only a coercion accepts. That tells a coercion from a transform such as `value ?? 0`, which
- * handles null on purpose. It is a function, because JSON has none.
+ * Returns a probe: a stand-in for null that only a coercion accepts. It tells a coercion from a transform such as
+ * `value ?? 0`, which handles null on purpose. A probe is a function, so that no JSON value is mistaken for one.
  */
 export function probe(onCoerce?: () => void): unknown {
   return Object.assign(() => {}, {
@@ -136,11 +146,12 @@ function isProbe(value: unknown): boolean {
   return typeof value === "function";
 }
 
+/** Whether a value is the marker of a null that is left out on trial. */
 export function isLeftOut(value: unknown): boolean {
   return typeof value === "symbol";
 }
 
-/** Whether an output is what Number(), Boolean(), String() or new Date() makes of no value. */
+/** Whether an output looks like the result of Number(), Boolean(), String() or new Date() for null or undefined. */
 export function looksCoerced(output: unknown): boolean {
   if (typeof output === "string") return /^(?:null|undefined|1970-01-01.*)$/i.test(output);
   return output === false || (output instanceof Date ? +output : output) === 0;
@@ -172,7 +183,10 @@ export function eachField(
   }
 }
 
-/** Runs for every value with a null, so it avoids the callbacks and the key lists of {@link eachField}. */
+/**
+ * Whether a null in a field of the input looks coerced in the output. It runs for every value with a null, so it avoids
+ * the callbacks and the key lists of {@link eachField}.
+ */
 export function hasCoercedNull(input: unknown, output: unknown): boolean {
   if (input === output || !isContainer(input) || !isContainer(output)) return false;
   if (Array.isArray(input)) return input.some((item, index) => hasCoercedNull(item, output[index]));

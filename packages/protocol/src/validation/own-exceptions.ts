@@ -1,4 +1,5 @@
-// The application's code may throw a SyntaxError or a RangeError too, so the class does not show who is at fault.
+// Tracks the exceptions that the application's own code threw, to tell them from errors in a value. An error's class
+// does not show that, because the application may throw a SyntaxError or a RangeError too.
 const exceptions: WeakSet<object> = /* @__PURE__ */ new WeakSet();
 
 /** Records and returns what a validator or a `whenMissing` function threw. */

@@ -21,7 +21,7 @@ export function payloadOfOutput(
     const json = formatJson(output);
     if (json.length > MAX_UNPROVEN_LENGTH) return undefined;
     const payload = encoder.encode(json);
-    // A consumer would parse what was just validated.
+    // The JSON is unchanged, so a consumer would parse exactly what was just validated.
     if (json === source) return payload;
     // Without an input, the plan checks every field that has a default. Zod does not validate defaults.
     if (plan.isPure && survives(plan, output, undefined)) return payload;

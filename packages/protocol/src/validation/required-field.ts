@@ -1,15 +1,16 @@
-// Tells a required field from the validator's structure. That saves the validations in which its null is left out on trial.
+// Finds required fields from a validator's structure. That saves the validations that would test whether a null in such
+// a field can be left out (see optional-nulls.ts).
 import { type ArkNode, branchesOf } from "./arktype-nodes.ts";
 import type { Fields } from "./fields.ts";
 import { keyOf, type ValidationIssue } from "./issues.ts";
 import { definitionOf, isSchema, shapeOf } from "./schema-nodes.ts";
 import type { StandardValidator } from "./standard-schema.ts";
 
-/** Stands for every index of an array. */
+/** The path key that stands for every index of an array. */
 const ITEM = 0;
 type Key = string | typeof ITEM;
 
-/** The schemas that may apply at a path. Undefined stands for one whose structure is unknown. */
+/** The schemas that may apply at one path in a value. An undefined schema is one whose structure is unknown. */
 interface Position {
   readonly schemas: readonly unknown[];
   readonly isRequired: boolean;
@@ -21,7 +22,7 @@ type Part = { readonly schema: unknown; readonly isRequired: boolean };
 const UNKNOWN: readonly Part[] = [{ schema: undefined, isRequired: false }];
 const REQUIRED = /^(?:string|number|boolean|bigint|date|enum|picklist|array|object)$/;
 
-/** Returns a test for the issues that name a field which cannot be missing. If in doubt, it says no. */
+/** Returns a function that tests whether an issue names a required field. If in doubt, that returns false. */
 export function requiredFields(validator: object): (issue: ValidationIssue) => boolean {
   const root: Position = { schemas: [validator], isRequired: false, next: new Map() };
   return ({ path = [] }) => {
@@ -40,7 +41,10 @@ export function requiredFields(validator: object): (issue: ValidationIssue) => b
   };
 }
 
-/** Like {@link requiredFields}, for a field that cannot be null either. A required field of ArkType may allow null. */
+/**
+ * Like {@link requiredFields}, for fields that cannot be null either. Always false for ArkType, whose required fields
+ * may allow null.
+ */
 export function nonNullFields(validator: StandardValidator): (issue: ValidationIssue) => boolean {
   return validator["~standard"].vendor === "arktype" ? () => false : requiredFields(validator);
 }
@@ -62,7 +66,7 @@ function partsAt(schema: Fields, key: Key): readonly Part[] {
   const { type, innerType, wrapped, element, item, options, discriminator, unionFallback } = definitionOf(schema);
   if (type === "optional" || type === "nullable" || type === "nullish")
     return partsAt((innerType ?? wrapped) as Fields, key);
-  // The issue comes from a branch that has the field.
+  // In a discriminated union, the issue comes from a branch that has the field, so the others do not count.
   if (type === "variant" || (discriminator && !unionFallback))
     return (options as Fields[]).flatMap((option) => partsAt(option, key));
   if (type === "array") return [{ schema: element ?? item, isRequired: false }];

@@ -1,4 +1,5 @@
-// JSON has no dates and only one kind of number. A validator's issues show where it expected something else.
+// Revives values: converts a JSON string or number back to the date, bigint or large number that it was written from.
+// JSON has no dates and only one kind of number, so a validator's issues show where it expected another type.
 import { type Fields, isContainer } from "./fields.ts";
 import { keyOf, type ValidationIssue } from "./issues.ts";
 import { isLeftOut } from "./optional-nulls.ts";
@@ -15,7 +16,7 @@ export interface DetailedIssue extends ValidationIssue {
 
 const DATE_TIME = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** A field or an array item that exists. */
+/** The location of an existing field or array item in parsed JSON. */
 interface Place {
   readonly parent: Fields;
   readonly key: string | number;
@@ -24,11 +25,15 @@ interface Place {
 /** The replacement that resolves an issue, or undefined if there is none. */
 type Revival = (Place & { readonly value: unknown }) | undefined;
 
-/** Returns the replacement for a rejected field, or undefined if there is none. */
+/**
+ * Returns the replacement for a rejected field, or undefined if there is none.
+ *
+ * @param expected the validator's description of the type that it expected
+ */
 export type Replace = (parent: Fields, key: string, expected: string) => unknown;
 
 /**
- * Replaces the values that a validator rejected.
+ * Replaces each value that an issue names with the result of `replace`, if it has one.
  *
  * @param root holds the parsed JSON, which is changed in place
  * @returns whether anything changed
@@ -55,9 +60,13 @@ export function replaceRejected(root: { value: unknown }, issues: readonly Detai
     return found;
   }
 
-  /** One branch's date may be another's string, so only the closest branch is revived. */
+  /**
+   * Returns the replacements for the union branch that is closest to valid. Only one branch gets them, because one
+   * branch's date may be another's string.
+   */
   function closestBranch({ errors = [], issues = [], unionErrors = [] }: DetailedIssue, union: Place): Revival[] {
-    // Valibot mixes the issues of all branches. Nulls wait, because the right branch may only lack its dates.
+    // Valibot mixes the issues of all branches. Nulls are left out only if nothing else can be replaced, because the
+    // right branch may only need its dates revived.
     const mixed = revivalsOf(issues, union);
     // The paths of Zod 4 and Valibot start at the union, and those of Zod 3 and ArkType at the root.
     const branches = [
@@ -77,8 +86,8 @@ export function replaceRejected(root: { value: unknown }, issues: readonly Detai
 }
 
 /**
- * Whether a field is missing or has a type that no revival corrects. Only the library's own checks count, because a
- * refinement may object to a field on account of another.
+ * Whether an issue reports a missing field, or a wrong type that {@link revive} cannot convert. Only the library's own
+ * type checks count, because a refinement may reject one field because of another.
  */
 export function isWrongType(issue: DetailedIssue, root: unknown): boolean {
   const { kind, code = kind, issues } = issue;
@@ -86,7 +95,7 @@ export function isWrongType(issue: DetailedIssue, root: unknown): boolean {
     code === "invalid_type"
       ? /^(?:Invalid input: expected|Expected \w+, received|Required$)/.test(issue.message)
       : /^(?:schema|domain|required)$/.test(`${code}`);
-  // A preprocess may have moved the null from another field.
+  // A rejected null does not count, because a preprocess step may have moved it from another field.
   if (!isTypeCheck || issues || issue.message.endsWith("received null")) return false;
   const value = rejectedValue(issue, root);
   return typeof value !== "object" && revive(value, expectedBy(issue)) === undefined;
@@ -111,7 +120,7 @@ function placeOf(issue: ValidationIssue, base: Place): Place | undefined {
 }
 
 function expectedBy(issue: DetailedIssue): string {
-  // Other libraries give only a message, so any ISO 8601 time that they reject is tried as a date.
+  // Some libraries give only a message, so any ISO 8601 time that they reject is tried as a date.
   const { expected = "code" in issue ? "" : `date ${issue.message}`.toLowerCase() } = issue;
   return typeof expected === "string" ? expected : "";
 }
@@ -133,12 +142,12 @@ export function revive(value: unknown, expected: string): unknown {
   // ArkType expects "an object or null" for a nullable Date.
   if (typeof value === "string") return /\bdate\b|an object(,| or)/i.test(expected) ? toDate(value) : undefined;
   if (Number.isSafeInteger(value)) return /\bbigint\b/.test(expected) ? BigInt(value as number) : undefined;
-  // Only an integer that was written from a number, so that no digits are lost.
+  // A bigint becomes a number only if the number prints the same digits, so that none are lost.
   const isNumber = typeof value === "bigint" && /\bnumber\b/.test(expected) && `${Number(value)}` === `${value}`;
   return isNumber ? Number(value) : undefined;
 }
 
-/** Returns undefined unless the text is an ISO 8601 time with seconds and a zone. */
+/** Parses an ISO 8601 time with seconds and a zone. Returns undefined for any other string. */
 export function toDate(text: string): Date | undefined {
   if (!DATE_TIME.test(text)) return undefined;
   const date = new Date(text);

@@ -1,7 +1,7 @@
 // Reads the schemas within a Zod or Valibot validator.
 import { type Fields, isContainer } from "./fields.ts";
 
-/** Recognizes Zod 4, Valibot and Zod 3. */
+/** Whether a value is a schema of Zod 4, Valibot or Zod 3. */
 export function isSchema(value: unknown): value is Fields {
   return (
     isContainer(value) &&

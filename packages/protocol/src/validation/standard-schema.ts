@@ -18,7 +18,7 @@ export interface StandardValidator<Input = unknown, Output = Input> {
   };
 }
 
-/** A validator with its limit. */
+/** A validator, and the limit on the memory that its issues may take. */
 export interface Validation {
   readonly validator: StandardValidator;
   readonly maxValidationBytes?: number | undefined;
@@ -28,7 +28,7 @@ export type ValidationResult<Output = unknown> =
   | { readonly value: Output; readonly issues?: undefined }
   | { readonly issues: readonly ValidationIssue[] };
 
-/** ArkType's validators are functions. */
+/** Whether a value implements Standard Schema. It may be a function, as ArkType's validators are. */
 export function isValidator(value: unknown): boolean {
   return typeof Object(value)["~standard"]?.validate === "function";
 }
@@ -53,7 +53,9 @@ export function validate<Output>(
 }
 
 /**
- * @param run runs again if a caller reads more issues than the error holds
+ * Runs a validation and returns its output.
+ *
+ * @param run is called again if a caller reads more issues than the error holds
  * @throws TypeError with the issues
  */
 export function outputOf<Output>(run: () => ValidationResult<Output>): Output {
@@ -62,7 +64,12 @@ export function outputOf<Output>(run: () => ValidationResult<Output>): Output {
   throw invalidValue(result.issues, () => run().issues);
 }
 
-/** @throws TooCostlyError, the validator's own exception, or TypeError if it is asynchronous (`message.value` is a getter) */
+/**
+ * Validates a value within the memory limit, and returns the output or the issues.
+ *
+ * @throws TooCostlyError, or the validator's own exception
+ * @throws TypeError if the validator is asynchronous, because `message.value` is a getter and cannot wait
+ */
 export function resultOf<Output>(
   validator: StandardValidator<unknown, Output>,
   value: unknown,

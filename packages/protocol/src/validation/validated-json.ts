@@ -7,7 +7,10 @@ import { eachField, hasCoercedNull, looksCoerced } from "./optional-nulls.ts";
 import { isOwnException } from "./own-exceptions.ts";
 import { type Validation, validate } from "./standard-schema.ts";
 
-/** A consumer may refuse longer JSON for its size, which only reading it back shows. */
+/**
+ * The longest JSON that a plan alone can prove readable. Longer JSON may exceed a consumer's size limit, which only
+ * reading it back shows.
+ */
 export const MAX_UNPROVEN_LENGTH = 1_000_000;
 
 interface ValidatedJson {
@@ -32,7 +35,7 @@ export function validatedJson(
   if (known && known.json.length <= MAX_UNPROVEN_LENGTH && survives(plan, known.output, value)) return known;
   const result = provenJson(validation, value, read, known);
   if (!hasCoercedNull(value, result.output)) return result;
-  // Sends what a consumer would make of these nulls, instead of 0 or 1970.
+  // The validator has coerced nulls to values such as 0 or 1970. Send what a consumer would make of the nulls instead.
   const stored = parseJson(result.json);
   eachField(value, stored, (input, key, fields) => {
     if (input[key] === null && looksCoerced(fields[key])) fields[key] = null;
@@ -55,18 +58,22 @@ function toJson({ validator, maxValidationBytes }: Validation, value: unknown): 
   return { json: formatJson(output), output };
 }
 
-/** Proves that a consumer reads the same value. @param known the result, if the value is already validated */
+/**
+ * Returns a value's JSON after proving that a consumer reads the same value from it, if need be by reading it back.
+ *
+ * @param known the result, if the value is already validated
+ */
 function provenJson(
   validation: Validation,
   value: unknown,
   read: (json: string) => unknown,
   known?: ValidatedJson,
 ): ValidatedJson {
-  // Taken first, because a transform may change its argument.
+  // The input's JSON is taken before validation, because a transform may change its argument.
   const input = tryJson(() => value);
   const isPlain = input !== undefined && isPlainJson(value);
   const { json, output } = known ?? toJson(validation, value);
-  // A consumer parses what was just validated.
+  // The JSON is unchanged, so a consumer would parse exactly what was just validated.
   if (isPlain && json === input) return { json, output };
   const received = formatJson(readBack(json, read));
   if (received === json) return { json, output };

@@ -12,10 +12,13 @@ import { isWrongType, type Replace, rejectedValue, replaceRejected, revive } fro
 import { outputOf, resultOf, type Validation, type ValidationResult } from "./standard-schema.ts";
 import { fillMissing, type WhenMissing } from "./when-missing.ts";
 
-/** A round repairs any number of values, but can expose further issues, such as a date inside a default. */
+/**
+ * Limits the rounds of validating and repairing one value. A round repairs any number of fields, but can expose further
+ * issues, such as a date inside a default.
+ */
 const MAX_ROUNDS = 12;
 
-/** What the caller knows about the fields, beyond the validator. */
+/** Rules for fields that the validator does not express, such as the defaults of an Avro definition. */
 interface FieldRules {
   /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
   repair?(value: unknown, issues: readonly ValidationIssue[]): boolean;
@@ -25,8 +28,8 @@ interface FieldRules {
 }
 
 /**
- * Returns a function that parses and validates JSON. It restores dates and bigints. It takes null in an optional field
- * for a missing field, and a missing nullable field for null.
+ * Returns a function that parses and validates JSON. It restores dates and bigints. It reads null in an optional field
+ * as a missing field, and a missing nullable field as null.
  */
 export function validatingParser(
   { validator, maxValidationBytes }: Validation,
@@ -34,11 +37,15 @@ export function validatingParser(
   rules?: FieldRules,
   planOf?: Planner,
 ): (json: string, whenMissing?: WhenMissing) => unknown {
-  // The issues reveal the dates and bigints that the plan does not know.
+  // The plan (see json-plan.ts) restores the dates and bigints that it knows. The issues reveal the others.
   const check = (value: unknown): ValidationResult =>
     resultOf(validator, planOf?.(validator).restore?.(value) ?? value, maxValidationBytes);
 
-  /** @param known the result for the value as it is stored */
+  /**
+   * Validates a value in rounds. Between them, it revives rejected values and leaves out or puts back nulls, in place.
+   *
+   * @param known the validator's result for the value as it is stored, which saves the first validation
+   */
   function repair(
     value: unknown,
     hasNull: boolean,
@@ -63,21 +70,21 @@ export function validatingParser(
         if (result.issues && round < MAX_ROUNDS && resolve(result.issues, round)) continue;
         if (result.issues || !hasNull) return accepted ?? result;
         const { fieldCount, isValid, hasChanged } = review(result.value);
-        // Without a coerced field, the value matched another branch of a union.
+        // Fewer fields mean that leaving out a coerced null made the value match another branch of a union.
         if (accepted && fieldCount < accepted.fieldCount) return accepted;
         if (!hasChanged || (isValid && round >= MAX_ROUNDS)) return result;
         if (isValid) accepted = { value: result.value, fieldCount };
       }
     } catch (error) {
-      // Only leaving out a coerced null caused this error.
+      // The value was valid until a coerced null was left out, so the earlier result stands.
       if (accepted) return accepted;
       throw error;
     }
   }
 
-  /** Returns undefined unless the value is valid without some of its coerced nulls. */
+  /** Reads a failed value again without some of its coerced nulls. Returns undefined if that does not make it valid. */
   function rescue(parse: () => unknown, whenMissing?: WhenMissing): ValidationResult | undefined {
-    // Such a validator coerces nothing.
+    // A pure plan without a `check` means that the validator coerces nothing.
     const plan = planOf?.(validator);
     if (plan?.isPure && plan.check === undefined) return undefined;
     try {
@@ -113,7 +120,8 @@ export function validatingParser(
         hasNull && !whenMissing && rejectedValue(issue, input) === null && isRequired(issue);
       const first = issues[0];
       if (first && (isRequiredNull(first) || isWrongType(first, input)) && !rules?.repair?.(input, [first])) {
-        // The value stays invalid, and a repair only removes false issues. So it can use the input that the validator had.
+        // No repair can make this value valid; it only removes false issues, such as those of dates. So it can reuse
+        // `input`, even though the validator may have changed it.
         return issues.every(isRequiredNull) ? stored : repair(input, hasNull, whenMissing, stored);
       }
       const repaired = repair(parse(), hasNull, whenMissing, stored);

@@ -30,7 +30,7 @@ type FieldSuppliers<T> = [T] extends [never]
     } & { readonly "*"?: WhenMissing<T extends unknown ? T[keyof T] : never> | undefined };
 
 /**
- * The depth ends a type that is an array of itself.
+ * The object types in `T`, looking through arrays. `Depth` ends the recursion for a type that is an array of itself.
  *
  * @inline
  */
@@ -42,7 +42,11 @@ type ObjectsIn<T, Depth extends unknown[] = []> = T extends string | number | bi
       : ObjectsIn<Item, [...Depth, 0]>
     : T;
 
-/** Adds the missing fields to parsed JSON, in place. @param forNulls fills only the nulls that are left out */
+/**
+ * Adds the missing fields to parsed JSON, in place.
+ *
+ * @param forNulls fills only the fields whose null is left out on trial (see optional-nulls.ts)
+ */
 export function fillMissing(stored: unknown, whenMissing: WhenMissing | undefined, forNulls = false): unknown {
   if (whenMissing === undefined || !isContainer(stored)) return stored;
   if (Array.isArray(stored)) {
@@ -50,7 +54,7 @@ export function fillMissing(stored: unknown, whenMissing: WhenMissing | undefine
     return stored;
   }
   const entries = Object.entries(whenMissing);
-  // Called first, so that no function sees the result of another.
+  // All suppliers run before any field is set, so that none sees the result of another.
   const values = entries.map(([key, rule]) => {
     if (typeof rule !== "function" || (forNulls ? !isLeftOut(stored[key]) : Object.hasOwn(stored, key)))
       return undefined;
@@ -75,7 +79,10 @@ export function lacksFields(json: string, whenMissing: WhenMissing): boolean {
   return formatJson(fillMissing(stored, whenMissing)) !== before;
 }
 
-/** Copies an object, because reading changes it in place. NaN stays, so that it cannot pass for null. */
+/**
+ * Copies an object through JSON, because the parser changes it in place. Returns any other value as it is, so that NaN
+ * does not become null.
+ */
 function asStored(value: unknown): unknown {
   return isContainer(value) ? parseJson(formatJson(value), "unsafe") : value;
 }

@@ -1,4 +1,5 @@
-// Reads the definitions that Zod 4 exposes to libraries. Its JSON Schema would hide transforms, such as trim().
+// Builds a plan (see json-plan.ts) from the definitions that Zod 4 exposes to libraries. Zod's JSON Schema would not
+// do, because it hides transforms such as trim().
 import {
   BIGINT,
   branchesPlan,
@@ -30,7 +31,7 @@ interface Check {
   readonly when?: unknown;
 }
 
-/** A format such as `z.email()` is both a schema and a check. Each type has only some of these fields. */
+/** A Zod schema's definition. Each type has only some of these fields. A format such as `z.email()` is also a check. */
 interface Definition extends Check {
   readonly type: string;
   readonly checks?: readonly { readonly _zod: { readonly def: Check } }[];
@@ -47,10 +48,14 @@ interface Definition extends Check {
   readonly unionFallback?: boolean;
 }
 
-/** @param isField whether JSON omits an undefined value here, instead of writing null */
+/**
+ * Returns the plan for a nested schema.
+ *
+ * @param isField whether JSON omits an undefined value here, instead of writing null
+ */
 type Visit = (schema: ZodSchema, isField?: boolean) => JsonPlan;
 
-/** Ends the walk of a recursive schema. */
+/** The most schemas that one plan may visit. The limit ends the walk of a recursive schema, whose plan is opaque. */
 const MAX_SCHEMAS = 1000;
 const PURE_CHECK = /^(?:(?:less|greater)_than|multiple_of|(?:min|max)_length|length_equals|\w+_format)$/;
 
@@ -75,14 +80,14 @@ function readPlan(root: ZodSchema): JsonPlan {
     if (++count > MAX_SCHEMAS) throw new RangeError();
     const { def } = schema._zod;
     const checks = [def, ...(def.checks ?? []).map((check) => check._zod.def)];
-    // Such a refinement also sees values that are not yet restored.
+    // A refinement with `when` runs despite other issues, so it also sees dates and bigints that are not yet restored.
     if (checks.some(({ check, when }) => check === "custom" && when)) return OPAQUE;
     const plan = planOfType(schema, isField, visit);
     return {
       ...plan,
       isPure: plan.isPure && checks.every(isPureCheck),
       restore: def.coerce ? undefined : plan.restore,
-      // A coerced null may have to be left out.
+      // A null that was coerced fails the check, because the sender may have to leave its field out.
       check: def.coerce
         ? (output, input) => (input !== null || output === null) && survives(plan, output, input)
         : plan.check,
@@ -96,12 +101,12 @@ function readPlan(root: ZodSchema): JsonPlan {
   }
 }
 
-/** A wrapper may inherit or copy a schema's definition, and still validate in its own way. */
+/** Whether a validator is a real Zod 4 schema. A wrapper may inherit or copy a definition, but validate differently. */
 function isZod4(root: ZodSchema): boolean {
   return Object.hasOwn(root, "_zod") && root._zod.version.major === 4 && root["~standard"].vendor === "zod";
 }
 
-/** The URL format rewrites its value. */
+/** Whether a check runs no user code and leaves its value unchanged. The URL format rewrites its value. */
 function isPureCheck({ check, format, fn }: Check): boolean {
   return check === undefined || (PURE_CHECK.test(check) && format !== "url" && !fn);
 }
@@ -152,7 +157,7 @@ function objectPlan({ shape, catchall }: Definition, visit: Visit): JsonPlan {
   return pureIf(catchall === undefined || typeOf(catchall) === "never", plan);
 }
 
-/** Without a discriminator, another branch may accept the JSON form of a value. */
+/** Returns a union's plan. It is opaque without a discriminator, because another branch may accept a value's JSON. */
 function unionPlan({ options, discriminator, unionFallback }: Definition, visit: Visit): JsonPlan {
   if (discriminator === undefined || unionFallback) return OPAQUE;
   const branches = new Map<unknown, JsonPlan>();

@@ -1,9 +1,13 @@
-// ArkType runs compiled code, which cannot be stopped. Its nodes show in advance which issues it would collect.
+// ArkType runs compiled code, which cannot be stopped at a limit. So this walks its type nodes (see arktype-nodes.ts)
+// in advance, to estimate the issues that it would collect.
 import { type ArkNode, branchesOf, fits, hasLiterals, nodeAt, type Structure } from "../arktype-nodes.ts";
 import { type Fields, isContainer } from "../fields.ts";
 import { ISSUE_BYTES, STEP_BYTES } from "./budget.ts";
 
-/** ArkType skips a valid item faster, but asking it at every level would take quadratic time. */
+/**
+ * The number of top levels in which valid array items are skipped. ArkType's `allows()` checks an item faster than this
+ * walk, but calling it at every level would take quadratic time.
+ */
 const MAX_SKIP_DEPTH = 3;
 
 /** Returns the estimated heap bytes of a value's issues. */
@@ -33,7 +37,7 @@ export function weighArkTypeIssues(validator: object, root: unknown): number {
       for (const key of Object.keys(value)) {
         if (props.some((prop) => prop.key === key)) continue;
         const part = nodeAt(structure, key);
-        // An issue spells out its path, and such a key can have any length.
+        // An issue spells out its path, and an undeclared key can have any length.
         if (part) visit(part, value[key], partBytes + key.length, depth + 1);
         else if (undeclared === "reject") total += partBytes + key.length;
       }
@@ -56,7 +60,7 @@ export function weighArkTypeIssues(validator: object, root: unknown): number {
   try {
     if (!(validator as ArkNode).allows(root)) visit(validator as ArkNode, root, ISSUE_BYTES, 0);
   } catch {
-    // Another version may have other nodes, and a predicate may throw.
+    // Another ArkType version may have other internals, and a predicate may throw.
   }
   return total;
 }

@@ -1,4 +1,4 @@
-// Weighs the issues of Zod and Valibot as each schema returns them, and stops the validator at the limit.
+// Estimates the memory of Zod's and Valibot's issues as each schema returns them, and stops the validator at the limit.
 import { isPromise } from "../../internal/is-promise.ts";
 import { type Budget, ISSUE_BYTES, STEP_BYTES } from "./budget.ts";
 import { withWrappedSchemas } from "./wrap-schemas.ts";
@@ -19,21 +19,28 @@ interface Payload extends Issue {
   readonly parent?: { readonly common: { readonly issues: readonly Issue[] } };
 }
 
-/** In a recursive schema, Zod keeps a copy of each issue for every level above it. */
+/** Estimated heap bytes of one copy of an issue. In a recursive schema, Zod keeps a copy for every level above it. */
 const COPY_BYTES = 176;
 const SLOT_BYTES = 8;
-/** Only a list has more parts, and the issues of its first items already keep the application's code from running. */
+/**
+ * After the validator is stopped, this many skipped schemas in a row report an issue, so that no refinement or
+ * transform runs on their unchecked values. Only a list has more parts, and the issues of its first items are enough.
+ */
 const MAX_FAILED_SKIPS = 500;
-/** The stack must have room for this many arguments after each so many schemas. */
+/** The call stack that must stay free: room for `slots` arguments, checked after every `schemas` levels of nesting. */
 const STACK_RESERVE = { slots: 8192, schemas: 32 } as const;
 
-/** @throws the budget's error, or RangeError if the call stack is nearly full */
+/**
+ * Calls `run`, and stops the validator once its issues exceed the budget.
+ *
+ * @throws the budget's error, or RangeError if the call stack is nearly full
+ */
 export function runMetered<T>(validator: object, budget: Budget, run: () => T): T {
   let heldBytes = 0;
   let totalBytes = 0;
   let heldIssues = 0;
   let depth = 0;
-  // The counts when each running schema started.
+  // The values of `heldBytes` and `heldIssues` when each running schema started, indexed by depth.
   const bytesAtStart: number[] = [];
   const issuesAtStart: number[] = [];
   let safeDepth = 4 * STACK_RESERVE.schemas;
@@ -77,7 +84,7 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   }
 
   function stop(input: Payload, isInvalid: boolean): Payload {
-    // After an exception, Zod 4 would never free its partial output.
+    // Zod 4 gets a result instead of an exception, after which it would never free its partial output.
     if (!("_zod" in validator)) throw failure;
     input.issues = isInvalid ? [{ code: "custom", message: "stopped" } as Issue] : [];
     return input;
@@ -89,7 +96,10 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   throw failure;
 }
 
-/** An issue of Zod 3 has its whole path, two texts that may list an enum's options, and an Error for each branch. */
+/**
+ * Returns the extra heap bytes of Zod 3's latest issue. It holds its whole path, two strings that may list an enum's
+ * options, and an Error for each branch of a union.
+ */
 function zod3Bytes({ path, parent }: Payload, isNew: boolean): number {
   const issue = parent?.common.issues.at(-1);
   if (!issue || !path || !(isNew || issue.path?.length === path.length)) return 0;
@@ -97,11 +107,11 @@ function zod3Bytes({ path, parent }: Payload, isNew: boolean): number {
   return STEP_BYTES * path.length + message.length + (expected?.length ?? 0) + ISSUE_BYTES * unionErrors.length;
 }
 
-/** Each level extends or copies the paths of all issues below it. */
+/** Returns the heap bytes that one level of nesting adds by extending or copying the paths of the issues below it. */
 function bytesPerLevel(issues: readonly Issue[], context: unknown): number {
   let bytes = "~memo" in Object(context) ? COPY_BYTES * issues.length : 0;
   for (const { path, values } of issues) bytes += SLOT_BYTES * ((path?.length ?? 0) + (values?.length ?? 0));
-  // An array in a field is a level too, but is not wrapped.
+  // The bytes count twice, because an array in a field is a level too, but is not wrapped and so not measured.
   return 2 * bytes;
 }
 

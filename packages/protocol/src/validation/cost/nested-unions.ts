@@ -1,15 +1,16 @@
-// A plain union of Zod or Valibot runs every branch to its end, so nested unions multiply the issues of a tiny value.
+// A plain union (one without a discriminator) of Zod or Valibot runs every branch to its end. So nested unions multiply
+// the issues of even a tiny value.
 import type { Fields } from "../fields.ts";
 import { definitionOf, isSchema, shapeOf } from "../schema-nodes.ts";
 
-/** Below either, the issues of a small value fit into any heap. */
+/** With fewer object branches per union, or fewer nested unions, the issues of a small value fit into any heap. */
 const MIN_BRANCHES = 3;
 const MIN_UNIONS = 3;
-/** A lazy schema may build new schemas without end. */
+/** Limits the search, because a lazy schema may build new schemas without end. */
 const MAX_SCHEMAS = 4096;
 /**
- * Zod keeps what a getter has built, and walks all of it recursively, so a long chain would overflow the stack. A value
- * that reaches this deep has enough levels to be measured anyway.
+ * Limits the depth of the search. Zod keeps the schemas that a getter has built, and walks them recursively, so a long
+ * chain would overflow the stack. A value this deep is not small, so its issues are measured anyway.
  */
 const MAX_DEPTH = 64;
 
@@ -46,7 +47,7 @@ function search(validator: Fields): boolean {
   return schemas.size > 0;
 }
 
-/** The other keys belong to tuples, lazy schemas, refinements and transforms. */
+/** Whether a schema may accept an object: it is an object, a tuple, a lazy schema, a refinement or a transform. */
 function mayBeObject(schema: Fields): boolean {
   return ["shape", "entries", "items", "getter", "schema", "in"].some((key) => key in definitionOf(schema));
 }

@@ -10,14 +10,14 @@ import { hasNestedUnions } from "./nested-unions.ts";
 
 const MIB = 1024 * 1024;
 /**
- * The default limit grows with the length of the value's JSON. Its base is the smallest memory limit, because a plain
- * union holds the issues of its failed branches even for a valid value.
+ * The default limit on the bytes of the issues held at once. It grows with the length of the value's JSON. Its base is
+ * the smallest memory limit, because a plain union holds the issues of its failed branches even for a valid value.
  */
 const HELD = { base: 128 * MIB, perCharacter: 1024 } as const;
-/** The issues of a union's other branches are freed, so they only cost time. */
+/** The limit on the bytes of all issues, including those that a union discards. Those are freed, so only cost time. */
 const TOTAL = { base: 1024 * MIB, perCharacter: 16 * 1024 } as const;
 
-/** A value within both limits is cheap even if all of it is invalid. */
+/** A value within both limits is not measured, because it is cheap to validate even if all of it is invalid. */
 const SMALL_ITEMS = 512;
 const SMALL_DEPTH = 6;
 
@@ -25,13 +25,13 @@ interface Validator<Result> {
   readonly "~standard": { readonly vendor?: string; readonly validate: (value: unknown) => Result };
 }
 
-/** It has one issue, so that callers treat the value like any other invalid one. */
+/** Thrown when a value's issues exceed the limit. It has one issue, so that callers treat the value as invalid. */
 export class TooCostlyError extends InvalidValueError {}
 
 /**
- * Calls a Standard Schema validator, and returns its result.
+ * Calls a Standard Schema validator within a limit on the memory of its issues, and returns its result.
  *
- * @param maxBytes with Infinity, nothing but the call touches the validator
+ * @param maxBytes the limit. With Infinity, the validator is only called, and neither searched nor wrapped.
  * @throws TooCostlyError, or what the validator throws
  */
 export function validateWithinLimit<Result>(validator: Validator<Result>, value: unknown, maxBytes?: number): Result {
@@ -51,7 +51,7 @@ function validateLarge<Result>(validator: Validator<Result>, value: unknown, max
     if (refusal) throw refusal;
     return standard.validate(value);
   } finally {
-    // V8 may keep the budget for a while, and the next value needs the memory.
+    // V8 may keep the budget's closure for a while. Release the value, because the next one needs the memory.
     held.value = undefined;
   }
 }
@@ -59,7 +59,7 @@ function validateLarge<Result>(validator: Validator<Result>, value: unknown, max
 function budgetFor(held: { readonly value: unknown }, maxBytes: number | undefined): Budget {
   let length: number | undefined;
   return (heldBytes, totalBytes = heldBytes) => {
-    // Few values get far enough to need their length.
+    // The JSON length is only computed above the base limit, which few values reach.
     if (totalBytes <= (maxBytes ?? HELD.base)) return undefined;
     length ??= lengthOf(held.value);
     const heldLimit = maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
@@ -85,7 +85,10 @@ function lengthOf(value: unknown): number {
   }
 }
 
-/** Returns a negative number as soon as a value has too many array items and fields, or too many levels. */
+/**
+ * Subtracts a value's array items and fields from `items`. Returns a negative number as soon as the value has too many
+ * of them, or too many levels.
+ */
 function itemsLeft(value: Record<string, unknown>, items: number, levels: number): number {
   if (levels === 0 || ArrayBuffer.isView(value)) return -1;
   let left = items;
@@ -98,7 +101,7 @@ function itemsLeft(value: Record<string, unknown>, items: number, levels: number
     return left;
   }
   for (const key in value) {
-    // ArkType 2 copies a key for each issue below it.
+    // A long key counts as several items, because ArkType 2 copies it for each issue below it.
     left -= 1 + (key.length >> 5);
     if (left < 0) break;
     const field = value[key];

@@ -1,20 +1,27 @@
-// Zod and Valibot have no hook for an issue. But each schema in a validator runs through one method, which can be wrapped.
+// Zod and Valibot have no hook that reports an issue. But each schema in a validator runs through one method, so this
+// wraps that method for the duration of a validation.
 import type { Fields } from "../fields.ts";
 import { definitionOf, isSchema, shapeOf } from "../schema-nodes.ts";
 
-/** Two calls instead of one around the schema, which would take more of the call stack. */
+/** Callbacks before and after each schema runs. One callback around the schema would take more of the call stack. */
 interface Hooks<Payload> {
   /** Returns a result if the schema must not run. */
   readonly before: (input: Payload) => Payload | undefined;
   readonly after: (result: Payload, input: Payload, context: unknown) => Payload;
 }
 
-/** A lazy schema may build new schemas for each value. They must not stay in memory. */
+/**
+ * Beyond this many changes, a schema undoes those made below it as soon as it returns. A lazy schema may build new
+ * schemas for each value, and they must not stay in memory.
+ */
 const MAX_CHANGES = 4096;
 const SCALAR = /^(?:string|number|boolean|bigint|date|enum|picklist|literal)$/;
 const PASS_THROUGH = /^(?:optional|nullable|default|readonly|lazy)$/;
 
-/** One stack, because a refinement may validate with the same schemas, and changes must be undone in reverse order. */
+/**
+ * The functions that undo each change to a schema. All validations share one stack, because a refinement may validate
+ * with the same schemas, and changes must be undone in reverse order.
+ */
 const changes: (() => void)[] = [];
 
 /**
@@ -42,7 +49,7 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     wrapped.add(schema);
     const owner = Object(schema["_zod"] ?? schema);
     const key = owner !== schema ? "run" : "~run" in schema ? "~run" : "_parse";
-    // The method of "zod/compile" would replace the wrapper.
+    // Calls the original method, because the one that "zod/compile" installs would replace the wrapper.
     const method = owner[key].__originalRun ?? owner[key];
     // Zod replaces its `parse` with a faster one on the first call.
     const isParse = method === owner.parse;
@@ -52,7 +59,7 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
       state = "restored";
     });
     replace(owner, key, function (this: unknown, input: Payload, context: unknown) {
-      // A schema that was built meanwhile may have copied this method.
+      // The wrapper can outlive its validation, because a schema that was built meanwhile may have copied it.
       if (state === "restored") return method.call(this, input, context);
       const count = changes.length;
       if (state === "new") {
@@ -67,7 +74,10 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     });
   }
 
-  /** A field's own few issues are counted with its object's, which saves time. */
+  /**
+   * Wraps a field's schema, but not a scalar or an array itself. Their few issues count with the object's, to save
+   * time.
+   */
   function wrapField(given: Fields): void {
     const field = innermost(given);
     const { type, pipe } = Object(field["_zod"]).def ?? field;
@@ -92,7 +102,7 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
     }
     for (const field of Object.values(shapeOf(schema))) if (isSchema(field)) wrapField(field);
     for (const key in definition) {
-      // Reading this would call the application's function.
+      // Reading `defaultValue` would call the application's function for the default.
       if (key === "defaultValue") continue;
       const part = definition[key];
       if (isSchema(part)) wrap(part);
@@ -112,7 +122,7 @@ export function withWrappedSchemas<T, Payload>(validator: object, { before, afte
   }
 }
 
-/** Skips the schemas of Zod 4 that only pass on another's issues. */
+/** Returns the schema inside Zod 4 wrappers such as `optional()`, which only pass on its issues. */
 function innermost(schema: Fields): Fields {
   const zod = Object(schema)._zod;
   if (!zod || !PASS_THROUGH.test(zod.def.type) || zod.def.checks?.length) return schema;
