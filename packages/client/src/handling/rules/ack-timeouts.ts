@@ -5,7 +5,9 @@ import type { Rule, RuleContext } from "../rule.ts";
 export class AckTimeouts implements Rule {
   readonly #context: RuleContext;
   readonly #timeoutMs: number;
-  /** With ordering, a running call has no ack timeout, because the redelivery would come after later messages. */
+  /**
+   * Whether running calls have an ack timeout. With ordering they don't, as a redelivery would follow later messages.
+   */
   readonly #limitsCalls: boolean;
   /** When each running call's timeout began. */
   readonly #startsMs: Map<Call, number> = new Map();
@@ -16,7 +18,9 @@ export class AckTimeouts implements Rule {
     this.#limitsCalls = context.plan.options.ordering === "none";
   }
 
-  /** An ack timeout asks for a second call while the first one is running. */
+  /**
+   * Lets a redelivery run while the job's call is still running past its ack timeout, unless that is the last attempt.
+   */
   givesUpOn(job: Job): boolean {
     const { plan, workload } = this.#context;
     if (job.attempt >= plan.options.retry.maxAttempts) return false;
@@ -28,7 +32,8 @@ export class AckTimeouts implements Rule {
   }
 
   onCallStarted(call: Call): void {
-    // The broker would count a probe's redelivery as an attempt, so its timeout begins when the outage ends.
+    // A circuit breaker's probe gets no ack timeout until the outage ends, because the broker would count its
+    // redelivery as an attempt.
     if (!this.#limitsCalls || this.#context.workload.outageSinceMs !== undefined) return;
     this.#startsMs.set(call, this.#context.services.clock.monotonicNow());
     for (const job of call.jobs) this.#start(job);

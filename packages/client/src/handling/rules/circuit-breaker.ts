@@ -11,25 +11,25 @@ import { isStalledElsewhere, ProgressElsewhere } from "./progress-elsewhere.ts";
 import { shareStartedBatches } from "./share-started-batches.ts";
 import { UnconfirmedFailures } from "./unconfirmed-failures.ts";
 
-/** The probes of a round double up to this number, to get past a run of bad messages. */
+/** The most probes in one round. Their number doubles with each round, to get past a run of bad messages. */
 const MAX_PROBES = 32;
 
-/** A refund is left behind whenever its retry goes to another instance. */
+/** Limits the refunds kept from earlier outages. A refund stays unused if its retry goes to another instance. */
 const MAX_EARLIER_REFUNDS = 1000;
 
 /** After this time, a probe that hangs no longer holds up the next one. */
 const HUNG_PROBE_MS = 60_000;
 
 /**
- * Multiples of this ratio spread the probes over the failed messages. Probing in order would not do: the oldest messages
- * may be bad ones, and they return first after a reconnect.
+ * Multiples of this ratio spread the probes over the failed messages. Probing in order would not do: the oldest
+ * messages may be bad ones, and they return first after a reconnect.
  */
 const GOLDEN_RATIO = 1.618034;
 
 interface Outage {
   readonly sinceMs: number;
   readonly elsewhere: ProgressElsewhere;
-  /** Jobs whose messages have failed. */
+  /** The failed jobs that wait to be chosen as a probe, or for the outage to end. */
   kept: Job[];
   /** The failed job that is being tried again. */
   retried?: Job | undefined;
@@ -43,8 +43,12 @@ interface Outage {
 }
 
 /**
- * Stops a scheduler's calls while every message fails. Only a success can tell a run of bad messages from an outage, so
- * each round of probes tries one failed message and a growing number of new ones.
+ * Stops a scheduler's calls while every message fails. The breaker is then open, and allows only trial calls (probes),
+ * in rounds at growing intervals. Only a success can tell a run of bad messages from an outage, so each round tries one
+ * failed message and a growing number of new ones.
+ *
+ * An outage costs no attempts. Failures while the breaker is open are excused: they do not count. The attempts that the
+ * outage used before the breaker opened are refunded: the message gets its earlier attempt number back.
  */
 export class CircuitBreaker implements Rule {
   readonly #context: RuleContext;
@@ -54,16 +58,16 @@ export class CircuitBreaker implements Rule {
   readonly #unconfirmed: UnconfirmedFailures;
   /** The attempt numbers to restore for the messages whose failures opened the breaker. */
   #refunds: Map<string, number> = new Map();
-  /** The jobs for which a copy with the refunded count was tried. */
+  /** The jobs that `#storeRefund` has tried to republish. It tries only once for each. */
   readonly #recopied: WeakSet<Job> = new WeakSet();
-  /** The messages that count towards the threshold, since the last success. */
+  /** The ids of the messages that have failed since the last success, and count towards `failureThreshold`. */
   readonly #counted: Set<string> = new Set();
   #lastFailure: Failure | undefined;
   /** When the last successful call began, or else when this instance started. */
   #healthyAtMs: number;
   /** Set while the breaker is open. */
   #outage: Outage | undefined;
-  /** The drain in which the started batches were last shared. */
+  /** The drain for which `#shareBeforeClose` has already run. */
   #sharedIn: Drain | undefined;
 
   constructor(context: RuleContext, options: Resolved<CircuitBreakerOptions>) {
@@ -86,7 +90,9 @@ export class CircuitBreaker implements Rule {
     else if (phase === "drained") this.#shareBeforeClose();
   }
 
-  /** In an outage, a close cannot finish its started batches. It tries once to move their rest to the retry topic. */
+  /**
+   * Tries once to move the rest of each started batch to the retry topic, as a close cannot finish them in an outage.
+   */
   #shareBeforeClose(): void {
     const { drain } = this.#context.workload;
     if (this.#outage === undefined || drain?.isForced || drain === this.#sharedIn) return;
@@ -99,11 +105,11 @@ export class CircuitBreaker implements Rule {
     if (drain === undefined) return;
     // No call can succeed, so a close has nothing to wait for.
     if (this.#outage !== undefined) drain.limitTo(0);
-    // The scheduler may be about to start a call.
+    // The idle check is deferred, because the scheduler may be about to start a call.
     else queueMicrotask(this.#endWaitsIfIdle);
   }
 
-  /** A close waits for a confirmation only while a call can still bring one. */
+  /** During a close, stops waiting for failures to be confirmed once no running call can bring the needed success. */
   readonly #endWaitsIfIdle = (): void => {
     const { drain, calls } = this.#context.workload;
     if (drain?.isForced || !calls.some(({ isAwaited }) => isAwaited)) this.#unconfirmed.endWaits();
@@ -114,7 +120,7 @@ export class CircuitBreaker implements Rule {
     const { limits, ready, lanes } = this.#context.workload;
     const { ordering, retry, subscriptionType } = this.#context.plan.options;
     const isFull = ordering === "topic" || limits.areReached();
-    // In the other modes, a failed probe goes to the end of its lane.
+    // Only `inline` retries block a lane. In the other retry modes, a failed probe goes to the end of its lane.
     const blocksLanes = retry.mode === "inline" && lanes.queued > 0;
     // While a key group moves to another instance, the broker holds back its untried messages. No client can see that.
     const mayBlockGroup =
@@ -123,7 +129,7 @@ export class CircuitBreaker implements Rule {
     return ready.length === 0 && (blocksLanes || mayBlockGroup || (isFull && this.#context.workload.queued > 0));
   }
 
-  /** Whether a failure now uses up no attempt. */
+  /** Whether failures use up no attempt: the breaker is open, and has been blocked for less than `maxBlockedMs`. */
   get #excusesFailures(): boolean {
     const nowMs = this.#services.clock.monotonicNow();
     return this.#outage !== undefined && nowMs - (this.#outage.blockedSinceMs ?? nowMs) < this.#options.maxBlockedMs;
@@ -153,14 +159,17 @@ export class CircuitBreaker implements Rule {
     if (attempt < job.attempt) this.#context.workload.history.refund(job, attempt);
   }
 
-  /** Whether the message went to the retry topic before the outage. */
+  /** Whether the message went to the retry topic before the outage, that is, before the last successful call began. */
   #isOldCopy({ entry, received }: Job): boolean {
     const { clock } = this.#services;
     const isCopy = isRetryTopic(entry.partition.topic, this.#context.plan.options.subscription);
     return isCopy && clock.now() - received.publishTime > clock.monotonicNow() - this.#healthyAtMs;
   }
 
-  /** Replaces a copy whose count is too high, so that the refund outlasts this instance. Returns whether it does. */
+  /**
+   * Republishes a refunded job on the retry topic with its lower attempt count, so that the refund outlasts this
+   * instance. Returns whether it has started to do so.
+   */
   #storeRefund(job: Job): boolean {
     const { plan, workload, commands } = this.#context;
     if (plan.options.retry.mode !== "retryTopic" || this.#recopied.has(job)) return false;
@@ -234,7 +243,7 @@ export class CircuitBreaker implements Rule {
   #onFailure({ jobs, running }: Call, failure: Failure): void {
     for (const { received, attempt } of jobs) {
       const id = identityOf(received);
-      // A refund that the last outage did not need must not undo this failure.
+      // A refund left over from the last outage must not undo this failure.
       if (this.#outage === undefined) this.#refunds.delete(id);
       if (this.#outage === undefined) this.#unconfirmed.add(id, attempt, running.startedAtMs);
       if (!this.#failed.add(id, attempt >= this.#context.plan.options.retry.maxAttempts) || this.#outage) continue;
@@ -245,10 +254,14 @@ export class CircuitBreaker implements Rule {
     if (this.#counted.size >= this.#options.failureThreshold) this.#open(failure);
   }
 
-  /** @param isNew whether the message had not failed before */
+  /**
+   * Records a success, and closes the breaker if it is open.
+   *
+   * @param isNew whether the message had not failed before
+   */
   #onSuccess(startedAtMs: number, isNew: boolean): void {
     const outage = this.#outage;
-    // A call from before the outage says nothing about its end.
+    // A call that started before the outage does not show that the outage has ended.
     if (startedAtMs <= (outage?.sinceMs ?? Number.NEGATIVE_INFINITY)) return;
     this.#failed.successes += 1;
     if (isNew) this.#failed.newSuccesses += 1;
@@ -275,7 +288,7 @@ export class CircuitBreaker implements Rule {
     const elsewhere = new ProgressElsewhere(this.#context, this.#options.failureThreshold);
     this.#outage = { sinceMs: clock.monotonicNow(), elsewhere, kept: [], rounds: 0, probesLeft: 0 };
     this.#context.workload.outageSinceMs = this.#outage.sinceMs;
-    // A retry from an earlier outage may still be on its way.
+    // Unused refunds from earlier outages are kept, because their retries may still arrive.
     this.#refunds = new Map([...[...this.#refunds].slice(-MAX_EARLIER_REFUNDS), ...this.#unconfirmed.takeAll()]);
     this.#counted.clear();
     for (const job of this.#context.workload.held.jobs)
@@ -301,7 +314,8 @@ export class CircuitBreaker implements Rule {
       outage.probe = outage.retried = undefined;
     outage.kept = [...new Set(outage.kept)].filter(({ state }) => state === "waiting");
     this.#scheduleRound(outage);
-    // With slow failures, a retry in every round would leave no time for new messages.
+    // No failed job is probed while the previous one is pending. With slow failures, a retry in every round would leave
+    // no time for new messages.
     const isRetrying = outage.retried?.state === "waiting" || outage.retried?.state === "running";
     const index = Math.floor(((outage.rounds * GOLDEN_RATIO) % 1) * outage.kept.length);
     const probes = isRetrying ? [] : outage.kept.splice(index, isExcusing ? 1 : outage.probesLeft);
@@ -313,7 +327,7 @@ export class CircuitBreaker implements Rule {
     });
   }
 
-  /** Moves failed messages to the retry topic, so that untried ones fit. Returns whether it moved any. */
+  /** Moves failed messages to the retry topic, to make room for untried ones. Returns whether it moved any. */
   #makeRoom({ kept }: Outage): boolean {
     if (this.#context.plan.options.retry.mode !== "retryTopic") return false;
     // A partition's oldest entry stays, because other instances take a moving cursor for a success.

@@ -1,11 +1,11 @@
 /** The number of failed messages to remember: twice what a scheduler can hold. */
 const MAX_MESSAGES = 20_000;
 
-/** A message that fails again after this many recoveries, or successes of new messages, is a bad one. */
+/** A message is considered bad once its `recoveries` reach this number. Its failures then suggest no outage. */
 const MAX_RECOVERIES = 3;
 
 interface History {
-  /** The first three fields are the totals at the message's last failure. */
+  /** This field and the next two hold the totals of {@link FailedMessages} at the message's last failure. */
   readonly successes: number;
   readonly newSuccesses: number;
   readonly outages: number;
@@ -32,8 +32,9 @@ export class FailedMessages {
   }
 
   /**
-   * Returns whether all of a message's failures may belong to the outage, because no success here has followed one. It
-   * does so only once, or an instance that stays broken would keep a bad message from ever using up its attempts.
+   * Returns whether a message may start again at attempt 1. It may if no success here has followed one of its failures,
+   * so that all of them may belong to the outage. Returns true only once for each message, or an instance that stays
+   * broken would keep a bad message from ever using up its attempts.
    */
   startOver(id: string): boolean {
     const { recoveries = 0, successes = this.successes } = this.#records.get(id) ?? {};
@@ -48,12 +49,15 @@ export class FailedMessages {
     const { successes, newSuccesses, outages } = this;
     const last = this.#records.get(id) ?? { successes, newSuccesses, outages, recoveries: 0 };
     const followsSuccess = last.successes !== successes;
-    // The success that ended an outage may have been luck. A success in normal work shows that the message is at fault.
+    // `recoveries` scores the evidence that the message is bad. Failing again after a success in normal work is proof.
+    // A success that ended an outage may have been luck, so it adds only 1, or the number of new messages that have
+    // succeeded since the last failure.
     const weight = last.outages === outages ? MAX_RECOVERIES : Math.max(1, newSuccesses - last.newSuccesses);
     const recoveries = last.recoveries + (followsSuccess ? weight : 0);
     this.#records.set(id, { successes, newSuccesses, outages, recoveries });
     if (this.#records.size > MAX_MESSAGES) this.#records.delete(this.#records.keys().next().value ?? "");
-    // After a recovery, each message may fail once, so that good ones get a turn in between.
+    // The first repeated failure after a success is ignored, except on the last attempt. That gives good messages a
+    // turn before bad ones reopen the breaker.
     return recoveries < MAX_RECOVERIES && (!followsSuccess || isLastAttempt);
   }
 }

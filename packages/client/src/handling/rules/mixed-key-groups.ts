@@ -3,10 +3,15 @@ import type { HeldPartition } from "../jobs/held-entry.ts";
 import type { Job } from "../jobs/job.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 
-/** Warns once of a publisher with other key groups. The broker may give its messages of a key to another instance. */
+/**
+ * Warns once if a publisher assigns keys to other key groups than expected. The broker may then give messages with the
+ * same key to two instances.
+ */
 export class MixedKeyGroups implements Rule {
   readonly #context: RuleContext;
-  /** The number of groups in each partition's first message, for a handler without a definition. */
+  /**
+   * The number of key groups in each partition's first message. It is the expected one if no topic definition applies.
+   */
   readonly #firstCounts: WeakMap<HeldPartition, number> = new WeakMap();
   #hasWarned = false;
 

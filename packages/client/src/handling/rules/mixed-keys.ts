@@ -5,10 +5,13 @@ import type { Rule, RuleContext } from "../rule.ts";
 const WARNING =
   'received a batch with several keys, which breaks their order across instances: set batchingType: "KeyBased" on the producer';
 
-/** Warns once of a batch with several keys. The broker routes it by one, so the others can be on two instances at once. */
+/**
+ * Warns once of a producer's batch with several keys. The broker routes the batch by one key, so its other keys can be
+ * on two instances at once.
+ */
 export class MixedKeys implements Rule {
   readonly #context: RuleContext;
-  /** The lane of each batch's first job. */
+  /** The key (`lane`) of each batch's first job. */
   readonly #lanes: WeakMap<HeldEntry, unknown> = new WeakMap();
   #hasWarned = false;
 

@@ -8,28 +8,33 @@ import type { Phase, Rule, RuleContext } from "../rule.ts";
 import type { Workload } from "../workload.ts";
 import { shareStartedBatches } from "./share-started-batches.ts";
 
-/** A prefetch with more work than this keeps too much from other instances. */
+/**
+ * Prefetched messages that would take longer than this to handle are returned, so that other instances can get them.
+ */
 const MAX_PREFETCH_MS = 2000;
 
 /** One call of this length shows that the handler has slowed down. Shorter ones must come twice in a row. */
 const LONG_CALL_MS = 5000;
 
-/** A rise of this size is checked at once. A smaller one may only be a pause of the process. */
+/**
+ * If the call duration rises by this much, the prefetch is checked at once. A smaller rise may only be a pause of the
+ * process.
+ */
 const SLOWDOWN_MS = 1000;
 
 const CHECK_INTERVAL_MS = 100;
 const RETURN_INTERVAL_MS = 5000;
 
-/** Limits the first wait for running calls. The limit doubles each time that it was too short. */
+/** The initial limit on the wait for started entries before a return. It doubles each time that the wait times out. */
 const FIRST_WAIT_MS = 2000;
 
 /** How often an open circuit breaker returns its messages, in case only this instance is failing. */
 const FAILING_INTERVAL_MS = 30_000;
 
 /**
- * Returns a Shared subscription's messages to the broker when other instances could handle them sooner. It resubscribes,
- * because a redelivery request would count as an attempt and leave the old permits with the broker. That returns running
- * messages too, so a partition first finishes the entries that it has started.
+ * Returns a Shared subscription's prefetched messages to the broker when other instances could handle them sooner. It
+ * resubscribes, because a redelivery request would count as an attempt and leave the old permits with the broker.
+ * Resubscribing returns running messages too, so a partition first finishes the entries that it has started.
  */
 export class PrefetchReturn implements Rule {
   readonly #context: RuleContext;
@@ -37,7 +42,9 @@ export class PrefetchReturn implements Rule {
   readonly #clock: Clock;
   readonly #active: number;
   readonly #oversized: Set<HeldPartition> = new Set();
-  /** Set while the oversized partitions start no new entries. */
+  /**
+   * Set while the partitions with too much prefetch (`#oversized`) start no new entries, so that they can resubscribe.
+   */
   #timer: Timer | undefined;
   #nextCheckMs = Number.NEGATIVE_INFINITY;
   #callMs = 0;
@@ -64,7 +71,7 @@ export class PrefetchReturn implements Rule {
       if (this.#timer === undefined) this.#stop();
       return;
     }
-    // The queues that get messages regrow to about this size, however slow the handler is.
+    // Only larger queues are shrunk: one that gets messages regrows to about this size, however slow the handler is.
     const filled = partitions.filter(({ incoming }) => incoming.queuedMessages > 0).length;
     const size = Math.floor((2 * this.#active) / filled) + 2;
     for (const partition of partitions) if (partition.incoming.shrinkPrefetch(size)) this.#oversized.add(partition);
@@ -74,7 +81,9 @@ export class PrefetchReturn implements Rule {
     return !this.#holdsBack(next);
   }
 
-  /** Whether a queued message must stay, so that it can be returned. */
+  /**
+   * Whether a message must stay in the receiver queue, so that its partition can finish its entries and resubscribe.
+   */
   #holdsBack(next: Message<unknown>): boolean {
     if (this.#oversized.size === 0) return false;
     const { held } = this.#workload;
@@ -104,7 +113,7 @@ export class PrefetchReturn implements Rule {
     if (this.#oversized.size === 0) this.#stop();
   }
 
-  /** The fault may be in this instance only, so an outage gives messages away from time to time. */
+  /** Periodically returns messages to the broker during an outage, because only this instance may be failing. */
   onFailed(settled: Promise<void> | undefined): void {
     const sinceMs = this.#workload.outageSinceMs;
     if (sinceMs === undefined) return;
@@ -131,7 +140,9 @@ export class PrefetchReturn implements Rule {
   }
 }
 
-/** A job that is settling without a planned retry is being copied to the retry or dead letter topic. */
+/**
+ * Whether the job is running, or is being copied to the retry or dead letter topic (settling with no planned retry).
+ */
 function isUnderWay({ state, retry }: Job): boolean {
   return state === "running" || (state === "settling" && retry === undefined);
 }

@@ -6,8 +6,9 @@ import type { CursorReader } from "../../reader/cursors.ts";
 import type { RuleContext } from "../rule.ts";
 
 /**
- * Finds other instances' successes for one that gets only retries, such as a Failover standby, and so may never have a
- * success of its own. An open breaker leaves its failed messages unacknowledged, which stops the subscription's cursor.
+ * Detects that other instances are succeeding, so that an open circuit breaker can close. An instance that gets only
+ * retries, such as a Failover standby, may never have a success of its own. A moving subscription cursor counts as a
+ * success, because an open breaker leaves its failed messages unacknowledged, which stops the cursor.
  */
 export class ProgressElsewhere {
   readonly #context: RuleContext;
@@ -33,14 +34,16 @@ export class ProgressElsewhere {
       const hasMoved = position.entry >= 0 && compareEntries(position, last.position) > 0;
       this.#cursors.set(topic, { position, moves: last.moves + Number(hasMoved) });
     }
-    // Fewer moves can come from the failed messages that an instance copies before its own breaker opens.
+    // A few moves prove nothing: until its own breaker opens, a failing instance copies messages to the retry topic and
+    // acknowledges them.
     return [...this.#cursors.values()].some(({ moves }) => moves >= this.#failureThreshold);
   }
 }
 
 /**
- * Resolves with whether a Failover subscription's other instances left a backlog untouched while a failure went
- * unconfirmed. A standby may get too few messages to see an outage by itself. Never rejects.
+ * Resolves with whether a Failover subscription's other instances have stalled: they had a backlog, and their cursors
+ * did not move until `confirmation` resolved with false. A standby may get too few messages to see an outage by itself.
+ * Never rejects.
  */
 export async function isStalledElsewhere(context: RuleContext, confirmation: Promise<boolean>): Promise<boolean> {
   if (context.plan.options.subscriptionType !== "Failover") return false;
@@ -52,7 +55,10 @@ export async function isStalledElsewhere(context: RuleContext, confirmation: Pro
   return hasBacklog && positionsOf(before) === positionsOf(after);
 }
 
-/** Returns the cursors of the consumed topics, if this instance holds only retries and the broker answers. */
+/**
+ * Returns the subscription's cursors, except those of retry topics. Returns none unless this instance holds only
+ * retries and the broker answers.
+ */
 async function cursorsElsewhere({
   plan: { options },
   workload: { held, source, leftovers },

@@ -47,7 +47,7 @@ export class ReplicationWarnings implements Rule {
   onTaken({ received }: Job): void {
     if (!this.#isReplicated || this.#warned.has("PULSEWIRE_ID_NOT_REPLICATED")) return;
     if (storedIdentityOf(received.topic, received.properties) !== undefined) return;
-    // The ids of an undecodable batch are in its payload.
+    // An undecodable batch may have valid ids, but they are in its payload and cannot be checked.
     if (receivedEntryOf(received).decodeError !== undefined) return;
     this.#warn(
       "PULSEWIRE_ID_NOT_REPLICATED",

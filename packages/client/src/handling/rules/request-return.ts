@@ -4,13 +4,17 @@ import type { Message } from "../../message.ts";
 import type { RequestPlan } from "../plan/handling-plan.ts";
 import type { Phase, Rule, RuleContext } from "../rule.ts";
 
-/** The interval is random. In step, two consumers could keep swapping each other's requests. */
+/**
+ * The longest interval between returns. Each interval is random, because two consumers in step could keep swapping each
+ * other's requests.
+ */
 const MAX_INTERVAL_MS = 50;
 
 /**
- * Returns the requests that reach a closing consumer, so that their callers need not wait for its last slow call. The
- * broker keeps sending them, because a consumer cannot take its permits back. Other messages stay until the consumer
- * closes, since returning one raises its redelivery count. A running consumer treats unwanted messages in the same way.
+ * Returns to the broker the requests that reach a closing consumer, so that their callers need not wait for its last
+ * slow call. The broker keeps sending them, because a consumer cannot take its permits back. Other messages stay until
+ * the consumer closes, since returning one raises its redelivery count. A running consumer does the same with the
+ * messages that the plan's `isWanted` rejects.
  */
 export class RequestReturn implements Rule {
   readonly #context: RuleContext;
@@ -60,13 +64,13 @@ export class RequestReturn implements Rule {
       next = incoming.queue.tryTake(this.#isLeft)
     ) {
       const partition = incoming.partitionOf(next);
-      // The rest of a started batch would return together with its running messages.
+      // A request from a started batch stays, because the broker would redeliver the batch's running messages with it.
       if (this.#requests.isRequest(next) && held.entryOf(next) === undefined) {
         consumer.negativeAcknowledge(next);
         returning.add(partition);
       } else partition?.setAside(next);
     }
-    // This also ends the backoff of failed messages, as the consumer's close would.
+    // Sends the negative acknowledgements at once. That also ends the backoff of failed messages, as a close would.
     for (const partition of returning) partition?.skipNegativeAckDelays?.();
   }
 }

@@ -11,7 +11,10 @@ import { RequestReturn } from "./request-return.ts";
 import { SoloRuns } from "./solo-runs.ts";
 import { WorkSharing } from "./work-sharing.ts";
 
-/** Creates the rules that a plan asks for, in the order in which they are asked. Nothing outside `rules/` imports one. */
+/**
+ * Creates the rules that a plan needs, in the order in which the scheduler asks them. Nothing outside `rules/` imports
+ * an individual rule.
+ */
 export function rulesOf(context: RuleContext): Rule[] {
   const { plan, services } = context;
   const { circuitBreaker, maxCrashes, shareWork } = plan.options;
@@ -23,7 +26,8 @@ export function rulesOf(context: RuleContext): Rule[] {
   // Every scheduler waits for solo runs, because another handler of its client may count crashes.
   rules.push(soloRuns.ruleFor(context));
   if (shareWork) rules.push(new WorkSharing(context));
-  // The crash guard stores marks when it is asked about a call, so it follows the rules that can hold up or share one.
+  // The crash guard records a call as running when it is asked whether the call may start. So it must come after the
+  // rules that can hold up a call or share its job.
   if (maxCrashes !== undefined) rules.push(new CrashGuard(context, maxCrashes, soloRuns));
   if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
   if (plan.options.ordering === "key") rules.push(new MixedKeys(context), new MixedKeyGroups(context));

@@ -3,31 +3,37 @@ import type { Call, Job } from "../jobs/job.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 import type { Workload } from "../workload.ts";
 
-/** A timeout cannot stop a handler, so it is assumed to run this much longer. */
+/** How long a handler is assumed to keep running (overrun) after its timeout, which cannot stop its code. */
 export const OVERRUN_MS = 20_000;
 
-/** Every wait has a limit, because a call may hang or wait for another handler. */
+/** Limits each wait of a solo run, because a call may hang or wait for another handler. */
 const LIMITS_MS = {
-  /** The wait for work that may have caused the same crash. It holds up no call. */
+  /** The wait for other calls that may have caused the same crash. Ordinary calls can still start during it. */
   otherSuspects: 60_000,
   /** The wait for the running calls of the job's own handler. */
   ownCalls: 20_000,
-  /** Other handlers are held up this long in all. */
+  /** The total time for which a solo run holds up the client's other handlers. */
   otherHandlers: 5000,
-  /** The run holds up its own handler, which is the most likely to get another crashing message, and the next run. */
+  /**
+   * How long a solo run may hold up the next solo run and its own handler. That handler is the most likely to get
+   * another crashing message.
+   */
   run: 900_000,
 } as const;
 
-/** The first run of a series waits this long, so that the other messages from the same crash can arrive. */
+/** The first of a series of solo runs waits this long, so that the other messages from the same crash can arrive. */
 const ARRIVAL_MS = 1000;
 
 const CHECK_INTERVAL_MS = 100;
 
 const byClient: WeakMap<object, SoloRuns> = new WeakMap();
 
-/** Lets a job run while no other handler of its client does, so that a crash can be blamed on its message. */
+/**
+ * Schedules a client's solo runs. In a solo run, one job runs while the client's other calls wait, so that a crash can
+ * be blamed on its message.
+ */
 export class SoloRuns {
-  /** The jobs that run in the ordinary way although their entry has had a crash. */
+  /** The jobs that are not running alone, although a process has crashed with their entry. Solo runs wait for them. */
   readonly suspects: Set<Job> = new Set();
   readonly #clock: Clock;
   readonly #workloads: Set<Workload> = new Set();
@@ -39,7 +45,7 @@ export class SoloRuns {
   #callEnded: Deferred<void> | undefined;
   #wakeTimer: Timer | undefined;
   #overrunEndMs = Number.NEGATIVE_INFINITY;
-  /** Until then, other handlers catch up with the work that the last run has held up. */
+  /** The next solo run waits until this time, so that other handlers can catch up after the last one. */
   #catchUpEndMs = Number.NEGATIVE_INFINITY;
 
   private constructor(clock: Clock) {
@@ -62,7 +68,7 @@ export class SoloRuns {
       mayStart: (jobs) => {
         const run = this.#run;
         if (run === undefined || run.job === jobs[0]) return true;
-        // A close may never start the job, and its crashes do not count.
+        // A closing handler's solo run holds up no call: its job may never start, and crashes in a close do not count.
         if (run.workload.drain !== undefined) return true;
         if (!run.holdsOthers && run.workload !== context.workload) return true;
         this.#waiting.add(context);
@@ -75,12 +81,17 @@ export class SoloRuns {
     };
   }
 
-  /** @param ended resolves once the job has run or is dropped */
+  /**
+   * Queues a solo run for the job.
+   *
+   * @param ended resolves once the job has run or is dropped
+   */
   request(job: Job, context: RuleContext, ended: Promise<void>): void {
     const isFirst = this.#requests++ === 0;
     if (isFirst) this.#firstStartMs = this.#clock.monotonicNow() + ARRIVAL_MS;
     const dueAtMs = Math.max(this.#clock.monotonicNow(), this.#firstStartMs);
-    // Another handler's message may have caused the crash, and be a step behind in the search.
+    // Earlier calls get time to end. Another handler's message may have caused the crash, and not yet be due for a solo
+    // run itself.
     const isEarlier = ({ running: { startedAtMs } }: Call): boolean =>
       startedAtMs <= dueAtMs && this.#clock.monotonicNow() - startedAtMs < LIMITS_MS.otherSuspects;
     const isClear = (): boolean => this.suspects.size === 0 && !this.#calls.some(isEarlier);
@@ -130,7 +141,7 @@ export class SoloRuns {
     return [...this.#workloads].flatMap(({ calls }) => calls);
   }
 
-  /** Also ends if the job is dropped. */
+  /** Waits until `isDone` returns true, the time `endMs` has come, or the job is dropped. */
   async #until(job: Job, endMs: number, isDone: () => boolean): Promise<void> {
     while (job.state === "waiting" && this.#clock.monotonicNow() < endMs && !isDone()) {
       this.#callEnded = new Deferred();

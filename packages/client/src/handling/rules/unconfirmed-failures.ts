@@ -3,7 +3,7 @@ import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
 /** How long a failed last attempt waits to see whether an outage has begun. */
 const CONFIRM_MS = 3000;
 
-/** How long a failed last attempt waits at most, if other calls are still running or due. */
+/** The limit of the wait after a failed last attempt, which is extended while other calls are running or due. */
 const MAX_CONFIRM_MS = 600_000;
 
 interface FirstFailure {
@@ -12,7 +12,10 @@ interface FirstFailure {
   readonly confirmed: Deferred<boolean>;
 }
 
-/** The failures that may be the start of an outage, because no later call has succeeded. */
+/**
+ * Tracks the failures that may be the start of an outage. A later call's success confirms a failure: it shows that
+ * there was no outage, so the failure counts as an attempt.
+ */
 export class UnconfirmedFailures {
   readonly #clock: Clock;
   readonly #isBusy: () => boolean;
@@ -28,12 +31,15 @@ export class UnconfirmedFailures {
     if (!this.#byId.has(id)) this.#byId.set(id, { attempt, startedAtMs, confirmed: new Deferred() });
   }
 
-  /** Resolves with true after a later success, or with false after {@link takeAll}. */
+  /**
+   * Returns a promise that resolves with true once a success confirms the message's failure, or with false after
+   * {@link takeAll}. Returns undefined if the message has no unconfirmed failure.
+   */
   confirmationOf(id: string): Promise<boolean> | undefined {
     return this.#byId.get(id)?.confirmed.promise;
   }
 
-  /** Limits the wait for a confirmation. Resolves with false if none has come. */
+  /** Waits a limited time for a confirmation. Resolves with false if none has come. */
   waitFor(confirmation: Promise<boolean>): Promise<boolean> {
     const ended = new Deferred<boolean>();
     let timer: Timer;
@@ -56,7 +62,7 @@ export class UnconfirmedFailures {
   onSuccess(startedAtMs: number): void {
     if (this.#byId.size === 0) return;
     for (const [id, failure] of this.#byId) {
-      // An earlier call may have used the dependency before it went down.
+      // A call that started before the failed one may have used the dependency before it went down.
       if (startedAtMs < failure.startedAtMs) continue;
       this.#byId.delete(id);
       failure.confirmed.resolve(true);

@@ -6,18 +6,24 @@ import type { Workload } from "../workload.ts";
 
 const FIRST_CHECK_MS = 100;
 
-/** Checks slow down while no call ends, so that a stuck instance does not copy the backlog at full speed. */
+/**
+ * The longest interval between checks for slow jobs. The interval doubles while no call starts, so that a stuck
+ * instance does not copy the backlog at full speed.
+ */
 const LAST_CHECK_MS = 1600;
 
 /** A job that is faster than this costs less to run than to republish. */
 const SLOW_JOB_MS = 20;
 
-/** Less waiting work than this is not worth sharing. */
+/** Waiting jobs are only worth sharing if they would take longer than this to run here. */
 const LONG_WAIT_MS = 500;
 
 const PAUSE_AFTER_FAILURE_MS = 30_000;
 
-/** Decides when the waiting jobs of producers' batches are republished, because the broker cannot split a batch. */
+/**
+ * Implements `shareWork`: republishes the slow jobs of a producer's batch on the retry topic, where other instances can
+ * take them. The broker cannot split a batch among instances.
+ */
 export class WorkSharing implements Rule {
   readonly #plan: HandlingPlan;
   readonly #workload: Workload;
@@ -25,7 +31,7 @@ export class WorkSharing implements Rule {
   readonly #commands: Commands;
   #timer: Timer | undefined;
   #intervalMs = FIRST_CHECK_MS;
-  /** Messages started since the timer was set. */
+  /** The number of messages whose calls have started since the timer was set. */
   #started = 0;
   readonly #createdAt: number;
 
@@ -49,7 +55,7 @@ export class WorkSharing implements Rule {
     const { isKnown, nextMs: callMs } = this.#workload.times;
     const rounds = entry.batchSize / activeMessagesOf(this.#plan);
     if (rounds <= 1 || (this.#timer !== undefined && this.#intervalMs === PAUSE_AFTER_FAILURE_MS)) return false;
-    // Before the handler's speed is known, only a backlog from before the start is split.
+    // Until the handler's speed is known, only batches that were published before this handler started are split.
     if (!isKnown) return received.publishTime < this.#createdAt;
     return callMs >= SLOW_JOB_MS && callMs * rounds > LONG_WAIT_MS;
   }

@@ -15,8 +15,9 @@ import { followsException, watchProcessEnd } from "./process-end.ts";
 import { RecordedEntries, type RecordedEntry } from "./recorded-entries.ts";
 
 /**
- * Finds a message that ends its process. A process stores a mark before risky work and withdraws it afterwards, so a
- * message's crashes are the ended processes that have left a mark on it. Each crash narrows the search:
+ * Implements `maxCrashes`: finds a message that ends its process. A process stores a {@link Mark} in the crash topic
+ * before risky work, and withdraws it afterwards. So a message's crash count is the number of ended processes that have
+ * left a mark on it. Each crash narrows the search:
  *
  * 1. An entry that may come from a crashed instance is marked as a whole.
  * 2. After a crash with that mark, each of its messages is marked while it runs.
@@ -32,11 +33,14 @@ export class CrashGuard implements Rule, CrashLogMember {
   readonly #marked: Map<Job, Mark> = new Map();
   /** The marks of calls that have timed out, and so may still be running. */
   readonly #overruns: Set<{ readonly mark: Mark; readonly closed: Deferred<void> }> = new Set();
-  /** A batch returns whole if a neighbour crashes too, which must not repeat a dead letter. */
+  /**
+   * Marks for the dead-lettered messages of unfinished entries. If another message of the batch crashes too, the whole
+   * batch is redelivered, and must not produce the same dead letter again.
+   */
   readonly #deadLetters: Map<Mark, HeldEntry> = new Map();
-  /** The jobs that must run alone, each with the end of that run. */
+  /** The jobs that must run alone, each with a promise that resolves when its solo run has ended. */
   readonly #soloRunEnds: Map<Job, Deferred<void>> = new Map();
-  /** The highest attempt that each job has made alone. */
+  /** The highest attempt that each job has run alone without a crash. */
   readonly #survivedAttempts: WeakMap<Job, number> = new WeakMap();
   /** Jobs whose dead letter is being stored. */
   readonly #exhausted: Set<Job> = new Set();
@@ -105,7 +109,10 @@ export class CrashGuard implements Rule, CrashLogMember {
     if (job.isForOthers && !this.#mayShare(job)) job.isForOthers = false;
   }
 
-  /** A copy on the retry topic starts without crashes. That is only worth it for slow jobs, after a single crash. */
+  /**
+   * Whether `shareWork` may move the job to the retry topic, where its copy starts with no crash count. If the job's
+   * entry has had a crash, that is only worth it for slow jobs, and after a single crash.
+   */
   #mayShare(job: Job): boolean {
     const { workload, services } = this.#context;
     const suspect = this.#suspectOf(job);
@@ -115,7 +122,7 @@ export class CrashGuard implements Rule, CrashLogMember {
     return isSlow && suspect.crashed.length === 1;
   }
 
-  /** Returns an outcome if the message has used up its crashes. */
+  /** Fails a message that has reached `maxCrashes`, and skips one that a crashed process has already dead-lettered. */
   screen(job: Job): Outcome | undefined {
     const suspect = this.#suspectOf(job);
     if (suspect === undefined) return undefined;
@@ -131,7 +138,8 @@ export class CrashGuard implements Rule, CrashLogMember {
   keeps(job: Job): boolean {
     const suspect = this.#suspectOf(job);
     if (suspect === undefined || this.#pastOf(job, suspect).crashes < Math.min(2, this.#maxCrashes - 1)) return false;
-    // A circuit breaker repeats an attempt without limit, which would hold up the messages that can close it.
+    // Each attempt runs alone only once. A circuit breaker repeats an attempt without limit, and those solo runs would
+    // hold up the messages that can close the breaker.
     if (job.attempt <= (this.#survivedAttempts.get(job) ?? 0)) return false;
     const ended = this.#soloRunEnds.get(job) ?? new Deferred<void>();
     this.#soloRunEnds.set(job, ended);
@@ -140,7 +148,7 @@ export class CrashGuard implements Rule, CrashLogMember {
     return true;
   }
 
-  /** Returns false if the call must wait for its marks to be stored. */
+  /** Marks the jobs whose entries have had a crash. Returns false while marks or dead letters are being stored. */
   mayStart(jobs: Jobs): boolean {
     if (this.#context.workload.drain !== undefined) return true;
     if (this.#writes + this.#exhausted.size > 0) return false;
@@ -157,7 +165,7 @@ export class CrashGuard implements Rule, CrashLogMember {
   }
 
   onCallEnded({ jobs, running: { hasTimedOut } }: Call, outcome: Outcome): void {
-    // A failed call proves nothing: the next attempt may be the one that crashes.
+    // Only a success clears a message's crashes. After a failed call, the next attempt may be the one that crashes.
     const isHarmless = outcome.kind === "done";
     for (const job of jobs) {
       const recorded = this.#entries.of(job);
@@ -215,7 +223,7 @@ export class CrashGuard implements Rule, CrashLogMember {
     const soloRun = this.#soloRunEnds.get(job);
     this.#soloRunEnds.delete(job);
     this.#soloRuns.suspects.delete(job);
-    // Until the mark is withdrawn, another message's crash would count against this one.
+    // A solo run lasts until its mark is withdrawn, or another message's crash would count against this one.
     const withdrawn = this.#marked.delete(job) && Promise.resolve(overrun).then(() => this.#log.store());
     void Promise.resolve(withdrawn).then(() => soloRun?.resolve());
   }
@@ -236,7 +244,7 @@ export class CrashGuard implements Rule, CrashLogMember {
   }
 }
 
-/** The marks that crashed processes have left on one message. */
+/** Summarizes the marks that crashed processes have left on one message. */
 interface Past {
   readonly crashes: number;
   readonly hasCrashedAlone: boolean;

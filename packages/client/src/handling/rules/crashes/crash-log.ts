@@ -10,13 +10,13 @@ import { RecordKeys } from "./record-keys.ts";
 import { WRITE_TIMEOUT_MS } from "./record-producer.ts";
 import { RollCall } from "./roll-call.ts";
 
-/** A change that no call waits for is stored after this time, unless another record takes it along. */
+/** A change of marks that no call waits for is stored after this time, unless an earlier write includes it. */
 const LATER_MS = 1000;
 
-/** A process that still runs after this time was not shutting down after all. */
+/** How long {@link CrashLog.keepRecord} lasts. A process that still runs after this time was not shutting down. */
 const SHUTDOWN_MS = 60_000;
 
-/** A handler's part in its client's record. */
+/** A handler that contributes marks to its client's crash record. */
 export interface CrashLogMember {
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
   marks(): Iterable<Mark>;
@@ -29,7 +29,7 @@ const byClient: WeakMap<object, Map<string, CrashLog>> = new WeakMap();
 
 /** Publishes the marks of all handlers of a client as one record, and follows the records of other processes. */
 export class CrashLog {
-  /** This process has not crashed, so its own records are left out. */
+  /** The records of other processes. This process has not crashed, so its own are left out. */
   readonly others: CrashRecords = new CrashRecords();
   readonly keys: RecordKeys = new RecordKeys(() => this.#keyReaders());
   readonly #process: string = [0, 1].map(() => Math.random().toString(36).slice(2)).join("");
@@ -38,7 +38,9 @@ export class CrashLog {
   readonly #topic: CrashTopic;
   readonly #rollCall: RollCall;
   readonly #members: Set<CrashLogMember> = new Set();
-  /** The processes whose records must be published again, each with whether the next write should do that. */
+  /**
+   * The processes whose records must be published again. The value is true if the next write must include the record.
+   */
   readonly #changed: Map<string, boolean> = new Map();
   #latest: CrashRecord | undefined;
   #readBack: Deferred<void> = new Deferred();
@@ -48,7 +50,7 @@ export class CrashLog {
   #isFailing = false;
   #isClosed = false;
   #keepsRecordUntilMs = Number.NEGATIVE_INFINITY;
-  /** A plain count that is published after this time shows an instance of an earlier release. */
+  /** A plain count that is published after this time shows that an instance of an earlier release is running. */
   #warnsAfter: number;
 
   private constructor(options: CrashTopicOptions) {
@@ -65,7 +67,7 @@ export class CrashLog {
       onDisconnected: () => this.#rollCall.onDisconnected(),
       onReconnected: () => {
         this.#rollCall.onReconnected();
-        // This also answers any question that the reader has missed.
+        // The new record also answers any roll call that the reader missed while it was disconnected.
         void this.#enqueueWrite();
       },
       onError: (error) => this.#onError(error),
@@ -120,7 +122,7 @@ export class CrashLog {
     this.#publish(true).catch((error: unknown) => this.#onError(error));
   }
 
-  /** Leaves the stored marks in place and stops answering, so that the shutdown counts as a crash. */
+  /** Leaves the stored marks in place and stops answering roll calls, so that the shutdown counts as a crash. */
   keepRecord(): void {
     this.#keepsRecordUntilMs = this.#clock.monotonicNow() + SHUTDOWN_MS;
     this.#isFailing = true;
@@ -131,7 +133,7 @@ export class CrashLog {
     return this.#clock.monotonicNow() < this.#keepsRecordUntilMs;
   }
 
-  /** See {@link RollCall.findSilent}. */
+  /** Returns those of the processes that do not answer a roll call. See {@link RollCall.findSilent}. */
   findCrashed(processes: readonly string[], isDecisive: boolean): Promise<string[]> {
     return this.#rollCall.findSilent(processes, () => this.store(), isDecisive);
   }
@@ -140,13 +142,14 @@ export class CrashLog {
   forget(process: string, entry: string, activities?: readonly Activity[]): void {
     for (const activity of activities ?? this.others.activitiesOn(entry)?.get(process) ?? []) {
       if (!this.others.remove(process, `${entry}|${activity}`)) continue;
-      // The marks of a finished entry can wait. Those of its messages would count again after the next crash.
+      // Withdrawing a finished entry's marks can wait. The marks of single messages go with the next write, because
+      // they would count again if the unfinished entry had another crash.
       this.#changed.set(process, activities !== undefined || this.#changed.get(process) === true);
       this.storeLater();
     }
   }
 
-  /** Lets the next write take all changes, and returns whether there are any. */
+  /** Makes all pending changes due for the next write, and returns whether a write is needed. */
   #collectChanges(): boolean {
     this.#clock.clearTimeout(this.#timer);
     this.#timer = undefined;

@@ -1,9 +1,15 @@
 import { parseBoundedJson } from "@pulsewire/protocol";
 
-/** A process's note about an entry. It is withdrawn once the work has ended, so one that stays shows a crash. */
+/**
+ * A process's note that it is working on an entry: `<entry key>|<activity>`. It is withdrawn once the work has ended,
+ * so a mark that stays shows a crash.
+ */
 export type Mark = `${string}|${Activity}`;
 
-/** `held` covers the whole entry. The others end with a message's batch index. */
+/**
+ * The work that a mark stands for. `held` means that the process has the entry as a whole. The others end with a
+ * message's batch index, and mean that the message is running, is running alone, or has been dead-lettered.
+ */
 export type Activity = "held" | `${"running" | "alone" | "deadLettered"} ${number}`;
 
 /** All marks of one process. Other processes may republish a record, and leave out the marks of finished work. */
@@ -13,14 +19,17 @@ export interface CrashRecord {
   readonly version: number;
   readonly writtenAt: number;
   readonly marks: readonly Mark[];
-  /** The processes that should show that they are alive. */
+  /** The processes that this record asks to show that they are alive, by publishing a new record. See `RollCall`. */
   readonly asks?: readonly string[];
 }
 
-/** Ends the marks that nobody withdraws, such as those of an entry that was acknowledged just before a crash. */
+/**
+ * Records expire at this age. That removes marks that are never withdrawn, such as those of an entry that was
+ * acknowledged just before a crash.
+ */
 const MAX_AGE_MS = 24 * 3_600_000;
 
-/** Returns undefined for anything else, such as the plain counts of earlier releases. */
+/** Parses a record's JSON. Returns undefined for anything else, such as the plain counts of earlier releases. */
 export function parseCrashRecord(text: string): CrashRecord | undefined {
   try {
     const record = parseBoundedJson(text) as CrashRecord;
@@ -37,7 +46,7 @@ export function isNeeded({ marks, writtenAt }: CrashRecord, now: number): boolea
   return marks.length > 0 && now - writtenAt <= MAX_AGE_MS;
 }
 
-/** The current record of each process. The result does not depend on the order or the repetition of records. */
+/** Holds the current record of each process. Applying records out of order or twice gives the same result. */
 export class CrashRecords {
   readonly #byProcess: Map<string, { version: number; writtenAt: number; marks: Set<Mark> }> = new Map();
   /** For each entry, the activities of each process. */
@@ -73,7 +82,7 @@ export class CrashRecords {
     }
   }
 
-  /** Returns whether the process had the mark. */
+  /** Removes a process's mark, and returns whether the process had it. */
   remove(process: string, mark: Mark): boolean {
     if (this.#byProcess.get(process)?.marks.delete(mark) !== true) return false;
     const [entry, activity] = partsOf(mark);

@@ -18,17 +18,23 @@ import { isUsable, RecordProducer, WRITE_TIMEOUT_MS } from "./record-producer.ts
 /** A close waits this long for the last record. */
 const CLOSE_TIMEOUT_MS = 1000;
 
-/** A record is renewed at this age. That keeps it clear of a TTL or backlog quota, and a start has little to read. */
+/**
+ * A record is renewed (published again) at this age. That keeps it clear of a TTL or backlog quota, and leaves a
+ * starting instance little to read.
+ */
 const RENEWAL_AGE_MS = 30_000;
 const RENEWAL_INTERVAL_MS = 10_000;
 
 /**
- * An instance of a38b37f4 acknowledges every record at once. The broker keeps them until it deletes their ledger, so
- * a reader starts this many records before the subscription.
+ * How many records before the subscription's cursor a reader starts. An instance of release a38b37f4 acknowledges every
+ * record at once, but the broker keeps them until it deletes their ledger.
  */
 const LOOKBACK_RECORDS = 1000n;
 
-/** The handler that can decrypt a record may start this much later than the client's first one. */
+/**
+ * How long an undecryptable record waits for its key. The handler that has the key may start after the client's first
+ * handler.
+ */
 const KEY_WAIT_MS = 5000;
 
 const NO_KEY_READER =
@@ -45,14 +51,14 @@ export interface CrashTopicOptions {
 }
 
 export interface CrashTopicListener {
-  /** @param isInOrder whether all earlier records have been passed too */
+  /** @param isInOrder whether the record comes from the reader, which has delivered all earlier records too */
   onRecord(record: CrashRecord, isInOrder: boolean): void;
   /** @param isMigrated whether the count must be published as a record, because later starts will not read it */
   onPlainCount(count: PlainCount, isMigrated: boolean): void;
   /** A record that is still needed has been acknowledged, which only an earlier release does. */
   onRecordDeleted(): void;
   onUndecryptable(error: CryptoError): void;
-  /** The records are about to be deleted. Resolves once those that are still needed are published again. */
+  /** Called before old records are acknowledged. Resolves once those that are still needed are published again. */
   renew(records: readonly CrashRecord[]): Promise<void>;
   onDisconnected(): void;
   onReconnected(): void;
@@ -88,14 +94,15 @@ export class CrashTopic {
     this.#producer = new RecordProducer({ ...options, keys, signal: this.#closing.signal });
   }
 
-  /** Rejects like `subscribe` or `createProducer`. */
+  /** Opens the consumer, reader and producer. Rejects like `subscribe` or `createProducer`. */
   async open(hasKeyReader: boolean): Promise<void> {
     try {
       await this.#connect();
-      // A connect that was already running may have passed the reader.
+      // A connect that was already running may have been past the step that replaces an outdated reader.
       if (this.#isReaderOutdated) await this.#connect();
     } catch (error) {
-      // Old records can exceed a backlog quota while all instances are down. Their renewal ends that.
+      // Old records can exceed a backlog quota while all instances are down. Renewing them clears that backlog, so the
+      // handler may start.
       if (hasCode(error, "PRODUCER_BLOCKED_QUOTA_EXCEEDED")) return;
       const isRefusal = PulsarError.isPulsarError(error) && error.topic?.startsWith(this.#options.topic);
       if (isRefusal && !error.message.endsWith(PURPOSE)) error.message += PURPOSE;
@@ -180,12 +187,15 @@ export class CrashTopic {
     this.#reader?.close().catch(() => {});
     this.#reader = undefined;
     this.#isReaderOutdated = false;
-    // The next reader sees the same records.
+    // The warning about undecryptable records is cancelled, because the next reader sees the same records.
     this.#options.clock.clearTimeout(this.#warningTimer);
     this.#warningTimer = undefined;
   }
 
-  /** Reads the counts of earlier releases, unless an instance has done so. A failure must not stop the worker. */
+  /**
+   * Reads the plain counts of earlier releases, unless an instance has already converted them to records. A failure
+   * must not stop the worker.
+   */
   #migrate(partitions: readonly string[], acknowledged: MessageId | undefined): Promise<void> {
     const [{ clock }, { signal }, timeoutMs] = [this.#options, this.#closing, WRITE_TIMEOUT_MS];
     const onTimeout = (): Error =>
@@ -212,7 +222,7 @@ export class CrashTopic {
     const last = (await readLastMessage(client, partitions[0] as string, call).catch(onError)) ?? undefined;
     const record = last && parseCrashRecord(last.data.toString());
     if (record === undefined && last?.encryptionContext === undefined) {
-      // Those releases spread their counts over all partitions.
+      // Earlier releases spread their counts over all partitions.
       await Promise.all(partitions.slice(last === undefined ? 1 : 0).map((topic) => read(topic).catch(onError)));
     } else if (
       record &&
@@ -228,9 +238,11 @@ export class CrashTopic {
   #onReaderState(state: ReaderState): void {
     if (state === "reconnecting") this.#listener.onDisconnected();
     if (state !== "ready") return;
-    // The reader's position means nothing on another cluster, so a new one starts where the subscription stands.
+    // The reconnect may have reached another cluster, where the reader's position means nothing. So a new reader starts
+    // from the subscription's cursor.
     this.#dropReader();
-    // A pending write waits to read its own record, and holds up the next write that would open the reader.
+    // The new reader must open here. A pending write waits to read its own record, and holds up the next write, which
+    // would otherwise open the reader.
     this.#connect().catch((error: unknown) => this.#listener.onError(error));
     this.#listener.onReconnected();
   }

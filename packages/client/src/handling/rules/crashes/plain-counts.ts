@@ -1,23 +1,24 @@
-// Reads what releases up to a38b37f4 stored in the crash topic: a number for each entry and for each of its messages.
+// Reads plain counts, the crash topic's format in releases up to a38b37f4: a number of crashes for each entry and for
+// each of its messages.
 import type { Message } from "../../../message.ts";
 import type { CallOptions } from "../../../options/call-options.ts";
 import type { HandlingClient } from "../../services.ts";
 import type { Activity, CrashRecord, CrashRecords } from "./crash-records.ts";
 
-/** Those releases ignored older counts. */
+/** Plain counts older than this are not read, because the releases that wrote them ignored them too. */
 const MAX_AGE_MS = 7 * 24 * 3_600_000;
-/** The count of a message whose dead letter is stored. */
+/** The special count that stands for a message whose dead letter is stored. */
 const DEAD_LETTERED = Number.MAX_SAFE_INTEGER;
-/** Limits the work for a message that only looks like a count. */
+/** Limits the records made from one count, in case an unrelated message in the topic parses as a huge count. */
 const MAX_COUNT = 1000;
-/** `<topic> <ledger>:<entry> <publish time>`, and the batch index if the count is a message's. */
+/** A count's key: `<topic> <ledger>:<entry> <publish time>`, then the batch index if the count is for one message. */
 const KEY = /^(.+ \d+:\d+ \d+)(?: (-?\d+))?$/;
-/** A reader that skips an encrypted record would wait for the next message. */
+/** Makes a reader return the records that it cannot decrypt. If it skipped one, it would wait for the next message. */
 const KEEPS_ENCRYPTED = { cryptoFailureAction: "CONSUME" } as const;
 
 export interface PlainCount {
   readonly entry: string;
-  /** Undefined if the count is for the whole entry. */
+  /** The message's batch index, or undefined if the count is for the whole entry. */
   readonly index: number | undefined;
   /** 0 clears the count. */
   readonly crashes: number;
@@ -45,7 +46,10 @@ export async function readLastMessage(
   }
 }
 
-/** Reads the counts with which a partition begins. Any later ones are among the records that each instance follows. */
+/**
+ * Reads the plain counts at the start of a partition, up to the first other message. Later counts reach each instance
+ * through the reader that follows the records.
+ */
 export async function* readPlainCounts(
   client: HandlingClient,
   topic: string,
@@ -64,7 +68,10 @@ export async function* readPlainCounts(
   }
 }
 
-/** Returns a record for each crash that the count stands for, and an empty one for each that it clears. */
+/**
+ * Converts a plain count to records of made-up processes: one for each crash, and an empty one for each known crash
+ * that the count clears.
+ */
 export function recordsOfCount(count: PlainCount, known: CrashRecords, now: number): CrashRecord[] {
   const { entry, index, publishTime: version } = count;
   const activities = activitiesOf(count);
@@ -80,6 +87,7 @@ export function recordsOfCount(count: PlainCount, known: CrashRecords, now: numb
 function activitiesOf({ index, crashes }: PlainCount): Activity[] {
   if (index === undefined) return crashes > 0 ? ["held"] : [];
   if (crashes === DEAD_LETTERED) return [`deadLettered ${index}`];
-  // A message's count includes its entry's crash, and only reached `maxCrashes` while the message ran alone.
+  // One crash is subtracted, because the entry's own count stands for it. The others become `alone` marks, because a
+  // plain count only reached `maxCrashes` while the message ran alone.
   return Array.from({ length: Math.min(crashes, MAX_COUNT) - 1 }, (): Activity => `alone ${index}`);
 }

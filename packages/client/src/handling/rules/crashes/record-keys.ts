@@ -3,26 +3,30 @@ import type { CryptoKeyReader, EncryptionKeyInfo } from "../../../security/crypt
 import { type KeyRequestOptions, requestKey } from "../../../security/crypto/key-request.ts";
 import { crypto } from "../../../util/on-demand.cjs";
 
-/** Each key adds some hundred bytes to every record. */
+/** Limits the keys that a record is encrypted for, because each adds a few hundred bytes to every record. */
 const MAX_KEYS = 16;
 
 type KeyMetadata = Readonly<Record<string, string>>;
 
 interface SeenKey {
   readonly metadata: NonNullable<EncryptionKeys["metadata"]>;
-  /** Undefined until it is requested. Resolves with undefined if no handler has the private key. */
+  /**
+   * The derived public key, or undefined until `load` requests it. Resolves with undefined if no handler has the
+   * private key.
+   */
   publicKey: Promise<EncryptionKeyInfo | undefined> | undefined;
 }
 
 /**
- * The keys of encrypted records. A handler may have only private keys, and learns their names from what it decrypts.
- * That includes records, so a process that reads another's marks encrypts its question with a key that the other has.
+ * Provides the keys that encrypt and decrypt crash records. A handler may have only private keys, so key names are
+ * learned from the messages and records that it decrypts. A process that has read another's marks can therefore encrypt
+ * its roll call with a key that the other has.
  */
 export class RecordKeys implements CryptoKeyReader {
   /** Whether {@link load} may have a new result. */
   haveChanged = false;
   readonly #readers: () => readonly CryptoKeyReader[];
-  /** By name, least recently seen first. */
+  /** The keys seen on messages and records, by name, least recently seen first. */
   readonly #seen: Map<string, SeenKey> = new Map();
   #publicKeys: ReadonlyMap<string, EncryptionKeyInfo> = new Map();
 
@@ -35,7 +39,7 @@ export class RecordKeys implements CryptoKeyReader {
     return this.#seen.size > 0;
   }
 
-  /** Call with the keys of each decrypted message or record. */
+  /** Learns key names. Call with the keys of each decrypted message or record. */
   add(keys: readonly EncryptionKeys[] | undefined): void {
     if (keys === undefined) return;
     for (const { key: name, metadata = [] } of keys) {
@@ -45,7 +49,7 @@ export class RecordKeys implements CryptoKeyReader {
       this.#seen.set(name, isKnown ? known : { metadata, publicKey: undefined });
       if (!isKnown) this.haveChanged = true;
     }
-    // One message may have more recipients than the limit, and only one of them may be ours.
+    // All keys of the latest message stay, even above the limit, because the handlers may have only one of them.
     for (const oldest of this.#seen.keys()) {
       if (this.#seen.size <= Math.max(MAX_KEYS, keys.length)) break;
       this.#seen.delete(oldest);
@@ -67,7 +71,7 @@ export class RecordKeys implements CryptoKeyReader {
       return publicKey === undefined ? [] : [[name, publicKey] as const];
     });
     this.#publicKeys = new Map((await Promise.all(loading)).flat());
-    // The key store may have failed only for a moment.
+    // If no key was found, the next load tries again, because the key store may have failed only for a moment.
     if (this.#publicKeys.size === 0) this.reset();
     return [...this.#publicKeys.keys()];
   }

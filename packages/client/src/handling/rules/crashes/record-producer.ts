@@ -7,7 +7,7 @@ import type { HandlingClient } from "../../services.ts";
 import type { CrashRecord } from "./crash-records.ts";
 import type { RecordKeys } from "./record-keys.ts";
 
-/** Handlers wait this long for a record at most. An uncounted crash is better than a stopped worker. */
+/** Handlers wait at most this long for a record to be stored. An uncounted crash is better than a stopped worker. */
 export const WRITE_TIMEOUT_MS = 5000;
 
 const SETTINGS = {
@@ -24,11 +24,14 @@ interface RecordProducerOptions {
   readonly signal: AbortSignal;
 }
 
-/** Publishes records. It encrypts them only if the broker requires that, because earlier releases read only plain ones. */
+/**
+ * Publishes crash records. It encrypts them only if the broker requires that, because earlier releases read only
+ * unencrypted ones.
+ */
 export class RecordProducer {
   readonly #options: RecordProducerOptions;
   #producer: Producer<Uint8Array> | undefined;
-  /** Set if the broker has refused the latest plain producer. */
+  /** The error with which the broker refused the latest unencrypted producer, if it did. */
   #refusal: PulsarError | undefined;
   #unwatch: (() => void) | undefined;
 
@@ -49,7 +52,7 @@ export class RecordProducer {
     return this.#refusal !== undefined;
   }
 
-  /** Resolves without a producer if records must be encrypted, and no key is known yet. */
+  /** Creates the producer, or updates its keys. Creates none if records must be encrypted and no key is known yet. */
   async open(topic: string): Promise<void> {
     const { client, clock, keys, signal } = this.#options;
     if (!isUsable(this.#producer)) await this.#openPlain(topic);
@@ -61,7 +64,9 @@ export class RecordProducer {
     this.#producer = await client.createProducer(options, { signal });
   }
 
-  /** Resolves with false if the records must be sent again, because the broker has begun to require encryption. */
+  /**
+   * Sends the records. Resolves with false if the broker has begun to require encryption, so they must be sent again.
+   */
   async send(records: readonly CrashRecord[]): Promise<boolean> {
     const producer = this.#producer;
     if (producer === undefined) {
@@ -105,14 +110,17 @@ export class RecordProducer {
     this.#unwatch = onRetriedRefusal(client, (refused, error) => refused === topic && this.#onRefused(error));
   }
 
-  /** Gives up the plain producer, which would try to reconnect forever. Returns whether it did. */
+  /**
+   * Closes the unencrypted producer if the broker has refused it for lack of encryption, because it would try to
+   * reconnect forever. Returns whether it did.
+   */
   #onRefused(error: PulsarError): boolean {
     if (!isEncryptionRefusal(error)) return false;
     const producer = this.#producer;
     this.#unwatch?.();
     this.#producer = undefined;
     this.#refusal = error;
-    // Its session is still handling this error.
+    // The close is deferred, because the producer's session is still handling this error.
     queueMicrotask(() => void producer?.close({ drain: false }).catch(() => {}));
     return true;
   }

@@ -16,11 +16,17 @@ export interface RecordedEntry {
   isMarked: boolean;
   /** The processes that have crashed with a mark on the entry. */
   crashed: readonly string[];
-  /** False if the crash topic was failing, so that those processes may be alive. */
+  /**
+   * Whether `crashed` is reliable enough for a dead letter. False if the crash topic was failing or the roll call was a
+   * short one, because those processes may then be alive.
+   */
   isCertain: boolean;
 }
 
-/** Keeps the entries that may have caused a crash in the receiver queue, until they are marked and their past is known. */
+/**
+ * Tracks the entries that may have caused a crash. Each stays in the receiver queue until its mark is stored and its
+ * earlier crashes are known.
+ */
 export class RecordedEntries {
   readonly #context: RuleContext;
   readonly #log: CrashLog;
@@ -28,7 +34,7 @@ export class RecordedEntries {
   readonly #takeovers: Takeovers;
   readonly #all: Set<RecordedEntry> = new Set();
   readonly #byEntry: WeakMap<ReceivedEntry<unknown> | HeldEntry, RecordedEntry | undefined> = new WeakMap();
-  /** A consumer from an older copy of the package does not report arrivals. */
+  /** Whether the consumer calls `onQueued`. One from an older copy of the package does not. */
   #seesArrivals = false;
 
   constructor(context: RuleContext, log: CrashLog, maxCrashes: number) {
@@ -91,7 +97,9 @@ export class RecordedEntries {
     return recorded;
   }
 
-  /** Checks all new entries together, so that they need only one record. */
+  /**
+   * Marks the new entries and looks up their earlier crashes. Takes them all together, so that they share one record.
+   */
   async #checkNew(): Promise<void> {
     const { workload, commands } = this.#context;
     const entries = [...this.#all].filter(({ state }) => state === "new");
@@ -117,7 +125,7 @@ export class RecordedEntries {
       each.crashed = crashed.filter((process) => markers[index]?.includes(process));
       each.isMarked = each.crashed.length === 0;
     }
-    // Silence only counts if this process would have read an answer.
+    // A silent process has only certainly crashed if the crash topic works, so that its answer would have been read.
     const isCertain = (await this.#log.store()) && isCurrent && isDecisive;
     for (const each of entries) each.isCertain = isCertain;
   }

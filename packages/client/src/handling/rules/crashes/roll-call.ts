@@ -1,21 +1,22 @@
 import { type Clock, Deferred, resolvesWithin } from "@pulsewire/protocol/internal";
 
-/** The time that a process has to answer. */
+/** The time that a process has to answer. `decisive` applies if its silence can make a dead letter. */
 const ANSWER_MS = { usual: 300, decisive: 3000 } as const;
 
 /** Limits the extra time that other processes get to reconnect. */
 const MAX_RECONNECT_MS = 30_000;
 
 /**
- * Tells a crashed process from one that only lost its entry, as through an unload or a timeout. A living process
- * answers with a new record.
+ * Asks the processes that have marked an entry whether they are alive. That tells a crashed process from one that only
+ * lost the entry, as through a topic unload or a timeout. The question is the `asks` field of a record, and a living
+ * process answers with a new record.
  */
 export class RollCall {
   readonly #clock: Clock;
   /** The processes that have not answered yet. */
   readonly #asked: Map<string, { atMs: number | undefined; readonly answer: Deferred<void> }> = new Map();
   #disconnectedAtMs: number | undefined;
-  /** By this time, the others should be back from an outage that this process has seen too. */
+  /** The time by which other processes should have reconnected after a broker outage that this process has seen too. */
   #reconnectedByMs = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock) {
@@ -50,7 +51,7 @@ export class RollCall {
 
   onReconnected(): void {
     const nowMs = this.#clock.monotonicNow();
-    // A reconnect's backoff is about as long as the outage so far.
+    // Another process's reconnect backoff is about as long as the outage has lasted.
     this.#reconnectedByMs = nowMs + Math.min(MAX_RECONNECT_MS, nowMs - (this.#disconnectedAtMs ?? nowMs));
     this.#disconnectedAtMs = undefined;
   }

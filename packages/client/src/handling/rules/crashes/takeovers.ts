@@ -10,19 +10,25 @@ export const PAUSE_MS = 100;
 /** Ending a process takes at least this long. */
 const FASTEST_CRASH_MS = 2;
 
-/** An entry is late if it took longer to arrive than all others in this period and the one before. */
+/**
+ * The period over which delivery times are compared. An entry is late if it took longer to arrive than all others in
+ * the current period and the one before.
+ */
 const PERIOD_MS = 500;
 
-/** After this many consecutive positions, no other instance is getting entries of the partition. */
+/** After this many entries with consecutive positions, this instance is assumed to be the partition's only consumer. */
 const CONSECUTIVE_WHEN_ALONE = 16;
 
-/** A crash also loses the acknowledgements of recent work, which then returns ahead of the entry that caused it. */
+/**
+ * Estimates how much finished work loses its acknowledgements in a crash. That work is redelivered ahead of the entry
+ * that caused the crash.
+ */
 const LOST_ACKS = { entries: 16, workMs: 40 } as const;
 
-/** Limits the size of a record. */
+/** Limits the entries of one takeover, and so the size of the crash record that marks them. */
 const MAX_ENTRIES = 4000;
 
-/** The entries of a partition that should arrive in order. */
+/** The latest arrivals from one partition, whose entries should arrive in order. */
 interface Track {
   last: EntryPosition;
   arrivedAtMs: number;
@@ -32,13 +38,14 @@ interface Track {
 }
 
 /**
- * Picks the entries that may come from an instance that has crashed, because the broker does not count such a
- * redelivery. It arrives first on a connection, out of order, or else after a pause in which nothing newer arrived.
+ * Detects takeovers: runs of entries that the broker may be redelivering because another instance has crashed. The
+ * broker does not count such a redelivery, so it must be inferred. A takeover arrives first on a connection, out of
+ * order, or else after a pause in which nothing newer arrived.
  */
 export class Takeovers {
   readonly #context: RuleContext;
   readonly #tracks: WeakMap<object, Track> = new WeakMap();
-  /** Delayed messages are out of order in steady work too, so only their pauses count. */
+  /** Tracks messages with a delivery delay separately. They are out of order anyway, so only their pauses count. */
   readonly #delayedTracks: WeakMap<object, Track> = new WeakMap();
   #arrivedAtMs = Number.NEGATIVE_INFINITY;
   #periodEndMs = 0;
@@ -49,20 +56,23 @@ export class Takeovers {
     this.#context = context;
   }
 
-  /** The broker has taken the partition's entries back, and may give it others. */
+  /**
+   * Forgets a partition's arrivals. Call when the broker has taken its entries back, and may deliver different ones.
+   */
   reset(source: object): void {
     this.#tracks.delete(source);
     this.#delayedTracks.delete(source);
   }
 
-  /** Call once for each entry, as it arrives. */
+  /** Returns whether the entry may come from a crashed instance. Call once for each entry, as it arrives. */
   includes(received: ReceivedEntry<unknown>): boolean {
     const { plan, services } = this.#context;
     const { source, metadata, ledger, entry } = received;
     const isDelayed = Number(metadata.deliverAtTime ?? 0) > 0;
     const tracks = isDelayed ? this.#delayedTracks : this.#tracks;
     const known = tracks.get(source);
-    // Retries have no order to go by, and a shared job may come from a batch that has crashed already.
+    // Retries are always included: their order shows nothing, and a job that `shareWork` has moved to the retry topic
+    // may come from a batch that has crashed already.
     if (received.redeliveryCount > 0) return true;
     if (known === undefined && isRetryTopic(source.topic, plan.options.subscription)) return true;
 
@@ -86,7 +96,8 @@ export class Takeovers {
   #followsPause(track: Track, nowMs: number, ageMs: number): boolean {
     const pauseMs = nowMs - track.arrivedAtMs;
     if (ageMs >= PAUSE_MS) return pauseMs >= PAUSE_MS;
-    // Short pauses are too common to record them all, so a quick crash needs a second sign.
+    // Short pauses are too common to treat each as a takeover. So a recently published entry needs a second sign: it is
+    // late, or no partition has delivered anything for `PAUSE_MS`.
     return (this.#isLate(nowMs, ageMs) && pauseMs >= FASTEST_CRASH_MS) || nowMs - this.#arrivedAtMs >= PAUSE_MS;
   }
 
@@ -101,13 +112,16 @@ export class Takeovers {
     return isLate;
   }
 
-  /** The entry that caused a crash is among the first ones. The rest of the prefetch had not started. */
+  /**
+   * Returns whether the entry is among the first ones of the current takeover. Only those can have caused the crash,
+   * because the crashed instance had not started the rest of its prefetch.
+   */
   #continuesTakeover(track: Track, { source, batchSize }: ReceivedEntry<unknown>, publishTime: number): boolean {
     const { takeover } = track;
     if (takeover === undefined) return false;
     const { plan, workload } = this.#context;
     const active = activeMessagesOf(plan);
-    // Entries that wait here, as for their key, were waiting in the other instance too.
+    // Entries that wait here, such as behind an earlier message of their key, were waiting in the other instance too.
     const waiting = workload.held.partitions.get(source)?.entries.length ?? 0;
     const lostAcks = Math.min(MAX_ENTRIES, (active * LOST_ACKS.workMs) / workload.times.nextMs);
     const maxEntries = Math.min(MAX_ENTRIES, active + LOST_ACKS.entries + 2 * waiting);
