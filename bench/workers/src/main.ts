@@ -47,11 +47,11 @@ try {
   if (sides.includes("bullmq")) servers.push(await startRedis());
   if (sides.includes("pulsewire")) servers.unshift(await startPulsar(flags.embedded));
   const table = [
-    ["Figure", ...servers.map(({ title }) => title), "Goal"],
-    ["---", ...servers.map(() => "---:"), "---:"],
+    ["Figure", ...servers.map(({ title }) => title)],
+    ["---", ...servers.map(() => "---:")],
   ];
   for (const row of ROWS.filter(({ name }) => rowNames.includes(name))) {
-    table.push([row.title, ...(await measureRow(row, servers)), row.goal]);
+    table.push([row.title, ...(await measureRow(row, servers))]);
   }
   const markdown = table.map((cells) => `| ${cells.join(" | ")} |`).join("\n");
   await publishResults(

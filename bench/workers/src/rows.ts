@@ -7,7 +7,6 @@ import { throughput } from "./throughput.ts";
 export interface Row {
   readonly name: string;
   readonly title: string;
-  readonly goal: string;
   readonly protections: Protections;
   /** Default: both sides. */
   readonly only?: SideName;
@@ -20,7 +19,6 @@ export const ROWS: readonly Row[] = [
   {
     name: "outage",
     title: "dead letters among 420 healthy messages, when a dependency is down for 40 s",
-    goal: "0",
     protections: { circuitBreaker: true },
     concurrent: true,
     measure: outage,
@@ -28,36 +26,31 @@ export const ROWS: readonly Row[] = [
   {
     name: "crash",
     title: "healthy messages handled, of 199, when one other kills the process",
-    goal: "199",
     protections: { maxCrashes: 3 },
     measure: crash,
   },
   {
     name: "burst",
     title: "40 slow jobs sent together to four instances; ideal 5 s",
-    goal: "6 s",
     protections: { shareWork: true },
     measure: burst,
   },
   {
     name: "scale-up",
     title: "80 slow jobs with a scale-up from one instance to four; ideal 5.75 s",
-    goal: "7 s",
     protections: {},
     measure: scaleUp,
   },
-  { name: "empty", title: "k jobs/s with an empty handler", goal: "ahead", protections: {}, measure: throughput(0) },
+  { name: "empty", title: "k jobs/s with an empty handler", protections: {}, measure: throughput(0) },
   {
     name: "5ms",
     title: "k jobs/s with a 5 ms handler; ideal 20",
-    goal: "ahead",
     protections: {},
     measure: throughput(5),
   },
   {
     name: "backlog",
     title: "time to drain a backlog after a clean start, with `maxCrashes` to without",
-    goal: "near 1",
     protections: { maxCrashes: 3 },
     only: "pulsewire",
     measure: asRatio(drainBacklog, "s"),
@@ -65,7 +58,6 @@ export const ROWS: readonly Row[] = [
   {
     name: "cpu",
     title: "CPU time per message in steady work, with `maxCrashes` to without",
-    goal: "1",
     protections: { maxCrashes: 3 },
     only: "pulsewire",
     measure: asRatio(steadyCpu, "µs"),
