@@ -25,7 +25,11 @@ function runVitest(): { readonly status: number | null; readonly output: string 
 it("tests the current source of a dependency, and runs no test if its build fails", () => {
   const { packageManager } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8"));
   write({
-    "package.json": { name: "root", packageManager, devEngines: { packageManager: { name: "pnpm", onFail: "ignore" } } },
+    "package.json": {
+      name: "root",
+      packageManager,
+      devEngines: { packageManager: { name: "pnpm", onFail: "ignore" } },
+    },
     "pnpm-workspace.yaml": "packages: [packages/*]\nverifyDepsBeforeRun: false\n",
     "turbo.json": { tasks: { build: { dependsOn: ["^build"], inputs: ["src/**"], outputs: ["dist/**"] } } },
     "vitest.config.mjs": `

@@ -75,8 +75,14 @@ describe("add", () => {
     [undefined, "The project has Pulsewire 0.10.0 (commit bbbbbbbb)."],
     [{ version: "0.10.0", commit: second }, "The project has Pulsewire 0.10.0 (commit bbbbbbbb)."],
     [{ version: "0.0.0" }, "Upgraded to Pulsewire 0.10.0 (commit bbbbbbbb) from 0.0.0 (commit unknown)."],
-    [{ version: "0.9.0", commit: first }, "Upgraded to Pulsewire 0.10.0 (commit bbbbbbbb) from 0.9.0 (commit aaaaaaaa)."],
-    [{ version: "1.0.0", commit: first }, "Downgraded to Pulsewire 0.10.0 (commit bbbbbbbb) from 1.0.0 (commit aaaaaaaa)."],
+    [
+      { version: "0.9.0", commit: first },
+      "Upgraded to Pulsewire 0.10.0 (commit bbbbbbbb) from 0.9.0 (commit aaaaaaaa).",
+    ],
+    [
+      { version: "1.0.0", commit: first },
+      "Downgraded to Pulsewire 0.10.0 (commit bbbbbbbb) from 1.0.0 (commit aaaaaaaa).",
+    ],
     [{ version: "0.10.0", commit: first }, "Pulsewire 0.10.0 (commit bbbbbbbb) replaces 0.10.0 (commit aaaaaaaa)."],
   ])("reports the change from %j", (previous, expected) => {
     expect(describeInstall(previous, { version: "0.10.0", commit: second }).split("\n")[0]).toBe(expected);

@@ -56,7 +56,13 @@ it("names earlier releases only in the upgrade guides", () => {
 
 it("has the current version in the changelog, the upgrade guide, the README and the recorded releases", () => {
   const firstVersion = (text: string): string | undefined => /\d+\.\d+\.\d+/u.exec(text)?.[0];
-  expect(firstVersion(read("../CHANGELOG.md").match(/^## .*/gmu)?.join() ?? "")).toBe(version);
+  expect(
+    firstVersion(
+      read("../CHANGELOG.md")
+        .match(/^## .*/gmu)
+        ?.join() ?? "",
+    ),
+  ).toBe(version);
   expect(firstVersion(read("upgrading.md"))).toBe(version);
   expect(read("../README.md")).toContain(`The current version is ${version}.`);
   expect(releases).toContain(version);
