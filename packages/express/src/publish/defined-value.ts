@@ -74,7 +74,8 @@ function encodeGiven(value: unknown, json: Uint8Array, parts: DefinitionParts): 
   // Encoding has stripped the old fields that whenMissing reads.
   if (whenMissing !== undefined && lacksFields(formatJson(value), whenMissing))
     return encodeBody(needsValue ? encoded.payload : json, parts);
-  // The key comes from the value as consumers read it. Unless the plan knows a Date, they may read a string.
+  // The key comes from the value as consumers read it. They may read a Date as a string, unless the validator's
+  // JSON plan is pure and so says where its Dates are.
   return validator !== undefined && planOf(validator).isPure ? encoded : encodeBody(encoded.payload, parts);
 }
 
