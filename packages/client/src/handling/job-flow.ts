@@ -260,9 +260,7 @@ export class JobFlow {
     for (const job of entry.jobs.filter((each) => isWaiting(each) || each.state === "delayed")) this.#drop(job);
   }
 
-  /**
-   * Hands the delayed `retryTopic` and `nack` retries to the broker at once, so that a close need not wait for them.
-   */
+  /** Hands the delayed `retryTopic` and `nack` retries to the broker, so that a close need not wait for them. */
   publishDelayed(): void {
     for (const job of this.#workload.held.jobs)
       if (job.state === "delayed" && job.retry?.via !== "process") this.#delay(job);

@@ -17,9 +17,7 @@ import type { HandlingPlan } from "./plan/handling-plan.ts";
 import { BreakerAdvice } from "./reports/breaker-advice.ts";
 import type { Services } from "./services.ts";
 
-/**
- * The minimum delay of a negative acknowledgement that is redelivered in process. One sent to the broker has the same.
- */
+/** The minimum delay of a negative acknowledgement. A redelivery in process has the same one as the broker's. */
 const MIN_NACK_DELAY_MS = 100;
 
 /**

@@ -39,9 +39,7 @@ export class Workload {
   readonly times: CallTimes = new CallTimes();
   /** The current consumer and its receiver queues. */
   source: Source | undefined;
-  /**
-   * Consumers that drain retry topics from this handler's earlier configuration. They close with the current consumer.
-   */
+  /** Consumers of retry topics from this handler's earlier configuration. They close with the current consumer. */
   readonly leftovers: Source[] = [];
   /** Set once the scheduler is closing, or leaving its consumer. */
   drain: Drain | undefined;
@@ -51,9 +49,7 @@ export class Workload {
    * waits for the broker, as `maxCrashes` does to look up their crashes. The rule calls `advance` afterwards.
    */
   queueChecks = 0;
-  /**
-   * When the circuit breaker detected the current outage of the handler's dependencies. Undefined without an outage.
-   */
+  /** When the circuit breaker opened for an outage of the handler's dependencies. Undefined while it is closed. */
   outageSinceMs: number | undefined;
 
   constructor(plan: HandlingPlan, { held, history }: Settlement, clock: Clock, advance: () => void) {

@@ -7,7 +7,7 @@ export interface ValueIssue {
   readonly path: readonly (string | number)[];
 }
 
-/** The length, in characters, at which an error or a publish route's response stops listing issues. */
+/** Limits the characters of the issues that an error keeps in memory, and that a publish route returns. */
 export const MAX_ISSUES_LENGTH: number = 64 * 1024;
 
 export function issueLength({ message, path }: ValueIssue): number {

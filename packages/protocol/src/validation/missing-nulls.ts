@@ -50,8 +50,8 @@ export function withMissingNulls(
     }
     const hasChanged = (): boolean => tried.size > triedCount || nulls.size < nullCount;
     if (hasChanged() || nulls.size === 0) return hasChanged();
-    // A coercion would turn null into 0 or 1970. To detect one, each field that is not null in the output gets a
-    // `probe`, which reports when it is coerced.
+    // A coercion would turn null into 0 or 1970. To detect one, each added null that the output does not show as null
+    // is replaced by a `probe`, which reports when it is coerced.
     const isKept = (id: string): boolean => !result.issues && valueAt(result.value, nulls.get(id) ?? []) === null;
     if (![...nulls.keys()].every(isKept)) check(parseWith((id) => (isKept(id) ? null : probe(() => nulls.delete(id)))));
     return hasChanged();

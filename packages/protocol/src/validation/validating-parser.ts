@@ -120,8 +120,8 @@ export function validatingParser(
         hasNull && !whenMissing && rejectedValue(issue, input) === null && isRequired(issue);
       const first = issues[0];
       if (first && (isRequiredNull(first) || isWrongType(first, input)) && !rules?.repair?.(input, [first])) {
-        // No repair can make this value valid; it only removes false issues, such as those of dates. So it can reuse
-        // `input`, even though the validator may have changed it.
+        // The value stays invalid, and a repair only removes false issues, such as those of dates. So the repair can
+        // reuse `input`, even though the validator may have changed it.
         return issues.every(isRequiredNull) ? stored : repair(input, hasNull, whenMissing, stored);
       }
       const repaired = repair(parse(), hasNull, whenMissing, stored);

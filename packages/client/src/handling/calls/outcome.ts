@@ -9,9 +9,7 @@ export interface Failure {
   readonly isTransient?: true;
   /** The failure is part of an outage, so it uses up no attempt. */
   readonly isExcused?: true;
-  /**
-   * Set if the failure may be the start of an outage. Resolves with true once a later call's success rules that out.
-   */
+  /** Set if the failure may be the start of an outage. Resolves with true once a later success rules that out. */
   readonly confirmation?: Promise<boolean>;
 }
 

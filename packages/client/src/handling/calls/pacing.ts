@@ -25,8 +25,8 @@ export class Pacing {
   }
 
   /**
-   * Returns whether the rate limit lets the call start at once. If not, it reserves a later start and calls `onDue` at
-   * that time. A call that does not start during `onDue` loses its reservation.
+   * Returns whether the rate limit lets the call start at once. If not, it reserves a later start, unless one is
+   * already reserved, and calls `onDue` then. A call that does not start during `onDue` loses its reservation.
    */
   reserve(jobs: Jobs): boolean {
     if (this.#rateTimer !== undefined) return false;

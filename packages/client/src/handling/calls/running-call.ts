@@ -15,9 +15,7 @@ export class RunningCall {
   onAbort: ((reason: Error) => void) | undefined;
   /** Why the call was aborted. Once this is set, the handler is no longer waited for. */
   reason: Error | undefined;
-  /**
-   * Whether {@link interrupt} may abort the signal. False for a call that is never repeated, whose work would be lost.
-   */
+  /** Whether {@link interrupt} may abort the signal. False if nothing repeats the call, so its work would be lost. */
   isInterruptible = true;
   #signalled: Error | undefined;
   #controller: AbortController | undefined;
@@ -32,9 +30,7 @@ export class RunningCall {
     this.abortAfter(timeoutMs);
   }
 
-  /**
-   * The handler's abort signal. Created lazily: most handlers never use it, and it costs more than the rest of a call.
-   */
+  /** The handler's abort signal. Created lazily: few handlers use it, and it costs more than the rest of a call. */
   get signal(): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
@@ -71,9 +67,7 @@ export class RunningCall {
     return child;
   }
 
-  /**
-   * Aborts the signal without ending the call, so that a handler which ignores it cannot overlap its key's next call.
-   */
+  /** Aborts the signal but keeps waiting, so that a handler which ignores it cannot overlap its key's next call. */
   interrupt(reason: Error): void {
     if (!this.isInterruptible && this.reason === undefined) return;
     this.#signalled ??= reason;

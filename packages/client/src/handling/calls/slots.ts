@@ -58,7 +58,7 @@ export class Slots {
     });
   }
 
-  /** Passes an ended call's slot to a call that waits in {@link reacquire}. Remove it from the running calls first. */
+  /** Passes an ended call's slot to one waiting in {@link reacquire}. Remove the ended call from `calls` first. */
   onEnded(call: RunningCall): void {
     if (this.#released.size === 0) return;
     this.#released.delete(call);

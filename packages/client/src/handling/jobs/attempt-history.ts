@@ -55,9 +55,7 @@ export class AttemptHistory {
     this.#clock = clock;
   }
 
-  /**
-   * Makes a redelivered batch skip the messages that already have a copy, however many epochs have ended in between.
-   */
+  /** Makes a redelivered batch skip the messages that have a copy, however many epochs have ended in between. */
   onTaken({ entry }: Job): void {
     const returning = this.#returning.get(entry.partition);
     if (returning === undefined) return;

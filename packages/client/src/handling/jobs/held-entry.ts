@@ -65,7 +65,7 @@ export class HeldEntry {
   #mayReturn = false;
   /** Whether one of the entry's messages has had a handler call or a copy, here or in another instance. */
   isStarted = false;
-  /** Whether a message is finished, and would be repeated if the rest were left to another instance. */
+  /** Whether one of the entry's messages is finished, and would repeat if the rest were left to another instance. */
   hasProgress = false;
   /** The messages that have a copy on the retry or dead letter topic. */
   copied: Set<string> | undefined;

@@ -4,9 +4,7 @@ import { DEFAULT_RECEIVER_QUEUE_BYTES } from "../../consumer/options/resolve-con
 import { activeMessagesOf, type HandlingPlan, maxWaitingJobsOf } from "../plan/handling-plan.ts";
 import type { Workload } from "../workload.ts";
 
-/**
- * The number of jobs that may wait in the lanes of running calls, not counting calls that are retries or seem stuck.
- */
+/** The most jobs that may wait in the lanes of running calls, not counting calls that are retries or seem stuck. */
 const MAX_BEHIND_CALLS = 100;
 const STUCK_AFTER_MS = 1000;
 

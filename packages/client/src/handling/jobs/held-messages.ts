@@ -118,7 +118,7 @@ export class HeldMessages {
    */
   isolate(job: Job): void {
     const { received, entry } = job;
-    // An encrypted message stays in its batch, because its dead letter needs the original metadata to be encrypted.
+    // An encrypted message stays in its batch, because encrypting its dead letter needs the original metadata.
     if (this.#isolated.has(job) || entry.batchSize <= 1 || received.encryptionContext !== undefined) return;
     this.#subtractBytes(job);
     classOf(received).isolate(received);
@@ -160,9 +160,7 @@ export class HeldMessages {
     if (isComplete(job.entry)) this.#close(job.entry);
   }
 
-  /**
-   * Marks a partition's entries as taken back by the broker, and returns them. Drops their withheld acknowledgements.
-   */
+  /** Marks a partition's entries as taken back by the broker and returns them. Drops their withheld acks. */
   revoke(source: object, cause: Invalidation): HeldEntry[] {
     const partition = this.partitions.get(source);
     if (partition === undefined) return [];

@@ -21,7 +21,7 @@ export function handlingNeeds(plan: HandlingPlan): Need[] {
   return plan.isTransactional ? [...needs, TRANSACTION_NEED] : needs;
 }
 
-/** Returns the longest retry delay that the broker is asked for, or 0 if every delay passes in process. */
+/** Returns the longest retry delay, or 0 if it is within `maxLocalDelayMs`, so that the broker need not delay it. */
 function longestRetryDelayMs({ options: { retry, deadLetter }, maxLocalDelayMs = 0 }: HandlingPlan): number {
   const retries =
     deadLetter === false && retry.onExhausted === "retry" ? Number.MAX_SAFE_INTEGER : retry.maxAttempts - 1;

@@ -49,16 +49,12 @@ export interface RequestPlan {
   readonly isWanted?: ((message: Message<unknown>) => boolean) | undefined;
 }
 
-/**
- * Returns the number of key groups that publishers to the topic should use, or undefined if its definition has no key.
- */
+/** Returns the number of key groups that publishers should use, or undefined if the definition has no key. */
 export function plannedKeyGroups(topic: string, definition: DefinitionParts | undefined): number | undefined {
   return definition?.encodeWithKey === undefined ? undefined : keyGroupsOn(topic, definition);
 }
 
-/**
- * Returns how many messages keep the handlers busy. With `batch`, that includes one batch that fills while others run.
- */
+/** Returns how many messages keep the handlers busy. With `batch`, one more batch fills while the others run. */
 export function activeMessagesOf({ options: { concurrency }, batch }: HandlingPlan): number {
   return batch === undefined ? concurrency : (concurrency + 1) * batch.maxMessages;
 }

@@ -52,7 +52,11 @@ export class HandlingReports {
     this.#emitter.emit("stateChange", change);
   }
 
-  /** @param isOneTopic whether the consumer has lost a topic without changing its state */
+  /**
+   * Prints that a consumer can get no more messages.
+   *
+   * @param isOneTopic whether it has lost only one of its topics, without changing its state
+   */
   onConsumerFailed(topic: string, error: unknown, isOneTopic = false): void {
     if (isOneTopic) this.#onError("lost topic", topic, "lost one of its topics", error);
     else this.#onError("stop", topic, "can get no more messages", error);
@@ -101,9 +105,7 @@ export class HandlingReports {
     if (this.failures.record(kind, reason)) this.#print(level, code, `${text}: ${reason}`, fields);
   }
 
-  /**
-   * Whether to print the event's failure. A listener replaces the default process warning, but not the user's logger.
-   */
+  /** Whether to print the event. A listener replaces the default process warning, but not the user's logger. */
   #prints(event: "failed" | "deadLetter"): boolean {
     return !(isDefaultLogger(this.#logger) && this.#emitter.hasListeners?.(event));
   }

@@ -5,9 +5,7 @@ import type { Rule, RuleContext } from "../rule.ts";
 export class AckTimeouts implements Rule {
   readonly #context: RuleContext;
   readonly #timeoutMs: number;
-  /**
-   * Whether running calls have an ack timeout. With ordering they don't, as a redelivery would follow later messages.
-   */
+  /** Whether running calls have an ack timeout. Not with ordering, as a redelivery would follow later messages. */
   readonly #limitsCalls: boolean;
   /** When each running call's timeout began. */
   readonly #startsMs: Map<Call, number> = new Map();
@@ -18,9 +16,7 @@ export class AckTimeouts implements Rule {
     this.#limitsCalls = context.plan.options.ordering === "none";
   }
 
-  /**
-   * Lets a redelivery run while the job's call is still running past its ack timeout, unless that is the last attempt.
-   */
+  /** Lets a redelivery run beside a call that has outlasted its ack timeout, unless that is the last attempt. */
   givesUpOn(job: Job): boolean {
     const { plan, workload } = this.#context;
     if (job.attempt >= plan.options.retry.maxAttempts) return false;

@@ -47,8 +47,9 @@ interface Outage {
  * in rounds at growing intervals. Only a success can tell a run of bad messages from an outage, so each round tries one
  * failed message and a growing number of new ones.
  *
- * An outage costs no attempts. Failures while the breaker is open are excused: they do not count. The attempts that the
- * outage used before the breaker opened are refunded: the message gets its earlier attempt number back.
+ * Failures while the breaker is open are excused: they use up no attempt, until failed messages have held up untried
+ * ones for `maxBlockedMs`. The attempts that the outage used before the breaker opened are refunded: the message gets
+ * its earlier attempt number back.
  */
 export class CircuitBreaker implements Rule {
   readonly #context: RuleContext;
@@ -90,9 +91,7 @@ export class CircuitBreaker implements Rule {
     else if (phase === "drained") this.#shareBeforeClose();
   }
 
-  /**
-   * Tries once to move the rest of each started batch to the retry topic, as a close cannot finish them in an outage.
-   */
+  /** In an outage, a close cannot finish its started batches. This tries once to move their rest to the retry topic. */
   #shareBeforeClose(): void {
     const { drain } = this.#context.workload;
     if (this.#outage === undefined || drain?.isForced || drain === this.#sharedIn) return;
@@ -255,7 +254,7 @@ export class CircuitBreaker implements Rule {
   }
 
   /**
-   * Records a success, and closes the breaker if it is open.
+   * Records a success. Closes an open breaker if the call started after it opened.
    *
    * @param isNew whether the message had not failed before
    */

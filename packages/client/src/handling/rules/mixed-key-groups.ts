@@ -9,9 +9,7 @@ import type { Rule, RuleContext } from "../rule.ts";
  */
 export class MixedKeyGroups implements Rule {
   readonly #context: RuleContext;
-  /**
-   * The number of key groups in each partition's first message. It is the expected one if no topic definition applies.
-   */
+  /** The key group count of each partition's first message. Without a topic definition, later ones must match it. */
   readonly #firstCounts: WeakMap<HeldPartition, number> = new WeakMap();
   #hasWarned = false;
 

@@ -8,9 +8,7 @@ import type { Phase, Rule, RuleContext } from "../rule.ts";
 import type { Workload } from "../workload.ts";
 import { shareStartedBatches } from "./share-started-batches.ts";
 
-/**
- * Prefetched messages that would take longer than this to handle are returned, so that other instances can get them.
- */
+/** A prefetch that would take longer than this to handle is returned, so that other instances can get it. */
 const MAX_PREFETCH_MS = 2000;
 
 /** One call of this length shows that the handler has slowed down. Shorter ones must come twice in a row. */
@@ -42,9 +40,7 @@ export class PrefetchReturn implements Rule {
   readonly #clock: Clock;
   readonly #active: number;
   readonly #oversized: Set<HeldPartition> = new Set();
-  /**
-   * Set while the partitions with too much prefetch (`#oversized`) start no new entries, so that they can resubscribe.
-   */
+  /** Set while the partitions with too much prefetch start no new entries, so that they can resubscribe. */
   #timer: Timer | undefined;
   #nextCheckMs = Number.NEGATIVE_INFINITY;
   #callMs = 0;
@@ -81,9 +77,7 @@ export class PrefetchReturn implements Rule {
     return !this.#holdsBack(next);
   }
 
-  /**
-   * Whether a message must stay in the receiver queue, so that its partition can finish its entries and resubscribe.
-   */
+  /** Whether a message must stay queued, so that its partition can finish its entries and resubscribe. */
   #holdsBack(next: Message<unknown>): boolean {
     if (this.#oversized.size === 0) return false;
     const { held } = this.#workload;
@@ -140,9 +134,7 @@ export class PrefetchReturn implements Rule {
   }
 }
 
-/**
- * Whether the job is running, or is being copied to the retry or dead letter topic (settling with no planned retry).
- */
+/** Whether the job is running, or being copied to the retry or dead letter topic (settling with no planned retry). */
 function isUnderWay({ state, retry }: Job): boolean {
   return state === "running" || (state === "settling" && retry === undefined);
 }

@@ -41,8 +41,8 @@ export class ProgressElsewhere {
 }
 
 /**
- * Resolves with whether a Failover subscription's other instances have stalled: they had a backlog, and their cursors
- * did not move until `confirmation` resolved with false. A standby may get too few messages to see an outage by itself.
+ * Resolves with whether a Failover subscription's other instances have stalled: `confirmation` resolved with false, and
+ * they left a backlog untouched while it was pending. A standby may get too few messages to see an outage by itself.
  * Never rejects.
  */
 export async function isStalledElsewhere(context: RuleContext, confirmation: Promise<boolean>): Promise<boolean> {

@@ -84,7 +84,7 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   }
 
   function stop(input: Payload, isInvalid: boolean): Payload {
-    // Zod 4 gets a result instead of an exception, after which it would never free its partial output.
+    // Zod 4 is stopped with a result, because after an exception it would never free its partial output.
     if (!("_zod" in validator)) throw failure;
     input.issues = isInvalid ? [{ code: "custom", message: "stopped" } as Issue] : [];
     return input;

@@ -58,7 +58,8 @@ function schemasIn(schema: Fields): Fields[] {
   // Without a value, Valibot's asynchronous getter could cause an unhandled rejection.
   if (getter && async) return [];
   try {
-    // Reading all of a wrapper's definition would call the application's function for a default.
+    // Of a wrapper such as `default()`, only the inner schema is read. Reading all of its definition would call the
+    // application's function for the default.
     const inner = typeof getter === "function" ? getter() : innerType;
     return (inner ? [inner] : [definition, shapeOf(schema)].flatMap(Object.values).flat()).filter(isSchema);
   } catch {

@@ -17,7 +17,7 @@ const HELD = { base: 128 * MIB, perCharacter: 1024 } as const;
 /** The limit on the bytes of all issues, including those that a union discards. Those are freed, so only cost time. */
 const TOTAL = { base: 1024 * MIB, perCharacter: 16 * 1024 } as const;
 
-/** A value within both limits is not measured, because it is cheap to validate even if all of it is invalid. */
+/** The most items and levels of a small value. It is cheap to validate even if all invalid, so it is not measured. */
 const SMALL_ITEMS = 512;
 const SMALL_DEPTH = 6;
 

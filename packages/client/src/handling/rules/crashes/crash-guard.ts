@@ -122,7 +122,10 @@ export class CrashGuard implements Rule, CrashLogMember {
     return isSlow && suspect.crashed.length === 1;
   }
 
-  /** Fails a message that has reached `maxCrashes`, and skips one that a crashed process has already dead-lettered. */
+  /**
+   * Fails a message that has certainly reached `maxCrashes`, with at least one crash in a solo run. Skips one that a
+   * crashed process has already dead-lettered.
+   */
   screen(job: Job): Outcome | undefined {
     const suspect = this.#suspectOf(job);
     if (suspect === undefined) return undefined;
@@ -165,7 +168,7 @@ export class CrashGuard implements Rule, CrashLogMember {
   }
 
   onCallEnded({ jobs, running: { hasTimedOut } }: Call, outcome: Outcome): void {
-    // Only a success clears a message's crashes. After a failed call, the next attempt may be the one that crashes.
+    // A failed call does not clear the message's marks, because the next attempt may be the one that crashes.
     const isHarmless = outcome.kind === "done";
     for (const job of jobs) {
       const recorded = this.#entries.of(job);

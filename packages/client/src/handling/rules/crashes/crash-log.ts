@@ -38,9 +38,7 @@ export class CrashLog {
   readonly #topic: CrashTopic;
   readonly #rollCall: RollCall;
   readonly #members: Set<CrashLogMember> = new Set();
-  /**
-   * The processes whose records must be published again. The value is true if the next write must include the record.
-   */
+  /** The processes whose records must be republished. The value is true if the next write must include the record. */
   readonly #changed: Map<string, boolean> = new Map();
   #latest: CrashRecord | undefined;
   #readBack: Deferred<void> = new Deferred();

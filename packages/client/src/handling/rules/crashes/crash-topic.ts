@@ -271,7 +271,8 @@ export class CrashTopic {
       }, KEY_WAIT_MS);
       return;
     }
-    // Another instance, or a handler that is still starting, may have the key and renew the record.
+    // An undecryptable record is not acknowledged at once, because another instance, or a handler that is still
+    // starting, may have the key and renew it.
     const isStarting = clock.monotonicNow() - this.#subscribedAtMs < KEY_WAIT_MS;
     if (isStarting || !isDue(message, clock.now())) this.#consumer?.negativeAcknowledge(message);
     else this.#acknowledge(message);

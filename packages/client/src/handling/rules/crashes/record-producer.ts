@@ -64,9 +64,7 @@ export class RecordProducer {
     this.#producer = await client.createProducer(options, { signal });
   }
 
-  /**
-   * Sends the records. Resolves with false if the broker has begun to require encryption, so they must be sent again.
-   */
+  /** Sends the records. Resolves with false if they must be resent because the broker began to require encryption. */
   async send(records: readonly CrashRecord[]): Promise<boolean> {
     const producer = this.#producer;
     if (producer === undefined) {

@@ -97,9 +97,7 @@ export class RecordedEntries {
     return recorded;
   }
 
-  /**
-   * Marks the new entries and looks up their earlier crashes. Takes them all together, so that they share one record.
-   */
+  /** Marks all new entries together, so that they share one record, and looks up their earlier crashes. */
   async #checkNew(): Promise<void> {
     const { workload, commands } = this.#context;
     const entries = [...this.#all].filter(({ state }) => state === "new");

@@ -56,9 +56,7 @@ export class Takeovers {
     this.#context = context;
   }
 
-  /**
-   * Forgets a partition's arrivals. Call when the broker has taken its entries back, and may deliver different ones.
-   */
+  /** Forgets a partition's arrivals. Call when the broker has taken its entries back, and may deliver others. */
   reset(source: object): void {
     this.#tracks.delete(source);
     this.#delayedTracks.delete(source);
@@ -113,7 +111,7 @@ export class Takeovers {
   }
 
   /**
-   * Returns whether the entry is among the first ones of the current takeover. Only those can have caused the crash,
+   * Returns whether the entry is among the first ones of the current takeover. The cause of a crash is expected there,
    * because the crashed instance had not started the rest of its prefetch.
    */
   #continuesTakeover(track: Track, { source, batchSize }: ReceivedEntry<unknown>, publishTime: number): boolean {
