@@ -31,6 +31,19 @@ import { type HttpMethod, WebService } from "./web-service.ts";
  *
  * Times are milliseconds or Dates. A recent date in seconds or microseconds is rejected, because the broker would
  * misread it.
+ *
+ * @example
+ * ```ts
+ * import { PulsarAdmin } from "@pulsewire/admin";
+ *
+ * const admin = new PulsarAdmin({ serviceUrl: "http://localhost:8080" });
+ * await admin.topics.createPartitionedTopic("payouts", 4);
+ * await admin.topics.createSubscription("payouts", "ledger", "earliest");
+ *
+ * const { subscriptions } = await admin.topics.getPartitionedStats("payouts");
+ * console.log(`backlog: ${subscriptions["ledger"]?.msgBacklog}`);
+ * await admin.close();
+ * ```
  */
 export class PulsarAdmin {
   static {

@@ -7,6 +7,20 @@ import type { BrokerOptions } from "./options/broker-options.ts";
  * An in-process broker compatible with Apache Pulsar. Connect any client to {@link EmbeddedBroker.serviceUrl}, inspect
  * state with `topics`, and inject failures with `faults`. It keeps the process alive until you stop it with `close()`
  * or `await using`.
+ *
+ * @example
+ * ```ts
+ * import { EmbeddedBroker } from "@pulsewire/broker";
+ * import { PulsarClient, Schema } from "@pulsewire/client";
+ *
+ * const broker = await EmbeddedBroker.start();
+ * const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
+ * const producer = await client.createProducer({ topic: "notes", schema: Schema.string });
+ * await producer.send({ value: "hello" });
+ *
+ * await client.close();
+ * await broker.close();
+ * ```
  */
 export class EmbeddedBroker extends BrokerHandle {
   /** `pulsar://host:port`. Stable across restarts. */

@@ -64,6 +64,22 @@ import {
  * A Pulsar client. Creates producers, consumers and readers, which share its connections.
  *
  * The client connects on first use and reconnects automatically. Closing it closes everything it created.
+ *
+ * @example
+ * ```ts
+ * import { PulsarClient, Schema } from "@pulsewire/client";
+ *
+ * const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
+ * const notes = { topic: "notes", schema: Schema.string };
+ * const consumer = await client.subscribe({ ...notes, subscription: "printer" });
+ * const producer = await client.createProducer(notes);
+ *
+ * await producer.send({ value: "hello" });
+ * const message = await consumer.receive();
+ * console.log(message.value);
+ * await consumer.acknowledge(message);
+ * await client.close();
+ * ```
  */
 export class PulsarClient {
   static {
@@ -100,6 +116,17 @@ export class PulsarClient {
    *
    * @typeParam Created never set it. It lets a mock or an override return a plain {@link Producer}.
    * @typeParam Name never set it, on any method. It lets a mock or an override read `topic` as a string.
+   *
+   * @example
+   * ```ts
+   * import { PulsarClient, Schema } from "@pulsewire/client";
+   *
+   * const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
+   * const producer = await client.createProducer({ topic: "notes", schema: Schema.string });
+   * const messageId = await producer.send({ value: "hello", key: "ada" });
+   * console.log(`stored as ${messageId}`);
+   * await client.close();
+   * ```
    */
   createProducer<T = Uint8Array, Input = never, Created = CreatedProducer<T, Input>, Name extends string = AnyName>(
     options: ProducerOptions<T, TopicOption<Name, T, Input>> &
@@ -123,6 +150,25 @@ export class PulsarClient {
    * Subscribes to a topic, a list of topics or a pattern, and resolves once the brokers have registered the consumer.
    * If one topic or partition fails, the others are closed and the call rejects. Topics matched by a pattern are
    * retried later instead, unless all of them fail. Otherwise behaves like {@link createProducer}.
+   *
+   * @example
+   * ```ts
+   * import { PulsarClient, Schema } from "@pulsewire/client";
+   *
+   * const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
+   * const consumer = await client.subscribe({
+   *   topic: "notes",
+   *   subscription: "archive",
+   *   subscriptionType: "Shared",
+   *   schema: Schema.string,
+   * });
+   * process.on("SIGTERM", () => client.close()); // ends the loop
+   *
+   * for await (const message of consumer) {
+   *   console.log(`received ${message.value}`);
+   *   await consumer.acknowledge(message);
+   * }
+   * ```
    */
   subscribe<T = Uint8Array, Name extends string = AnyName>(
     options: MultiTopicsConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
@@ -152,6 +198,21 @@ export class PulsarClient {
    * Subscribes and calls the handler for each message. The message is acknowledged when the handler returns. If the
    * handler throws, the error is reported, and the message is retried with backoff and finally dead-lettered. Resolves
    * and rejects like {@link subscribe}.
+   *
+   * @example
+   * ```ts
+   * import { PulsarClient, Schema } from "@pulsewire/client";
+   *
+   * const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
+   * await client.createWorker({
+   *   topic: "drinks",
+   *   subscription: "billing",
+   *   schema: Schema.string,
+   *   concurrency: 8,
+   *   handler: async (drink) => console.log(`billed ${drink}`),
+   * });
+   * process.on("SIGTERM", () => client.close()); // waits for running handlers
+   * ```
    */
   createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName, _Given = unknown>(
     options: WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
@@ -200,6 +261,20 @@ export class PulsarClient {
   /**
    * Creates a reader for one or more topics and resolves once the brokers have registered it. Retries and rejects like
    * {@link createProducer}.
+   *
+   * @example
+   * ```ts
+   * import { PulsarClient, Schema } from "@pulsewire/client";
+   *
+   * const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
+   * const reader = await client.createReader({
+   *   topic: "notes",
+   *   schema: Schema.string,
+   *   startMessageId: "earliest",
+   * });
+   * while (await reader.hasMessageAvailable()) console.log((await reader.readNext()).value);
+   * await client.close();
+   * ```
    */
   createReader<T = Uint8Array, Name extends string = AnyName>(
     options: ReaderOptions<T, TopicOption<Name, T>> & SchemaOption<T>,

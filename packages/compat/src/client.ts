@@ -25,7 +25,24 @@ interface ClientState {
 
 const handles: Handles<Client, ClientState> = new Handles("Client");
 
-/** A Pulsar client. Creates producers, consumers and readers. Call `close()` when done. */
+/**
+ * A Pulsar client. Creates producers, consumers and readers. Call `close()` when done.
+ *
+ * @example
+ * ```ts
+ * import Pulsar from "@pulsewire/pulsar-client";
+ *
+ * const client = new Pulsar.Client({ serviceUrl: "pulsar://localhost:6650" });
+ * const consumer = await client.subscribe({ topic: "memos", subscription: "printer" });
+ * const producer = await client.createProducer({ topic: "memos" });
+ *
+ * await producer.send({ data: Buffer.from("hello") });
+ * const message = await consumer.receive();
+ * console.log(message.getData().toString());
+ * await consumer.acknowledge(message);
+ * await client.close();
+ * ```
+ */
 export class Client {
   /** Sets the log handler for all clients in the process. `null`, the default, removes it. */
   static setLogHandler(logHandler: LogHandler | null): void {

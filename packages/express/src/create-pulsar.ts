@@ -184,7 +184,26 @@ export interface ExpressPulsar extends AsyncDisposable {
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
 
-/** Sets up Pulsar for an Express application. Connects on first use. @throws InvalidConfigurationError */
+/**
+ * Sets up Pulsar for an Express application. Connects on first use.
+ *
+ * @throws InvalidConfigurationError
+ *
+ * @example
+ * ```ts
+ * import { createPulsar } from "@pulsewire/express";
+ * import { defineTopic } from "@pulsewire/protocol/topics";
+ * import express from "express";
+ * import { z } from "zod";
+ *
+ * const tickets = defineTopic({ name: "tickets", validator: z.object({ id: z.string(), seats: z.int() }) });
+ *
+ * const pulsar = createPulsar({ serviceUrl: "pulsar://localhost:6650" });
+ * const app = express();
+ * app.post("/tickets", express.json(), pulsar.publish({ topic: tickets }));
+ * pulsar.gracefulShutdown(app.listen(3000));
+ * ```
+ */
 export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   const read = new OptionReader("createPulsar options", options);
   const ownsClient = !read.has("client");

@@ -53,6 +53,20 @@ export interface CloseGatewayOptions {
 /**
  * Serves Pulsar's WebSocket API by backing each session with a producer, consumer or reader. It does not listen on a
  * port: pass it upgrade requests from any HTTP server.
+ *
+ * @example
+ * ```ts
+ * import { createServer } from "node:http";
+ * import { passCredentials, WebSocketGateway } from "@pulsewire/gateway";
+ *
+ * const gateway = new WebSocketGateway({
+ *   client: passCredentials({ serviceUrl: "pulsar://localhost:6650" }),
+ *   allowTopics: ["notes"],
+ * });
+ * const server = createServer((request, response) => gateway.handleRequest(request, response));
+ * server.on("upgrade", (request, socket, head) => gateway.handleUpgrade(request, socket, head));
+ * server.listen(3000);
+ * ```
  */
 export class WebSocketGateway implements AsyncDisposable {
   readonly #options: ResolvedGatewayOptions;

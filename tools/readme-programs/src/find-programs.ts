@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { extractPrograms, type ReadmeProgram } from "./extract-programs.ts";
+import { findExamples } from "./find-examples.ts";
 import { parseSteps } from "./steps.ts";
 
 export interface FoundProgram extends ReadmeProgram {
@@ -19,7 +20,7 @@ const tutorial = "docs/tutorial.md";
 /** tools/package-check follows these guides, from an empty folder. */
 const separatelyTested = [tutorial, "docs/permissions.md", "docs/live-data.md"];
 
-/** Returns the programs in the root README, the package READMEs and `docs/`. */
+/** Returns the programs in the root README, the package READMEs, `docs/` and the doc comments. */
 export function findPrograms(): readonly FoundProgram[] {
   const readmes = readdirSync(join(repository, "packages")).map((name) => `packages/${name}/README.md`);
   const docs = readdirSync(join(repository, "docs"), { recursive: true, encoding: "utf8" });
@@ -34,7 +35,7 @@ export function findPrograms(): readonly FoundProgram[] {
       name: `${prefix}-${program.line}`,
     }));
   });
-  return [...programs, findNestTest(), findRequestsProgram(), findLockedDownProgram()];
+  return [...programs, ...findExamples(repository), findNestTest(), findRequestsProgram(), findLockedDownProgram()];
 }
 
 /** Returns the tutorial's files except its test. They import each other, so each keeps the name in its first line. */
@@ -153,6 +154,11 @@ function withoutLocalImports(source: string): string {
 /** These programs run on Apache Pulsar 5 only. */
 export function needsPulsar5({ document }: FoundProgram): boolean {
   return document === "docs/scalable-topics.md";
+}
+
+/** These examples call a service that they do not start, so they are only compiled. */
+export function needsAnotherService({ document, title }: FoundProgram): boolean {
+  return document.endsWith(".ts") && ["createCaller", "followEvents"].includes(title);
 }
 
 /** Other programs use the broker of the test. */

@@ -59,6 +59,22 @@ export interface Caller extends AsyncDisposable {
  * `checkRoutes`, it connects in the background, and the client's readiness check fails until the broker has accepted them.
  *
  * @throws InvalidConfigurationError listing every invalid option
+ *
+ * @example
+ * ```ts
+ * import { PulsarClient } from "@pulsewire/client";
+ * import { createCaller } from "@pulsewire/client/requests";
+ * import { defineRequest } from "@pulsewire/protocol/topics";
+ * import { z } from "zod";
+ *
+ * const stock = defineRequest({ name: "stock.count", validator: z.string(), reply: z.int() });
+ *
+ * const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
+ * const caller = createCaller({ client });
+ * console.log(await caller.requestFrom(stock, "apples")); // a NestJS service replies
+ * await caller.close();
+ * await client.close();
+ * ```
  */
 export function createCaller(options: CallerOptions): Caller {
   // Its connections outlive the code that creates it.

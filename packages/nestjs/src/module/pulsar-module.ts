@@ -44,7 +44,28 @@ export type PulsarFeature<Topic = string> =
  */
 // biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
 export class PulsarModule {
-  /** Registers a global connection. Import it in the root module, once per connection. */
+  /**
+   * Registers a global connection. Import it in the root module, once per connection.
+   *
+   * @example
+   * ```ts
+   * import { Module } from "@nestjs/common";
+   * import { NestFactory } from "@nestjs/core";
+   * import { PulsarModule } from "@pulsewire/nestjs";
+   *
+   * const pulsar = PulsarModule.forRoot({
+   *   client: { serviceUrl: "pulsar://localhost:6650" },
+   *   server: { subscription: "billing" },
+   * });
+   *
+   * @Module({ imports: [pulsar], controllers: [] }) // list the controllers of your handlers
+   * class AppModule {}
+   *
+   * const app = await NestFactory.createMicroservice(AppModule, PulsarModule.microservice());
+   * app.enableShutdownHooks();
+   * await app.listen();
+   * ```
+   */
   static forRoot(options: PulsarModuleOptions): DynamicModule {
     const { client, connection, lameDuckMs } = options;
     const copy = { ...options, client };

@@ -40,7 +40,28 @@ export function PulsarEvent<Value, Options = unknown, Listed = unknown>(
   options: PulsarHandlerOptions & { readonly batch: BatchOptions } & Infer<Options>,
   ...none: SkipIfInvalid<Options, Listed>
 ): unknown extends Value ? MethodDecorator : PulsarHandlerDecorator<[Value[]]>;
-/** Handles a definition's events. The method must accept its value. An invalid event is dead-lettered without retries. */
+/**
+ * Handles a definition's events. The method must accept its value. An invalid event is dead-lettered without retries.
+ *
+ * @example
+ * ```ts
+ * import { Controller } from "@nestjs/common";
+ * import { Payload } from "@nestjs/microservices";
+ * import { PulsarEvent } from "@pulsewire/nestjs";
+ * import { defineTopic, type ValueOf } from "@pulsewire/protocol/topics";
+ * import { z } from "zod";
+ *
+ * const tickets = defineTopic({ name: "tickets", validator: z.object({ id: z.string(), seats: z.int() }) });
+ *
+ * @Controller()
+ * export class TicketsController {
+ *   @PulsarEvent(tickets, { concurrency: 8 })
+ *   async onTicket(@Payload() ticket: ValueOf<typeof tickets>): Promise<void> {
+ *     console.log(`booked ${ticket.seats} seats`);
+ *   }
+ * }
+ * ```
+ */
 export function PulsarEvent<Value, Options = unknown, Listed = unknown>(
   topic: TopicDefinition<Value> | readonly (TopicDefinition<Value> & Infer<Listed>)[],
   options?: PulsarHandlerOptions & { readonly batch?: undefined } & Infer<Options>,

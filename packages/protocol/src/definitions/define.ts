@@ -30,7 +30,19 @@ interface GivenOptions
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** Defines a topic with a schema such as Avro or Protobuf. @throws TypeError for an invalid option */
+/**
+ * Defines a topic with a schema such as Avro or Protobuf.
+ *
+ * @throws TypeError for an invalid option
+ *
+ * @example
+ * ```ts
+ * import { Schema } from "@pulsewire/client";
+ * import { defineTopic } from "@pulsewire/protocol/topics";
+ *
+ * export const notes = defineTopic({ name: "notes", schema: Schema.string });
+ * ```
+ */
 export function defineTopic<Value, Input = never>(
   options: SchemaTopicOptions<Value, Input>,
 ): TopicDefinition<Value, Value | Input>;
@@ -39,6 +51,19 @@ export function defineTopic<Value, Input = never>(
  * name. From it, they get the value's type, its validation and its key.
  *
  * @throws TypeError for an invalid option
+ *
+ * @example
+ * ```ts
+ * import { defineTopic, type ValueOf } from "@pulsewire/protocol/topics";
+ * import { z } from "zod";
+ *
+ * export const tickets = defineTopic({
+ *   name: "tickets",
+ *   validator: z.object({ id: z.string(), seats: z.int() }),
+ *   key: (ticket) => ticket.id,
+ * });
+ * export type Ticket = ValueOf<typeof tickets>;
+ * ```
  */
 export function defineTopic<V extends StandardValidator>(
   options: JsonTopicOptions<V>,
@@ -52,6 +77,18 @@ export function defineTopic(options: object): AnyDefinition {
  * validator.
  *
  * @throws TypeError for an invalid option
+ *
+ * @example
+ * ```ts
+ * import { defineRequest } from "@pulsewire/protocol/topics";
+ * import { z } from "zod";
+ *
+ * export const price = defineRequest({
+ *   name: "orders.price",
+ *   validator: z.object({ apples: z.int() }),
+ *   reply: z.object({ cents: z.int() }),
+ * });
+ * ```
  */
 export function defineRequest<V extends StandardValidator, R extends StandardValidator>(
   options: RequestOptions<V, R>,

@@ -16,6 +16,22 @@ const MAX_BACKOFF_MS = 10_000;
 /**
  * Follows a `pulsar.sse()` route, and resumes after errors and silence. Resolves when the signal aborts or the topic
  * ends. Rejects with a `PulsarError` if the server refuses the stream permanently, or with a callback's error.
+ *
+ * @example
+ * ```ts
+ * import { defineTopic } from "@pulsewire/protocol/topics";
+ * import { followEvents } from "@pulsewire/websocket/events";
+ * import { z } from "zod";
+ *
+ * const scores = defineTopic({ name: "scores", validator: z.object({ points: z.int() }) });
+ *
+ * const closing = new AbortController(); // abort it to stop
+ * followEvents("/scores", {
+ *   topic: scores,
+ *   signal: closing.signal,
+ *   onMessage: ({ value }) => console.log(value?.points),
+ * }).catch(console.error);
+ * ```
  */
 export function followEvents<Value>(
   url: string | URL,

@@ -10,11 +10,17 @@ import {
 } from "@pulsewire/apache-pulsar";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { deleteTopics, listTopics } from "../../src/delete-topics.ts";
-import { type FoundProgram, findPrograms, needsPulsar5, startsItsOwnBroker } from "../../src/find-programs.ts";
+import {
+  type FoundProgram,
+  findPrograms,
+  needsAnotherService,
+  needsPulsar5,
+  startsItsOwnBroker,
+} from "../../src/find-programs.ts";
 import { expectSuccess } from "../../src/run-program.ts";
 
 const isExternal = Boolean(process.env["PULSAR_SERVICE_URL"]);
-const all = findPrograms().filter((program) => !startsItsOwnBroker(program));
+const all = findPrograms().filter((program) => !(startsItsOwnBroker(program) || needsAnotherService(program)));
 
 await runOn(
   chooseVersion(),

@@ -1,6 +1,12 @@
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { expect, inject, it } from "vitest";
-import { findPrograms, findTutorialFiles, needsPulsar5, startsItsOwnBroker } from "../../src/find-programs.ts";
+import {
+  findPrograms,
+  findTutorialFiles,
+  needsAnotherService,
+  needsPulsar5,
+  startsItsOwnBroker,
+} from "../../src/find-programs.ts";
 import { type BrokerUrls, expectSuccess } from "../../src/run-program.ts";
 import { parseSteps } from "../../src/steps.ts";
 
@@ -17,7 +23,7 @@ it.each(programs)("$document, line $line, compiles: $title", ({ name }) => {
   expect(inject("compileErrors")[name]).toBeUndefined();
 });
 
-const runnable = programs.filter((program) => !needsPulsar5(program));
+const runnable = programs.filter((program) => !(needsPulsar5(program) || needsAnotherService(program)));
 it.each(runnable)("$document, line $line, runs on the embedded broker: $title", async (program) => {
   await using broker = await EmbeddedBroker.start();
   await expectSuccess(program, urlsOf(broker));
