@@ -3,13 +3,16 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
+  Comment,
   Converter,
   DefaultTheme,
   DocumentReflection,
   IndexEvent,
   KindRouter,
   MarkdownEvent,
+  ReflectionKind,
   RendererEvent,
+  SignatureReflection,
 } from "typedoc";
 import { API_URL, fileAt, INDEX, linksIn, readPages } from "./pages.mjs";
 import { apiEntries, sectionEntries } from "./search-entries.mjs";
@@ -62,6 +65,27 @@ function plainHeadings({ tokens }) {
   }
 }
 
+/**
+ * Moves a function's examples to the top of its page, and a method's into its description. TypeDoc would show them
+ * after the parameters, whose types can fill several screens.
+ * @param {ProjectReflection} project
+ */
+function raiseExamples(project) {
+  for (const signature of project.getReflectionsByKind(ReflectionKind.CallSignature)) {
+    if (!(signature instanceof SignatureReflection && signature.comment)) continue;
+    const { comment, parent } = signature;
+    for (const example of comment.getTags("@example")) {
+      if (parent.kindOf(ReflectionKind.Function)) {
+        parent.comment ??= new Comment();
+        parent.comment.blockTags.push(example);
+      } else {
+        comment.summary.push({ kind: "text", text: "\n\n" }, ...example.content);
+      }
+    }
+    comment.removeTags("@example");
+  }
+}
+
 /** @param {Application} application */
 export function load(application) {
   const { converter, options, renderer } = application;
@@ -72,6 +96,7 @@ export function load(application) {
   });
   converter.on(Converter.EVENT_END, ({ project }) => {
     project.readme = [{ kind: "text", text: index }];
+    raiseExamples(project);
   });
 
   /** @type {import("./search-entries.mjs").Entry[]} */

@@ -13,6 +13,10 @@ const CONTEXT_WEIGHT = 2;
 const TYPICAL_WORDS = 120;
 const MAX_RESULTS = 15;
 const MAX_ENTRIES_OF_RARE_WORD = 2;
+/** Such as "UTF-8", "HTTP/2" and "OAuth 2". */
+const LINKED_WORDS = /\b(\w+)(?:[-./]| (?=\d))(?=(\w+))/gu;
+/** Also "health check". Pairing every word of the text would double the index, so this is for headings. */
+const ADJACENT_WORDS = /\b(\w+)[-./ ](?=(\w+))/gu;
 
 /** @param {string} text */
 const wordsOf = (text) => (text.toLowerCase().match(/\w+/gu) ?? []).filter((word) => !STOP_WORDS.has(word));
@@ -24,11 +28,15 @@ const termOf = (word) =>
     .replace(/(?<=\w{3})(ings?|e[sd]?|(?<!s)s)$/u, "")
     .replace(/([a-z])\1$/u, "$1");
 
-/** Also returns the parts of names such as `maxCrashes` and `PULSEWIRE_REFUSED`. @param {string} text */
+/** Also returns the parts of names such as `maxCrashes`, `OAuth2Options` and `PULSEWIRE_REFUSED`. @param {string} text */
 function indexedWordsOf(text) {
-  const names = text.match(/\b\w*([a-z][A-Z]|_)\w*/gu) ?? [];
-  return wordsOf(`${text} ${names.join(" ").replaceAll(/(?<=[a-z])(?=[A-Z])|_/gu, " ")}`);
+  const names = text.match(/\b\w*([a-z\d][A-Z]|_)\w*/gu) ?? [];
+  return wordsOf(`${text} ${names.join(" ").replaceAll(/(?<=[a-z\d])(?=[A-Z])|_/gu, " ")}`);
 }
+
+/** Joins each word to the next, so that "nextjs" matches "Next.js". @param {string} text @param {RegExp} pairs */
+const compoundsOf = (text, pairs) =>
+  [...text.matchAll(pairs)].map(([, first, next]) => `${first}${next}`.toLowerCase());
 
 /** @type {Set<string>} */
 const knownWords = new Set();
@@ -38,26 +46,29 @@ const frequencies = new Map();
 
 /** @param {Entry} entry */
 function addToIndex(entry) {
-  /** @param {string[]} words @param {number} weight */
-  const add = (words, weight) => {
-    for (const word of words) {
-      knownWords.add(word);
-      const term = termOf(word);
+  /** @param {string[]} words @param {string[]} compounds @param {number} weight */
+  const add = (words, compounds, weight) => {
+    for (const word of words) knownWords.add(word);
+    for (const term of [...words, ...compounds].map(termOf)) {
       const counts = frequencies.get(term) ?? new Map();
       frequencies.set(term, counts.set(entry, (counts.get(entry) ?? 0) + weight));
     }
   };
   const body = indexedWordsOf(entry.text);
-  add(body, 2 / (1 + Math.max(0.5, body.length / TYPICAL_WORDS)));
-  add(indexedWordsOf(entry.title), TITLE_WEIGHT);
-  add(indexedWordsOf(entry.keywords ?? entry.parent), CONTEXT_WEIGHT);
+  const context = entry.keywords ?? entry.parent;
+  add(body, compoundsOf(entry.text, LINKED_WORDS), 2 / (1 + Math.max(0.5, body.length / TYPICAL_WORDS)));
+  add(indexedWordsOf(entry.title), compoundsOf(entry.title, ADJACENT_WORDS), TITLE_WEIGHT);
+  add(indexedWordsOf(context), compoundsOf(context, ADJACENT_WORDS), CONTEXT_WEIGHT);
 }
 
-/** An unknown or rare word also matches as a prefix, because it may be unfinished, like "dedup". @param {string} term */
+/**
+ * A rare word, or one that no page spells this way, also matches as a prefix. It may be unfinished, like "dedup".
+ * @param {string} term
+ */
 function entriesWith(term) {
   const counts = new Map(frequencies.get(term));
-  if (counts.size > MAX_ENTRIES_OF_RARE_WORD) return counts;
   const completions = [...knownWords].filter((word) => word.startsWith(term)).map(termOf);
+  if (counts.size > MAX_ENTRIES_OF_RARE_WORD && completions.includes(term)) return counts;
   for (const completion of new Set(completions)) {
     for (const [entry, count] of frequencies.get(completion) ?? []) {
       counts.set(entry, Math.max(count, counts.get(entry) ?? 0));

@@ -53,6 +53,7 @@ export function apiEntries(router) {
       title: target.name,
       parent: target.parent?.getFriendlyFullName() ?? "",
       text: text
+        .replaceAll(/```.*?```/gsu, "")
         .replaceAll(/\{@link (.*?)\}|`/gu, "$1")
         .replaceAll("\n", " ")
         .replaceAll("<", "&lt;"),

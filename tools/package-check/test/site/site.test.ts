@@ -80,10 +80,30 @@ describe.skipIf(skipNote() !== "")(`the site in Chromium${skipNote()}`, () => {
     ["troublesh", "docs/troubleshooting.html"],
     ["troubleshooti", "docs/troubleshooting.html"],
     ["dedup", "docs/delivery-guarantees.html"],
+    ["oauth2", "docs/security.html"],
+    ["nextjs", "docs/runtimes.html"],
+    ["http2", "docs/server-sent-events.html"],
+    ["healthcheck endpoint", "docs/readiness.html"],
+    ["lambda", "docs/runtimes.html"],
+    ["replay from a timestamp", "docs/consumers.html"],
+    ["replay from a timestamp", "docs/readers.html"],
+    ["consumer lag", "docs/incident.html"],
     ["client.createWorker()", "classes/_pulsewire_client.PulsarClient.html"],
     ["PulsarClient", "classes/_pulsewire_client.PulsarClient.html"],
   ])("answers %j within the first three results", async (query, path) => {
     expect((await search(query)).slice(0, 3)).toContain(urlOf(path));
+  });
+
+  it("completes the start of a name that the manual also writes with a hyphen", async () => {
+    expect(await search("keepAlive")).toContain(urlOf("interfaces/_pulsewire_client.ClientSettings.html"));
+  });
+
+  it.each([
+    ["classes/_pulsewire_client.PulsarClient.html", "section.tsd-member:has(#createworker)", "client.createWorker({"],
+    ["functions/_pulsewire_nestjs.PulsarEvent.html", ".col-content", "@PulsarEvent(tickets"],
+  ])("shows the example before the parameters in %s", async (path, selector, code) => {
+    await page.goto(urlOf(path));
+    expect((await page.textContent(selector))?.split("Parameters")[0]).toContain(code);
   });
 
   it("has no search result with a broken link", async () => {
