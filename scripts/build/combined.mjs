@@ -13,7 +13,8 @@ import { buildTarballs } from "./tarballs.mjs";
 // Type checking would need every package's dev dependencies, and with isolatedDeclarations it does not affect the output.
 // Only bundles get source maps: one per module would double the number of files to install.
 const compilerFlags = ["--noCheck", "--sourceMap", "false", "--declarationMap", "false"];
-const internalImport = /(?<=\b(?:from |import |import\(|require\()")@pulsewire\/([^"]+)/g;
+// Leaves out the examples in doc comments, which users copy.
+const internalImport = /(?<=\b(?:from |import |import\(|require\()")(?=@pulsewire)(?<!^ *\* .*)@pulsewire\/([^"]+)/gm;
 
 process.chdir(repository);
 const { exports } = JSON.parse(readFileSync("package.json", "utf8"));

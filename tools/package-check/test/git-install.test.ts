@@ -40,6 +40,11 @@ describe("in an empty project", () => {
 
   it("runs every pulsewire command", () => expectWorkingCommands(project));
 
+  it("keeps the package names in the examples that an editor shows", () => {
+    const types = readFileSync(join(installed, "dist/express/dist/esm/create-pulsar.d.ts"), "utf8");
+    expect(types).toContain('* import { createPulsar } from "@pulsewire/express";');
+  });
+
   it("installs no optional peer, build tool, source or install script", () => {
     const locked = lockedPackages(project);
     const names = [
