@@ -140,6 +140,8 @@ describe.skipIf(skipNote() !== "")(`the site in Chromium${skipNote()}`, () => {
       await page.goto(urlOf(path));
       await page.locator("h1").waitFor();
       expect.soft(await page.evaluate(() => document.body.scrollWidth), path).toBeLessThanOrEqual(390);
+      // This page teaches how to write the steps.
+      if (path.endsWith("conventions.html")) continue;
       expect.soft(await page.textContent(".col-content"), path).not.toContain("<!-- test");
     }
   });
