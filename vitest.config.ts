@@ -137,6 +137,8 @@ const tutorial = ["test/{tutorial,live-data}.test.ts"];
 const installs = { globalSetup, testTimeout: 300_000 };
 
 export default defineConfig({
+  // Each run starts with a build, whose output must not start another run.
+  server: { watch: { ignored: ["**/dist/**", "**/dist.*/**"] } },
   test: {
     tags,
     sequence: { sequencer: LongestFirst },
