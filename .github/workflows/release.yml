@@ -3,10 +3,6 @@ name: release
 # Publishing to npm is a person's decision, so no push, tag or schedule starts this workflow.
 on:
   workflow_dispatch:
-    inputs:
-      version:
-        description: The version to publish to npm. It must match package.json.
-        required: true
 
 permissions:
   contents: read
@@ -24,12 +20,11 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: "24"
-      - name: Check the version
-        env:
-          REQUESTED: ${{ inputs.version }}
+      # Later commits on main have the same version as the last release.
+      - name: Check that this is a release's tag
         run: |
-          version="$(node -p 'require("./package.json").version')"
-          if [ "$REQUESTED" != "$version" ]; then echo "this commit has version $version" >&2; exit 1; fi
+          tag="v$(node -p 'require("./package.json").version')"
+          if [ "$GITHUB_REF" != "refs/tags/$tag" ]; then echo "start this workflow on the tag $tag" >&2; exit 1; fi
       - name: Install the pinned pnpm
         run: node scripts/pnpm.mjs --print-path >> "$GITHUB_PATH"
       - run: pnpm install --frozen-lockfile

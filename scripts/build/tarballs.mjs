@@ -1,7 +1,7 @@
 // Packs the scoped packages for `pulsewire add`, which copies the tarballs into a project.
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { create } from "tar";
@@ -52,10 +52,10 @@ export function buildTarballs(target, builtFolder) {
  */
 export function describeBuild(root) {
   const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  // Without --git-dir, git could find a parent folder's repository.
+  const { status, stdout } = spawnSync("git", ["--git-dir=.git", "rev-parse", "HEAD"], { cwd: root, encoding: "utf8" });
   // npm downloads a GitHub repository as an archive without .git. `git archive` writes the commit into this file.
-  const commit = existsSync(join(root, ".git"))
-    ? execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" })
-    : readFileSync(join(root, "scripts/build/archived-commit.txt"), "utf8");
+  const commit = status === 0 ? stdout : readFileSync(join(root, "scripts/build/archived-commit.txt"), "utf8");
   return { version, commit: /^[0-9a-f]{40,}/.exec(commit)?.[0] };
 }
 

@@ -1,7 +1,7 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { describeInstall, installedBuild } from "../add/build-record.mjs";
 import { findProject } from "../add/project.mjs";
@@ -23,6 +23,21 @@ it("gives every published package the same version", () => {
   expect(new Set(publishedPackages().map((each) => each.version))).toEqual(new Set([version]));
 });
 
+it("sets a new version in every published package and in the client", () => {
+  const manifests = [
+    "package.json",
+    ...publishedPackages().map((each) => relative(repository, `${each.folder}/package.json`)),
+  ];
+  const files = [...manifests, "packages/client/src/util/client-version.ts"];
+  for (const path of [...files, "scripts"]) cpSync(join(repository, path), join(folder, path), { recursive: true });
+  const setVersion = (value: string) =>
+    spawnSync(process.execPath, ["scripts/release/set-version.mjs", value], { cwd: folder });
+  expect(setVersion("v9.8.7").status).toBe(1);
+  expect(setVersion("9.8.7").status).toBe(0);
+  for (const file of files)
+    expect(readFileSync(join(folder, file), "utf8")).toBe(read(file).replace(`"${version}"`, '"9.8.7"'));
+});
+
 it("publishes only when someone starts the release workflow", () => {
   const [, triggers = ""] = /^on:\n((?: .*\n)+)/mu.exec(read(".github/workflows/release.yml")) ?? [];
   expect(triggers.match(/(?<=^ {2})\w+/gmu)).toEqual(["workflow_dispatch"]);
@@ -37,6 +52,8 @@ it("finds the commit in a clone and in an archive, but not in a parent folder's 
   const git = (...args: string[]) =>
     execFileSync("git", [...settings.flatMap((setting) => ["-c", setting]), ...args], { cwd: folder });
   git("init", "--quiet");
+  expect(describeBuild(folder)).toEqual({ version, commit: undefined });
+
   git("add", "--all");
   git("commit", "--quiet", "--message=First");
   const commit = git("rev-parse", "HEAD").toString().trim();

@@ -295,7 +295,7 @@ it("accepts every `add` command in the docs", async () => {
     .split("\n")
     .map((page) => read(repository, page))
     .join("\n");
-  const commands = new Set(text.match(/(?<=^npx -y git\+\S+ add)[^#\n]*/gmu));
+  const commands = new Set(text.match(/(?<=^npx -y git\+\S+ add)[^#\n]*|(?<=`add )[^`\n]+(?=`)/gmu));
   expect(commands.size).toBeGreaterThan(2);
   expect(text).not.toMatch(/^npx git|(from |require\()"pulsewire[/"]/mu);
   // The arguments are checked before the help is printed.

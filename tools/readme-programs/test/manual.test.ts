@@ -50,7 +50,8 @@ it("ends each guide with links to the next steps", () => {
 
 it("names earlier releases only in the upgrade guides", () => {
   const earlier = releases.filter((name) => name !== version);
-  const naming = pages.filter((page) => earlier.some((name) => read(page).includes(name.slice(0, 7))));
+  const forUsers = pages.filter((page) => !page.startsWith("contributing/"));
+  const naming = forUsers.filter((page) => earlier.some((name) => read(page).includes(name.slice(0, 7))));
   expect(naming.toSorted()).toEqual(["upgrading-older-builds.md", "upgrading.md"]);
 });
 

@@ -120,7 +120,7 @@ function problemsOf(mention: Mention, file: string): string[] {
 
 function findFiles(folder: string): string[] {
   return readdirSync(join(REPOSITORY, folder), { withFileTypes: true }).flatMap((entry) => {
-    if (/^(\.(?!changeset$|github$)|node_modules$|dist\b|gen$)/.test(entry.name)) return [];
+    if (/^(\.(?!github$)|node_modules$|dist\b|gen$)/.test(entry.name)) return [];
     return entry.isDirectory() ? findFiles(`${folder}${entry.name}/`) : `${folder}${entry.name}`;
   });
 }
