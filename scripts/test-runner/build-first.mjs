@@ -1,6 +1,7 @@
 // Rebuilds changed packages before each run of Vitest. Tests import other packages from `dist/`, so they could otherwise
 // pass on code that has since been edited.
 import { spawnSync } from "node:child_process";
+import { writeSync } from "node:fs";
 import { dirname, relative } from "node:path";
 import { childEnvironment } from "../lib/child-environment.mjs";
 import { log } from "../lib/progress.mjs";
@@ -71,7 +72,8 @@ async function build(root, testPaths) {
   const filters = folders.includes(undefined) ? [] : folders.map((folder) => `--filter=./${folder}`);
   const [node, ...args] = turbo("build", "--output-logs=errors-only", ...filters);
   const env = childEnvironment(process.env, await ensurePnpm(log));
-  log("building what changed ...");
+  // In a terminal, Vitest buffers process.stderr, and the build below blocks the flush.
+  writeSync(2, "building what changed ...\n");
   const { status, stdout, stderr } = spawnSync(node, args, { cwd: root, env, encoding: "utf8" });
   return status === 0 ? undefined : `${stdout}${stderr}`;
 }

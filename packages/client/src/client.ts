@@ -162,11 +162,16 @@ export class PulsarClient {
    *   subscriptionType: "Shared",
    *   schema: Schema.string,
    * });
-   * process.on("SIGTERM", () => client.close()); // ends the loop
+   * process.on("SIGTERM", () => client.close()); // unlike with a worker, does not wait for the loop's body
    *
    * for await (const message of consumer) {
-   *   console.log(`received ${message.value}`);
-   *   await consumer.acknowledge(message);
+   *   try {
+   *     console.log(`received ${message.value}`);
+   *     await consumer.acknowledge(message);
+   *   } catch (error) {
+   *     console.error(error);
+   *     consumer.negativeAcknowledge(message); // redelivers it later
+   *   }
    * }
    * ```
    */

@@ -200,6 +200,7 @@ export interface ExpressPulsar extends AsyncDisposable {
  *
  * const pulsar = createPulsar({ serviceUrl: "pulsar://localhost:6650" });
  * const app = express();
+ * // Anyone can call this route until you add your own middleware or `authorize`.
  * app.post("/tickets", express.json(), pulsar.publish({ topic: tickets }));
  * pulsar.gracefulShutdown(app.listen(3000));
  * ```

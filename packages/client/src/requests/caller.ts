@@ -71,7 +71,7 @@ export interface Caller extends AsyncDisposable {
  *
  * const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
  * const caller = createCaller({ client });
- * console.log(await caller.requestFrom(stock, "apples")); // a NestJS service replies
+ * console.log(await caller.requestFrom(stock, "apples")); // needs a running NestJS handler for `stock`
  * await caller.close();
  * await client.close();
  * ```
