@@ -150,6 +150,38 @@ describe.each(Object.entries(READERS))("a field that is missing, in %s", (_, rea
   });
 });
 
+describe.each(Object.entries(ORDERS))("the cost of missing fields with %s", (_, validator) => {
+  const json = (count: number): string => `{"id":1,"lines":[${Array(count).fill('{"count":1}')}]}`;
+  const parse = (maxValidationBytes: number, text: string) =>
+    defineTopic({ name: "t", validator: validator as z.ZodType, maxValidationBytes }).parse(text);
+
+  it("is limited to a quarter of maxValidationBytes, beyond which they stay missing", () => {
+    const missing = { issues: expect.arrayContaining([expect.objectContaining({ path: ["note"] })]) };
+    expect(() => parse(2_000_000, json(1000))).toThrow(expect.objectContaining(missing));
+    for (const limit of [5_000_000, Number.POSITIVE_INFINITY])
+      expect(parse(limit, json(1000))).toMatchObject({ note: null, lines: Array(1000).fill({ sku: null }) });
+  });
+});
+
+it("counts the long keys in the paths of missing fields", () => {
+  const validator = z.record(z.string(), z.array(z.object({ sku: z.string().nullable() })));
+  const topic = defineTopic({ name: "t", validator, maxValidationBytes: 1_000_000 });
+  const json = (key: string): string => `{"${key}":[${Array(100).fill("{}")}]}`;
+  expect(topic.parse(json("k"))).toEqual({ k: Array(100).fill({ sku: null }) });
+  expect(() => topic.parse(json("k".repeat(5000)))).toThrow("sku");
+});
+
+it("validates only once more if every missing field refuses null", () => {
+  let runs = 0;
+  const validator = v.lazy((input) => {
+    if (input !== undefined) runs++;
+    return v.object({ id: v.number(), name: v.string() });
+  });
+  const topic = defineTopic({ name: "t", validator, avroDefinition: false });
+  expect(() => topic.parse("{}")).toThrow("id");
+  expect(runs).toBe(2);
+});
+
 it("lets whenMissing fill a nullable field first", () => {
   const validator = z.object({ amount: z.int().nullable(), note: z.string().nullable() });
   const topic = defineTopic({ name: "t", validator, whenMissing: { amount: (stored) => stored.cents } });

@@ -1,5 +1,6 @@
 // Reads a missing nullable field as null, because Java omits a field that is null. Standard Schema does not say which
 // fields allow null, so this sets the missing fields to null and validates again.
+import { issueBytesOf } from "./cost/validation-limit.ts";
 import { isContainer } from "./fields.ts";
 import { pathOf, type ValidationIssue } from "./issues.ts";
 import { probe } from "./optional-nulls.ts";
@@ -11,22 +12,35 @@ type Path = readonly (string | number)[];
 /** Limits the attempts for one value. It may need many, because ArkType reports one field at a time inside a union. */
 const MAX_ROUNDS = 32;
 
+/** The search holds the issues of up to four validations at once, so each gets this share of the validation limit. */
+const LIMIT_SHARE = 1 / 4;
+/** Estimated heap bytes of one step in a path, without the characters of its key. */
+const PATH_STEP_BYTES = 16;
+
 /** The parser's callbacks for one stored value. */
 export interface Reading {
   /** Returns a new copy of the stored value. */
   readonly parse: () => unknown;
   /** Validates a value without repairing it. */
   readonly check: (value: unknown) => unknown;
-  /** Validates and repairs the value that its argument returns. */
-  readonly read: (parse: () => unknown) => ValidationResult;
+  /** Validates the value that `parse` returns, and repairs it unless `skipsRepair` returns true for its issues. */
+  readonly read: (
+    parse: () => unknown,
+    skipsRepair: (issues: readonly ValidationIssue[]) => boolean,
+  ) => ValidationResult;
   /** Whether an issue names a field that is known to refuse null. Null is not tried in such a field. */
   readonly refusesNull: (issue: ValidationIssue) => boolean;
+  /** The validation limit for this value. */
+  readonly limitBytes: number;
 }
 
-/** Reads an invalid value again, with null in each missing field that allows it. */
+/**
+ * Reads an invalid value again, with null in each missing field that allows it. Returns the first failure if its issues
+ * are too large to search.
+ */
 export function withMissingNulls(
   failure: ValidationResult,
-  { parse, check, read, refusesNull }: Reading,
+  { parse, check, read, refusesNull, limitBytes }: Reading,
 ): ValidationResult {
   if (failure.issues?.every(refusesNull) !== false) return failure;
   const stored = parse();
@@ -41,7 +55,9 @@ export function withMissingNulls(
   /** Adds the missing fields to `nulls`, and removes those that refuse or coerce null. Returns whether any changed. */
   const adjust = (result: ValidationResult): boolean => {
     const [triedCount, nullCount] = [tried.size, nulls.size];
-    for (const path of missingPaths(result.issues?.filter((issue) => !refusesNull(issue)) ?? [], stored, rejected)) {
+    const issues = result.issues?.filter((issue) => !refusesNull(issue)) ?? [];
+    const maxBytes = limitBytes * LIMIT_SHARE - (result.issues ? issueBytesOf(result) : 0);
+    for (const path of missingPaths(issues, stored, rejected, maxBytes)) {
       const id = JSON.stringify(path);
       // A field that is reported again refuses null too. Without the null, the error reports it as missing.
       if (tried.has(id)) nulls.delete(id);
@@ -62,15 +78,22 @@ export function withMissingNulls(
    */
   const dropsRejected = (output: unknown): boolean =>
     rejected.some((path) => (valueAt(stored, path) ?? null) !== null && valueAt(output, path) === undefined);
+  /** Clears `nulls` and returns true if the validator has refused them all. A repair would then only cost time. */
+  const clearIfRefused = (issues: readonly ValidationIssue[]): boolean => {
+    const refused = new Set(issues.map((issue) => JSON.stringify(pathOf(issue))));
+    if ([...nulls.keys()].every((id) => refused.has(id))) nulls.clear();
+    return nulls.size === 0;
+  };
   try {
     let result = failure;
     for (let round = 0; round < MAX_ROUNDS; round++) {
       if (!adjust(result)) return result.issues || !dropsRejected(result.value) ? result : failure;
       if (nulls.size === 0) break;
-      result = read(() => parseWith(() => null));
+      result = read(() => parseWith(() => null), clearIfRefused);
+      if (nulls.size === 0) break;
     }
   } catch {
-    // A transform cannot handle null. The first failure describes the value as it is stored.
+    // The issues are too large, or a transform cannot handle null. The first failure describes the stored value.
   }
   return failure;
 }
@@ -79,14 +102,19 @@ export function withMissingNulls(
  * Returns the paths of the missing fields that issues name.
  *
  * @param rejected receives the paths of the stored values that an issue names, also in a branch of a union
+ * @throws RangeError if the paths would take more than `maxBytes`
  */
-function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejected: Path[]): Path[] {
+function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejected: Path[], maxBytes: number): Path[] {
+  let bytes = 0;
   // The branches of a recursive Zod union share their issues, so visiting each use would take exponential time.
   const unions = new Map<object, (Path | undefined)[]>();
 
   /** Returns the paths of the missing fields behind an issue. Undefined stands for any other cause. */
   function pathsOf(issue: DetailedIssue, base: Path): (Path | undefined)[] {
     const path = [...base, ...pathOf(issue)];
+    // Each path's id copies its keys, and a record's key can have any length.
+    for (const step of path) bytes += PATH_STEP_BYTES + 2 * `${step}`.length;
+    if (bytes > maxBytes) throw new RangeError("too many issues to search");
     const parent = valueAt(stored, path.slice(0, -1));
     const key = path.at(-1) ?? "__proto__";
     if (key !== "__proto__" && isContainer(parent) && !Array.isArray(parent) && !Object.hasOwn(parent, key))

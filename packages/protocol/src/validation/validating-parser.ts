@@ -2,7 +2,7 @@
 
 import { type JsonBigints, parseJson } from "../internal/json.ts";
 import { replaceInUnions } from "./arktype-unions.ts";
-import { TooCostlyError } from "./cost/validation-limit.ts";
+import { heldLimitOf, TooCostlyError } from "./cost/validation-limit.ts";
 import type { ValidationIssue } from "./issues.ts";
 import type { Planner } from "./json-plan.ts";
 import { withMissingNulls } from "./missing-nulls.ts";
@@ -104,17 +104,24 @@ export function validatingParser(
     return withMissingNulls(result, {
       parse,
       check,
-      read: (each) => read(each, true, whenMissing),
+      read: (each, skipsRepair) => read(each, true, whenMissing, skipsRepair),
       refusesNull: nonNullFields(validator),
+      limitBytes: heldLimitOf(json.length, maxValidationBytes),
     });
   }
 
-  function read(parse: () => unknown, hasNull: boolean, whenMissing?: WhenMissing): ValidationResult {
+  function read(
+    parse: () => unknown,
+    hasNull: boolean,
+    whenMissing?: WhenMissing,
+    skipsRepair?: (issues: readonly ValidationIssue[]) => boolean,
+  ): ValidationResult {
     const input = parse();
     try {
       const stored = check(input);
       if (!stored.issues && !(hasNull && hasCoercedNull(input, stored.value))) return stored;
       const { issues = [] } = stored;
+      if (skipsRepair?.(issues)) return stored;
       const isRequired = requiredFields(validator);
       const isRequiredNull = (issue: ValidationIssue): boolean =>
         hasNull && !whenMissing && rejectedValue(issue, input) === null && isRequired(issue);

@@ -25,6 +25,24 @@ interface Validator<Result> {
   readonly "~standard": { readonly vendor?: string; readonly validate: (value: unknown) => Result };
 }
 
+/** The value under validation, and the estimated heap bytes of its issues so far. */
+interface Held {
+  value: unknown;
+  bytes: number;
+}
+
+const measuredBytes: WeakMap<object, number> = /* @__PURE__ */ new WeakMap();
+
+/** Returns the estimated heap bytes of a result's issues, or 0 if its value was not measured. */
+export function issueBytesOf(result: object): number {
+  return measuredBytes.get(result) ?? 0;
+}
+
+/** Returns the limit on the bytes of the issues held at once, for a value whose JSON has this length. */
+export function heldLimitOf(length: number, maxBytes: number | undefined): number {
+  return maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
+}
+
 /** Thrown when a value's issues exceed the limit. It has one issue, so that callers treat the value as invalid. */
 export class TooCostlyError extends InvalidValueError {}
 
@@ -43,26 +61,29 @@ export function validateWithinLimit<Result>(validator: Validator<Result>, value:
 
 function validateLarge<Result>(validator: Validator<Result>, value: unknown, maxBytes: number | undefined): Result {
   const standard = validator["~standard"];
-  const held: { value: unknown } = { value };
+  const held: Held = { value, bytes: 0 };
   const budget = budgetFor(held, maxBytes);
+  const isArkType = standard.vendor === "arktype";
   try {
-    if (standard.vendor !== "arktype") return runMetered(validator, budget, () => standard.validate(value));
-    const refusal = budget(weighArkTypeIssues(validator, value));
+    const refusal = isArkType && budget(weighArkTypeIssues(validator, value));
     if (refusal) throw refusal;
-    return standard.validate(value);
+    const result = isArkType ? standard.validate(value) : runMetered(validator, budget, () => standard.validate(value));
+    measuredBytes.set(Object(result), held.bytes);
+    return result;
   } finally {
     // V8 may keep the budget's closure for a while. Release the value, because the next one needs the memory.
     held.value = undefined;
   }
 }
 
-function budgetFor(held: { readonly value: unknown }, maxBytes: number | undefined): Budget {
+function budgetFor(held: Held, maxBytes: number | undefined): Budget {
   let length: number | undefined;
   return (heldBytes, totalBytes = heldBytes) => {
+    held.bytes = heldBytes;
     // The JSON length is only computed above the base limit, which few values reach.
     if (totalBytes <= (maxBytes ?? HELD.base)) return undefined;
     length ??= lengthOf(held.value);
-    const heldLimit = maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
+    const heldLimit = heldLimitOf(length, maxBytes);
     const totalLimit = Math.max(heldLimit, TOTAL.base + TOTAL.perCharacter * length);
     if (heldBytes <= heldLimit && totalBytes <= totalLimit) return undefined;
     const limit = heldBytes > heldLimit ? heldLimit : totalLimit;
