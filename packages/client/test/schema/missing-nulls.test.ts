@@ -182,6 +182,22 @@ it("validates only once more if every missing field refuses null", () => {
   expect(runs).toBe(2);
 });
 
+it("does not validate again for an ArkType field that is known to refuse null", () => {
+  let runs = 0;
+  const validator = type({ id: "number", name: type("string").narrow(() => ++runs > 0) });
+  expect(validator({ name: "a" })).toBeInstanceOf(type.errors);
+  const runsPerValidation = runs;
+  expect(() => defineTopic({ name: "t", validator, avroDefinition: false }).parse('{"name":"a"}')).toThrow("id");
+  expect(runs).toBe(2 * runsPerValidation);
+});
+
+it("keeps a null that a refinement only refuses until another field is repaired", () => {
+  const validator = z
+    .object({ reason: z.string().nullable(), cancelledAt: z.coerce.date().optional() })
+    .refine(({ reason, cancelledAt }) => !cancelledAt || reason !== null, { path: ["reason"] });
+  expect(defineTopic({ name: "t", validator }).parse('{"cancelledAt":null}')).toEqual({ reason: null });
+});
+
 it("lets whenMissing fill a nullable field first", () => {
   const validator = z.object({ amount: z.int().nullable(), note: z.string().nullable() });
   const topic = defineTopic({ name: "t", validator, whenMissing: { amount: (stored) => stored.cents } });

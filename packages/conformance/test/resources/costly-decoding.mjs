@@ -1,7 +1,8 @@
 // Decodes the worst values, and large ordinary ones, with the library that the argument names.
-import { deepEqual, match, ok, throws } from "node:assert/strict";
+import { deepEqual, equal, match, ok, throws } from "node:assert/strict";
 import { setImmediate } from "node:timers/promises";
 import { defineTopic } from "@pulsewire/protocol/topics";
+import { z } from "zod";
 import { DATE, FIELDS, LIBRARIES, nested } from "./costly-values.mjs";
 
 const { comment, filter, table } = LIBRARIES[process.argv[2]]();
@@ -42,6 +43,14 @@ try {
 } catch (error) {
   match(error.message, /maxValidationBytes/);
 }
+
+// A valid value with a missing nullable field, and many dates to restore below a long key.
+const dates = Array(4000).fill(`{${DATE}}`);
+const noted = z.object({
+  note: z.string().nullable(),
+  rows: z.record(z.string(), z.array(z.object({ at: z.date().transform((date) => date) }))),
+});
+equal(parse(noted, `{"rows":{"${"k".repeat(90_000)}":[${dates}]}}`).note, null);
 
 const dated = `${FIELDS}${DATE},`;
 for (const [validator, json] of [

@@ -4,7 +4,7 @@ import { issueBytesOf } from "./cost/validation-limit.ts";
 import { isContainer } from "./fields.ts";
 import { pathOf, type ValidationIssue } from "./issues.ts";
 import { probe } from "./optional-nulls.ts";
-import type { DetailedIssue } from "./revive-values.ts";
+import { type DetailedIssue, isTypeCheck } from "./revive-values.ts";
 import type { ValidationResult } from "./standard-schema.ts";
 
 type Path = readonly (string | number)[];
@@ -12,7 +12,7 @@ type Path = readonly (string | number)[];
 /** Limits the attempts for one value. It may need many, because ArkType reports one field at a time inside a union. */
 const MAX_ROUNDS = 32;
 
-/** The search holds the issues of up to four validations at once, so each gets this share of the validation limit. */
+/** The search holds the issues of up to four validations, so it stops once one exceeds this share of the limit. */
 const LIMIT_SHARE = 1 / 4;
 /** Estimated heap bytes of one step in a path, without the characters of its key. */
 const PATH_STEP_BYTES = 16;
@@ -56,7 +56,7 @@ export function withMissingNulls(
   const adjust = (result: ValidationResult): boolean => {
     const [triedCount, nullCount] = [tried.size, nulls.size];
     const issues = result.issues?.filter((issue) => !refusesNull(issue)) ?? [];
-    const maxBytes = limitBytes * LIMIT_SHARE - (result.issues ? issueBytesOf(result) : 0);
+    const maxBytes = limitBytes * LIMIT_SHARE - issueBytesOf(result);
     for (const path of missingPaths(issues, stored, rejected, maxBytes)) {
       const id = JSON.stringify(path);
       // A field that is reported again refuses null too. Without the null, the error reports it as missing.
@@ -78,10 +78,17 @@ export function withMissingNulls(
    */
   const dropsRejected = (output: unknown): boolean =>
     rejected.some((path) => (valueAt(stored, path) ?? null) !== null && valueAt(output, path) === undefined);
-  /** Clears `nulls` and returns true if the validator has refused them all. A repair would then only cost time. */
+  /** Clears `nulls` and returns true if a type check has refused each of them, which no repair can change. */
   const clearIfRefused = (issues: readonly ValidationIssue[]): boolean => {
-    const refused = new Set(issues.map((issue) => JSON.stringify(pathOf(issue))));
-    if ([...nulls.keys()].every((id) => refused.has(id))) nulls.clear();
+    // The paths of these issues are not counted against the limit, so they must not be kept or stringified.
+    const refusedKeys = new Map<unknown, Set<unknown>>();
+    const parentOf = (path: Path): unknown => valueAt(stored, path.slice(0, -1));
+    for (const path of nulls.values()) refusedKeys.set(parentOf(path), new Set());
+    for (const issue of issues.filter(isTypeCheck)) {
+      const path = pathOf(issue);
+      refusedKeys.get(parentOf(path))?.add(path.at(-1));
+    }
+    if ([...nulls.values()].every((path) => refusedKeys.get(parentOf(path))?.has(path.at(-1)))) nulls.clear();
     return nulls.size === 0;
   };
   try {
@@ -112,7 +119,7 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejecte
   /** Returns the paths of the missing fields behind an issue. Undefined stands for any other cause. */
   function pathsOf(issue: DetailedIssue, base: Path): (Path | undefined)[] {
     const path = [...base, ...pathOf(issue)];
-    // Each path's id copies its keys, and a record's key can have any length.
+    // Each path is later stringified, which copies its keys. A record's key can have any length.
     for (const step of path) bytes += PATH_STEP_BYTES + 2 * `${step}`.length;
     if (bytes > maxBytes) throw new RangeError("too many issues to search");
     const parent = valueAt(stored, path.slice(0, -1));

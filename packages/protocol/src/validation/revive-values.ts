@@ -85,18 +85,18 @@ export function replaceRejected(root: { value: unknown }, issues: readonly Detai
   return revivals.length > 0;
 }
 
-/**
- * Whether an issue reports a missing field, or a wrong type that {@link revive} cannot convert. Only the library's own
- * type checks count, because a refinement may reject one field because of another.
- */
+/** Whether an issue comes from the library's own type check. A refinement may reject one field because of another. */
+export function isTypeCheck({ kind, code = kind, issues, message }: DetailedIssue): boolean {
+  if (issues) return false;
+  return code === "invalid_type"
+    ? /^(?:Invalid input: expected|Expected \w+, received|Required$)/.test(message)
+    : /^(?:schema|domain|required)$/.test(`${code}`);
+}
+
+/** Whether a type check reports a missing field, or a wrong type that {@link revive} cannot convert. */
 export function isWrongType(issue: DetailedIssue, root: unknown): boolean {
-  const { kind, code = kind, issues } = issue;
-  const isTypeCheck =
-    code === "invalid_type"
-      ? /^(?:Invalid input: expected|Expected \w+, received|Required$)/.test(issue.message)
-      : /^(?:schema|domain|required)$/.test(`${code}`);
   // A rejected null does not count, because a preprocess step may have moved it from another field.
-  if (!isTypeCheck || issues || issue.message.endsWith("received null")) return false;
+  if (!isTypeCheck(issue) || issue.message.endsWith("received null")) return false;
   const value = rejectedValue(issue, root);
   return typeof value !== "object" && revive(value, expectedBy(issue)) === undefined;
 }
