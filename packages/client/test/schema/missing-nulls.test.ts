@@ -182,13 +182,12 @@ it("validates only once more if every missing field refuses null", () => {
   expect(runs).toBe(2);
 });
 
-it("does not validate again for an ArkType field that is known to refuse null", () => {
-  let runs = 0;
-  const validator = type({ id: "number", name: type("string").narrow(() => ++runs > 0) });
-  expect(validator({ name: "a" })).toBeInstanceOf(type.errors);
-  const runsPerValidation = runs;
-  expect(() => defineTopic({ name: "t", validator, avroDefinition: false }).parse('{"name":"a"}')).toThrow("id");
-  expect(runs).toBe(2 * runsPerValidation);
+it("finds a missing field inside an ArkType union, which reports its issue at the union's own field", () => {
+  const payment = type({ iban: "string", bic: "string | null" }).or({ card: "number" });
+  const topic = defineTopic({ name: "t", validator: type({ payment }), avroDefinition: false });
+  expect(topic.parse('{"payment":{"iban":"a","card":"none"}}')).toEqual({
+    payment: { iban: "a", bic: null, card: "none" },
+  });
 });
 
 it("keeps a null that a refinement only refuses until another field is repaired", () => {

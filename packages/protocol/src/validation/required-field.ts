@@ -24,18 +24,6 @@ const REQUIRED = /^(?:string|number|boolean|bigint|date|enum|picklist|array|obje
 
 /** Returns a function that tests whether an issue names a required field. If in doubt, that returns false. */
 export function requiredFields(validator: object): (issue: ValidationIssue) => boolean {
-  return fieldsWhere(validator, ({ isRequired }) => isRequired);
-}
-
-/** Like {@link requiredFields}, for fields that cannot be null either. */
-export function nonNullFields(validator: StandardValidator): (issue: ValidationIssue) => boolean {
-  if (validator["~standard"].vendor !== "arktype") return requiredFields(validator);
-  // Only in ArkType does a field that allows null count as required.
-  const allowsNull = (node: unknown): boolean => (node as ArkNode).allows(null);
-  return fieldsWhere(validator, ({ isRequired, schemas }) => isRequired && !schemas.some(allowsNull));
-}
-
-function fieldsWhere(validator: object, test: (position: Position) => boolean): (issue: ValidationIssue) => boolean {
   const root: Position = { schemas: [validator], isRequired: false, next: new Map() };
   return ({ path = [] }) => {
     let position = root;
@@ -45,12 +33,20 @@ function fieldsWhere(validator: object, test: (position: Position) => boolean): 
         const key = typeof name === "number" ? ITEM : name;
         position = position.next.get(key) ?? advance(position, key);
       }
-      return test(position);
     } catch {
-      // ArkType cannot give one element type for a tuple with morphs, and a predicate may throw on null.
+      // ArkType cannot give one element type for a tuple with morphs.
       return false;
     }
+    return position.isRequired;
   };
+}
+
+/**
+ * Like {@link requiredFields}, for fields that cannot be null either. Always false for ArkType, whose required fields
+ * may allow null.
+ */
+export function nonNullFields(validator: StandardValidator): (issue: ValidationIssue) => boolean {
+  return validator["~standard"].vendor === "arktype" ? () => false : requiredFields(validator);
 }
 
 function advance({ schemas, next }: Position, key: Key): Position {
