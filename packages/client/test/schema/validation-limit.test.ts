@@ -7,7 +7,7 @@ import {
   validateWithinLimit,
 } from "@pulsewire/protocol/internal";
 import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
-import { type } from "arktype";
+import { scope, type } from "arktype";
 import * as v from "valibot";
 import { describe, expect, it, vi } from "vitest";
 import { z } from "zod";
@@ -389,6 +389,14 @@ it.each([
 ])("reports JSON that is too deep for %s", (_, schema) => {
   expect(JSON.stringify(schema.decode(Buffer.from(chain(500))))).toBe(chain(500));
   expect(() => schema.decode(Buffer.from(chain(50_000)))).toThrow("nested too deeply");
+});
+
+it("does not run ArkType on a value that is too deep to estimate its issues", () => {
+  const { thread } = scope({ thread: { id: "string", replies: "thread[]" } }).export();
+  const validate = vi.fn(() => ({ issues: [] }));
+  const watched = Object.create(thread, { "~standard": { value: { vendor: "arktype", validate } } });
+  expect(() => validateWithinLimit(watched, JSON.parse(chain(50_000)), Number.MAX_VALUE)).toThrow("call stack");
+  expect(validate).not.toHaveBeenCalled();
 });
 
 it("leaves out a coerced null that a preprocess copies into another field", () => {

@@ -10,5 +10,9 @@ export function ownException(error: unknown): unknown {
 
 /** Whether the application's code threw an error. A stack overflow comes from a deeply nested value instead. */
 export function isOwnException(error: unknown): boolean {
-  return exceptions.has(Object(error)) && !(error instanceof RangeError && error.message.includes("call stack"));
+  return exceptions.has(Object(error)) && !isStackOverflow(error);
+}
+
+export function isStackOverflow(error: unknown): boolean {
+  return error instanceof RangeError && error.message.includes("call stack");
 }

@@ -2,6 +2,7 @@
 // in advance, to estimate the issues that it would collect.
 import { type ArkNode, branchesOf, fits, hasLiterals, nodeAt, type Structure } from "../arktype-nodes.ts";
 import { type Fields, isContainer } from "../fields.ts";
+import { isStackOverflow } from "../own-exceptions.ts";
 import { ISSUE_BYTES, STEP_BYTES } from "./budget.ts";
 
 /**
@@ -10,7 +11,11 @@ import { ISSUE_BYTES, STEP_BYTES } from "./budget.ts";
  */
 const MAX_SKIP_DEPTH = 3;
 
-/** Returns the estimated heap bytes of a value's issues. */
+/**
+ * Returns the estimated heap bytes of a value's issues.
+ *
+ * @throws RangeError if the value is nested too deeply for the call stack
+ */
 export function weighArkTypeIssues(validator: object, root: unknown): number {
   const arrays = new Map<ArkNode, readonly Structure[]>();
   const objects = new Map<ArkNode, readonly Structure[]>();
@@ -59,7 +64,9 @@ export function weighArkTypeIssues(validator: object, root: unknown): number {
 
   try {
     if (!(validator as ArkNode).allows(root)) visit(validator as ArkNode, root, ISSUE_BYTES, 0);
-  } catch {
+  } catch (error) {
+    // After a stack overflow the estimate is too low. ArkType might get deeper than this walk, and exhaust the heap.
+    if (isStackOverflow(error)) throw error;
     // Another ArkType version may have other internals, and a predicate may throw.
   }
   return total;
