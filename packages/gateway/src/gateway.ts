@@ -62,7 +62,8 @@ export interface CloseGatewayOptions {
  * const gateway = new WebSocketGateway({
  *   client: passCredentials({ serviceUrl: "pulsar://localhost:6650" }),
  *   allowTopics: ["notes"],
- *   authorize: (_request, { kind }) => kind === "reader", // a consumer could take a service's messages
+ *   // Only readers are allowed, because a consumer could take a service's messages.
+ *   authorize: ({ endpoint }) => (endpoint?.kind === "reader" ? undefined : { status: 403, reason: "Readers only" }),
  * });
  * const server = createServer((request, response) => gateway.handleRequest(request, response));
  * server.on("upgrade", (request, socket, head) => gateway.handleUpgrade(request, socket, head));

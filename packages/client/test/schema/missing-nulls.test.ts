@@ -151,9 +151,9 @@ describe.each(Object.entries(READERS))("a field that is missing, in %s", (_, rea
 });
 
 describe.each(Object.entries(ORDERS))("the cost of missing fields with %s", (_, validator) => {
-  const json = (count: number): string => `{"id":1,"lines":[${Array(count).fill('{"count":1}')}]}`;
+  const json = (count: number): string => `{"id":1,"lines":[${Array(count).fill('{"count":1}').join()}]}`;
   const parse = (maxValidationBytes: number, text: string) =>
-    defineTopic({ name: "t", validator: validator as z.ZodType, maxValidationBytes }).parse(text);
+    defineTopic({ name: "t", validator: validator as unknown as z.ZodType, maxValidationBytes }).parse(text);
 
   it("is limited to a quarter of maxValidationBytes, beyond which they stay missing", () => {
     const missing = { issues: expect.arrayContaining([expect.objectContaining({ path: ["note"] })]) };
@@ -166,7 +166,7 @@ describe.each(Object.entries(ORDERS))("the cost of missing fields with %s", (_, 
 it("counts the long keys in the paths of missing fields", () => {
   const validator = z.record(z.string(), z.array(z.object({ sku: z.string().nullable() })));
   const topic = defineTopic({ name: "t", validator, maxValidationBytes: 1_000_000 });
-  const json = (key: string): string => `{"${key}":[${Array(100).fill("{}")}]}`;
+  const json = (key: string): string => `{"${key}":[${Array(100).fill("{}").join()}]}`;
   expect(topic.parse(json("k"))).toEqual({ k: Array(100).fill({ sku: null }) });
   expect(() => topic.parse(json("k".repeat(5000)))).toThrow("sku");
 });

@@ -45,7 +45,7 @@ try {
 }
 
 // A valid value with a missing nullable field, and many dates to restore below a long key.
-const dates = Array(4000).fill(`{${DATE}}`);
+const dates = Array(4000).fill(`{${DATE}}`).join();
 const noted = z.object({
   note: z.string().nullable(),
   rows: z.record(z.string(), z.array(z.object({ at: z.date().transform((date) => date) }))),
