@@ -11,6 +11,8 @@ export interface JavaServiceOptions {
   readonly preStartProbe?: (signal: AbortSignal) => Promise<string | undefined>;
   /** Describes the unmet condition, or returns undefined once ready. Must not throw while the service is starting. */
   readonly readinessProbe: (signal: AbortSignal) => Promise<string | undefined>;
+  /** Reads the end of the log once the service is ready. If it returns true, the JVM is killed and started again. */
+  readonly needsRestart?: (log: string) => boolean;
   /** Time allowed for a graceful stop before the JVM is killed. */
   readonly graceMs: number;
   readonly startTimeoutMs: number;
@@ -54,7 +56,7 @@ export class JavaService {
   async start(wait: WaitOptions = {}): Promise<void> {
     const deadline = new Deadline(`${this.name} startup`, wait, this.#options.startTimeoutMs);
     await this.#enqueue(async () => {
-      if (this.#state.kind !== "running") await this.#start(deadline);
+      while (this.#state.kind !== "running") await this.#start(deadline);
     });
   }
 
@@ -95,6 +97,7 @@ export class JavaService {
     await turn;
   }
 
+  /** Leaves the service stopped if it needs a restart. */
   async #start(deadline: Deadline): Promise<void> {
     deadline.check();
     const { command } = this.#options;
@@ -109,6 +112,11 @@ export class JavaService {
       } catch (error) {
         await process.kill();
         throw error;
+      }
+      if (this.#options.needsRestart?.(await readFrom(this.logFile, logStart))) {
+        await process.kill();
+        this.#state = { kind: "stopped" };
+        return;
       }
       this.#state = { kind: "running", process };
       void process.exited.then(() => {

@@ -13,6 +13,7 @@ import { loggingXml } from "../broker-config/logging-xml.ts";
 import { type Settings, toPropertiesText } from "../broker-config/properties-text.ts";
 import type { Distribution } from "../prepare.ts";
 import { JavaService } from "../process/java-service.ts";
+import { hasBookieRegistrationLoop } from "../process/log-file.ts";
 import { createToken } from "../token.ts";
 
 export interface StandaloneServiceOptions {
@@ -84,6 +85,7 @@ export async function createStandaloneService(options: StandaloneServiceOptions)
       logFile: join(folder, "pulsar.log"),
     },
     readinessProbe: async (signal) => await probeBroker(probe, signal),
+    needsRestart: hasBookieRegistrationLoop,
     graceMs: 30_000,
     startTimeoutMs: 120_000,
   });
