@@ -11,8 +11,8 @@ export interface JavaServiceOptions {
   readonly preStartProbe?: (signal: AbortSignal) => Promise<string | undefined>;
   /** Describes the unmet condition, or returns undefined once ready. Must not throw while the service is starting. */
   readonly readinessProbe: (signal: AbortSignal) => Promise<string | undefined>;
-  /** Reads the end of the log once the service is ready. If it returns true, the JVM is killed and started again. */
-  readonly needsRestart?: (log: string) => boolean;
+  /** Called with the end of this start's log after each readiness probe. If it describes a fault, the JVM restarts. */
+  readonly findFault?: (log: string) => string | undefined;
   /** Time allowed for a graceful stop before the JVM is killed. */
   readonly graceMs: number;
   readonly startTimeoutMs: number;
@@ -20,6 +20,8 @@ export interface JavaServiceOptions {
 
 /** A starting service may accept a probe and never respond, so probes time out and are retried. */
 const PROBE_TIMEOUT_MS = 5_000;
+/** A fault that appears in this many starts in a row is unlikely to go away. */
+const MAX_STARTS = 10;
 
 type State =
   | { readonly kind: "stopped" }
@@ -35,6 +37,8 @@ export class JavaService {
   #state: State = { kind: "stopped" };
   /** Tail of the queue that serializes starts and stops. */
   #last: Promise<unknown> = Promise.resolve();
+  /** Counts the calls of `kill`, so that a start can tell that it must not try again. */
+  #kills = 0;
 
   constructor(options: JavaServiceOptions) {
     this.#options = options;
@@ -56,7 +60,15 @@ export class JavaService {
   async start(wait: WaitOptions = {}): Promise<void> {
     const deadline = new Deadline(`${this.name} startup`, wait, this.#options.startTimeoutMs);
     await this.#enqueue(async () => {
-      while (this.#state.kind !== "running") await this.#start(deadline);
+      const kills = this.#kills;
+      for (let starts = 1; this.#state.kind !== "running"; starts++) {
+        const fault = await this.#start(deadline);
+        if (fault === undefined) return;
+        if (this.#kills !== kills) throw new ServiceStartError(`${this.name} was killed during startup.`, false);
+        if (starts === MAX_STARTS || deadline.isExpired) {
+          throw new ServiceStartError(`${this.name} failed in ${starts} starts: ${fault}. Log: ${this.logFile}`, false);
+        }
+      }
     });
   }
 
@@ -73,6 +85,7 @@ export class JavaService {
 
   /** Sends SIGKILL. A start in progress fails. */
   async kill(): Promise<void> {
+    this.#kills += 1;
     if (this.#state.kind !== "stopped") await this.#state.process?.kill();
     await this.#enqueue(async () => {
       if (this.#state.kind === "running") await this.#state.process.kill();
@@ -97,8 +110,8 @@ export class JavaService {
     await turn;
   }
 
-  /** Leaves the service stopped if it needs a restart. */
-  async #start(deadline: Deadline): Promise<void> {
+  /** If the log shows a fault, kills the JVM and resolves with the fault's description. */
+  async #start(deadline: Deadline): Promise<string | undefined> {
     deadline.check();
     const { command } = this.#options;
     const logStart = await fileSize(command.logFile);
@@ -107,21 +120,23 @@ export class JavaService {
       await this.#waitForPreconditions(deadline);
       const process = await JavaProcess.start(command);
       this.#state = { kind: "starting", process };
+      let fault: string | undefined;
       try {
-        await this.#waitUntilReady(process, deadline, logStart);
+        fault = await this.#waitUntilReady(process, deadline, logStart);
       } catch (error) {
         await process.kill();
         throw error;
       }
-      if (this.#options.needsRestart?.(await readFrom(this.logFile, logStart))) {
+      if (fault !== undefined) {
         await process.kill();
         this.#state = { kind: "stopped" };
-        return;
+        return fault;
       }
       this.#state = { kind: "running", process };
       void process.exited.then(() => {
         if (this.#state.kind === "running" && this.#state.process === process) this.#state = { kind: "stopped" };
       });
+      return undefined;
     } catch (error) {
       this.#state = { kind: "stopped" };
       throw error;
@@ -137,7 +152,8 @@ export class JavaService {
     }
   }
 
-  async #waitUntilReady(process: JavaProcess, deadline: Deadline, logStart: number): Promise<void> {
+  /** Resolves early with a fault that the log shows, because such a service may take a minute to become ready. */
+  async #waitUntilReady(process: JavaProcess, deadline: Deadline, logStart: number): Promise<string | undefined> {
     let missing: string | undefined = "its JVM to start";
     const logTail = async (): Promise<string> => await readFrom(this.logFile, logStart);
     const explain = (log: string): string =>
@@ -154,7 +170,8 @@ export class JavaService {
       }
       if (deadline.isExpired) throw deadline.error(explain(await logTail()));
       missing = await this.#options.readinessProbe(probeSignal(deadline));
-      if (missing === undefined) return;
+      const fault = this.#options.findFault?.(await logTail());
+      if (missing === undefined || fault !== undefined) return fault;
       await Promise.race([process.exited, deadline.pause(50).catch(() => undefined)]);
     }
   }
@@ -164,7 +181,7 @@ function probeSignal(deadline: Deadline): AbortSignal {
   return withTimeout(deadline.signal, PROBE_TIMEOUT_MS);
 }
 
-/** A service exited before it was ready. */
+/** A service exited before it was ready, or every start had a fault. */
 export class ServiceStartError extends LauncherError {
   /** Whether the log shows a port conflict, in which case another port may work. */
   readonly isPortConflict: boolean;

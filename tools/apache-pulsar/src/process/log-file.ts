@@ -42,8 +42,9 @@ export function hasPortConflict(log: string): boolean {
 }
 
 /**
- * Checks a standalone's log for a bookie that keeps registering. After a crash, Apache Pulsar 4.0.7 sometimes deletes and
- * recreates the registration until the JVM exits. New topics then fail at random with "Not enough non-faulty bookies".
+ * Checks a standalone's log for a bookie that keeps losing its registration. After a crash, Apache Pulsar 4.0.7
+ * sometimes deletes and recreates the registration until the JVM exits. New topics then fail at random with "Not enough
+ * non-faulty bookies".
  */
 export function hasBookieRegistrationLoop(log: string): boolean {
   return (log.match(/Lock on resource \/ledgers\/available\/\S+ was invalidated/gu)?.length ?? 0) > 1;

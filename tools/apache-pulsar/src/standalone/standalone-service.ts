@@ -85,7 +85,7 @@ export async function createStandaloneService(options: StandaloneServiceOptions)
       logFile: join(folder, "pulsar.log"),
     },
     readinessProbe: async (signal) => await probeBroker(probe, signal),
-    needsRestart: hasBookieRegistrationLoop,
+    findFault: (log) => (hasBookieRegistrationLoop(log) ? "the bookie keeps losing its registration" : undefined),
     graceMs: 30_000,
     startTimeoutMs: 120_000,
   });
