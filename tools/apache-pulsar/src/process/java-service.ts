@@ -65,9 +65,9 @@ export class JavaService {
         const fault = await this.#start(deadline);
         if (fault === undefined) return;
         if (this.#kills !== kills) throw new ServiceStartError(`${this.name} was killed during startup.`, false);
-        if (starts === MAX_STARTS || deadline.isExpired) {
-          throw new ServiceStartError(`${this.name} failed in ${starts} starts: ${fault}. Log: ${this.logFile}`, false);
-        }
+        const failure = `${this.name} failed in ${starts} starts: ${fault}. Log: ${this.logFile}`;
+        if (deadline.isExpired) throw deadline.error(failure);
+        if (starts === MAX_STARTS) throw new ServiceStartError(failure, false);
       }
     });
   }

@@ -76,6 +76,15 @@ describe.skipIf(process.platform === "win32")("a fault in the log of a start", (
     expect(service.state).toBe("stopped");
   });
 
+  it("does not hide the caller's abort", async () => {
+    const controller = new AbortController();
+    const { service } = await createService(() => {
+      controller.abort();
+      return "a fault";
+    });
+    await expect(service.start({ signal: controller.signal })).rejects.toMatchObject({ code: "ABORTED" });
+  });
+
   it("does not restart a service that was killed meanwhile", async () => {
     const { service, pids } = await createService(() => {
       void service.kill();
