@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { CallOptions } from "@pulsewire/client";
 import type { Context } from "./context.ts";
 import type { Reasons } from "./ledger.ts";
@@ -40,9 +41,12 @@ export class Calls {
     this.#abort = { ...step };
   }
 
-  /** Names the unsettled calls on one client. */
-  pendingOn(owner: object): string[] {
-    return [...this.#pending].filter((call) => call.owner === owner).map(({ name }) => name);
+  /** Names the unsettled calls on one client that do not settle in the next turn of the event loop either. */
+  async stillPendingOn(owner: object): Promise<string[]> {
+    const pending = [...this.#pending].filter((call) => call.owner === owner);
+    // A receive after close() rejects in that turn. Another may start meanwhile, and has not had its turn.
+    if (pending.length > 0) await nextTurn();
+    return pending.filter((call) => this.#pending.has(call)).map(({ name }) => name);
   }
 
   /** Like {@link watch}, for a call that takes a signal. It must settle as soon as that aborts. */

@@ -127,9 +127,9 @@ export class Service {
     await sleep(1);
     const left = [
       ...[...this.#timers.values()].map(({ ms }) => `a timer of ${ms} ms`),
-      ...calls.pendingOn(this),
       ...(environment.simulation?.countSocketsTo(this.#serviceUrl) ? ["a socket"] : []),
       ...(environment.simulation?.countJobs() ? ["a compression job"] : []),
+      ...(await calls.stillPendingOn(this)),
     ];
     ok(left.length === 0, `left after close(): ${left.join(", ")}`);
   }
