@@ -1,4 +1,5 @@
 import type { PulsarClient, Reader, ReaderOptions } from "@pulsewire/client";
+import { ENCODED } from "@pulsewire/client/internal";
 import { partsOf } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { RequestHandler, Response } from "express";
@@ -36,8 +37,8 @@ export function createMiddleware({ client, availability, producers, pending, log
   return (request, response, next) => {
     const publish: RequestPulsar["publish"] = async (given, input, message, options) => {
       const topic = resolve(given);
-      const send = (value: unknown, payload: Uint8Array | null): Promise<PublishResult> =>
-        pending.hold(request, () => producers.publisher.publish(topic, value, message, options), payload?.length);
+      const send = (value: unknown, payload: Uint8Array | null, fields = message): Promise<PublishResult> =>
+        pending.hold(request, () => producers.publisher.publish(topic, value, fields, options), payload?.length);
       const schema = partsOf(topic)?.schema;
       // Also for a null value, which would otherwise overtake earlier messages.
       if (schema?.load !== undefined) await schema.load();
@@ -46,8 +47,8 @@ export function createMiddleware({ client, availability, producers, pending, log
         return send(payload, payload);
       }
       requireExact(input, request);
-      const { value, payload } = definedValue(topic, input);
-      return send(value, payload);
+      const { value, payload, encoded } = definedValue(topic, input);
+      return send(value, payload, { ...message, ...(encoded && { [ENCODED]: encoded }) });
     };
     const reader: RequestPulsar["reader"] = (options) =>
       openReader(options, response, { client, availability }).catch(report);

@@ -21,7 +21,8 @@ export function withDefinedKey<T>(
   // In a received message that is passed on, these are getters, which spreading skips.
   const { value, properties, eventTime } = message;
   let encoded = value === null ? undefined : encodedWith(schema, message);
-  if (value !== null && encoded === undefined) {
+  const hasOtherKey = message.key !== undefined && message.key !== encoded?.key;
+  if (value !== null && (encoded === undefined || hasOtherKey)) {
     try {
       const { payload, key } = definition.encodeWithKey(schema, value, message.key);
       encoded = { schema, value, payload, key };

@@ -9,6 +9,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
+import { exposingValidator } from "./publishing/exposed-validator.ts";
 import type { Schema } from "./schema.ts";
 import { acceptingAnySchema } from "./untyped-topic.ts";
 
@@ -25,13 +26,11 @@ export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
   if (validator === undefined) return parts.schema;
   let schema = schemas.get(parts);
   if (schema === undefined) {
+    const validation = { validator, maxValidationBytes };
     schema =
       avroDefinition === false
-        ? acceptingAnySchema(unregisteredSchema({ validator, maxValidationBytes }, planOf, whenMissing))
-        : jsonSchema(
-            { validator, maxValidationBytes, definition: avroDefinition as JsonSchemaOptions["definition"] },
-            whenMissing,
-          );
+        ? acceptingAnySchema(exposingValidator(unregisteredSchema(validation, planOf, whenMissing), { validation }))
+        : jsonSchema({ ...validation, definition: avroDefinition as JsonSchemaOptions["definition"] }, whenMissing);
     schemas.set(parts, schema);
   }
   return schema;

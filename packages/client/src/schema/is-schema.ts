@@ -22,3 +22,13 @@ export function readSchemaOption<T>(options: BaseOptionReader, fallback: Schema<
   options.reject("schema", expectedSchema(given));
   return fallback;
 }
+
+/** Also true for `Schema.json({ validator })` as a definition's `schema`. */
+export function hasValidator(schema: { readonly encode: object }): boolean {
+  return "withOutput" in schema.encode;
+}
+
+/** A schema with a validator writes JSON even if it registers nothing. */
+export function isJsonSchema(schema: Pick<Schema<unknown>, "info"> & { readonly encode: object }): boolean {
+  return schema.info?.type === "JSON" || hasValidator(schema);
+}

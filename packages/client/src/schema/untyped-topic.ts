@@ -1,7 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
-import type { ValidatingEncode } from "@pulsewire/protocol/internal";
 import { TOPIC_WITHOUT_SCHEMA } from "../connection/refusals.ts";
 import { hasCode } from "../util/has-code.ts";
+import { hasValidator } from "./is-schema.ts";
 import { requestAfterRejection } from "./request-after-rejection.ts";
 import type { Schema } from "./schema.ts";
 
@@ -28,7 +28,7 @@ export class UntypedTopicFallback {
   #isUntyped = false;
 
   wrap<T, R>(schema: Schema<T>, subscribe: Subscribe<R>): Subscribe<R> {
-    if ((schema.encode as ValidatingEncode).withOutput === undefined) return subscribe;
+    if (!hasValidator(schema)) return subscribe;
     if (this.#isUntyped) return () => subscribe(undefined);
     return (info) =>
       subscribe(info).catch((error: unknown) => {

@@ -38,12 +38,3 @@ export function sharingKeyOf(topic: RouteTopic): string {
 export function schemaOf(topics: readonly RouteTopic[]): Schema<unknown> | undefined {
   return applyDefinition<{ topics: unknown; schema?: Schema<unknown> }>("route options", { topics }).schema;
 }
-
-/** A schema with a validator writes JSON even if it registers nothing. */
-export function isJsonSchema(schema: Pick<Schema<unknown>, "info"> & { readonly encode: object }): boolean {
-  return schema.info?.type === "JSON" || hasValidator(schema);
-}
-
-export function hasValidator(schema: { readonly encode: object }): boolean {
-  return "withOutput" in schema.encode;
-}

@@ -1,7 +1,7 @@
 import { STATUS_CODES } from "node:http";
+import { toJsonText } from "@pulsewire/client/internal";
 import type { ErrorRequestHandler, NextFunction, Request, RequestHandler, Response } from "express";
 import type { HttpProblem } from "./http-problem.ts";
-import { toJsonText } from "./json-text.ts";
 import { problemOf } from "./problem-of.ts";
 import type { Origin, RouteLog } from "./route-log.ts";
 

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import type { Schema, SchemaType } from "@pulsewire/client";
+import { isJsonSchema } from "@pulsewire/client/internal";
 import type { Request } from "express";
-import { isJsonSchema } from "../broker/route-topic.ts";
 import { withUtf8 } from "../http/charset.ts";
 import { isObject } from "../option-reader.ts";
 import { knownBytes } from "./raw-body.ts";

@@ -1,9 +1,9 @@
+import { findLeaf } from "@pulsewire/client/internal";
 import { InvalidValueError, parseJson } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler } from "express";
 import { utf8Json } from "../http/charset.ts";
 import { sendProblem } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
-import { findLeaf } from "./find-leaf.ts";
 import { keepText } from "./raw-body.ts";
 import { nestedTooDeeply, schemaMismatch } from "./validation.ts";
 

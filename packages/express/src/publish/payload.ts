@@ -1,6 +1,6 @@
 import type { Schema } from "@pulsewire/client";
+import { toJsonText } from "@pulsewire/client/internal";
 import { HttpProblem } from "../http/http-problem.ts";
-import { toJsonText } from "../http/json-text.ts";
 import { nestedTooDeeply, schemaMismatch } from "./validation.ts";
 
 /** Passes bytes and strings through, and encodes the rest as JSON. @throws HttpProblem 422 if not serializable */

@@ -1,11 +1,11 @@
 import { InvalidConfigurationError, type Logger } from "@pulsewire/client";
-import { ENCODED } from "@pulsewire/client/internal";
+import { ENCODED, hasValidator, isJsonSchema } from "@pulsewire/client/internal";
 import { invalidOption, partsOf, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import { fixedTopicsOf, knownTopics, originOf, topicChooser } from "../broker/chosen-topic.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { Publisher, PublishResult } from "../broker/publisher.ts";
-import { hasValidator, isJsonSchema, type RouteTopic } from "../broker/route-topic.ts";
+import type { RouteTopic } from "../broker/route-topic.ts";
 import type { RouteChecks } from "../health/route-checks.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { utf8Json } from "../http/charset.ts";
@@ -26,6 +26,7 @@ import { encodeValue, toPayload } from "./payload.ts";
 import { type PublishOptions, type ResolvedPublishOptions, resolvePublishOptions } from "./publish-options.ts";
 import { knownBytes, rawBody } from "./raw-body.ts";
 import { parsedBody } from "./request-body.ts";
+import { callBody } from "./unread-body.ts";
 import { validated } from "./validation.ts";
 import { Verification } from "./verification.ts";
 
@@ -169,7 +170,7 @@ class PublishRoute {
     const { body, validate, invalidStatus, maxBytes } = this.#options;
     const { callbacks, logger } = this.#parts;
     let value: unknown;
-    if (typeof body === "function") value = await callbacks.wait("body", body(request), request);
+    if (typeof body === "function") value = await callbacks.wait("body", callBody(body, request), request);
     else value = body === "raw" ? rawBody(request) : parsedBody(request);
     if (body === "json" && mayBeRounded(request)) warnOnce(logger, "PULSEWIRE_ROUNDED_INTEGER", ROUNDED);
     if (typeof topic !== "string") requireExact(value, request);

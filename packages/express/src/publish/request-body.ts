@@ -7,14 +7,21 @@ const HINT =
 
 /** @throws HttpProblem 400 if there is no body, 415 if no parser has read it */
 export function parsedBody(request: Request): unknown {
-  const body: unknown = request.body;
-  const { "content-length": length, "transfer-encoding": encoding } = request.headers;
-  const hasNone = encoding === undefined && (length === undefined || length === "0");
+  if (!isUnparsed(request)) return request.body;
+  throw declaresBody(request) ? bodyNotRead() : new HttpProblem(400, "BODY_MISSING", "The request has no body.");
+}
+
+export function isUnparsed(request: Request): boolean {
   // Express 4 parsers set the body to `{}` even if they did not read it.
-  const isUnread = body === undefined || (!request.readableEnded && isEmptyObject(body));
-  if (!isUnread) return body;
-  if (hasNone) throw new HttpProblem(400, "BODY_MISSING", "The request has no body.");
-  throw new HttpProblem(415, "BODY_NOT_READ", `The body was not read. ${HINT}`);
+  return request.body === undefined || (!request.readableEnded && isEmptyObject(request.body));
+}
+
+export function declaresBody({ headers }: Request): boolean {
+  return headers["transfer-encoding"] !== undefined || (headers["content-length"] ?? "0") !== "0";
+}
+
+export function bodyNotRead(): HttpProblem {
+  return new HttpProblem(415, "BODY_NOT_READ", `The body was not read. ${HINT}`);
 }
 
 /** Returns the size of the body that a parser has read, unless it was chunked or compressed. */

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
+import { toJsonText } from "@pulsewire/client/internal";
 import type { Request } from "express";
-import { toJsonText } from "../http/json-text.ts";
 import { knownBytes } from "./raw-body.ts";
 import { parsedBody } from "./request-body.ts";
 

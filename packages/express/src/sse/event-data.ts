@@ -1,9 +1,7 @@
 import type { Message, Schema } from "@pulsewire/client";
-import { ReceivedMessage } from "@pulsewire/client/internal";
+import { isJsonSchema, ReceivedMessage, toJsonText } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
-import { isJsonSchema } from "../broker/route-topic.ts";
 import { wrongResult } from "../http/callbacks.ts";
-import { toJsonText } from "../http/json-text.ts";
 import { Gap } from "./gaps.ts";
 
 /** A message, the result of `map` and its encoding must fit the memory limit together. */

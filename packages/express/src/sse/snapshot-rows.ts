@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { isDate, isMap, isSet } from "node:util/types";
 import type { Schema } from "@pulsewire/client";
-import { schemaOfDefinition } from "@pulsewire/client/internal";
+import { findLeaf, hasValidator, isJsonSchema, schemaOfDefinition, toJsonText } from "@pulsewire/client/internal";
 import {
   type DefinitionParts,
   formatJson,
@@ -9,10 +9,7 @@ import {
   isOwnException,
   lacksFields,
 } from "@pulsewire/protocol/internal";
-import { hasValidator, isJsonSchema } from "../broker/route-topic.ts";
 import { wrongResult } from "../http/callbacks.ts";
-import { toJsonText } from "../http/json-text.ts";
-import { findLeaf } from "../publish/find-leaf.ts";
 
 const ID_COLUMNS = ["id", "_id", "uuid", "key"];
 const MAX_ID_LENGTH = 100;

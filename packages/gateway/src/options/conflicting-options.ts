@@ -1,6 +1,5 @@
-import { schemaOfDefinition } from "@pulsewire/client/internal";
+import { hasValidator, schemaOfDefinition } from "@pulsewire/client/internal";
 import { warnOnce } from "@pulsewire/protocol/internal";
-import { isValidating } from "../topics/defined-publish.ts";
 import type { ResolvedGatewayOptions } from "./resolve-gateway-options.ts";
 
 /** Warns of valid options that cannot work together, or cannot match. */
@@ -21,7 +20,7 @@ export function warnOfConflicts(options: ResolvedGatewayOptions): void {
   for (const name of options.allowTopics?.names ?? []) {
     const definition = options.allowTopics?.definitionOf(name);
     const schema = definition && schemaOfDefinition(definition);
-    if (schema === undefined || isValidating(schema) || schema.info?.type !== "JSON") continue;
+    if (schema === undefined || hasValidator(schema) || schema.info?.type !== "JSON") continue;
     warn(
       `allowTopics ${JSON.stringify(name)} has a JSON schema without a validator, so pages can store any fields: ` +
         'give the definition a "validator", or list the topic by name',

@@ -23,6 +23,9 @@ interface FieldRules {
   /** Changes the fields that a validator rejected, in place. Returns whether it changed any. */
   repair?(value: unknown, issues: readonly ValidationIssue[]): boolean;
   refusesNullsIn(value: unknown): RefusesNulls;
+}
+
+interface ParserOptions extends Validation {
   /** Set for a publisher's input, in which a missing field does not stand for null. */
   readonly requiresNulls?: boolean;
 }
@@ -32,7 +35,7 @@ interface FieldRules {
  * as a missing field, and a missing nullable field as null.
  */
 export function validatingParser(
-  { validator, maxValidationBytes }: Validation,
+  { validator, maxValidationBytes, requiresNulls }: ParserOptions,
   integers: JsonBigints,
   rules?: FieldRules,
   planOf?: Planner,
@@ -100,7 +103,7 @@ export function validatingParser(
   function resultFor(json: string, whenMissing?: WhenMissing): ValidationResult {
     const parse = (): unknown => fillMissing(parseJson(json, integers), whenMissing);
     const result = read(parse, whenMissing !== undefined || json.includes("null"), whenMissing);
-    if (!result.issues || rules?.requiresNulls) return result;
+    if (!result.issues || requiresNulls) return result;
     return withMissingNulls(result, {
       parse,
       check,

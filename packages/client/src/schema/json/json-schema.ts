@@ -21,6 +21,7 @@ import type { AvroDefinition } from "../avro/avro-definition.ts";
 import { avroInfo, parseOwnDefinition } from "../avro/avro-info.ts";
 import { checkValue } from "../avro/check-value.ts";
 import { textOf } from "../primitive/text-schemas.ts";
+import { exposingValidator } from "../publishing/exposed-validator.ts";
 import type { Schema } from "../schema.ts";
 import type { InfoWithFallback } from "../schema-adapter.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
@@ -103,7 +104,7 @@ export function jsonSchema<T>(
   }
   if (validation !== undefined && failure !== undefined) {
     const unregistered = bigints
-      ? unregisteredSchema(validation, planOf, whenMissing)
+      ? exposingValidator(unregisteredSchema(validation, planOf, whenMissing), { validation })
       : jsonSchema({ ...options, definition: false });
     return markUndescribed(acceptingAnySchema(unregistered as Schema<T>), failure);
   }
@@ -141,6 +142,8 @@ export function jsonSchema<T>(
       }
     },
   };
+  // Only this schema's own `decode` rounds integers, and only its `encode` checks the definition.
+  if (validation !== undefined && bigints && !isChecked) exposingValidator(created, { validation, defaults });
   return info === undefined ? acceptingAnySchema(created) : created;
 }
 

@@ -1,0 +1,170 @@
+// Turns a publisher's JSON into a validated value, its payload and its key. Every path that accepts JSON for a topic
+// definition calls it, and only chooses how to report a refusal.
+import { isDate } from "node:util/types";
+import {
+  type DefinitionParts,
+  firstIssuesOf,
+  formatJson,
+  InvalidValueError,
+  isOwnException,
+  lacksFields,
+  parseJson,
+  payloadOfOutput,
+  planOf,
+  type ValidatingEncode,
+  validatingParser,
+  type WhenMissing,
+} from "@pulsewire/protocol/internal";
+import { findLeaf } from "../../util/find-leaf.ts";
+import { toJsonText } from "../../util/json-text.ts";
+import { schemaOfDefinition } from "../definition-schema.ts";
+import { hasValidator } from "../is-schema.ts";
+import type { Schema } from "../schema.ts";
+import { withDroppedDates } from "./dropped-dates.ts";
+import { type ExposedValidator, exposedValidatorOf } from "./exposed-validator.ts";
+
+const decoder = new TextDecoder();
+/** Refuses every null that the validator rejects, as `send()` does. A null in a body may have been NaN. */
+const STRICT = { refusesNullsIn: () => () => true };
+
+export interface InputRules {
+  /**
+   * Whether to fill in Avro defaults, and to count null in an optional field as missing, as a consumer does. A definition
+   * with a `schema` always does.
+   */
+  readonly isLenient?: boolean;
+  /** Refuses null as the whole value, even if the schema accepts it. */
+  readonly refusesNull?: boolean;
+}
+
+interface Encoded {
+  /** The validator's output. */
+  readonly value: unknown;
+  readonly payload: Uint8Array;
+}
+
+/** It also serves as a message's `ENCODED`, which saves the producer from validating the value again. */
+export interface AcceptedInput extends Encoded {
+  readonly refusal?: undefined;
+  readonly schema: Schema<unknown>;
+  readonly key: string | undefined;
+  /** The input as bytes. Unlike the payload, it has no default such as the current time. */
+  readonly source: Uint8Array;
+}
+
+export interface RefusedInput {
+  /**
+   * - `invalid`: the schema has rejected the value. Only the issues of `cause`, if it has any, are safe to show.
+   * - `syntax`: the input is not JSON.
+   * - `limit`: the value is too large, too deeply nested or out of range.
+   * - `fault`: the definition's own code has thrown, or consumers would read another value. Log it.
+   */
+  readonly refusal: "invalid" | "syntax" | "limit" | "fault";
+  readonly cause: unknown;
+}
+
+interface Reading extends InputRules {
+  readonly schema: Schema<unknown>;
+  /** Undefined if only the schema's `decode` can read the input. */
+  readonly exposed: ExposedValidator | undefined;
+  readonly whenMissing: WhenMissing | undefined;
+}
+
+/**
+ * Validates a publisher's input without a broker, and restores the dates and bigints that came as JSON. The definition's
+ * schema must be loaded.
+ *
+ * @param input bytes in the schema's format. For a JSON schema, it may also be a parsed value.
+ */
+export function encodePublisherInput(
+  definition: DefinitionParts,
+  input: unknown,
+  { isLenient = definition.validator === undefined, refusesNull = false }: InputRules = {},
+): AcceptedInput | RefusedInput {
+  const schema = schemaOfDefinition(definition);
+  const { whenMissing, encodeWithKey } = definition;
+  const reading = { schema, exposed: exposedValidatorOf(schema), whenMissing, isLenient, refusesNull };
+  let encoded: Encoded | undefined;
+  try {
+    const source = input instanceof Uint8Array ? input : Buffer.from(toJsonText(input) ?? "");
+    encoded = input === source ? encodeBytes(source, reading) : encodeParsed(input, source, reading);
+    const { value, payload } = encoded;
+    return { schema, value, payload, source, key: encodeWithKey?.({ encode: () => payload }, value).key };
+  } catch (cause) {
+    // Only the key function runs after the value is encoded.
+    return { refusal: encoded === undefined ? refusalOf(cause, schema) : "fault", cause };
+  }
+}
+
+function refusalOf(error: unknown, schema: Schema<unknown>): RefusedInput["refusal"] {
+  if (isOwnException(error)) return "fault";
+  if (error instanceof SyntaxError) return "syntax";
+  if (error instanceof RangeError) return "limit";
+  // A validator reports a bad value as issues. Another schema may throw any error for one.
+  return firstIssuesOf(error) === undefined && hasValidator(schema) ? "fault" : "invalid";
+}
+
+/** Lets the validator see a value that JSON would change, such as NaN, a Map or a Date. */
+function encodeParsed(value: unknown, json: Uint8Array, reading: Reading): Encoded {
+  const { schema, exposed, whenMissing } = reading;
+  const needsValue = value === undefined || findLeaf(value, lacksJsonForm) !== undefined;
+  // The application may have added a Date to a body whose own dates are still strings.
+  const encoded = needsValue ? encode(value, schema) : findLeaf(value, isDate) && encodeIfValid(value, schema);
+  if (encoded === undefined) return encodeBytes(json, reading);
+  // Encoding has stripped the old fields that whenMissing reads.
+  if (whenMissing !== undefined && lacksFields(formatJson(value), whenMissing))
+    return encodeBytes(needsValue ? encoded.payload : json, reading);
+  // The key comes from the value as consumers read it. They may read a Date as a string, unless the validator's
+  // JSON plan is pure and so says where its Dates are.
+  const isAsRead = exposed !== undefined && hasValidator(schema) && planOf(exposed.validation.validator).isPure;
+  return isAsRead ? encoded : encodeBytes(encoded.payload, reading);
+}
+
+function encodeBytes(bytes: Uint8Array, reading: Reading): Encoded {
+  const { schema, exposed, whenMissing, isLenient } = reading;
+  if (exposed === undefined) return encode(checkNull(schema.decode(bytes), reading), schema);
+  const json = decoder.decode(bytes);
+  const { validation, defaults } = exposed;
+  // Unlike a consumer, this never reads a missing field as null, because the publisher may have misspelt it.
+  const parse = validatingParser(
+    { ...validation, requiresNulls: true },
+    "unsafe",
+    isLenient ? defaults : STRICT,
+    planOf,
+  );
+  const value = checkNull(parse(json, whenMissing), reading);
+  const plan = planOf(validation.validator);
+  if (!plan.isPure) {
+    // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
+    const dated = withDroppedDates(parseJson(json, "unsafe"), value);
+    if (dated !== value) encodeIfValid(dated, schema);
+  }
+  const payload = hasValidator(schema) ? payloadOfOutput(value, json, plan, schema) : undefined;
+  return payload === undefined ? encode(value, schema) : { value, payload };
+}
+
+function checkNull(value: unknown, { refusesNull }: Reading): unknown {
+  if (!refusesNull || (value !== null && value !== undefined)) return value;
+  const message = "the value must not be null";
+  throw new InvalidValueError(message, [{ message, path: [] }]);
+}
+
+function encode(value: unknown, schema: Schema<unknown>): Encoded {
+  const validated = (schema.encode as ValidatingEncode).withOutput?.(value);
+  return validated ? { value: validated.output, payload: validated.payload } : { value, payload: schema.encode(value) };
+}
+
+/** @throws TypeError for a valid value that consumers would read differently */
+function encodeIfValid(value: unknown, schema: Schema<unknown>): Encoded | undefined {
+  try {
+    return encode(value, schema);
+  } catch (error) {
+    if (firstIssuesOf(error) !== undefined) return undefined;
+    throw error;
+  }
+}
+
+function lacksJsonForm(leaf: unknown): boolean {
+  if (typeof leaf === "number" || isDate(leaf)) return !Number.isFinite(Number(leaf));
+  return leaf !== null && !["string", "boolean", "bigint", "undefined"].includes(typeof leaf);
+}
