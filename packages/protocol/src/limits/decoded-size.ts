@@ -1,13 +1,9 @@
+import { totalHeapBytes } from "./heap-size.ts";
+
 const MIB = 1024 * 1024;
 
 /** Approximate heap bytes of the parts of a decoded value. */
 export const HEAP_BYTES = { slot: 16, string: 24, object: 64, mapEntry: 128, buffer: 128, message: 256 } as const;
-
-interface Host {
-  readonly process?: {
-    getBuiltinModule?(name: "v8"): { getHeapStatistics?(): { readonly heap_size_limit: number } } | undefined;
-  };
-}
 
 let heapShare: number | undefined;
 
@@ -16,11 +12,7 @@ let heapShare: number | undefined;
  * keeps arrays and objects below the sizes at which V8 aborts, and applies where the heap size is unknown.
  */
 export function maxDecodedBytes(): number {
-  if (heapShare === undefined) {
-    // Not an import, because this file also runs in browsers.
-    const heap = (globalThis as Host).process?.getBuiltinModule?.("v8")?.getHeapStatistics?.().heap_size_limit;
-    heapShare = Math.min(1024 * MIB, Math.max(128 * MIB, (heap ?? Number.POSITIVE_INFINITY) / 4));
-  }
+  heapShare ??= Math.min(1024 * MIB, Math.max(128 * MIB, totalHeapBytes() / 4));
   return heapShare;
 }
 

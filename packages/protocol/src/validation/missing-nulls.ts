@@ -1,10 +1,10 @@
 // Reads a missing nullable field as null, because Java omits a field that is null. Standard Schema does not say which
 // fields allow null, so this sets the missing fields to null and validates again.
-import { issueBytesOf } from "./cost/validation-limit.ts";
+import { issueBytesOf, TooCostlyError } from "./cost/validation-limit.ts";
 import { isContainer } from "./fields.ts";
 import { pathOf, type ValidationIssue } from "./issues.ts";
 import { probe } from "./optional-nulls.ts";
-import { type DetailedIssue, isTypeCheck } from "./revive-values.ts";
+import { type DetailedIssue, isTypeCheck, rejectedValue } from "./revive-values.ts";
 import type { ValidationResult } from "./standard-schema.ts";
 
 type Path = readonly (string | number)[];
@@ -34,10 +34,7 @@ export interface Reading {
   readonly limitBytes: number;
 }
 
-/**
- * Reads an invalid value again, with null in each missing field that allows it. Returns the first failure if its issues
- * are too large to search.
- */
+/** Reads an invalid value again, with null in each missing field that allows it. */
 export function withMissingNulls(
   failure: ValidationResult,
   { parse, check, read, refusesNull, limitBytes }: Reading,
@@ -91,25 +88,36 @@ export function withMissingNulls(
     if ([...nulls.values()].every((path) => refusedKeys.get(parentOf(path))?.has(path.at(-1)))) nulls.clear();
     return nulls.size === 0;
   };
+  /** Returns the first failure, after an issue that names the limit. The others may blame fields that allow null. */
+  const stoppedAt = (limit: string): ValidationResult => {
+    const { issues = [] } = failure;
+    const mayBeMissing = (value: unknown): boolean => value === undefined || isContainer(value);
+    if (!issues.some((issue) => !refusesNull(issue) && mayBeMissing(rejectedValue(issue, stored)))) return failure;
+    const message =
+      `the missing fields could not be tried as null within the limit of ${limit}; ` +
+      "make the nullable fields optional too, as .nullish() does";
+    return { issues: [{ message }, ...issues] };
+  };
   try {
     let result = failure;
     for (let round = 0; round < MAX_ROUNDS; round++) {
       if (!adjust(result)) return result.issues || !dropsRejected(result.value) ? result : failure;
-      if (nulls.size === 0) break;
+      if (nulls.size === 0) return failure;
       result = read(() => parseWith(() => null), clearIfRefused);
-      if (nulls.size === 0) break;
+      if (nulls.size === 0) return failure;
     }
-  } catch {
-    // The issues are too large, or a transform cannot handle null. The first failure describes the stored value.
+    return stoppedAt(`${MAX_ROUNDS} attempts`);
+  } catch (error) {
+    // Any other error comes from a transform that cannot handle null. The first failure describes the stored value.
+    return error instanceof TooCostlyError ? stoppedAt(`${limitBytes} bytes (maxValidationBytes)`) : failure;
   }
-  return failure;
 }
 
 /**
  * Returns the paths of the missing fields that issues name.
  *
  * @param rejected receives the paths of the stored values that an issue names, also in a branch of a union
- * @throws RangeError if the paths would take more than `maxBytes`
+ * @throws TooCostlyError if the paths would take more than `maxBytes`
  */
 function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejected: Path[], maxBytes: number): Path[] {
   let bytes = 0;
@@ -121,7 +129,7 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejecte
     const path = [...base, ...pathOf(issue)];
     // Each path is later stringified, which copies its keys. A record's key can have any length.
     for (const step of path) bytes += PATH_STEP_BYTES + 2 * `${step}`.length;
-    if (bytes > maxBytes) throw new RangeError("too many issues to search");
+    if (bytes > maxBytes) throw new TooCostlyError("too many issues to search", []);
     const parent = valueAt(stored, path.slice(0, -1));
     const key = path.at(-1) ?? "__proto__";
     if (key !== "__proto__" && isContainer(parent) && !Array.isArray(parent) && !Object.hasOwn(parent, key))

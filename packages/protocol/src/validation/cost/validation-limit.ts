@@ -1,6 +1,7 @@
 // A validator collects every issue with its path, so a few kilobytes of invalid JSON can exhaust the heap.
 import { formatJson } from "../../internal/json.ts";
 import { maxDecodedBytes } from "../../limits/decoded-size.ts";
+import { heapSettings } from "../../limits/heap-size.ts";
 import { isContainer } from "../fields.ts";
 import { InvalidValueError } from "../invalid-value.ts";
 import { weighArkTypeIssues } from "./arktype-issues.ts";
@@ -40,7 +41,21 @@ export function issueBytesOf(result: object): number {
 
 /** Returns the limit on the bytes of the issues held at once, for a value whose JSON has this length. */
 export function heldLimitOf(length: number, maxBytes: number | undefined): number {
-  return maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, Math.floor(maxDecodedBytes()));
+  return maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, maxHeldBytes());
+}
+
+let heapShare: number | undefined;
+
+/**
+ * The memory limit assumes a heap of twice the base. A smaller heap gets a third of its size instead, because restoring
+ * dates and nulls holds the issues of two validations.
+ */
+function maxHeldBytes(): number {
+  if (heapShare === undefined) {
+    const { oldBytes = Number.POSITIVE_INFINITY } = heapSettings();
+    heapShare = Math.floor(oldBytes < 2 * HELD.base ? oldBytes / 3 : maxDecodedBytes());
+  }
+  return heapShare;
 }
 
 /** Thrown when a value's issues exceed the limit. It has one issue, so that callers treat the value as invalid. */
@@ -77,11 +92,12 @@ function validateLarge<Result>(validator: Validator<Result>, value: unknown, max
 }
 
 function budgetFor(held: Held, maxBytes: number | undefined): Budget {
+  const baseBytes = heldLimitOf(0, maxBytes);
   let length: number | undefined;
   return (heldBytes, totalBytes = heldBytes) => {
     held.bytes = heldBytes;
     // The JSON length is only computed above the base limit, which few values reach.
-    if (totalBytes <= (maxBytes ?? HELD.base)) return undefined;
+    if (totalBytes <= baseBytes) return undefined;
     length ??= lengthOf(held.value);
     const heldLimit = heldLimitOf(length, maxBytes);
     const totalLimit = Math.max(heldLimit, TOTAL.base + TOTAL.perCharacter * length);
