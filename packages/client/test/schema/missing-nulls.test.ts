@@ -155,12 +155,27 @@ describe.each(Object.entries(ORDERS))("the cost of missing fields with %s", (_, 
   const parse = (maxValidationBytes: number, text: string) =>
     defineTopic({ name: "t", validator: validator as unknown as z.ZodType, maxValidationBytes }).parse(text);
 
-  it("is limited to a quarter of maxValidationBytes, beyond which they stay missing", () => {
+  it("is limited to a quarter of maxValidationBytes, which the error names with the way out", () => {
+    expect(() => parse(2_000_000, json(1000))).toThrow(/^[^;]* 2000000 bytes \(maxValidationBytes\); [^;]*nullish/);
     const missing = { issues: expect.arrayContaining([expect.objectContaining({ path: ["note"] })]) };
     expect(() => parse(2_000_000, json(1000))).toThrow(expect.objectContaining(missing));
     for (const limit of [5_000_000, Number.POSITIVE_INFINITY])
       expect(parse(limit, json(1000))).toMatchObject({ note: null, lines: Array(1000).fill({ sku: null }) });
   });
+});
+
+it("does not name that limit if no field is missing", () => {
+  const validator = z.array(z.object({ sku: z.string().nullable() }));
+  const topic = defineTopic({ name: "t", validator, maxValidationBytes: 2_000_000 });
+  expect(() => topic.parse(JSON.stringify(Array(1000).fill({ sku: 5 })))).toThrow(/^0\.sku: /);
+});
+
+it("names the limit on attempts, which a validator reaches if it reports one field at a time", () => {
+  const lines = v.config(v.array(v.object({ sku: v.nullable(v.string()) })), { abortEarly: true });
+  const parse = (count: number) =>
+    defineTopic({ name: "t", validator: lines }).parse(`[${Array(count).fill("{}").join()}]`);
+  expect(parse(20)).toEqual(Array(20).fill({ sku: null }));
+  expect(() => parse(40)).toThrow(/limit of 32 attempts; .*nullish/);
 });
 
 it("counts the long keys in the paths of missing fields", () => {

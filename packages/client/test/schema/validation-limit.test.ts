@@ -1,4 +1,5 @@
-import { inspect } from "node:util";
+import { execFile } from "node:child_process";
+import { inspect, promisify } from "node:util";
 import {
   type InvalidValueError,
   maxDecodedBytes,
@@ -73,6 +74,23 @@ it("weighs depth, and reads the value with a higher limit", () => {
   const limit = 128 * 1024 ** 2 + 1024 * invalid.length;
   const expected = `limit of ${Math.min(limit, Math.floor(maxDecodedBytes()))} bytes`;
   expect(() => defineTopic({ name: "t", validator }).parse(invalid)).toThrow(expected);
+});
+
+it.each([
+  [128, Math.floor((128 * 1024 ** 2) / 3)],
+  [256, 128 * 1024 ** 2],
+])("stops a deep value in a heap of %i MB at %i bytes", async (heapMb, limit) => {
+  const program = `
+    const { z } = require("zod");
+    const validator = z.object({ id: z.string(), text: z.string(), by: z.string(), replies: z.array(z.lazy(() => validator)) });
+    try {
+      require("@pulsewire/protocol/topics").defineTopic({ name: "t", validator }).parse(${JSON.stringify(chain(450))});
+    } catch (error) {
+      console.log(error.message);
+    }`;
+  const args = [`--max-old-space-size=${heapMb}`, "-e", program];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname });
+  expect(stdout).toContain(`limit of ${limit} bytes`);
 });
 
 it("applies a definition's limit to its schemas and to replies", () => {

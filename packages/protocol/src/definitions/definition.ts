@@ -20,6 +20,7 @@ export interface TopicDefinition<Value = unknown, Input = unknown, Lenient = str
   named(name: string): TopicDefinition<Value, Input, Lenient>;
   /**
    * Validates a message's JSON, such as the `data` of a server-sent event, and restores its dates and bigints.
+   * It reads as a consumer does, so a missing nullable field becomes null. Do not check a publisher's body with it.
    *
    * @throws SyntaxError, or TypeError with the validator's `issues`
    */
@@ -123,7 +124,8 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
   /**
    * The estimated memory that the issues of one value may take. Beyond it, validation stops and the value counts as
    * invalid. Default 128 MiB plus 1 KiB per character of the value's JSON, up to the memory limit for one value.
-   * `Infinity` turns the limit off, so the validator is not wrapped and may be frozen.
+   * With a heap under 256 MB, the default is a third of the heap. `Infinity` turns the limit off, so the validator is
+   * not wrapped and may be frozen.
    *
    * An issue counts as about 700 bytes, and much more if it is deeply nested. The issues of a union's discarded
    * branches have a separate limit: 1 GiB plus 16 KiB per character, or this option if that is more.

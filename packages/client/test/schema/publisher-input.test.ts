@@ -1,0 +1,40 @@
+import { partsOf } from "@pulsewire/protocol/internal";
+import { defineTopic } from "@pulsewire/protocol/topics";
+import { expect, it } from "vitest";
+import { z } from "zod";
+import { Schema } from "../../src/index.ts";
+import { encodePublisherInput } from "../../src/schema/publishing/encode-input.ts";
+
+const validator = z.object({ id: z.string(), email: z.string().nullable() });
+const valid = '{"id":"a","email":null}';
+const encode = (options: object, json: string) =>
+  encodePublisherInput(partsOf(defineTopic({ name: "t", ...options } as never)), Buffer.from(json));
+const fail = (): never => {
+  throw new SyntaxError("the application's own error");
+};
+
+it.each([
+  ["invalid", "a wrong value", { validator }, "{}"],
+  [
+    "invalid",
+    "any error of a schema without a validator",
+    { schema: { ...Schema.string, decode: () => expect.unreachable() } },
+    "1",
+  ],
+  ["syntax", "malformed JSON", { validator }, "{"],
+  ["limit", "a huge integer", { validator }, "1".repeat(200_000)],
+  ["fault", "a transform that throws", { validator: validator.transform(fail) }, valid],
+  ["fault", "a key function that throws", { validator, key: fail }, valid],
+  ["fault", "the key function of another schema", { schema: Schema.string, key: fail }, valid],
+])("reports %s for %s", (refusal, _, options, json) => {
+  expect(encode(options, json).refusal).toBe(refusal);
+});
+
+it("uses the encode and the decode that a copy of a schema has", () => {
+  const schema = Schema.json({ validator });
+  const padded = { ...schema, encode: (value: never) => Buffer.from(` ${JSON.stringify(value)}`) };
+  expect(encode({ schema: padded }, valid)).toMatchObject({ payload: Buffer.from(` ${valid}`) });
+  expect(encode({ schema: padded }, '{"id":"a"}').refusal).toBe("invalid");
+  const fixed = { ...schema, decode: () => JSON.parse(valid) };
+  expect(encode({ schema: fixed }, "{")).toMatchObject({ payload: Buffer.from(valid) });
+});

@@ -1,0 +1,315 @@
+// @module-tag long-on-pulsar
+import { readFile } from "node:fs/promises";
+import { type Message, Schema } from "@pulsewire/client";
+import { javaStringHash, murmur3Hash32 } from "@pulsewire/protocol";
+import { formatJson } from "@pulsewire/protocol/internal";
+import { type } from "arktype";
+import * as v from "valibot";
+import { expect } from "vitest";
+import { z } from "zod";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { DIFFERENCES, type Difference, type Format, KEY_GROUPS, setUp, WAYS, type Way } from "./ways-to-publish.ts";
+
+const REFUSED = "refused";
+const PARTITIONS = 4;
+
+/** The stored value. Its key is its customer, unless it has a `KEY`. */
+type Result = object | typeof REFUSED;
+const KEY = Symbol();
+
+interface Input {
+  readonly title: string;
+  readonly format: object;
+  readonly value: object;
+  /** By default the value. */
+  readonly result?: Result;
+  /** The results of the ways that may differ. A function chooses by the way's name. */
+  readonly except?: Partial<Record<Difference, Result | ((way: string) => Result)>>;
+  readonly isInGate?: true;
+}
+
+const customer = "ada";
+const at = new Date("2030-01-31T12:00:00Z");
+const order = (fields: z.ZodRawShape) => ({ validator: z.object({ customer: z.string(), ...fields }) });
+const record = (...fields: object[]) => ({ type: "record", name: "Order", fields }) as never;
+const withCustomer = (...fields: object[]) => record({ name: "customer", type: "string" }, ...fields);
+const needsConversion = { "Unconverted JSON": REFUSED } as const;
+const misspelt = {
+  value: { customer, emial: "ada@example.com" },
+  result: REFUSED,
+  except: { "Consumer's reading": { customer, email: null } },
+} as const;
+const datedSlot = (slot: object) =>
+  order({ slot: z.union([z.object(slot), z.object({ note: z.string().optional() })]) });
+
+const INPUTS: readonly Input[] = [
+  { title: "plain fields", format: order({ cents: z.int() }), value: { customer: "zoë", cents: 5 } },
+  { title: "a wrong type", format: order({ cents: z.int() }), value: { customer, cents: "5" }, result: REFUSED },
+  {
+    title: "an unknown field, a default and a trimmed key",
+    format: order({ customer: z.string().trim(), cents: z.int().default(1) }),
+    value: { customer: " ada ", isAdmin: true },
+    result: { customer, cents: 1 },
+    except: {
+      "Route options": { customer, cents: 1, [KEY]: " ada " },
+      "Command line": { customer: " ada ", isAdmin: true, [KEY]: undefined },
+    },
+    isInGate: true,
+  },
+
+  { title: "a date", format: order({ at: z.date() }), value: { customer, at }, except: needsConversion },
+  { title: "a coerced date", format: order({ at: z.coerce.date() }), value: { customer, at } },
+  {
+    title: "a date in Valibot",
+    format: { validator: v.object({ customer: v.string(), at: v.date() }) },
+    value: { customer, at },
+    except: needsConversion,
+  },
+  {
+    title: "a date in ArkType",
+    format: { validator: type({ customer: "string", at: "Date" }) },
+    value: { customer, at },
+    except: needsConversion,
+  },
+  {
+    title: "a date with a fallback",
+    format: order({ at: z.date().catch(new Date(0)) }),
+    value: { customer, at },
+    result: REFUSED,
+    except: { "JSON input": { customer, at: new Date(0) }, "Unconverted JSON": { customer, at: new Date(0) } },
+  },
+  { title: "a small bigint", format: order({ id: z.bigint() }), value: { customer, id: 7n }, except: needsConversion },
+  {
+    title: "a 64-bit bigint",
+    format: order({ id: z.bigint() }),
+    value: { customer, id: 2n ** 63n - 1n },
+    except: { "Rounded integers": REFUSED },
+  },
+
+  {
+    title: "a string that is transformed to a date",
+    format: { ...order({ at: z.iso.datetime().transform((text) => new Date(text)) }), avroDefinition: withCustomer() },
+    value: { customer, at: at.toISOString() },
+    except: { "Second validation": REFUSED, "Consumer's reading": REFUSED },
+    isInGate: true,
+  },
+  {
+    title: "a transform that would run again",
+    format: order({ cents: z.number().overwrite((cents) => cents * 2) }),
+    value: { customer, cents: 1 },
+    result: REFUSED,
+    except: { "Route options": (way) => (way.endsWith("validate") ? { customer, cents: 2 } : REFUSED) },
+  },
+
+  {
+    title: "null in a nullable field",
+    format: order({ email: z.email().nullable() }),
+    value: { customer, email: null },
+  },
+  {
+    title: "null in a required field",
+    format: order({ cents: z.int() }),
+    value: { customer, cents: null },
+    result: REFUSED,
+  },
+  {
+    title: "null in an optional field",
+    format: order({ email: z.email().optional() }),
+    value: { customer, email: null },
+    result: REFUSED,
+    except: { "Lenient reading": { customer } },
+    isInGate: true,
+  },
+  {
+    title: "null in a record",
+    format: order({ taxes: z.record(z.string(), z.int()) }),
+    value: { customer, taxes: { vat: null } },
+    result: REFUSED,
+  },
+  {
+    title: "null in a coerced, optional field",
+    format: order({ cents: z.coerce.number().optional() }),
+    value: { customer, cents: null },
+    result: { customer },
+    except: { "Route options": (way) => (way.endsWith("validate") ? { customer, cents: 0 } : { customer }) },
+  },
+  {
+    title: "a missing nullable field",
+    format: order({ email: z.email().nullable() }),
+    ...misspelt,
+    value: { customer },
+  },
+  { title: "a missing nullish field", format: order({ email: z.email().nullish() }), value: { customer } },
+  { title: "a misspelt nullable field", format: order({ email: z.email().nullable() }), ...misspelt, isInGate: true },
+  {
+    title: "a misspelt nullable field in Valibot",
+    format: { validator: v.object({ customer: v.string(), email: v.nullable(v.string()) }) },
+    ...misspelt,
+  },
+  {
+    title: "a misspelt nullable field in ArkType",
+    format: { validator: type({ "+": "delete", customer: "string", email: "string | null" }) },
+    ...misspelt,
+  },
+  {
+    title: "a misspelt nullable field of a topic without a schema",
+    format: { ...order({ email: z.email().nullable() }), avroDefinition: false },
+    ...misspelt,
+  },
+  {
+    title: "a misspelt nullable field in a union",
+    format: order({
+      to: z.discriminatedUnion("by", [
+        z.object({ by: z.literal("mail"), email: z.email().nullable() }),
+        z.object({ by: z.literal("post"), email: z.email().optional() }),
+      ]),
+    }),
+    value: { customer, to: { by: "mail", emial: "ada@example.com" } },
+    result: REFUSED,
+    except: { "Consumer's reading": { customer, to: { by: "mail", email: null } } },
+  },
+
+  {
+    title: "a date in a discriminated union",
+    format: order({
+      slot: z.discriminatedUnion("is", [
+        z.object({ is: z.literal("fixed"), at: z.date() }),
+        z.object({ is: z.literal("any") }),
+      ]),
+    }),
+    value: { customer, slot: { is: "fixed", at } },
+    except: needsConversion,
+  },
+  {
+    title: "a date that a union would drop",
+    format: datedSlot({ at: z.date() }),
+    value: { customer, slot: { at } },
+    result: REFUSED,
+    except: { "Consumer's reading": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
+    isInGate: true,
+  },
+  {
+    title: "a small bigint that a union would drop",
+    format: datedSlot({ id: z.bigint() }),
+    value: { customer, slot: { id: 7n } },
+    result: REFUSED,
+    except: { "JSON input": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
+  },
+
+  {
+    title: "a field that whenMissing supplies",
+    format: { ...order({ amount: z.int() }), whenMissing: { amount: (old: { cents: number }) => old.cents } },
+    value: { customer, cents: 5 },
+    result: REFUSED,
+    except: { "JSON input": { customer, amount: 5 } },
+  },
+  {
+    title: "a missing field with an Avro default",
+    format: { ...order({ count: z.int() }), avroDefinition: withCustomer({ name: "count", type: "long", default: 7 }) },
+    value: { customer },
+    result: REFUSED,
+    except: { "Lenient reading": { customer, count: 7 } },
+    isInGate: true,
+  },
+  {
+    title: "a missing nullable field whose Avro default is null",
+    format: {
+      ...order({ email: z.email().nullable() }),
+      avroDefinition: withCustomer({ name: "email", type: ["null", "string"], default: null }),
+    },
+    value: { customer },
+    result: REFUSED,
+    except: { "Lenient reading": { customer, email: null } },
+  },
+
+  { title: "an Avro value", format: { schema: Schema.avro(withCustomer()) }, value: { customer } },
+  {
+    title: "an invalid Avro value",
+    format: { schema: Schema.avro(withCustomer()) },
+    value: { customer: 5 },
+    result: REFUSED,
+  },
+  {
+    title: "an Avro value whose key field gets its default",
+    format: { schema: Schema.avro(record({ name: "customer", type: "string", default: "guest" })) },
+    value: {},
+    result: { customer: "guest", [KEY]: undefined },
+    except: { "Avro keys": { customer: "guest" } },
+  },
+];
+
+function applies({ needs, has }: Way, { format, except = {} }: Input): boolean {
+  // The command checks a value against the registered schema, which has its own tests.
+  if (has.includes("Command line")) return "Command line" in except;
+  const { validator, whenMissing, avroDefinition: definition }: Format = format;
+  if (needs === undefined || validator === undefined) return needs === undefined;
+  if (needs === "a validator" || whenMissing !== undefined) return needs === "a validator";
+  return needs === "a JSON schema" || Schema.json({ validator, definition }).info !== undefined;
+}
+
+function expectedOf(name: string, { has }: Way, { value, result = value, except = {} }: Input): unknown {
+  const chosen = has.map((difference) => except[difference]).find((each) => each !== undefined) ?? result;
+  const stored: Result = typeof chosen === "function" ? chosen(name) : chosen;
+  if (stored === REFUSED) return REFUSED;
+  const key = Reflect.get(stored, KEY in stored ? KEY : "customer");
+  if (key === undefined) return { json: formatJson(stored) };
+  const group = has.includes("Route options") ? undefined : `pw-group-${murmur3Hash32(key) % KEY_GROUPS}/${KEY_GROUPS}`;
+  return { json: formatJson(stored), key, group, partition: javaStringHash(key) % PARTITIONS };
+}
+
+function describeMessage({ data, key, orderingKey, messageId }: Message<Uint8Array>, { schema }: Format): unknown {
+  return {
+    json: schema === undefined ? Buffer.from(data).toString() : formatJson(schema.decode(data)),
+    key,
+    group: orderingKey && Buffer.from(orderingKey).toString(),
+    partition: key === undefined ? undefined : messageId.partitionIndex,
+  };
+}
+
+/** Any other failure shows up in the comparison. */
+function describeError(error: unknown): unknown {
+  return [422, "SCHEMA_SERIALIZATION", "INCOMPATIBLE_SCHEMA"].includes(Object(error).code) ? REFUSED : String(error);
+}
+
+onEachBroker("every way to publish", (behaviour) => {
+  for (const input of INPUTS) {
+    behaviour(
+      `agrees on ${input.title}`,
+      async (context) => {
+        const format: Format = input.format;
+        await format.schema?.load?.();
+        await context.admin.topics.createPartitionedTopic(context.topic, PARTITIONS);
+        let next: Promise<Message<Uint8Array>> | undefined;
+        const nextStored = () => (next ??= reader.readNext({ timeoutMs: 20_000 }));
+        const parts = await setUp(context, format, nextStored);
+        // The first producer registers the schema.
+        const producer = await parts.client.createProducer({ topic: parts.topic });
+        const reader = await parts.client.createReader({ topic: context.topic, startMessageId: "earliest" });
+
+        const ways = Object.entries(WAYS).filter(([, way]) => applies(way, input));
+        const results: Record<string, unknown> = {};
+        for (const [name, { publish }] of ways) {
+          results[name] = await publish(parts, input.value).then(async () => {
+            const message = await nextStored();
+            next = undefined;
+            return describeMessage(message, format);
+          }, describeError);
+        }
+        expect(results).toEqual(Object.fromEntries(ways.map(([name, way]) => [name, expectedOf(name, way, input)])));
+
+        // A refused value would come before this message, because it has the same key.
+        await producer.send({ value: null, key: customer });
+        expect((await nextStored()).isNull).toBe(true);
+      },
+      undefined,
+      input.isInGate ? [] : ["long"],
+    );
+  }
+
+  behaviour("has a row in the reference, and an input, for each difference", async () => {
+    const page = await readFile(new URL("../../../../docs/reference/topics.md", import.meta.url), "utf8");
+    const [section = ""] = /^## Ways to publish$.*?^## /ms.exec(page) ?? [];
+    expect([...section.matchAll(/^\| \*\*(.+?)\*\*/gm)].map(([, name]) => name)).toEqual(DIFFERENCES);
+    expect(new Set(INPUTS.flatMap(({ except = {} }) => Object.keys(except)))).toEqual(new Set(DIFFERENCES));
+  });
+});

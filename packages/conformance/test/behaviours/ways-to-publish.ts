@@ -1,0 +1,287 @@
+import { createHmac } from "node:crypto";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { type ProducerInterceptor, Schema } from "@pulsewire/client";
+import { createCaller } from "@pulsewire/client/requests";
+import { createPulsar, hmac, losslessJson, type PublishOptions } from "@pulsewire/express";
+import { PulsarClientProxy } from "@pulsewire/nestjs";
+import { formatJson } from "@pulsewire/protocol/internal";
+import { defineRequest, defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
+import express, { type Request, type RequestHandler } from "express";
+import { fromEvent, lastValueFrom, takeUntil } from "rxjs";
+import { z } from "zod";
+import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import { runCli } from "../../src/cli/run-cli.ts";
+import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { connectWebSocket } from "../../src/suite/web-socket.ts";
+
+/** The rows of the table in docs/reference/topics.md. */
+export const DIFFERENCES = [
+  "JSON input",
+  "Rounded integers",
+  "Lenient reading",
+  "Consumer's reading",
+  "Second validation",
+  "Avro keys",
+  "Unconverted JSON",
+  "Route options",
+  "Command line",
+] as const;
+export type Difference = (typeof DIFFERENCES)[number];
+
+/** A topic's definition, apart from its name and key. */
+export interface Format {
+  readonly validator?: NonNullable<Parameters<typeof Schema.json>[0]>["validator"];
+  readonly avroDefinition?: never;
+  readonly whenMissing?: never;
+  readonly schema?: Schema<unknown>;
+}
+
+const logger = { debug() {}, info() {}, warn() {}, error() {} };
+
+export const KEY_GROUPS = 8;
+const keyed = { key: (value: unknown) => Object(value).customer, keyGroups: KEY_GROUPS };
+
+/** Returns the parts that the ways to publish share. `nextStored` resolves once the topic has an unread message. */
+export async function setUp(
+  context: BehaviourContext<BrokerUnderTest>,
+  format: Format,
+  nextStored: () => Promise<unknown>,
+) {
+  const { topic: name } = context;
+  const client = context.connect({ logger });
+  const app = express();
+  const server = app.listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const createRoutes = (interceptors: ProducerInterceptor<unknown>[] = []) => {
+    const routes = createPulsar({
+      client,
+      logger,
+      connectTimeoutMs: 30_000,
+      attachTimeoutMs: 30_000,
+      producer: { interceptors },
+    });
+    context.onEnd(() => routes.close());
+    return routes;
+  };
+  const pulsar = createRoutes();
+  const proxy = new PulsarClientProxy({ client });
+  const caller = createCaller({ client });
+  context.onEnd(async () => {
+    await Promise.all([proxy.close(), caller.close()]);
+    server.close().closeAllConnections();
+  });
+  const define = (options: object): TopicDefinition => defineTopic({ name, ...keyed, ...options } as never);
+  const jsonSchema = (options = {}) =>
+    Schema.json({ validator: format.validator, definition: format.avroDefinition, ...options });
+  let paths = 0;
+
+  return {
+    context,
+    client,
+    pulsar,
+    proxy,
+    caller,
+    format,
+    createRoutes,
+    jsonSchema,
+    topic: define(format),
+    withSchema: (options = {}) => define({ schema: jsonSchema(options) }),
+
+    post: async (value: unknown, handlers: RequestHandler[], headers = {}): Promise<void> => {
+      const path = `/${++paths}`;
+      app.post(path, ...handlers, pulsar.errorHandler());
+      const request = { method: "POST", headers: { "content-type": "application/json", ...headers } };
+      const response = await fetch(origin + path, { ...request, body: formatJson(value) });
+      const text = await response.text();
+      if (response.status !== 202) throw Object.assign(new Error(text), { code: response.status });
+    },
+
+    /** Returns a page whose gateway has the definition. */
+    page: (topic: TopicDefinition) => {
+      const path = `/${++paths}/ws`;
+      pulsar.websocket({ allowTopics: [topic], authorize: () => true, path }).attach(server);
+      return connectWebSocket(context, { serviceUrl: `${origin}/${paths}` });
+    },
+
+    /** No service replies, so a request counts as sent once it is stored. */
+    request: async (send: (request: never, signal: AbortSignal) => Promise<unknown>): Promise<void> => {
+      const request = defineRequest({ name, ...keyed, ...format, reply: z.void() } as never);
+      const ended = new AbortController();
+      await Promise.race([send(request as never, ended.signal), nextStored()]).finally(() => ended.abort());
+    },
+  };
+}
+
+type Parts = Awaited<ReturnType<typeof setUp>>;
+
+export interface Way {
+  /** The differences that apply. If an input has several of them, the first decides. */
+  readonly has: readonly Difference[];
+  /** What the way needs from the format. Each includes those before it. `Schema.json()` has no `whenMissing`. */
+  readonly needs?: "a validator" | "a JSON schema" | "an Avro definition" | undefined;
+  readonly publish: (parts: Parts, value: unknown) => Promise<unknown>;
+}
+
+const way = (has: Way["has"], publish: Way["publish"], needs?: Way["needs"]): Way => ({ has, publish, needs });
+
+const lossless = [express.raw({ type: "json" }), losslessJson()];
+const keyOfBody = ({ body }: Request) => body.customer;
+
+const route =
+  (optionsOf: (parts: Parts) => PublishOptions<string | TopicDefinition>): Way["publish"] =>
+  (parts, value) =>
+    parts.post(value, [...lossless, parts.pulsar.publish(optionsOf(parts))]);
+
+const inHandler =
+  (publish: (request: Request, parts: Parts, value: unknown) => Promise<unknown>): Way["publish"] =>
+  (parts, value) =>
+    parts.post(value, [
+      ...lossless,
+      parts.pulsar.middleware(),
+      async (request, response) => {
+        await publish(request, parts, value);
+        response.sendStatus(202);
+      },
+    ]);
+
+const plainPage =
+  (topicOf: (parts: Parts) => TopicDefinition): Way["publish"] =>
+  async (parts, value) => {
+    const topic = topicOf(parts);
+    await using producer = await parts.page(topic).createProducer({ topic: topic.name });
+    const { schema } = parts.format;
+    await producer.send({
+      value: schema === undefined ? Buffer.from(formatJson(value)) : encodeOrCorrupt(schema, value),
+    });
+  };
+
+/** A page without the definition cannot encode an invalid value, but it can send invalid bytes. */
+function encodeOrCorrupt(schema: Schema<unknown>, value: unknown): Uint8Array {
+  try {
+    return schema.encode(value);
+  } catch {
+    return Uint8Array.of(100);
+  }
+}
+
+export const WAYS: Readonly<Record<string, Way>> = {
+  "send()": way([], async ({ client, topic }, value) => {
+    await using producer = await client.createProducer({ topic });
+    await producer.send({ value });
+  }),
+  "sendMany()": way([], async ({ client, topic }, value) => {
+    await using producer = await client.createProducer({ topic });
+    await producer.sendMany([{ value }]).catch((error) => Promise.reject(error.cause));
+  }),
+  "request.pulsar.producer()": way(
+    [],
+    inHandler(async ({ pulsar }, { topic }, value) => (await pulsar.producer(topic)).send({ value })),
+  ),
+  "NestJS's publishTo()": way([], ({ proxy, topic }, value) => proxy.publishTo(topic, value)),
+  "NestJS's emit()": way([], ({ proxy, topic }, value) => lastValueFrom(proxy.emit(topic, value))),
+  "NestJS's emitBatch()": way([], ({ proxy, topic }, value) => lastValueFrom(proxy.emitBatch(topic, [value]))),
+  "NestJS's streamFrom()": way(
+    [],
+    ({ proxy, request }, value) =>
+      request((to, signal) => lastValueFrom(proxy.streamFrom(to, value).pipe(takeUntil(fromEvent(signal, "abort"))))),
+    "a validator",
+  ),
+  "a caller's requestFrom()": way(
+    [],
+    ({ caller, request }, value) => request((to, signal) => caller.requestFrom(to, value, { signal })),
+    "a validator",
+  ),
+  "a page with the definition": way(["Avro keys"], async ({ page, topic }, value) => {
+    await using producer = await page(topic).createProducer({ topic });
+    await producer.send({ value });
+  }),
+
+  "a route": way(
+    ["JSON input"],
+    route(({ topic }) => ({ topic })),
+  ),
+  "a route with express.json()": way(["Rounded integers", "JSON input"], ({ post, pulsar, topic }, value) =>
+    post(value, [express.json(), pulsar.publish({ topic })]),
+  ),
+  "a route with a body function": way(
+    ["JSON input"],
+    route(({ topic }) => ({ topic, body: ({ body }) => ({ ...body }) })),
+  ),
+  "a route with allowTopics": way(
+    ["JSON input"],
+    route(({ topic }) => ({ topic: () => topic.name, allowTopics: [topic] })),
+  ),
+  "a route with an interceptor": way(["Second validation", "JSON input"], ({ post, createRoutes, topic }, value) =>
+    post(value, [...lossless, createRoutes([{ beforeSend: (_, message) => message }]).publish({ topic })]),
+  ),
+  "a webhook": way(
+    ["JSON input"],
+    ({ post, pulsar, topic }, value) => {
+      const webhook = pulsar.publish({ topic, body: "raw", verify: hmac({ header: "mac", secret: "s" }) });
+      const mac = createHmac("sha256", "s").update(formatJson(value)).digest("hex");
+      return post(value, [express.raw({ type: "json" }), webhook], { mac });
+    },
+    "a validator",
+  ),
+  "request.pulsar.publish()": way(
+    ["JSON input"],
+    inHandler(({ pulsar, body }, { topic }) => pulsar.publish(topic, body)),
+  ),
+  "the gateway": way(
+    ["Avro keys", "Lenient reading", "JSON input"],
+    plainPage(({ topic }) => topic),
+  ),
+
+  "a route whose definition has a schema": way(
+    ["Lenient reading", "JSON input"],
+    route(({ withSchema }) => ({ topic: withSchema() })),
+    "a JSON schema",
+  ),
+  "request.pulsar.publish() with such a definition": way(
+    ["Lenient reading", "JSON input"],
+    inHandler(({ pulsar, body }, { withSchema }) => pulsar.publish(withSchema(), body)),
+    "a JSON schema",
+  ),
+  "the gateway with such a definition": way(
+    ["Lenient reading", "JSON input"],
+    plainPage(({ withSchema }) => withSchema()),
+    "a JSON schema",
+  ),
+  "a route whose schema has bigints: false": way(
+    ["Rounded integers", "Consumer's reading", "Lenient reading", "JSON input"],
+    ({ post, pulsar, withSchema }, value) =>
+      post(value, [express.json(), pulsar.publish({ topic: withSchema({ bigints: false }) })]),
+    "a JSON schema",
+  ),
+  "the gateway, if the schema has validate: true": way(
+    ["Consumer's reading", "Lenient reading", "JSON input"],
+    plainPage(({ withSchema }) => withSchema({ validate: true })),
+    "an Avro definition",
+  ),
+
+  "requestFrom() with a request's body": way(
+    ["Unconverted JSON"],
+    inHandler(({ body }, { caller, request }) => request((to, signal) => caller.requestFrom(to, body, { signal }))),
+    "a validator",
+  ),
+  "a route with validate": way(
+    ["Route options", "Unconverted JSON"],
+    route(({ topic, format }) => ({ topic: topic.name, validate: format.validator, key: keyOfBody })),
+    "a JSON schema",
+  ),
+  "a route with schema": way(
+    ["Route options", "Unconverted JSON"],
+    route(({ topic, jsonSchema }) => ({ topic: topic.name, schema: jsonSchema(), key: keyOfBody })),
+    "a JSON schema",
+  ),
+  "pulsewire produce": way(
+    ["Command line"],
+    async ({ context }, value) => {
+      const { code, stderr } = await runCli(context, ["produce", context.topic], { input: formatJson(value) });
+      if (code !== 0) throw new Error(stderr);
+    },
+    "a JSON schema",
+  ),
+};
