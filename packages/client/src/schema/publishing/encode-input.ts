@@ -19,11 +19,11 @@ import { findLeaf } from "../../util/find-leaf.ts";
 import { toJsonText } from "../../util/json-text.ts";
 import { schemaOfDefinition } from "../definition-schema.ts";
 import { hasValidator } from "../is-schema.ts";
+import { textOf } from "../primitive/text-schemas.ts";
 import type { Schema } from "../schema.ts";
 import { withDroppedDates } from "./dropped-dates.ts";
 import { type ExposedValidator, exposedValidatorOf } from "./exposed-validator.ts";
 
-const decoder = new TextDecoder();
 /** Refuses every null that the validator rejects, as `send()` does. A null in a body may have been NaN. */
 const STRICT = { refusesNullsIn: () => () => true };
 
@@ -123,7 +123,7 @@ function encodeParsed(value: unknown, json: Uint8Array, reading: Reading): Encod
 function encodeBytes(bytes: Uint8Array, reading: Reading): Encoded {
   const { schema, exposed, whenMissing, isLenient } = reading;
   if (exposed === undefined) return encode(checkNull(schema.decode(bytes), reading), schema);
-  const json = decoder.decode(bytes);
+  const json = textOf(bytes);
   const { validation, defaults } = exposed;
   // Unlike a consumer, this never reads a missing field as null, because the publisher may have misspelt it.
   const parse = validatingParser(
