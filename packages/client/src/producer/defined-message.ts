@@ -24,7 +24,8 @@ export function withDefinedKey<T>(
   const hasOtherKey = message.key !== undefined && message.key !== encoded?.key;
   if (value !== null && (encoded === undefined || hasOtherKey)) {
     try {
-      const { payload, key } = definition.encodeWithKey(schema, value, message.key);
+      const known = encoded?.payload;
+      const { payload, key } = definition.encodeWithKey(known ? { encode: () => known } : schema, value, message.key);
       encoded = { schema, value, payload, key };
     } catch (error) {
       throw toSchemaError(error);

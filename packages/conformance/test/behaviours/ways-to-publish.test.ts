@@ -152,6 +152,14 @@ const INPUTS: readonly Input[] = [
     ...misspelt,
   },
   {
+    title: "a misspelt nullable field whose derived Avro default is null",
+    format: {
+      validator: type({ "+": "delete", customer: "string", email: type("string.lower").pipe(String).or("null") }),
+    },
+    ...misspelt,
+    isInGate: true,
+  },
+  {
     title: "a misspelt nullable field of a topic without a schema",
     format: { ...order({ email: z.email().nullable() }), avroDefinition: false },
     ...misspelt,
@@ -186,6 +194,31 @@ const INPUTS: readonly Input[] = [
     value: { customer, slot: { at } },
     result: REFUSED,
     except: { "Consumer's reading": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
+    isInGate: true,
+  },
+  {
+    title: "a date that a union would drop, beside a string that is transformed to a date",
+    format: {
+      validator: datedSlot({ at: z.date() }).validator.extend({
+        since: z.string().transform((text) => new Date(text)),
+      }),
+      avroDefinition: withCustomer(),
+    },
+    value: { customer, slot: { at }, since: at.toISOString() },
+    result: REFUSED,
+    except: { "Unconverted JSON": { customer, slot: {}, since: at } },
+    isInGate: true,
+  },
+  {
+    title: "a time that a transform reads as a string and removes",
+    format: {
+      validator: z.preprocess(
+        (value: { time?: string }) => (value.time ? { customer, day: value.time.slice(0, 10) } : value),
+        order({ day: z.string() }).validator,
+      ),
+    },
+    value: { customer, time: at.toISOString() },
+    result: { customer, day: "2030-01-31" },
     isInGate: true,
   },
   {

@@ -76,7 +76,7 @@ export class RouteLog extends OperatorLog {
 }
 
 /** Express's convention, which libraries such as http-errors follow. */
-function hasCallersStatus(error: unknown): boolean {
+export function hasCallersStatus(error: unknown): boolean {
   const { status, statusCode }: { readonly status?: unknown; readonly statusCode?: unknown } = Object(error);
   const given = status ?? statusCode;
   return typeof given === "number" && given >= 400 && given < 500;

@@ -1,5 +1,6 @@
 import { finished } from "node:stream";
 import type { Request } from "express";
+import { hasCallersStatus } from "../http/route-log.ts";
 import { bodyNotRead, declaresBody, isUnparsed } from "./request-body.ts";
 
 /**
@@ -8,7 +9,7 @@ import { bodyNotRead, declaresBody, isUnparsed } from "./request-body.ts";
  * @throws HttpProblem 415 if it uses `request.body` although nothing has read the content, which would then be lost
  */
 export function callBody(body: (request: Request) => unknown, request: Request): unknown {
-  return isUnparsed(request) && declaresBody(request) && !isStreamRead(request)
+  return isUnparsed(request) && mayHaveContent(request) && !isStreamRead(request)
     ? callWatched(body, request)
     : body(request);
 }
@@ -24,8 +25,8 @@ async function callWatched(body: (request: Request) => unknown, request: Request
     await requireRead();
     return value;
   } catch (error) {
-    // Reading a field of the missing body throws a TypeError. Any other error is the function's own refusal.
-    if (error instanceof TypeError) await requireRead();
+    // The missing body is the likely cause, unless the function has chosen its own refusal.
+    if (!hasCallersStatus(error)) await requireRead();
     throw error;
   } finally {
     watch.stop();
@@ -65,9 +66,14 @@ function isStreamRead(request: Request): boolean {
   return request.readableDidRead || request.readableEnded || request.readableFlowing === true;
 }
 
-/** A chunked body may turn out to be empty, and then nothing is lost. Finding that out discards the content. */
+/** HTTP/2 needs no header to announce a body. */
+function mayHaveContent(request: Request): boolean {
+  return declaresBody(request) || (request.httpVersionMajor === 2 && request.headers["content-length"] === undefined);
+}
+
+/** A body without a length may turn out to be empty, and then nothing is lost. Finding that out discards the content. */
 function hasContent(request: Request): boolean | Promise<boolean> {
-  if (request.headers["transfer-encoding"] === undefined) return true;
+  if (request.headers["content-length"] !== undefined) return true;
   return new Promise((resolve) => {
     finished(request.once("data", () => resolve(true)).resume(), (error) => resolve(error !== undefined));
   });

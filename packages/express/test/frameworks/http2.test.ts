@@ -86,3 +86,22 @@ it("publishes, streams and shuts down gracefully over HTTP/2", async () => {
   await done;
   expect(pulsar.client.state).toBe("closed");
 });
+
+it("refuses a body without a length if a body function would lose it, but not a request without a body", async () => {
+  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
+  const app = express();
+  enableHttp2(app);
+  app.post(
+    "/",
+    express.json(),
+    pulsar.publish({ topic: broker.topic(), body: ({ body }) => ({ ...body, user: "ada" }) }),
+  );
+  const server = createServer(app as unknown as Parameters<typeof createServer>[1]).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  addCleanup(() => server.close());
+  const session = connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  addCleanup(() => session.destroy());
+  const statusOf = async (body?: string) =>
+    (await sendRequest(session, { ":method": "POST", "content-type": "application/json" }, body)).answer[":status"];
+  expect([await statusOf('{"text":"lost"}'), await statusOf(""), await statusOf()]).toEqual([415, 202, 202]);
+});

@@ -40,6 +40,7 @@ describe.each(EXPRESS_VERSIONS)("a body function on Express $version", ({ framew
   it.each<[string, (request: Request) => unknown]>([
     ["spreads it", withUser],
     ["reads a field", ({ body }) => ({ text: body.text })],
+    ["validates it", ({ body }) => z.object({ text: z.string() }).parse(body)],
     ["has a fallback", ({ body }) => ({ text: body?.text ?? "none" })],
     ["assigns a fallback", (request) => (request.body ??= {})],
     ["uses it later", (request) => new Promise(setImmediate).then(() => withUser(request))],

@@ -54,11 +54,15 @@ export class JsonDefaults {
   /**
    * Changes only the fields that a validator rejected, since its own defaults and optional fields take precedence.
    * Returns whether it changed any.
+   *
+   * @param addsNull whether a default of null applies to a missing field
    */
-  repair(value: unknown, issues: readonly ValidationIssue[]): boolean {
+  repair(value: unknown, issues: readonly ValidationIssue[], addsNull = true): boolean {
     if (this.#fillable.size === 0) return false;
     this.#addedBytes = 0;
-    return Array.from(issues).filter((issue) => this.#repair(this.#schema, value, pathOf(issue), 0)).length > 0;
+    return (
+      Array.from(issues).filter((issue) => this.#repair(this.#schema, value, pathOf(issue), 0, addsNull)).length > 0
+    );
   }
 
   /** Returns a test for the maps in a value that cannot hold null. Unlike an optional field, an entry is never unset. */
@@ -85,7 +89,7 @@ export class JsonDefaults {
     }
   }
 
-  #repair(declared: AvroSchema, value: unknown, path: ValueIssue["path"], depth: number): boolean {
+  #repair(declared: AvroSchema, value: unknown, path: ValueIssue["path"], depth: number, addsNull: boolean): boolean {
     const key = path[depth];
     const schema = typeOf(declared, value);
     const parent = value as Fields;
@@ -96,14 +100,15 @@ export class JsonDefaults {
         fieldOf(parent, `${key}`),
         path,
         depth + 1,
+        addsNull,
       );
     }
     const field = schema.type === "record" ? schema.fields.find(({ name }) => name === key) : undefined;
     if (field === undefined) return false;
-    if (!Object.hasOwn(parent, key)) return this.#add(field, parent);
+    if (!Object.hasOwn(parent, key)) return (addsNull || field.default !== null) && this.#add(field, parent);
     // An optional field is registered as nullable, so other clients write null for it.
     if (parent[key] === null && field.default === null) return delete parent[key];
-    return this.#repair(field.schema, parent[key], path, depth + 1);
+    return this.#repair(field.schema, parent[key], path, depth + 1, addsNull);
   }
 
   #add(field: AvroField, record: Fields): boolean {

@@ -21,7 +21,7 @@ import type { AvroDefinition } from "../avro/avro-definition.ts";
 import { avroInfo, parseOwnDefinition } from "../avro/avro-info.ts";
 import { checkValue } from "../avro/check-value.ts";
 import { textOf } from "../primitive/text-schemas.ts";
-import { exposingValidator } from "../publishing/exposed-validator.ts";
+import { exposingValidator, withoutNullDefaults } from "../publishing/exposed-validator.ts";
 import type { Schema } from "../schema.ts";
 import type { InfoWithFallback } from "../schema-adapter.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
@@ -143,7 +143,11 @@ export function jsonSchema<T>(
     },
   };
   // Only this schema's own `decode` rounds integers, and only its `encode` checks the definition.
-  if (validation !== undefined && bigints && !isChecked) exposingValidator(created, { validation, defaults });
+  if (validation !== undefined && bigints && !isChecked)
+    exposingValidator(created, {
+      validation,
+      defaults: definition || !defaults ? defaults : withoutNullDefaults(defaults),
+    });
   return info === undefined ? acceptingAnySchema(created) : created;
 }
 

@@ -1,16 +1,61 @@
-import { isContainer, toDate } from "@pulsewire/protocol/internal";
+// A union may reject a date's string in one branch, and strip the field in the next. No issue shows that, so the value is
+// validated again with a Date in place of each time that was stripped.
+import { firstIssuesOf, isContainer, isOwnException, toDate } from "@pulsewire/protocol/internal";
+import type { Schema } from "../schema.ts";
+
+/**
+ * @param input the parsed JSON that the validator has turned into `output`
+ * @param parseWith validates that JSON again, and passes the value through `restore` first
+ * @throws TypeError if the validator would have kept one of those dates
+ */
+export function requireNoLostDate(
+  input: unknown,
+  output: unknown,
+  schema: Schema<unknown>,
+  parseWith: (restore: (value: unknown) => unknown) => unknown,
+): void {
+  const dated = withDroppedDates(input, output);
+  // `encode` throws for a valid value that consumers would read differently.
+  if (dated === output || unlessRejected(() => schema.encode(dated)) !== undefined) return;
+  // The validator may refuse its own output, so try its input.
+  const other = unlessRejected(() => parseWith((value) => withDatesWhereDropped(value, output)));
+  if (other === undefined || countDropped(input, other) >= countDropped(input, output)) return;
+  throw new TypeError("the validator would drop a date; coerce it from JSON, as z.coerce.date() does");
+}
+
+/** A transform that reads a time as a string may throw on a Date. */
+function unlessRejected(validate: () => unknown): unknown {
+  try {
+    return validate();
+  } catch (error) {
+    if (isOwnException(error) || firstIssuesOf(error) !== undefined) return undefined;
+    throw error;
+  }
+}
 
 /**
  * Returns a copy of a validator's output with the fields of the input that it lacks, if they hold an ISO 8601 time.
  * Those times become dates. Returns the output itself if it lacks none.
  */
-export function withDroppedDates(input: unknown, output: unknown): unknown {
+function withDroppedDates(input: unknown, output: unknown): unknown {
   if (output === undefined) {
     const restored = withDates(input);
     return restored === input ? undefined : restored;
   }
   if (!isContainer(input) || !isContainer(output)) return output;
   return withFields(output, Object.keys(input), (key) => withDroppedDates(input[key], output[key]));
+}
+
+function withDatesWhereDropped(input: unknown, output: unknown): unknown {
+  if (output === undefined) return withDates(input);
+  if (!isContainer(input) || !isContainer(output)) return input;
+  return withFields(input, Object.keys(input), (key) => withDatesWhereDropped(input[key], output[key]));
+}
+
+function countDropped(input: unknown, output: unknown): number {
+  if (!isContainer(input)) return output === undefined && withDates(input) !== input ? 1 : 0;
+  if (output !== undefined && !isContainer(output)) return 0;
+  return Object.keys(input).reduce((count, key) => count + countDropped(input[key], output?.[key]), 0);
 }
 
 function withDates(value: unknown): unknown {

@@ -21,7 +21,7 @@ import { schemaOfDefinition } from "../definition-schema.ts";
 import { hasValidator } from "../is-schema.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { Schema } from "../schema.ts";
-import { withDroppedDates } from "./dropped-dates.ts";
+import { requireNoLostDate } from "./dropped-dates.ts";
 import { type ExposedValidator, exposedValidatorOf } from "./exposed-validator.ts";
 
 /** Refuses every null that the validator rejects, as `send()` does. A null in a body may have been NaN. */
@@ -125,19 +125,16 @@ function encodeBytes(bytes: Uint8Array, reading: Reading): Encoded {
   if (exposed === undefined) return encode(checkNull(schema.decode(bytes), reading), schema);
   const json = textOf(bytes);
   const { validation, defaults } = exposed;
-  // Unlike a consumer, this never reads a missing field as null, because the publisher may have misspelt it.
-  const parse = validatingParser(
-    { ...validation, requiresNulls: true },
-    "unsafe",
-    isLenient ? defaults : STRICT,
-    planOf,
-  );
-  const value = checkNull(parse(json, whenMissing), reading);
   const plan = planOf(validation.validator);
+  // Unlike a consumer, this never reads a missing field as null, because the publisher may have misspelt it.
+  const options = { ...validation, requiresNulls: true };
+  const parseWith = (each: typeof plan): unknown =>
+    validatingParser(options, "unsafe", isLenient ? defaults : STRICT, () => each)(json, whenMissing);
+  const value = checkNull(parseWith(plan), reading);
   if (!plan.isPure) {
-    // A union may reject a date's string in one branch, and strip the field in the next. This throws if it did.
-    const dated = withDroppedDates(parseJson(json, "unsafe"), value);
-    if (dated !== value) encodeIfValid(dated, schema);
+    requireNoLostDate(parseJson(json, "unsafe"), value, schema, (restore) =>
+      parseWith({ ...plan, restore: (parsed) => restore(plan.restore?.(parsed) ?? parsed) }),
+    );
   }
   const payload = hasValidator(schema) ? payloadOfOutput(value, json, plan, schema) : undefined;
   return payload === undefined ? encode(value, schema) : { value, payload };

@@ -5,7 +5,7 @@ import type { Schema } from "../schema.ts";
 /** What a JSON schema's `decode` validates with. */
 export interface ExposedValidator {
   readonly validation: Validation;
-  readonly defaults?: JsonDefaults | undefined;
+  readonly defaults?: Pick<JsonDefaults, "repair" | "refusesNullsIn"> | undefined;
 }
 
 /** A property of `decode`, so that a copy of the schema with another `decode` does not keep it. */
@@ -21,4 +21,12 @@ export function exposingValidator<T>(schema: Schema<T>, exposed: ExposedValidato
 
 export function exposedValidatorOf(schema: Schema<unknown>): ExposedValidator | undefined {
   return (schema.decode as Decode)[VALIDATOR];
+}
+
+/** A derived definition can give a required field the default null, as it does after a transform in ArkType. */
+export function withoutNullDefaults(defaults: JsonDefaults): ExposedValidator["defaults"] {
+  return {
+    repair: (value, issues) => defaults.repair(value, issues, false),
+    refusesNullsIn: (value) => defaults.refusesNullsIn(value),
+  };
 }
