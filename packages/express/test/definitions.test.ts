@@ -167,6 +167,17 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     expect(await stored()).toEqual([order, order, null].map((value) => ({ key: "zoë", value })));
   });
 
+  it("keeps a message's other fields in request.pulsar", async () => {
+    const { pulsar, app, orders, url } = await setUp();
+    const fields = { properties: { via: "form" }, eventTime: 5 };
+    app.post("/", json, pulsar.middleware(), ({ pulsar, body }, response, next) => {
+      pulsar.publish(orders, body, fields).then((result) => response.json(result), next);
+    });
+    const reader = await pulsar.client.createReader({ topic: orders, startMessageId: "earliest" });
+    await post(url, body);
+    expect(await reader.readNext()).toMatchObject({ ...fields, key: "zoë" });
+  });
+
   it("does not let a validator's fallback replace a Date", async () => {
     const { pulsar, app, url } = await setUp();
     const topic = defineTopic({ name: broker.topic(), validator: z.object({ at: z.date().catch(new Date(0)) }) });

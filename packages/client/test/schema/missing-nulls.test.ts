@@ -164,10 +164,18 @@ describe.each(Object.entries(ORDERS))("the cost of missing fields with %s", (_, 
   });
 });
 
-it("does not name that limit if no field is missing", () => {
-  const validator = z.array(z.object({ sku: z.string().nullable() }));
+it.each([{ sku: 5 }, { sku: {} }, { sku: null, other: 1 }])("does not name that limit for lines such as %j", (line) => {
+  const validator = z.array(z.strictObject({ sku: z.string().nullable() }));
   const topic = defineTopic({ name: "t", validator, maxValidationBytes: 2_000_000 });
-  expect(() => topic.parse(JSON.stringify(Array(1000).fill({ sku: 5 })))).toThrow(/^0\.sku: /);
+  expect(() => topic.parse(JSON.stringify(Array(1000).fill(line)))).toThrow(/^0(\.sku)?: /);
+});
+
+it("names that limit for missing fields in a union", () => {
+  const validator = z.array(z.union([z.object({ sku: z.string().nullable(), count: z.int() }), z.string()]));
+  const parse = (maxValidationBytes: number) =>
+    defineTopic({ name: "t", validator, maxValidationBytes }).parse(JSON.stringify(Array(1000).fill({ count: 1 })));
+  expect(() => parse(3_000_000)).toThrow("nullish");
+  expect(parse(30_000_000)).toHaveLength(1000);
 });
 
 it("names the limit on attempts, which a validator reaches if it reports one field at a time", () => {

@@ -77,9 +77,11 @@ it("weighs depth, and reads the value with a higher limit", () => {
 });
 
 it.each([
-  [128, Math.floor((128 * 1024 ** 2) / 3)],
-  [256, 128 * 1024 ** 2],
-])("stops a deep value in a heap of %i MB at %i bytes", async (heapMb, limit) => {
+  [128, "a flag", Math.floor((128 * 1024 ** 2) / 3)],
+  [255, "NODE_OPTIONS", 85 * 1024 ** 2],
+  [192, "a worker's resourceLimits", 64 * 1024 ** 2],
+  [256, "a flag", 128 * 1024 ** 2],
+])("stops a deep value in a heap of %i MB from %s at %i bytes", async (heapMb, source, limit) => {
   const program = `
     const { z } = require("zod");
     const validator = z.object({ id: z.string(), text: z.string(), by: z.string(), replies: z.array(z.lazy(() => validator)) });
@@ -88,8 +90,14 @@ it.each([
     } catch (error) {
       console.log(error.message);
     }`;
-  const args = [`--max-old-space-size=${heapMb}`, "-e", program];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname });
+  const flag = `--max-old-space-size=${heapMb}`;
+  const inWorker = `new worker_threads.Worker(${JSON.stringify(program)}, {
+    eval: true,
+    resourceLimits: { maxOldGenerationSizeMb: ${heapMb} },
+  })`;
+  const args = [...(source === "a flag" ? [flag] : []), "-e", source.includes("worker") ? inWorker : program];
+  const env = { ...process.env, NODE_OPTIONS: source === "NODE_OPTIONS" ? flag : "" };
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname, env });
   expect(stdout).toContain(`limit of ${limit} bytes`);
 });
 

@@ -37,7 +37,7 @@ const needsConversion = { "Unconverted JSON": REFUSED } as const;
 const misspelt = {
   value: { customer, emial: "ada@example.com" },
   result: REFUSED,
-  except: { "Consumer's reading": { customer, email: null } },
+  except: { "Schema options": { customer, email: null } },
 } as const;
 const datedSlot = (slot: object) =>
   order({ slot: z.union([z.object(slot), z.object({ note: z.string().optional() })]) });
@@ -90,7 +90,7 @@ const INPUTS: readonly Input[] = [
     title: "a string that is transformed to a date",
     format: { ...order({ at: z.iso.datetime().transform((text) => new Date(text)) }), avroDefinition: withCustomer() },
     value: { customer, at: at.toISOString() },
-    except: { "Second validation": REFUSED, "Consumer's reading": REFUSED },
+    except: { "Second validation": REFUSED, "Schema options": REFUSED },
     isInGate: true,
   },
   {
@@ -117,7 +117,7 @@ const INPUTS: readonly Input[] = [
     format: order({ email: z.email().optional() }),
     value: { customer, email: null },
     result: REFUSED,
-    except: { "Lenient reading": { customer } },
+    except: { "Defaults and nulls": { customer } },
     isInGate: true,
   },
   {
@@ -125,6 +125,13 @@ const INPUTS: readonly Input[] = [
     format: order({ taxes: z.record(z.string(), z.int()) }),
     value: { customer, taxes: { vat: null } },
     result: REFUSED,
+  },
+  {
+    title: "null in a record of a topic without a schema",
+    format: { ...order({ taxes: z.record(z.string(), z.int()) }), avroDefinition: false },
+    value: { customer, taxes: { vat: null } },
+    result: REFUSED,
+    except: { "Defaults and nulls": { customer, taxes: {} } },
   },
   {
     title: "null in a coerced, optional field",
@@ -145,6 +152,7 @@ const INPUTS: readonly Input[] = [
     title: "a misspelt nullable field in Valibot",
     format: { validator: v.object({ customer: v.string(), email: v.nullable(v.string()) }) },
     ...misspelt,
+    isInGate: true,
   },
   {
     title: "a misspelt nullable field in ArkType",
@@ -163,6 +171,7 @@ const INPUTS: readonly Input[] = [
     title: "a misspelt nullable field of a topic without a schema",
     format: { ...order({ email: z.email().nullable() }), avroDefinition: false },
     ...misspelt,
+    isInGate: true,
   },
   {
     title: "a misspelt nullable field in a union",
@@ -174,7 +183,7 @@ const INPUTS: readonly Input[] = [
     }),
     value: { customer, to: { by: "mail", emial: "ada@example.com" } },
     result: REFUSED,
-    except: { "Consumer's reading": { customer, to: { by: "mail", email: null } } },
+    except: { "Schema options": { customer, to: { by: "mail", email: null } } },
   },
 
   {
@@ -193,7 +202,7 @@ const INPUTS: readonly Input[] = [
     format: datedSlot({ at: z.date() }),
     value: { customer, slot: { at } },
     result: REFUSED,
-    except: { "Consumer's reading": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
+    except: { "Schema options": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
     isInGate: true,
   },
   {
@@ -222,6 +231,13 @@ const INPUTS: readonly Input[] = [
     isInGate: true,
   },
   {
+    title: "a date that a union would drop together with a small bigint",
+    format: datedSlot({ at: z.date(), id: z.bigint() }),
+    value: { customer, slot: { at, id: 7n } },
+    result: REFUSED,
+    except: { "JSON input": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
+  },
+  {
     title: "a small bigint that a union would drop",
     format: datedSlot({ id: z.bigint() }),
     value: { customer, slot: { id: 7n } },
@@ -241,7 +257,7 @@ const INPUTS: readonly Input[] = [
     format: { ...order({ count: z.int() }), avroDefinition: withCustomer({ name: "count", type: "long", default: 7 }) },
     value: { customer },
     result: REFUSED,
-    except: { "Lenient reading": { customer, count: 7 } },
+    except: { "Defaults and nulls": { customer, count: 7 } },
     isInGate: true,
   },
   {
@@ -252,7 +268,7 @@ const INPUTS: readonly Input[] = [
     },
     value: { customer },
     result: REFUSED,
-    except: { "Lenient reading": { customer, email: null } },
+    except: { "Defaults and nulls": { customer, email: null } },
   },
 
   { title: "an Avro value", format: { schema: Schema.avro(withCustomer()) }, value: { customer } },

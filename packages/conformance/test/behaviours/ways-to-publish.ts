@@ -19,8 +19,8 @@ import { connectWebSocket } from "../../src/suite/web-socket.ts";
 export const DIFFERENCES = [
   "JSON input",
   "Rounded integers",
-  "Lenient reading",
-  "Consumer's reading",
+  "Defaults and nulls",
+  "Schema options",
   "Second validation",
   "Avro keys",
   "Unconverted JSON",
@@ -230,33 +230,33 @@ export const WAYS: Readonly<Record<string, Way>> = {
     inHandler(({ pulsar, body }, { topic }) => pulsar.publish(topic, body)),
   ),
   "the gateway": way(
-    ["Avro keys", "Lenient reading", "JSON input"],
+    ["Avro keys", "Defaults and nulls", "JSON input"],
     plainPage(({ topic }) => topic),
   ),
 
   "a route whose definition has a schema": way(
-    ["Lenient reading", "JSON input"],
+    ["Defaults and nulls", "JSON input"],
     route(({ withSchema }) => ({ topic: withSchema() })),
     "a JSON schema",
   ),
   "request.pulsar.publish() with such a definition": way(
-    ["Lenient reading", "JSON input"],
+    ["Defaults and nulls", "JSON input"],
     inHandler(({ pulsar, body }, { withSchema }) => pulsar.publish(withSchema(), body)),
     "a JSON schema",
   ),
   "the gateway with such a definition": way(
-    ["Lenient reading", "JSON input"],
+    ["Defaults and nulls", "JSON input"],
     plainPage(({ withSchema }) => withSchema()),
     "a JSON schema",
   ),
   "a route whose schema has bigints: false": way(
-    ["Rounded integers", "Consumer's reading", "Lenient reading", "JSON input"],
+    ["Rounded integers", "Schema options", "Defaults and nulls", "JSON input"],
     ({ post, pulsar, withSchema }, value) =>
       post(value, [express.json(), pulsar.publish({ topic: withSchema({ bigints: false }) })]),
     "a JSON schema",
   ),
   "the gateway, if the schema has validate: true": way(
-    ["Consumer's reading", "Lenient reading", "JSON input"],
+    ["Schema options", "Defaults and nulls", "JSON input"],
     plainPage(({ withSchema }) => withSchema({ validate: true })),
     "an Avro definition",
   ),

@@ -142,6 +142,14 @@ it.each([Error, RangeError, SyntaxError])("logs and hides a key function's error
   expect(error.mock.calls[0]?.[0]).toBe("a topic definition in allowTopics failed: secret");
 });
 
+it("hides the error of a custom schema", async () => {
+  const decode = (): string => {
+    throw new TypeError("secret");
+  };
+  const { publish } = await serveProducer(defineTopic({ name: "t", schema: { ...Schema.string, decode } }));
+  expect((await publish("a"))["errorMsg"]).toMatch(/does not match the schema$/);
+});
+
 it("refuses a sequence id above the maximum, and continues", async () => {
   const { publish } = await serveProducer(chat, `producerName=tab&initialSequenceId=${2n ** 63n - 1n}`);
   for (const room of ["a", "b"]) expect((await publish(JSON.stringify({ room })))["result"]).toBe("send-error:8");

@@ -91,11 +91,14 @@ export function withMissingNulls(
   /** Returns the first failure, after an issue that names the limit. The others may blame fields that allow null. */
   const stoppedAt = (limit: string): ValidationResult => {
     const { issues = [] } = failure;
-    const mayBeMissing = (value: unknown): boolean => value === undefined || isContainer(value);
-    if (!issues.some((issue) => !refusesNull(issue) && mayBeMissing(rejectedValue(issue, stored)))) return failure;
+    // A union reports its missing fields at its own path.
+    const mayBeMissing = (issue: DetailedIssue): boolean =>
+      !refusesNull(issue) &&
+      ((issue.errors ?? issue.unionErrors) !== undefined || rejectedValue(issue, stored) === undefined);
+    if (!issues.some(mayBeMissing)) return failure;
     const message =
-      `the missing fields could not be tried as null within the limit of ${limit}; ` +
-      "make the nullable fields optional too, as .nullish() does";
+      `the value has too many issues to read missing fields as null within the limit of ${limit}; ` +
+      "if those fields are nullable, make them optional too, as .nullish() does";
     return { issues: [{ message }, ...issues] };
   };
   try {

@@ -1,7 +1,7 @@
 // A validator collects every issue with its path, so a few kilobytes of invalid JSON can exhaust the heap.
 import { formatJson } from "../../internal/json.ts";
 import { maxDecodedBytes } from "../../limits/decoded-size.ts";
-import { heapSettings } from "../../limits/heap-size.ts";
+import { heapSettings, totalHeapBytes } from "../../limits/heap-size.ts";
 import { isContainer } from "../fields.ts";
 import { InvalidValueError } from "../invalid-value.ts";
 import { weighArkTypeIssues } from "./arktype-issues.ts";
@@ -52,8 +52,10 @@ let heapShare: number | undefined;
  */
 function maxHeldBytes(): number {
   if (heapShare === undefined) {
-    const { oldBytes = Number.POSITIVE_INFINITY } = heapSettings();
-    heapShare = Math.floor(oldBytes < 2 * HELD.base ? oldBytes / 3 : maxDecodedBytes());
+    const totalBytes = totalHeapBytes();
+    // A large heap needs no look at the environment, which Deno may forbid.
+    const heapBytes = (totalBytes < 1024 * MIB && heapSettings().oldBytes) || totalBytes;
+    heapShare = Math.floor(heapBytes < 2 * HELD.base ? heapBytes / 3 : maxDecodedBytes());
   }
   return heapShare;
 }
@@ -106,6 +108,7 @@ function budgetFor(held: Held, maxBytes: number | undefined): Budget {
     const message =
       "the value has too many issues, or too deeply nested ones, " +
       `to validate within the limit of ${limit} bytes (maxValidationBytes); ` +
+      "if nullable fields are missing, make them optional; " +
       "if the validator has a union of objects, use a discriminated union";
     const error = new TooCostlyError(message, [{ message, path: [] }]);
     // Until its stack is read, an error keeps the functions in it, and through them the value.
