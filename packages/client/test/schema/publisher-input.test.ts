@@ -38,3 +38,11 @@ it("uses the encode and the decode that a copy of a schema has", () => {
   const fixed = { ...schema, decode: () => JSON.parse(valid) };
   expect(encode({ schema: fixed }, "{")).toMatchObject({ payload: Buffer.from(valid) });
 });
+
+it("does not take a repeated time that a transform removes for a lost date", () => {
+  const since = z.string().transform((text) => new Date(text));
+  const days = z.array(z.coerce.string()).transform((all) => [...new Set(all)]);
+  const time = "2030-01-31T12:00:00.000Z";
+  const result = encode({ validator: z.object({ since, days }) }, JSON.stringify({ since: time, days: [time, time] }));
+  expect(result).toMatchObject({ value: { since: new Date(time), days: [time] } });
+});

@@ -1,6 +1,8 @@
 // A union may reject a date's string in one branch, and strip the field in the next. No issue shows that, so the value is
 // validated again with a Date in place of each time that was stripped.
+import { isDate } from "node:util/types";
 import { firstIssuesOf, isContainer, isOwnException, toDate } from "@pulsewire/protocol/internal";
+import { findLeaf } from "../../util/find-leaf.ts";
 import type { Schema } from "../schema.ts";
 
 /**
@@ -19,7 +21,7 @@ export function requireNoLostDate(
   if (dated === output || unlessRejected(() => schema.encode(dated)) !== undefined) return;
   // The validator may refuse its own output, so try its input.
   const other = unlessRejected(() => parseWith((value) => withDatesWhereDropped(value, output)));
-  if (other === undefined || countDropped(input, other) >= countDropped(input, output)) return;
+  if (!hasExtraDate(other, output)) return;
   throw new TypeError("the validator would drop a date; coerce it from JSON, as z.coerce.date() does");
 }
 
@@ -52,10 +54,11 @@ function withDatesWhereDropped(input: unknown, output: unknown): unknown {
   return withFields(input, Object.keys(input), (key) => withDatesWhereDropped(input[key], output[key]));
 }
 
-function countDropped(input: unknown, output: unknown): number {
-  if (!isContainer(input)) return output === undefined && withDates(input) !== input ? 1 : 0;
-  if (output !== undefined && !isContainer(output)) return 0;
-  return Object.keys(input).reduce((count, key) => count + countDropped(input[key], output?.[key]), 0);
+/** Whether `other` has a Date in a field that `output` lacks. */
+function hasExtraDate(other: unknown, output: unknown): boolean {
+  if (output === undefined) return findLeaf(other, isDate) !== undefined;
+  if (!isContainer(other) || !isContainer(output)) return false;
+  return Object.keys(other).some((key) => hasExtraDate(other[key], output[key]));
 }
 
 function withDates(value: unknown): unknown {
