@@ -7,12 +7,13 @@ import { parseSteps } from "./steps.ts";
 /** Captures a doc comment's text, and the name that follows it. */
 const DOC_COMMENT = /\/\*\*(.*?)\*\/\s*(?:(?:export|static|async|class|function) )*(\w*)/gsu;
 
-/** The steps for examples that keep running. In a doc comment, an editor would show them to the user. */
+/** The steps for examples that need any. In a doc comment, an editor would show them to the user. */
 const stepsByName: ReadonlyMap<string, readonly string[]> = new Map([
   ["subscribe", ["send notes hello", "prints received hello", "stop"]],
   ["createWorker", ["send drinks tea", "prints billed tea", "stop"]],
   ["createPulsar", ['POST /tickets {"id":"T-1","seats":2}', "prints 202 {", "stop"]],
-  ["forRoot", ["prints successfully started", "stop"]],
+  // Without handlers, it exits by itself.
+  ["forRoot", ["prints successfully started"]],
   [
     "WebSocketGateway",
     ["connect /ws/v2/reader/persistent/public/default/notes", "send notes hello", 'prints "aGVsbG8="', "stop"],
