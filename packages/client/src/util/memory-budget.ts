@@ -1,6 +1,7 @@
-import { maxDecodedBytes, totalHeapBytes, YOUNG_HEAP_BYTES } from "@pulsewire/protocol/internal";
+import { maxDecodedBytes } from "@pulsewire/protocol";
 import { MemoryBufferIsFullError } from "../errors.ts";
 import { HeapGuard } from "./heap-guard.ts";
+import { YOUNG_HEAP_BYTES } from "./v8-heap.ts";
 
 /** As a key in the options of a producer, consumer or reader, names the {@link MemoryAccount} that counts what it holds. */
 export const MEMORY_ACCOUNT: unique symbol = Symbol.for("pulsewire.memoryAccount");
@@ -78,7 +79,8 @@ let freeFixedBytes: number | undefined;
 
 /** Returns the heap that is left beside the default budget. */
 function maxFixedBytes(): number {
-  return Math.max(maxDecodedBytes(), totalHeapBytes() - YOUNG_HEAP_BYTES - maxDecodedBytes());
+  const heapBytes = process.getBuiltinModule("v8").getHeapStatistics().heap_size_limit;
+  return Math.max(maxDecodedBytes(), heapBytes - YOUNG_HEAP_BYTES - maxDecodedBytes());
 }
 
 /** Takes a delay that the server caused off the holder's time without progress. */

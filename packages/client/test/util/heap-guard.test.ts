@@ -1,4 +1,3 @@
-import { parseHeapSettings } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { HeapGuard } from "../../src/util/heap-guard.ts";
 import { MemoryBudget } from "../../src/util/memory-budget.ts";
@@ -81,13 +80,8 @@ describe("the heap guard", () => {
   });
 });
 
-function oldGenerationMib(totalMib: number, flags: string, workerMib?: number, workerYoungMib?: number): number {
-  const worker = { maxOldGenerationSizeMb: workerMib, maxYoungGenerationSizeMb: workerYoungMib };
-  return oldGenerationBytes(totalMib * 2 ** 20, parseHeapSettings(totalMib * 2 ** 20, flags, worker)) / 2 ** 20;
-}
-
 it("believes a flag in a worker thread with a large young generation", () => {
-  expect(oldGenerationMib(640, "--max-old-space-size=256", 4096, 384)).toBe(256);
+  expect(oldGenerationBytes(640 * 2 ** 20, "--max-old-space-size=256", 4096, 384) / 2 ** 20).toBe(256);
 });
 
 it.each([
@@ -104,5 +98,5 @@ it.each([
   [4288, "--max-old-space-size-percentage=0.01", undefined, 4096],
   [1216, "--max-old-space-size=128", 1024, 1024],
 ])("finds the old generation of a %i MiB heap with flags '%s'", (totalMib, flags, workerMib, expected) => {
-  expect(oldGenerationMib(totalMib, flags, workerMib)).toBe(expected);
+  expect(oldGenerationBytes(totalMib * 2 ** 20, flags, workerMib) / 2 ** 20).toBe(expected);
 });

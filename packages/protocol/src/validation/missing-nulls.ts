@@ -1,6 +1,6 @@
 // Reads a missing nullable field as null, because Java omits a field that is null. Standard Schema does not say which
 // fields allow null, so this sets the missing fields to null and validates again.
-import { issueBytesOf, TooCostlyError } from "./cost/validation-limit.ts";
+import { issueBytesOf, limitMessage, TooCostlyError } from "./cost/validation-limit.ts";
 import { isContainer } from "./fields.ts";
 import { pathOf, type ValidationIssue } from "./issues.ts";
 import { probe } from "./optional-nulls.ts";
@@ -39,7 +39,8 @@ export function withMissingNulls(
   failure: ValidationResult,
   { parse, check, read, refusesNull, limitBytes }: Reading,
 ): ValidationResult {
-  if (failure.issues?.every(refusesNull) !== false) return failure;
+  const { issues: firstIssues = [] } = failure;
+  if (firstIssues.every(refusesNull)) return failure;
   const stored = parse();
   const nulls = new Map<string, Path>();
   const tried = new Set<string>();
@@ -90,16 +91,10 @@ export function withMissingNulls(
   };
   /** Returns the first failure, after an issue that names the limit. The others may blame fields that allow null. */
   const stoppedAt = (limit: string): ValidationResult => {
-    const { issues = [] } = failure;
     // A union reports its missing fields at its own path.
-    const mayBeMissing = (issue: DetailedIssue): boolean =>
-      !refusesNull(issue) &&
-      ((issue.errors ?? issue.unionErrors) !== undefined || rejectedValue(issue, stored) === undefined);
-    if (!issues.some(mayBeMissing)) return failure;
-    const message =
-      `the value has too many issues to read missing fields as null within the limit of ${limit}; ` +
-      "if those fields are nullable, make them optional too, as .nullish() does";
-    return { issues: [{ message }, ...issues] };
+    const mayBeMissing = (issue: DetailedIssue): unknown =>
+      !refusesNull(issue) && (issue.errors ?? issue.unionErrors ?? rejectedValue(issue, stored) === undefined);
+    return firstIssues.some(mayBeMissing) ? { issues: [{ message: limitMessage(limit) }, ...firstIssues] } : failure;
   };
   try {
     let result = failure;
@@ -120,7 +115,7 @@ export function withMissingNulls(
  * Returns the paths of the missing fields that issues name.
  *
  * @param rejected receives the paths of the stored values that an issue names, also in a branch of a union
- * @throws TooCostlyError if the paths would take more than `maxBytes`
+ * @throws TooCostlyError if the paths would take more than `maxBytes`. The caller supplies the message.
  */
 function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejected: Path[], maxBytes: number): Path[] {
   let bytes = 0;
@@ -132,7 +127,7 @@ function missingPaths(issues: readonly DetailedIssue[], stored: unknown, rejecte
     const path = [...base, ...pathOf(issue)];
     // Each path is later stringified, which copies its keys. A record's key can have any length.
     for (const step of path) bytes += PATH_STEP_BYTES + 2 * `${step}`.length;
-    if (bytes > maxBytes) throw new TooCostlyError("too many issues to search", []);
+    if (bytes > maxBytes) throw new TooCostlyError("", []);
     const parent = valueAt(stored, path.slice(0, -1));
     const key = path.at(-1) ?? "__proto__";
     if (key !== "__proto__" && isContainer(parent) && !Array.isArray(parent) && !Object.hasOwn(parent, key))

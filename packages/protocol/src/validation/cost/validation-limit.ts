@@ -1,7 +1,7 @@
 // A validator collects every issue with its path, so a few kilobytes of invalid JSON can exhaust the heap.
 import { formatJson } from "../../internal/json.ts";
 import { maxDecodedBytes } from "../../limits/decoded-size.ts";
-import { heapSettings, totalHeapBytes } from "../../limits/heap-size.ts";
+import { heapBytes } from "../../limits/heap-size.ts";
 import { isContainer } from "../fields.ts";
 import { InvalidValueError } from "../invalid-value.ts";
 import { weighArkTypeIssues } from "./arktype-issues.ts";
@@ -39,25 +39,21 @@ export function issueBytesOf(result: object): number {
   return measuredBytes.get(result) ?? 0;
 }
 
+let maxHeldBytes: number | undefined;
+
 /** Returns the limit on the bytes of the issues held at once, for a value whose JSON has this length. */
 export function heldLimitOf(length: number, maxBytes: number | undefined): number {
-  return maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, maxHeldBytes());
+  // The memory limit assumes a heap of 256 MB. A smaller one gets a third, because a repair holds two sets of issues.
+  maxHeldBytes ??= Math.floor(heapBytes() < 256 * MIB ? heapBytes() / 3 : maxDecodedBytes());
+  return maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, maxHeldBytes);
 }
 
-let heapShare: number | undefined;
-
-/**
- * The memory limit assumes a heap of twice the base. A smaller heap gets a third of its size instead, because restoring
- * dates and nulls holds the issues of two validations.
- */
-function maxHeldBytes(): number {
-  if (heapShare === undefined) {
-    const totalBytes = totalHeapBytes();
-    // A large heap needs no look at the environment, which Deno may forbid.
-    const heapBytes = (totalBytes < 1024 * MIB && heapSettings().oldBytes) || totalBytes;
-    heapShare = Math.floor(heapBytes < 2 * HELD.base ? heapBytes / 3 : maxDecodedBytes());
-  }
-  return heapShare;
+/** Names a limit and the ways out. A missing nullable field counts as an issue until it is read as null. */
+export function limitMessage(limit: string): string {
+  return (
+    `the value has too many or too deeply nested issues to validate within the limit of ${limit}; ` +
+    "for missing nullable fields, use .nullish(); for a union of objects, use a discriminated union"
+  );
 }
 
 /** Thrown when a value's issues exceed the limit. It has one issue, so that callers treat the value as invalid. */
@@ -105,11 +101,7 @@ function budgetFor(held: Held, maxBytes: number | undefined): Budget {
     const totalLimit = Math.max(heldLimit, TOTAL.base + TOTAL.perCharacter * length);
     if (heldBytes <= heldLimit && totalBytes <= totalLimit) return undefined;
     const limit = heldBytes > heldLimit ? heldLimit : totalLimit;
-    const message =
-      "the value has too many issues, or too deeply nested ones, " +
-      `to validate within the limit of ${limit} bytes (maxValidationBytes); ` +
-      "if nullable fields are missing, make them optional; " +
-      "if the validator has a union of objects, use a discriminated union";
+    const message = limitMessage(`${limit} bytes (maxValidationBytes)`);
     const error = new TooCostlyError(message, [{ message, path: [] }]);
     // Until its stack is read, an error keeps the functions in it, and through them the value.
     void error.stack;
