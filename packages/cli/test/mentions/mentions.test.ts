@@ -21,7 +21,7 @@ const OTHER_TOOLS_FLAGS = Object.values({
   "pulsewire add": "--dev --save-dev --package-manager --replace-pulsar-client",
   "npm start": "--pulsar",
   node: "--conditions --disable-warning --env-file --import",
-  v8: "--expose-gc --no-expose-gc --max-old-space-size --max-semi-space-size",
+  v8: "--expose-gc --no-expose-gc --max-old-space-size --max-old-space-size-percentage --max-semi-space-size",
   "pulsar-admin": "--all-version --enable --global",
   curl: "--http2 --noproxy",
   deno: "--allow-all",
