@@ -119,7 +119,7 @@ type Parts = Awaited<ReturnType<typeof setUp>>;
 export interface Way {
   /** The differences that apply. If an input has several of them, the first decides. */
   readonly has: readonly Difference[];
-  /** What the way needs from the format. Each includes those before it. `Schema.json()` has no `whenMissing`. */
+  /** Limits the way to some formats. Each value implies the earlier ones. A JSON schema excludes `whenMissing`. */
   readonly needs?: "a validator" | "a JSON schema" | "an Avro definition" | undefined;
   readonly publish: (parts: Parts, value: unknown) => Promise<unknown>;
 }

@@ -28,8 +28,10 @@ export function definedValue(topic: TopicDefinition, given: unknown): DefinedVal
     return { value: given, payload, source: payload };
   }
   const result = encodePublisherInput(parts, given);
-  if (result.refusal === undefined)
-    return { value: result.value, payload: result.payload, source: result.source, encoded: result };
+  if (result.refusal === undefined) {
+    const { schema, value, payload, key, source } = result;
+    return { value, payload, source, encoded: { schema, value, payload, key } };
+  }
   if (result.refusal === "syntax" && given instanceof Uint8Array) throw invalidJson(result.cause as Error);
   const problem = schemaMismatch(result.cause);
   if (result.refusal === "fault") applicationFaults.add(problem);

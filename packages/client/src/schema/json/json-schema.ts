@@ -142,7 +142,7 @@ export function jsonSchema<T>(
       }
     },
   };
-  // Only this schema's own `decode` rounds integers, and only its `encode` checks the definition.
+  // `bigints: false` needs this schema's own `decode`, and `validate: true` its own `encode`.
   if (validation !== undefined && bigints && !isChecked)
     exposingValidator(created, {
       validation,

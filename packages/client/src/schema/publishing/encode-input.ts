@@ -29,8 +29,8 @@ const STRICT = { refusesNullsIn: () => () => true };
 
 export interface InputRules {
   /**
-   * Whether to fill in Avro defaults, and to count null in an optional field as missing, as a consumer does. A definition
-   * with a `schema` always does.
+   * Whether to fill in Avro defaults, and to count null in an optional field as missing, as a consumer does. Default true
+   * for a definition with a `schema`.
    */
   readonly isLenient?: boolean;
   /** Refuses null as the whole value, even if the schema accepts it. */
@@ -43,7 +43,7 @@ interface Encoded {
   readonly payload: Uint8Array;
 }
 
-/** It also serves as a message's `ENCODED`, which saves the producer from validating the value again. */
+/** Without `source`, it serves as a message's `ENCODED`, which saves the producer from validating the value again. */
 export interface AcceptedInput extends Encoded {
   readonly refusal?: undefined;
   readonly schema: Schema<unknown>;

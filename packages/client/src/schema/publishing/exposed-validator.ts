@@ -2,7 +2,7 @@ import type { Validation } from "@pulsewire/protocol/internal";
 import type { JsonDefaults } from "../json/json-defaults.ts";
 import type { Schema } from "../schema.ts";
 
-/** What a JSON schema's `decode` validates with. */
+/** The validator and the Avro defaults of a JSON schema. */
 export interface ExposedValidator {
   readonly validation: Validation;
   readonly defaults?: Pick<JsonDefaults, "repair" | "refusesNullsIn"> | undefined;
