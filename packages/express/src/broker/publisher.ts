@@ -1,9 +1,8 @@
 import { type MessageId, type Producer, type ProducerMessage, PulsarError } from "@pulsewire/client";
-import { WHILE_DISCONNECTED } from "@pulsewire/client/internal";
+import { schemaMismatch, WHILE_DISCONNECTED } from "@pulsewire/client/internal";
 import { isScalable, topicNameOf, untilAborted } from "@pulsewire/protocol/internal";
 import { HttpProblem } from "../http/http-problem.ts";
-import { problemOf, unavailable } from "../http/problem-of.ts";
-import { schemaMismatch } from "../publish/validation.ts";
+import { problemOf, toHttpProblem, unavailable } from "../http/problem-of.ts";
 import type { PartitionWaits } from "./partition-waits.ts";
 import type { RouteProducers } from "./route-producers.ts";
 import type { RouteTopic } from "./route-topic.ts";
@@ -85,7 +84,8 @@ export class Publisher<T = Uint8Array> {
           : { signal: deadline?.signal, [WHILE_DISCONNECTED]: this.#waits.whileDisconnected(deadline) };
       return toResult(await producer.send(outgoing, options), name, message.sequenceId);
     } catch (error) {
-      if (PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION") throw schemaMismatch(error);
+      if (PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION")
+        throw toHttpProblem(schemaMismatch(error));
       throw problemOf(error, { ...mayHaveBeenStored(error) }) ?? error;
     } finally {
       deadline?.stop();

@@ -1,5 +1,4 @@
-import { STATUS_CODES } from "node:http";
-import { toJsonText } from "@pulsewire/client/internal";
+import { bodyOfProblem, headersOfProblem, toJsonText } from "@pulsewire/client/internal";
 import type { ErrorRequestHandler, NextFunction, Request, RequestHandler, Response } from "express";
 import type { HttpProblem } from "./http-problem.ts";
 import { problemOf } from "./problem-of.ts";
@@ -8,14 +7,9 @@ import type { Origin, RouteLog } from "./route-log.ts";
 /** Sends an RFC 9457 problem details response. */
 export function sendProblem(request: Request, response: Response, problem: HttpProblem): void {
   const { status, code, message: detail, headers, members } = problem;
-  for (const [name, value] of Object.entries(headers)) {
-    // HTTP/2 forbids the Connection header.
-    if (name !== "Connection" || request.httpVersionMajor < 2) response.setHeader(name, value);
-  }
-  const body = { type: "about:blank", title: STATUS_CODES[status] ?? "Error", status, detail, code, ...members };
-  // The body may quote the caller.
-  response.setHeader("X-Content-Type-Options", "nosniff");
-  response.status(status).type("application/problem+json").send(toJsonText(body));
+  const given = { status, code, detail, headers, members };
+  for (const [name, value] of headersOfProblem(given, request.httpVersionMajor)) response.setHeader(name, value);
+  response.status(status).send(toJsonText(bodyOfProblem(given)));
 }
 
 /**

@@ -1,11 +1,10 @@
-import { findLeaf } from "@pulsewire/client/internal";
-import { InvalidValueError, parseJson } from "@pulsewire/protocol/internal";
+import { invalidJson, roundingProblemOf } from "@pulsewire/client/internal";
+import { parseJson } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler } from "express";
 import { utf8Json } from "../http/charset.ts";
 import { sendProblem } from "../http/handlers.ts";
-import { HttpProblem } from "../http/http-problem.ts";
+import { toHttpProblem } from "../http/problem-of.ts";
 import { keepText } from "./raw-body.ts";
-import { nestedTooDeeply, schemaMismatch } from "./validation.ts";
 
 const parsed = new WeakSet<Request>();
 /** Bounds the search, because middleware may have made the body circular. */
@@ -27,36 +26,17 @@ export function losslessJson(): RequestHandler {
       request.body = text === "" ? undefined : parseJson(text);
       parsed.add(request);
     } catch (cause) {
-      return sendProblem(request, response, invalidJson(cause as Error));
+      return sendProblem(request, response, toHttpProblem(invalidJson(cause as Error)));
     }
     return next();
   };
 }
 
-export function invalidJson(cause: Error): HttpProblem {
-  return new HttpProblem(400, "INVALID_JSON", `The body could not be parsed: ${cause.message}.`, { cause });
-}
-
 /** @throws HttpProblem 422 if the value holds an integer from the body that another parser may have rounded */
 export function requireExact(value: unknown, request: Request): void {
   if (parsed.has(request)) return;
-  const rounded = new Set<unknown>();
-  let path: ReturnType<typeof findLeaf>;
-  try {
-    findLeaf(request.body, (leaf) => {
-      // From 1e21 on, JSON has an exponent, which is never read as a bigint.
-      if (typeof leaf === "number" && Math.abs(leaf) > Number.MAX_SAFE_INTEGER && Math.abs(leaf) < 1e21) {
-        rounded.add(leaf).add(BigInt(leaf));
-      }
-      return false;
-    });
-    if (rounded.size > 0) path = findLeaf(value, (leaf) => rounded.has(leaf));
-  } catch (cause) {
-    throw cause instanceof RangeError ? nestedTooDeeply(cause) : cause;
-  }
-  if (path === undefined) return;
-  const message = "an integer beyond 2^53 may have been rounded; the server needs losslessJson() to accept it";
-  throw schemaMismatch(new InvalidValueError(message, [{ message, path }]));
+  const problem = roundingProblemOf(request.body, value, "; the server needs losslessJson() to accept it");
+  if (problem !== undefined) throw toHttpProblem(problem);
 }
 
 /** Whether another parser has read a 64-bit integer in the body as a number. */

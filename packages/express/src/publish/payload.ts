@@ -1,7 +1,7 @@
 import type { Schema } from "@pulsewire/client";
-import { toJsonText } from "@pulsewire/client/internal";
+import { encodeBody, nestedTooDeeply, toJsonText } from "@pulsewire/client/internal";
 import { HttpProblem } from "../http/http-problem.ts";
-import { nestedTooDeeply, schemaMismatch } from "./validation.ts";
+import { toHttpProblem } from "../http/problem-of.ts";
 
 /** Passes bytes and strings through, and encodes the rest as JSON. @throws HttpProblem 422 if not serializable */
 export function toPayload(value: unknown): Uint8Array | null {
@@ -15,15 +15,13 @@ function stringify(value: unknown): string | undefined {
   try {
     return toJsonText(value);
   } catch (cause) {
-    throw cause instanceof RangeError ? nestedTooDeeply(cause) : cause;
+    throw cause instanceof RangeError ? toHttpProblem(nestedTooDeeply(cause)) : cause;
   }
 }
 
 /** @throws HttpProblem 422 if the schema, which must be loaded, cannot encode the value */
 export function encodeValue(value: unknown, schema: Schema<unknown>): Uint8Array {
-  try {
-    return schema.split === undefined ? schema.encode(value) : (schema.split(value).value ?? new Uint8Array());
-  } catch (cause) {
-    throw schemaMismatch(cause);
-  }
+  const result = encodeBody(value, schema);
+  if (result.problem !== undefined) throw toHttpProblem(result.problem);
+  return result.payload;
 }

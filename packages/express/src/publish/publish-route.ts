@@ -1,5 +1,5 @@
 import { InvalidConfigurationError, type Logger } from "@pulsewire/client";
-import { ENCODED, hasValidator, isJsonSchema } from "@pulsewire/client/internal";
+import { type AcceptedBody, ENCODED, hasValidator, isJsonSchema } from "@pulsewire/client/internal";
 import { invalidOption, partsOf, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import { fixedTopicsOf, knownTopics, originOf, topicChooser } from "../broker/chosen-topic.ts";
@@ -18,7 +18,7 @@ import { checkPublishOptions } from "../ineffective-options.ts";
 import { publishNeeds } from "../route-topics.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { contentTypeOf, hasUnnamedFormat } from "./content-type.ts";
-import { type DefinedValue, definedValue } from "./defined-value.ts";
+import { definedValue } from "./defined-value.ts";
 import { type Draft, Idempotency } from "./idempotency.ts";
 import { mayBeRounded, requireExact } from "./lossless-json.ts";
 import { type BuildMessage, messageBuilder } from "./message-builder.ts";
@@ -39,7 +39,7 @@ export interface PublishParts {
   readonly checks: RouteChecks;
 }
 
-interface Content extends Partial<DefinedValue> {
+interface Content extends Partial<AcceptedBody> {
   readonly contentType: string | undefined;
 }
 

@@ -1,5 +1,5 @@
 import type { Message, Schema } from "@pulsewire/client";
-import { errorsOf } from "../publish/validation.ts";
+import { fieldErrorsOf } from "@pulsewire/client/internal";
 import { definedData } from "../sse/event-data.ts";
 import { Gap } from "../sse/gaps.ts";
 
@@ -12,7 +12,7 @@ export function pulledValue(message: Message<unknown>, schema: Schema<unknown>):
     const data = definedData(message, schema);
     return data instanceof Gap ? { errors: errorsOfGap(data) } : { text: data.toString() };
   } catch (error) {
-    return { errors: errorsOf(error) ?? errorsOfGap(new Gap("INVALID_VALUE")) };
+    return { errors: fieldErrorsOf(error) ?? errorsOfGap(new Gap("INVALID_VALUE")) };
   }
 }
 

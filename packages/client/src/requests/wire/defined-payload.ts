@@ -10,6 +10,9 @@ import { PROPERTIES } from "./properties.ts";
 
 const NULL = Buffer.from("null");
 
+/** Lets an HTTP server tell an invalid reply from an invalid input, which has the same name and code. */
+export class InvalidReplyError extends SchemaSerializationError {}
+
 /** Whether a validator rejected a value. */
 export function isInvalidValue(error: unknown): error is Error {
   return firstIssuesOf(error) !== undefined;
@@ -68,7 +71,7 @@ export function decodeReply(message: Message<unknown> | undefined, schema: Schem
     const { value } = encodeReply(undefined, schema);
     return value?.length ? schema.decode(value) : undefined;
   } catch (cause) {
-    throw new SchemaSerializationError(`invalid reply from ${topic}: ${failureMessageOf(cause)}`, { topic, cause });
+    throw new InvalidReplyError(`invalid reply from ${topic}: ${failureMessageOf(cause)}`, { topic, cause });
   }
 }
 
