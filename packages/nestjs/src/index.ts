@@ -20,6 +20,8 @@ export {
   PulsarRetriableException,
   PulsarSkipException,
 } from "./control-exceptions.ts";
+export { PulsarBodyPipe } from "./http/body-pipe.ts";
+export { PulsarExceptionFilter } from "./http/exception-filter.ts";
 export type {
   PulsarConnectionFactory,
   PulsarModuleAsyncOptions,

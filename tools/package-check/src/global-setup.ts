@@ -14,7 +14,7 @@ declare module "vitest" {
 }
 
 /** The oldest supported version. */
-const nest = [...nestPackages("11.2.0"), "@nestjs/terminus@11.1.1"];
+const nest = [...nestPackages("11.2.0"), "@nestjs/platform-fastify@11.2.6", "@nestjs/terminus@11.1.1"];
 /** Type packages that our declarations need and users install themselves. */
 const types = ["@types/express@5.0.6"];
 

@@ -17,6 +17,7 @@ export function installNewestNest(tarballFolder: string): string {
   writeFileSync(join(project, "package.json"), JSON.stringify({ name: "newest-nest", private: true }));
   const tarballs = readdirSync(tarballFolder).filter((file) => file.endsWith(".tgz"));
   const files = tarballs.map((file) => join(tarballFolder, file));
-  npm(["install", "--ignore-scripts", ...nestPackages("12"), "@nestjs/terminus@12", "zod@4", ...files], project);
+  const others = ["@nestjs/platform-fastify@12", "@nestjs/terminus@12", "zod@4"];
+  npm(["install", "--ignore-scripts", ...nestPackages("12"), ...others, ...files], project);
   return project;
 }

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { type ProducerInterceptor, Schema } from "@pulsewire/client";
 import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar, hmac, losslessJson, type PublishOptions } from "@pulsewire/express";
-import { PulsarClientProxy } from "@pulsewire/nestjs";
+import { PulsarBodyPipe, PulsarClientProxy } from "@pulsewire/nestjs";
 import { formatJson } from "@pulsewire/protocol/internal";
 import { defineRequest, defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
 import express, { type Request, type RequestHandler } from "express";
@@ -166,6 +166,12 @@ function encodeOrCorrupt(schema: Schema<unknown>, value: unknown): Uint8Array {
   }
 }
 
+/** Parses the body as both of Nest's adapters do. */
+const piped = (definition: TopicDefinition, value: unknown): Promise<unknown> =>
+  new PulsarBodyPipe(definition)
+    .transform(JSON.parse(formatJson(value)))
+    .catch((error) => Promise.reject(Object.assign(error, { code: error.status })));
+
 export const WAYS: Readonly<Record<string, Way>> = {
   "send()": way([], async ({ client, topic }, value) => {
     await using producer = await client.createProducer({ topic });
@@ -229,6 +235,16 @@ export const WAYS: Readonly<Record<string, Way>> = {
     ["JSON input"],
     inHandler(({ pulsar, body }, { topic }) => pulsar.publish(topic, body)),
   ),
+  "PulsarBodyPipe and publishTo()": way(
+    ["Rounded integers", "Second validation", "JSON input"],
+    async ({ proxy, topic }, value) => proxy.publishTo(topic, await piped(topic, value)),
+  ),
+  "PulsarBodyPipe and requestFrom()": way(
+    ["Rounded integers", "Second validation", "JSON input"],
+    ({ caller, request }, value) =>
+      request(async (to, signal) => caller.requestFrom(to, await piped(to, value), { signal })),
+    "a validator",
+  ),
   "the gateway": way(
     ["Avro keys", "Defaults and nulls", "JSON input"],
     plainPage(({ topic }) => topic),
@@ -242,6 +258,14 @@ export const WAYS: Readonly<Record<string, Way>> = {
   "request.pulsar.publish() with such a definition": way(
     ["Defaults and nulls", "JSON input"],
     inHandler(({ pulsar, body }, { withSchema }) => pulsar.publish(withSchema(), body)),
+    "a JSON schema",
+  ),
+  "PulsarBodyPipe with such a definition": way(
+    ["Rounded integers", "Second validation", "Defaults and nulls", "JSON input"],
+    async ({ proxy, withSchema }, value) => {
+      const topic = withSchema();
+      await proxy.publishTo(topic, await piped(topic, value));
+    },
     "a JSON schema",
   ),
   "the gateway with such a definition": way(

@@ -1,0 +1,72 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { type ArgumentsHost, Catch, type ExceptionFilter } from "@nestjs/common";
+import { PulsarError } from "@pulsewire/client";
+import { bodyOfProblem, headersOfProblem, type Problem, problemOfError } from "@pulsewire/client/internal";
+import { httpLog } from "./http-log.ts";
+
+const INTERNAL: Problem = { status: 500, code: "INTERNAL_ERROR", detail: "Internal server error." };
+
+/** The methods that Express's response and Fastify's reply share. */
+interface Reply {
+  status(code: number): unknown;
+  header(name: string, value: string): unknown;
+  send(body: string): unknown;
+}
+
+/**
+ * Answers a `PulsarError` in an HTTP route with the status and body of Express's `errorHandler()`, and logs it. Put
+ * `@UseFilters(PulsarExceptionFilter)` on your HTTP controllers.
+ *
+ * A timeout gives 504, also while the broker is down. A programming error, such as an invalid option, gives 500. The
+ * response never has the error's message.
+ *
+ * Outside HTTP, the filter leaves the error to Nest's default filter. So an event is still retried, and a request's caller
+ * still gets an error.
+ */
+export class PulsarExceptionFilter implements ExceptionFilter<PulsarError> {
+  catch(error: PulsarError, host: ArgumentsHost): void {
+    if (host.getType() !== "http") return;
+    const problem = problemOfError(error) ?? INTERNAL;
+    log(error, problem);
+    const http = host.switchToHttp();
+    respond(rawOf(http.getRequest<IncomingMessage>()), http.getResponse(), problem);
+  }
+}
+
+// Nest selects a filter with `instanceof`, which would miss the errors of another copy of the client.
+Catch(
+  Object.defineProperty(class {}, Symbol.hasInstance, { value: (error: unknown) => PulsarError.isPulsarError(error) }),
+)(PulsarExceptionFilter);
+
+/** Also logs a 422: the pipe has checked the body, so the controller has probably built an invalid value. */
+function log(error: PulsarError, problem: Problem): void {
+  const what = `answered an HTTP request with ${problem.status}`;
+  if (httpLog.refusal(what, error)) return;
+  const level = problem === INTERNAL ? "error" : "warn";
+  httpLog.failure(`${problem.status} response`, "PULSEWIRE_REQUEST_FAILED", what, error, { level });
+}
+
+function respond(request: IncomingMessage, response: ServerResponse & Partial<Reply>, problem: Problem): void {
+  const raw = rawOf(response);
+  if (raw.headersSent) {
+    // An orderly end would make a partial response look complete.
+    if (!raw.writableEnded) raw.destroy();
+    return;
+  }
+  const headers = headersOfProblem(problem, request.httpVersionMajor);
+  const body = JSON.stringify(bodyOfProblem(problem));
+  if (!isReply(response)) return void raw.writeHead(problem.status, Object.fromEntries(headers)).end(body);
+  response.status(problem.status);
+  for (const [name, value] of headers) response.header(name, value);
+  response.send(body);
+}
+
+/** On Fastify, middleware has only Node's response. */
+function isReply(response: Partial<Reply>): response is Reply {
+  return response.send !== undefined;
+}
+
+/** Fastify wraps Node's request and response, whereas Express extends them. */
+function rawOf<T extends object>(wrapper: T & { readonly raw?: T }): T {
+  return wrapper.raw ?? wrapper;
+}

@@ -1,0 +1,274 @@
+import {
+  type ArgumentsHost,
+  Body,
+  Catch,
+  Controller,
+  Get,
+  type INestApplication,
+  type MiddlewareConsumer,
+  Module,
+  Param,
+  Post,
+  Res,
+  UseFilters,
+} from "@nestjs/common";
+import { APP_FILTER, HttpAdapterHost, NestFactory } from "@nestjs/core";
+import { Payload, RpcException } from "@nestjs/microservices";
+import { ExpressAdapter } from "@nestjs/platform-express";
+import { FastifyAdapter } from "@nestjs/platform-fastify";
+import {
+  AlreadyClosedError,
+  AuthorizationError,
+  InvalidConfigurationError,
+  Schema,
+  TimeoutError,
+} from "@pulsewire/client";
+import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { z } from "zod";
+import {
+  PulsarBodyPipe,
+  PulsarClientProxy,
+  PulsarEvent,
+  PulsarExceptionFilter,
+  PulsarModule,
+  PulsarRequest,
+} from "../src/index.ts";
+import { usePulsar } from "../src/testing/index.ts";
+
+const pulsar = usePulsar({ beforeAll, afterAll });
+
+const SECRET = "broker-7.internal";
+const logged: string[] = [];
+const record = (line: unknown): void => void logged.push(String(line));
+const logger = { log: () => {}, warn: record, error: record };
+
+const validator = z.object({ id: z.coerce.bigint(), at: z.date(), note: z.string().default("none") });
+const orders = defineTopic({ name: "orders", validator });
+const clock = defineRequest({ name: "clock", validator: z.void(), reply: z.int() });
+const price = defineRequest({ name: "price", validator: z.object({ apples: z.int() }), reply: z.int() });
+const avro = defineTopic({
+  name: "avro",
+  schema: Schema.avro({ type: "record", name: "Order", fields: [{ name: "id", type: "int" }] }),
+});
+const faulty = defineTopic({
+  name: "faulty",
+  validator: z.object({}).transform(() => {
+    throw new Error(SECRET);
+  }),
+});
+
+const ERRORS: Readonly<Record<string, unknown>> = {
+  timeout: new TimeoutError(SECRET),
+  denied: new AuthorizationError(SECRET),
+  closed: new AlreadyClosedError(SECRET),
+  bug: new InvalidConfigurationError(SECRET, []),
+  // As from another copy of the client.
+  copy: Object.assign(new Error(SECRET), { code: "CONNECT", [Symbol.for("pulsewire.PulsarError")]: true }),
+  other: new Error(SECRET),
+};
+
+it("refuses anything but a definition for the pipe", () => {
+  expect(() => new PulsarBodyPipe(validator as never)).toThrow(/defineTopic\(\) or defineRequest\(\)/u);
+});
+
+describe.for([
+  ["Express", ExpressAdapter],
+  ["Fastify", FastifyAdapter],
+] as const)("on %s", ([adapterName, Adapter]) => {
+  const own = <D extends { name: string; named(name: string): D }>(of: D): D => of.named(`${of.name}-${adapterName}`);
+  const attempts: unknown[] = [];
+  let app: INestApplication;
+  let url = "";
+
+  @Controller()
+  class Api {
+    @Post("orders")
+    order(@Body(new PulsarBodyPipe(orders)) { id, at, note }: z.output<typeof validator>) {
+      return [typeof id, String(id), at.getTime(), note];
+    }
+
+    @Post("clock")
+    time(@Body(new PulsarBodyPipe(clock)) input: unknown) {
+      return [typeof input];
+    }
+
+    @Post("price")
+    price(@Body(new PulsarBodyPipe(price)) basket: { apples: number }) {
+      return app.get(PulsarClientProxy).requestFrom(own(price), basket);
+    }
+
+    @Post("avro")
+    avro(@Body(new PulsarBodyPipe(avro)) order: unknown) {
+      return order;
+    }
+
+    @Post("faulty")
+    faulty(@Body(new PulsarBodyPipe(faulty)) _: unknown) {}
+
+    @Post("unchecked")
+    unchecked() {
+      return app.get(PulsarClientProxy).publishTo(own(orders), { note: SECRET } as never);
+    }
+
+    @Get("throw/:name")
+    @UseFilters(PulsarExceptionFilter)
+    fail(@Param("name") name: string, @Res({ passthrough: true }) response: { header(...args: string[]): void }) {
+      response.header("Access-Control-Allow-Origin", "*");
+      throw ERRORS[name];
+    }
+
+    @Get("begun")
+    begun(@Res() response: { raw?: never; write(text: string): void }) {
+      (response.raw ?? response).write("the first half");
+      throw ERRORS["timeout"];
+    }
+
+    @Get("middleware")
+    behindMiddleware() {}
+  }
+
+  @Controller()
+  class Handlers {
+    @PulsarEvent(own(orders), { retry: { maxAttempts: 2, minDelayMs: 100 } })
+    onOrder(@Payload() order: z.output<typeof validator>) {
+      attempts.push(order.id);
+      throw ERRORS["timeout"];
+    }
+
+    // By name, so that an invalid reply reaches the caller.
+    @PulsarRequest(own(price).name)
+    quote(@Payload() { apples }: { apples: number }) {
+      if (apples === 0) throw ERRORS["timeout"];
+      if (apples === 1) throw new RpcException({ statusCode: 409, message: "sold out" });
+      return SECRET;
+    }
+  }
+
+  @Catch()
+  class CatchAll {
+    catch(error: { getStatus?(): number; getResponse?(): object; statusCode?: number }, host: ArgumentsHost) {
+      if (host.getType() !== "http") return;
+      const status = error.getStatus?.() ?? error.statusCode ?? 418;
+      app
+        .get(HttpAdapterHost)
+        .httpAdapter.reply(host.switchToHttp().getResponse(), error.getResponse?.() ?? {}, status);
+    }
+  }
+
+  beforeAll(async () => {
+    @Module({
+      imports: [PulsarModule.forRoot({ client: pulsar.client, server: { subscription: "s" } })],
+      controllers: [Api, Handlers],
+      providers: [{ provide: APP_FILTER, useClass: CatchAll }],
+    })
+    class AppModule {
+      configure(consumer: MiddlewareConsumer) {
+        consumer.apply(() => Promise.reject(ERRORS["timeout"])).forRoutes("middleware");
+      }
+    }
+    app = await NestFactory.create(AppModule, new Adapter(), { logger });
+    app.useGlobalFilters(new PulsarExceptionFilter());
+    app.connectMicroservice(PulsarModule.microservice(), { inheritAppConfig: true });
+    await app.startAllMicroservices();
+    await app.listen(0, "127.0.0.1");
+    url = await app.getUrl();
+    return () => app.close();
+  });
+
+  async function call(path: string, body?: string, method = "POST") {
+    logged.length = 0;
+    const content = body === undefined ? {} : { body, headers: { "content-type": "application/json" } };
+    const response = await fetch(`${url}/${path}`, { method, ...content });
+    const text = await response.text();
+    expect(text).not.toContain(SECRET);
+    return { status: response.status, body: JSON.parse(text), headers: Object.fromEntries(response.headers) };
+  }
+
+  const at = '"at":"1970-01-01T00:00:01Z"';
+  const mismatch = (...pointers: string[]) => ({
+    type: "about:blank",
+    title: "Unprocessable Entity",
+    status: 422,
+    detail: "The body does not match the schema.",
+    code: "SCHEMA_SERIALIZATION",
+    ...(pointers.length > 0 && { errors: pointers.map((pointer) => ({ pointer, message: expect.any(String) })) }),
+  });
+
+  it.for([
+    ["a date, a bigint and a default", "orders", `{"id":7,${at}}`, 201, ["bigint", "7", 1000, "none"]],
+    ["a 64-bit string", "orders", `{"id":"9007199254740993",${at}}`, 201, ["bigint", "9007199254740993", 1000, "none"]],
+    ["invalid fields", "orders", '{"id":7,"at":"soon","note":5}', 422, mismatch("/at", "/note")],
+    ["a rounded integer", "orders", `{"id":9007199254740993,${at}}`, 422, mismatch("/id")],
+    ["no body", "orders", undefined, 422, mismatch("")],
+    ["no body for a request that needs one", "price", undefined, 422, mismatch("")],
+    ["no body for a request without input", "clock", undefined, 201, ["undefined"]],
+    ["an Avro value", "avro", '{"id":7}', 201, { id: 7 }],
+    ["an invalid Avro value", "avro", '{"id":"7"}', 422, expect.objectContaining({ code: "SCHEMA_SERIALIZATION" })],
+  ] as const)("the pipe judges %s", async ([, path, given, status, body]) => {
+    const answer = await call(path, given);
+    expect([answer.status, answer.body]).toEqual([status, body]);
+    expect(JSON.stringify(answer.body)).not.toMatch(/lossless|express/iu);
+    expect(logged).toEqual([]);
+  });
+
+  it("the pipe logs a validator's own exception, and hides it from the caller", async () => {
+    expect((await call("faulty", "{}")).body).toEqual(mismatch());
+    expect(logged).toEqual([expect.stringMatching(/the pipe for faulty failed: .*broker-7/u)]);
+  });
+
+  it.for([
+    ["timeout", 504, "TIMEOUT", {}],
+    ["denied", 403, "AUTHORIZATION", {}],
+    ["closed", 503, "ALREADY_CLOSED", { "retry-after": "1", connection: "close" }],
+    ["copy", 503, "CONNECT", { "retry-after": "1" }],
+    ["bug", 500, "INTERNAL_ERROR", {}],
+  ] as const)("the filter answers and logs the error %s", async ([name, status, code, headers]) => {
+    expect(await call(`throw/${name}`, undefined, "GET")).toMatchObject({
+      status,
+      body: { status, code },
+      headers: {
+        ...headers,
+        "content-type": expect.stringContaining("application/problem+json"),
+        "x-content-type-options": "nosniff",
+        "access-control-allow-origin": "*",
+      },
+    });
+    expect(logged).toEqual([expect.stringMatching(new RegExp(`with ${status}: .*broker-7`, "u"))]);
+  });
+
+  it("the filter leaves other errors to the next filter", async () => {
+    expect((await call("throw/other", undefined, "GET")).status).toBe(418);
+  });
+
+  it("the filter answers an error of middleware", async () => {
+    expect(await call("middleware", undefined, "GET")).toMatchObject({ status: 504, body: { code: "TIMEOUT" } });
+  });
+
+  it("the filter cuts off a response that has begun", async () => {
+    await expect(fetch(`${url}/begun`).then((response) => response.text())).rejects.toThrow(/terminated|fetch failed/u);
+  });
+
+  it("the filter logs a controller's invalid value, and names no field", async () => {
+    expect((await call("unchecked")).body).toEqual(mismatch());
+    expect(logged).toEqual([expect.stringContaining("with 422")]);
+  });
+
+  it("the filter blames an invalid reply on the other service", async () => {
+    expect(await call("price", '{"apples":2}')).toMatchObject({ status: 502, body: { code: "REQUEST_FAILED" } });
+  });
+
+  it("a global filter lets an event be retried and dead-lettered", async () => {
+    await pulsar.emit(own(orders), { id: 7n, at: new Date(0) });
+    await pulsar.waitUntilHandled(own(orders));
+    expect(attempts).toEqual([7n, 7n]);
+    expect(await pulsar.deadLetters(own(orders), "s")).toHaveLength(1);
+  });
+
+  it("a global filter lets a request's failure reach its caller", async () => {
+    const failed = app.get(PulsarClientProxy).requestFrom(own(price), { apples: 0 });
+    await expect(failed).rejects.toEqual({ status: "error", message: "Internal server error" });
+    expect((await call("price", '{"apples":0}')).status).toBe(418);
+    expect((await call("price", '{"apples":1}')).status).toBe(409);
+  });
+});
