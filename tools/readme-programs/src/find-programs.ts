@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { extractPrograms, type ReadmeProgram } from "./extract-programs.ts";
 import { findExamples } from "./find-examples.ts";
+import { nestHttpVariants } from "./nest-http-variants.ts";
 import { parseSteps } from "./steps.ts";
 
 export interface FoundProgram extends ReadmeProgram {
@@ -35,7 +36,8 @@ export function findPrograms(): readonly FoundProgram[] {
       name: `${prefix}-${program.line}`,
     }));
   });
-  return [...programs, ...findExamples(repository), findNestTest(), findRequestsProgram(), findLockedDownProgram()];
+  const joined = [findNestTest(), findRequestsProgram(), findLockedDownProgram()];
+  return [...programs, ...findExamples(repository), ...joined, ...nestHttpVariants(repository, programs)];
 }
 
 /** Returns the tutorial's files except its test. They import each other, so each keeps the name in its first line. */

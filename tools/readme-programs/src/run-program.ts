@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createRequire } from "node:module";
 import { type AddressInfo, connect, createServer } from "node:net";
@@ -36,8 +36,18 @@ function argumentsOf(program: FoundProgram): readonly string[] {
   }
 }
 
-/** Runs a compiled program, follows its steps, and expects it to exit cleanly. */
-export async function expectSuccess(program: FoundProgram, broker: BrokerUrls): Promise<void> {
+interface RunningProgram {
+  readonly child: ChildProcess;
+  readonly port: number;
+  readonly closed: Promise<unknown>;
+}
+
+/** Starts a compiled program. @param print receives its output */
+export async function startProgram(
+  program: FoundProgram,
+  broker: BrokerUrls,
+  print: (text: string) => void,
+): Promise<RunningProgram> {
   const port = await findFreePort();
   const own = Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV|NODE_OPTIONS|TEST$)/u.test(name));
   const env = {
@@ -49,12 +59,17 @@ export async function expectSuccess(program: FoundProgram, broker: BrokerUrls): 
   };
   const options = { cwd: compiledFolder, env, timeout: timeoutMs, killSignal: "SIGKILL" } as const;
   const child = spawn(process.execPath, argumentsOf(program), options);
-  const closed = once(child, "close");
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", print);
+  return { child, port, closed: once(child, "close") };
+}
+
+/** Runs a compiled program, follows its steps, and expects it to exit cleanly. */
+export async function expectSuccess(program: FoundProgram, broker: BrokerUrls): Promise<void> {
   let output = "";
   const print = (text: string): void => {
     output += text;
   };
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", print);
+  const { child, port, closed } = await startProgram(program, broker, print);
 
   try {
     for (const step of program.steps) {
@@ -130,7 +145,7 @@ async function openWebSocket(port: number, path: string, print: (text: string) =
   await once(socket, "open");
 }
 
-async function waitForPort(port: number): Promise<void> {
+export async function waitForPort(port: number): Promise<void> {
   await vi.waitFor(async () => {
     const socket = connect(port, "127.0.0.1");
     await once(socket, "connect");
