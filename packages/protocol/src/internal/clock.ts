@@ -35,8 +35,8 @@ export const systemClock: Clock = {
   setTimeout: (fn, ms, keepsProcess = false) => {
     const onTimeout = (): void => {
       // Node runs timers before polling for I/O, and immediates after it. Browsers have no immediates, so a second timer
-      // yields to queued events.
-      if (setImmediate === undefined) timer.timeout = setTimeout(fn, 0);
+      // yields to queued events. A page's polyfill works too, unless it defines only `setImmediate`.
+      if (clearImmediate === undefined) timer.timeout = setTimeout(fn, 0);
       else timer.call = setImmediate(fn);
     };
     const delayMs = Math.min(Math.max(ms, 0), MAX_TIMER_MS);

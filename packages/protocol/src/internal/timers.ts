@@ -21,7 +21,7 @@ export const now: () => number = Date.now;
 /** Monotonic milliseconds. */
 export const monotonicNow: () => number = performance.now.bind(performance);
 
-// These three are undefined in browsers.
+// These three are undefined in browsers, unless the page loads a polyfill. So they do not identify the platform.
 export const setImmediate: NodeOnly<"setImmediate"> = globalThis.setImmediate;
 export const clearImmediate: NodeOnly<"clearImmediate"> = globalThis.clearImmediate;
 export const nextTick: NodeOnly<"nextTick", NodeOnly<"process">> = /* @__PURE__ */ (() =>

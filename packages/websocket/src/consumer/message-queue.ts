@@ -1,12 +1,6 @@
-import {
-  type Clock,
-  Deferred,
-  LinkedQueue,
-  rejectedLater,
-  setImmediate,
-  TimeSlice,
-} from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, LinkedQueue, rejectedLater, type TimeSlice } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
+import type { SessionEnvironment } from "../session/session-environment.ts";
 import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 
 /** Options for a receive call. `timeoutMs: 0` polls the queue; without a timeout it waits forever. */
@@ -26,10 +20,9 @@ export class MessageQueue<M> {
   #closedWith: PulsarError | undefined;
 
   /** @param onTaken called as each message is delivered */
-  constructor(clock: Clock, onTaken: (message: M) => void) {
+  constructor({ clock, platform }: Pick<SessionEnvironment, "clock" | "platform">, onTaken: (message: M) => void) {
     this.#clock = clock;
-    // Browsers do their I/O on another thread, and a hidden tab would delay the slice's timer by up to a minute.
-    this.#slice = setImmediate === undefined ? undefined : new TimeSlice(clock);
+    this.#slice = platform.createTimeSlice?.(clock);
     this.#onTaken = onTaken;
   }
 

@@ -83,7 +83,7 @@ export class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     this.name = options.consumerName;
     this.errorContext = { topic: this.topic, subscription: this.subscription, consumerName: options.consumerName };
     this.#emitter = new TypedEmitter(environment.options.logger);
-    this.#queue = new MessageQueue(environment.clock, (message) => this.#onTaken(message));
+    this.#queue = new MessageQueue(environment, (message) => this.#onTaken(message));
     this.#endOfTopic = new EndOfTopicRequests((text) => this.session.send(text), environment.clock);
     this.#unacknowledged = new UnacknowledgedMessages(environment.clock, {
       onStalled: (count) => this.#onStalled(count),

@@ -62,7 +62,7 @@ export class WebSocketReader<T> implements Reader<T>, SessionLink {
     this.#emitter = new TypedEmitter(this.#logger);
     this.#position = new ReadPosition(options.startMessageId);
     this.#reports = new PendingReports(this.#position, environment.clock, (gap) => this.#emitter.emit("gap", gap));
-    this.#queue = new MessageQueue(environment.clock, (message) => this.#onTaken(message));
+    this.#queue = new MessageQueue(environment, (message) => this.#onTaken(message));
     this.#endOfTopic = new EndOfTopicRequests((text) => this.session.send(text), environment.clock);
     this.session = new Session(this, environment);
   }

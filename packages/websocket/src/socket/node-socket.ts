@@ -1,6 +1,6 @@
 import type { Agent, IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
-import { CorkedSocket } from "@pulsewire/protocol/internal";
+import { CorkedSocket, TimeSlice } from "@pulsewire/protocol/internal";
 import { WebSocket } from "ws";
 import { readTlsOptions } from "../options/tls-options.ts";
 import { refused } from "../session/session-errors.ts";
@@ -14,7 +14,12 @@ import { tlsSettings } from "./tls-settings.ts";
 const MAX_REFUSAL_BYTES = 65_536;
 
 /** Sockets for Node, Bun and Deno, based on `ws`. */
-export const nodeSockets: SocketPlatform = { hasHeaders: true, readTls: readTlsOptions, open: openNodeSocket };
+export const nodeSockets: SocketPlatform = {
+  hasHeaders: true,
+  readTls: readTlsOptions,
+  open: openNodeSocket,
+  createTimeSlice: (clock) => new TimeSlice(clock),
+};
 
 function openNodeSocket(request: SocketRequest, events: SocketEvents): Socket {
   const proxy = request.agent === undefined ? proxyAgent(request.url.startsWith("wss:")) : undefined;

@@ -1,3 +1,4 @@
+import type { Clock, TimeSlice } from "@pulsewire/protocol/internal";
 import type { PulsarError, PulsarErrorContext } from "../errors.ts";
 import type { OptionReader } from "../options/option-reader.ts";
 import type { SessionKind } from "../session/session-errors.ts";
@@ -63,7 +64,7 @@ export interface Socket {
   terminate(): void;
 }
 
-/** Abstracts the differences between Node and browsers. */
+/** The differences between Node and browsers. The entry point chooses, because a page can polyfill Node's globals. */
 export interface SocketPlatform {
   /** Whether headers and TLS options are supported. */
   readonly hasHeaders: boolean;
@@ -71,4 +72,9 @@ export interface SocketPlatform {
   readTls(tls: OptionReader): TlsOptions;
   /** Starts connecting. Events never fire synchronously. */
   open(request: SocketRequest, events: SocketEvents): Socket;
+  /**
+   * Makes a receive loop yield to the event loop. Browsers have none: they do their I/O on another thread, and a hidden
+   * tab would delay the slice's timer by up to a minute.
+   */
+  readonly createTimeSlice?: ((clock: Clock) => TimeSlice) | undefined;
 }

@@ -3,11 +3,12 @@ import { AsyncManualClock, flushPromises } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
 import { MessageQueue } from "../../src/consumer/message-queue.ts";
 import { AlreadyClosedError } from "../../src/errors.ts";
+import { nodeSockets } from "../../src/socket/node-socket.ts";
 
 /** Returns an empty queue whose receiver has used up its time slice. */
 async function busyQueue() {
   const clock = new AsyncManualClock();
-  const queue = new MessageQueue<string>(clock, () => {});
+  const queue = new MessageQueue<string>({ clock, platform: nodeSockets }, () => {});
   queue.push("a");
   await queue.take();
   const blocked = vi.spyOn(clock, "monotonicNow").mockReturnValue(clock.monotonicNow() + 30);

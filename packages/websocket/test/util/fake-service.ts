@@ -2,6 +2,7 @@ import { AsyncManualClock, flushPromises, silentLogger } from "@pulsewire/protoc
 import { WebSocketClient } from "../../src/client.ts";
 import type { ClientOptions } from "../../src/options/client-options.ts";
 import { refused } from "../../src/session/session-errors.ts";
+import { nodeSockets } from "../../src/socket/node-socket.ts";
 import type {
   Socket,
   SocketEnd,
@@ -83,12 +84,14 @@ export class FakeService implements SocketPlatform {
   readonly clock = new AsyncManualClock();
   readonly sessions: FakeSession[] = [];
   readonly hasHeaders: boolean;
+  readonly createTimeSlice: SocketPlatform["createTimeSlice"];
   /** Refuses new connections. */
   isDown = false;
 
-  /** @param isBrowser disables headers and pings */
+  /** @param isBrowser disables headers, pings and time slices */
   constructor(isBrowser = false) {
     this.hasHeaders = !isBrowser;
+    this.createTimeSlice = isBrowser ? undefined : nodeSockets.createTimeSlice;
   }
 
   readTls(): TlsOptions {
