@@ -74,7 +74,8 @@ export class Client {
     const wrap = (native: NativeConsumer<Uint8Array>): Consumer => (consumer ??= toConsumer(native));
     try {
       const options = toConsumerOptions(config);
-      const messageListener = typeof listener === "function" ? toNativeListener(listener, wrap, logger) : undefined;
+      const messageListener =
+        typeof listener === "function" ? toNativeListener(listener, wrap, client, logger) : undefined;
       return wrap(await client.subscribe({ ...options, messageListener }));
     } catch (error) {
       // The official client validates `readCompacted` locally; here the broker rejects it.
@@ -95,7 +96,8 @@ export class Client {
     const wrap = (native: NativeReader<Uint8Array>): Reader => (reader ??= toReader(native));
     try {
       const options = toReaderOptions(config);
-      const readerListener = typeof listener === "function" ? toNativeListener(listener, wrap, logger) : undefined;
+      const readerListener =
+        typeof listener === "function" ? toNativeListener(listener, wrap, client, logger) : undefined;
       const created = wrap(await client.createReader({ ...options, readerListener }));
       if (readerListener === undefined) await prepareHasNext(created);
       return created;

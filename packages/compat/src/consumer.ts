@@ -3,6 +3,7 @@ import { toSeekTarget } from "./config-values.ts";
 import { Handles } from "./handles.ts";
 import { type Message, toAcknowledgeable, toMessage } from "./message.ts";
 import { type MessageId, toNativeId } from "./message-id.ts";
+import { inOwnTurn, receivedInOwnTurn } from "./own-turn.ts";
 import { receiveOptions } from "./receive-options.ts";
 import { failedTo, toNull } from "./result-error.ts";
 
@@ -36,18 +37,17 @@ export class Consumer {
    * @param timeout in milliseconds; waits indefinitely if omitted or not positive
    */
   receive(timeout?: number): Promise<Message> {
-    return handles.of(this).receive(receiveOptions(timeout)).then(toMessage, receiveFailed);
+    const consumer = handles.of(this);
+    return receivedInOwnTurn(consumer, consumer.receive(receiveOptions(timeout))).then(toMessage, receiveFailed);
   }
 
   /** Receives messages until a limit in `batchReceivePolicy` is reached. */
   batchReceive(): Promise<Message[]> {
-    return handles
-      .of(this)
-      .batchReceive()
-      .then(
-        (messages) => messages.map(toMessage),
-        failedTo("batch receive message", { NOT_ALLOWED: "InvalidConfiguration" }),
-      );
+    const consumer = handles.of(this);
+    return receivedInOwnTurn(consumer, consumer.batchReceive()).then(
+      (messages) => messages.map(toMessage),
+      failedTo("batch receive message", { NOT_ALLOWED: "InvalidConfiguration" }),
+    );
   }
 
   /** Acknowledges a message. On a closed consumer, rejects with AlreadyClosed and the message is redelivered. */
@@ -79,12 +79,15 @@ export class Consumer {
 
   /** Resets the subscription to the message after `messageId`. */
   seek(messageId: MessageId): Promise<null> {
-    return handles.of(this).seek(toNativeId(messageId)).then(toNull, failedTo("seek message by id"));
+    return inOwnTurn(handles.of(this).seek(toNativeId(messageId))).then(toNull, failedTo("seek message by id"));
   }
 
   /** Resets the subscription to the first message published at or after `timestamp` (epoch milliseconds). */
   seekTimestamp(timestamp: number): Promise<null> {
-    return handles.of(this).seek(toSeekTarget(timestamp)).then(toNull, failedTo("seek message by timestamp"));
+    return inOwnTurn(handles.of(this).seek(toSeekTarget(timestamp))).then(
+      toNull,
+      failedTo("seek message by timestamp"),
+    );
   }
 
   isConnected(): boolean {

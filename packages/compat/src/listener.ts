@@ -1,5 +1,6 @@
-import type { Logger, Message as NativeMessage } from "@pulsewire/client";
+import type { Logger, Message as NativeMessage, PulsarClient } from "@pulsewire/client";
 import { type Message, toMessage } from "./message.ts";
+import { type Source, untilListenerTurn } from "./own-turn.ts";
 
 /**
  * Adapts a listener for @pulsewire/client. As in the official client, its errors are only logged: the message is
@@ -7,12 +8,14 @@ import { type Message, toMessage } from "./message.ts";
  *
  * @param toOwner returns the wrapper for a native consumer or reader
  */
-export function toNativeListener<N extends { readonly topic: string }, O>(
+export function toNativeListener<N extends Source, O>(
   listener: (message: Message, owner: O) => unknown,
   toOwner: (native: N) => O,
+  client: PulsarClient,
   logger: Logger,
 ): (message: NativeMessage<Uint8Array>, native: N) => Promise<void> {
   return async (message, native) => {
+    if (!(await untilListenerTurn(client, native))) return;
     try {
       await listener(toMessage(message), toOwner(native));
     } catch (error) {

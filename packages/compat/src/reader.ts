@@ -6,6 +6,7 @@ import { addLocalReader } from "./local-readers.ts";
 import { type Message, toMessage } from "./message.ts";
 import { type MessageId, toNativeId } from "./message-id.ts";
 import { NextMessage } from "./next-message.ts";
+import { inOwnTurn } from "./own-turn.ts";
 import { receiveOptions } from "./receive-options.ts";
 import { failedTo, toNull, toResultError } from "./result-error.ts";
 
@@ -26,7 +27,7 @@ export class Reader {
    * @param timeout in milliseconds; waits indefinitely if omitted or not positive
    */
   readNext(timeout?: number): Promise<Message> {
-    return handles.of(this).next.read(receiveOptions(timeout)).then(toMessage, readFailed);
+    return inOwnTurn(handles.of(this).next.read(receiveOptions(timeout))).then(toMessage, readFailed);
   }
 
   /**
@@ -56,7 +57,7 @@ export class Reader {
   async seek(messageId: MessageId): Promise<null> {
     const { reader, next } = handles.of(this);
     await reader.seek(toNativeId(messageId)).catch(failedTo("seek message by id"));
-    await next.refresh();
+    await inOwnTurn(next.refresh());
     return null;
   }
 
@@ -64,7 +65,7 @@ export class Reader {
   async seekTimestamp(timestamp: number): Promise<null> {
     const { reader, next } = handles.of(this);
     await reader.seek(toSeekTarget(timestamp)).catch(failedTo("seek message by timestamp"));
-    await next.refresh();
+    await inOwnTurn(next.refresh());
     return null;
   }
 
