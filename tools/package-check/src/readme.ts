@@ -10,7 +10,7 @@ export function documentedArguments(document: string, command: RegExp, url: stri
   return args.map((arg) => arg.replace("git+file:///path/to/pulsewire", url));
 }
 
-/** Returns the content of a document's only code block with this marker, such as `jsx fragment`. */
+/** Returns the content of a document's only code block with this marker, such as `tsx fragment`. */
 export function documentedBlock(document: string, marker: string): string {
   const [, ...blocks] = readFileSync(join(repository, document), "utf8").split(`\n\`\`\`${marker}\n`);
   const [block] = blocks;

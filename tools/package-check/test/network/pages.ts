@@ -8,14 +8,14 @@ export const appFolder: string = fileURLToPath(new URL("app", import.meta.url));
 
 /** Writes `sessions.html`, and `react.html` with the guide's component. */
 export async function buildPages(folder: string): Promise<void> {
-  const component = documentedBlock("docs/websocket.md", "jsx fragment");
+  const component = documentedBlock("docs/websocket.md", "tsx fragment");
   const programs = {
     sessions: 'import "./sessions-page.js";',
     react: `${component}\nimport { expose } from "./react-page.js";\nexpose(Orders);`,
   };
   for (const [name, contents] of Object.entries(programs)) {
     await build({
-      stdin: { contents, loader: "jsx", resolveDir: appFolder },
+      stdin: { contents, loader: "tsx", resolveDir: appFolder },
       outfile: join(folder, `${name}.js`),
       bundle: true,
       logLevel: "error",
