@@ -14,7 +14,7 @@ import type {
 } from "./definition.ts";
 import { type AnyDefinition, DEFINITION_PARTS, type DefinitionParts, type KeyedEncode } from "./definition-parts.ts";
 import type { LenientFields } from "./lenient-fields.ts";
-import { unregisteredSchema } from "./unregistered-schema.ts";
+import { decoder, encoder, unregisteredSchema } from "./unregistered-schema.ts";
 
 type KeyOf = NonNullable<DefinitionOptions<unknown>["key"]>;
 
@@ -26,9 +26,6 @@ interface GivenOptions
   readonly storeRequests?: boolean;
   readonly maxValidationBytes?: number;
 }
-
-const encoder = new TextEncoder();
-const decoder = new TextDecoder();
 
 /**
  * Defines a topic with a schema such as Avro or Protobuf.
