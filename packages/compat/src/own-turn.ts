@@ -12,8 +12,12 @@ const ownTurn = (): Promise<void> => scheduler.yield();
  * Settles like `outcome`, but in a callback of its own. Outcomes keep their order, so a seek that passes through here
  * resolves after every message from the old position.
  */
-export function inOwnTurn<T>(outcome: Promise<T>): Promise<T> {
-  return outcome.finally(ownTurn);
+export async function inOwnTurn<T>(outcome: Promise<T>): Promise<T> {
+  try {
+    return await outcome;
+  } finally {
+    await ownTurn();
+  }
 }
 
 /**

@@ -86,7 +86,7 @@ onEachBroker("pulsar-client: turns", (behaviour) => {
         }),
       );
       await publish(client, context.topic);
-      await eventually(() => expect(received).toEqual([TEXTS, TEXTS, TEXTS]));
+      await eventually(async () => expect(received).toEqual([TEXTS, TEXTS, TEXTS]));
       expect(sharedTurns).toBe(0);
     });
 
@@ -98,7 +98,7 @@ onEachBroker("pulsar-client: turns", (behaviour) => {
         events.push(...textsOf(messages));
       });
       await publish(client, context.topic);
-      await eventually(() => {
+      await eventually(async () => {
         const texts = events.filter((event) => event !== "moved");
         const before = texts.length - TEXTS.length;
         expect(texts).toEqual([...TEXTS.slice(0, before), ...TEXTS]);
@@ -125,7 +125,7 @@ onEachBroker("pulsar-client: turns", (behaviour) => {
           closing = (closed === "its own" ? source : client).close();
         }
         await publish(connectClient(context), topic);
-        await eventually(() => expect(closing).toBeDefined());
+        await eventually(async () => expect(closing).toBeDefined());
         await closing;
         await nextTurn();
         expect(textsOf(handled)).toEqual(TEXTS.slice(0, handledAtClose));
@@ -136,7 +136,7 @@ onEachBroker("pulsar-client: turns", (behaviour) => {
   }
 
   for (const [name, open] of Object.entries(consumerPaths)) {
-    behaviour(`delivers only what can be acknowledged by ${name} during unsubscribe()`, async (context) => {
+    behaviour(`delivers nothing by ${name} once unsubscribe() has closed the consumer`, async (context) => {
       const client = connectClient(context);
       const states: boolean[] = [];
       let unsubscribing: Promise<null> | undefined;
@@ -145,7 +145,7 @@ onEachBroker("pulsar-client: turns", (behaviour) => {
         unsubscribing ??= consumer.unsubscribe();
       })) as Consumer;
       await publish(client, context.topic);
-      await eventually(() => expect(unsubscribing).toBeDefined());
+      await eventually(async () => expect(unsubscribing).toBeDefined());
       await unsubscribing;
       await nextTurn();
       expect(states).not.toContain(false);
