@@ -157,8 +157,8 @@ export interface ExpressPulsar extends AsyncDisposable {
   /**
    * Creates a readiness probe, which responds with 200, or 503 with details. Set `checkRoutes` to stop a bad deploy.
    *
-   * It fails during a shutdown, while the credentials are refused, and while the routes need a broker and none answers.
-   * The first probe tries the credentials in the background.
+   * It fails during a shutdown, while the credentials are refused, and from when a route has found no broker until one
+   * answers. The first probe tries the credentials in the background.
    */
   readiness(options?: ReadinessOptions): RequestHandler;
   /** Sends client and `request.pulsar` errors as JSON with the matching status. Other errors go to `next`. */

@@ -1,11 +1,16 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
+import { readinessOf } from "@pulsewire/client/internal";
+import { createCaller } from "@pulsewire/client/requests";
 import { silentLogger } from "@pulsewire/protocol/internal";
+import { defineRequest } from "@pulsewire/protocol/topics";
 import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
+import { z } from "zod";
 import type { ExpressPulsarOptions, RequestPulsar } from "../src/index.ts";
 import { addCleanup, EXPRESS_VERSIONS, post, pulsarFor, serve } from "./serve.ts";
 import { EventClient } from "./sse/event-client.ts";
@@ -18,8 +23,10 @@ const WAIT_OPTIONS = { timeout: 30_000, interval: 10 };
 async function serveAll(options: Partial<ExpressPulsarOptions>, framework = express) {
   const topic = broker.topic();
   const pulsar = pulsarFor({
-    serviceUrl: broker.serviceUrl,
-    clientOptions: { operationTimeoutMs: NEVER, connectionTimeoutMs: NEVER },
+    ...(options.client === undefined && {
+      serviceUrl: broker.serviceUrl,
+      clientOptions: { operationTimeoutMs: NEVER, connectionTimeoutMs: NEVER },
+    }),
     connectTimeoutMs: NEVER,
     attachTimeoutMs: NEVER,
     logger: { ...silentLogger },
@@ -33,6 +40,12 @@ async function serveAll(options: Partial<ExpressPulsarOptions>, framework = expr
   call("/request/timed", (own) => own.publish(topic, "m", {}, { timeoutMs: 20 }));
   call("/request/producer", (own) => own.producer(topic));
   call("/request/reader", (own) => own.reader({ topic, startMessageId: "latest" }));
+  const price = defineRequest({ name: topic, validator: z.int(), reply: z.int() });
+  call("/requestFrom", async ({ client }) => {
+    const caller = createCaller({ client, requestTimeoutMs: 20 });
+    addCleanup(() => caller.close());
+    await caller.requestFrom(price, 1);
+  });
   app.post("/publish", pulsar.publish({ topic, status: 200 }));
   app.post("/timed", pulsar.publish({ topic, timeoutMs: 20 }));
   app.all("/sse", pulsar.sse({ topic }));
@@ -111,6 +124,58 @@ it.each(EXPRESS_VERSIONS.flatMap((each) => (["down", "silent"] as const).map((ki
     }
   },
 );
+
+const SHORT_MS = 20;
+
+/** Serves all routes while the broker is down. */
+async function serveInOutage(owner: string) {
+  const { serviceUrl, recover, fail } = await startOutage("down");
+  const clientOptions = { backoff: { initialMs: 5, maxMs: 10 }, logger: { ...silentLogger } };
+  const client = owner === "a given" ? new PulsarClient({ serviceUrl, ...clientOptions }) : undefined;
+  addCleanup(() => client?.close({ timeoutMs: 1 }));
+  const served = await serveAll({
+    ...(client ? { client } : { serviceUrl, clientOptions }),
+    connectTimeoutMs: SHORT_MS,
+  });
+  const expectUnreadyUntilRecovery = async (): Promise<void> => {
+    // Requests fail fast for `connectTimeoutMs`, and the probe must outlast that.
+    await sleep(SHORT_MS + 5);
+    expect([await served.statusOf("/readyz"), await served.statusOf("/readyz")]).toEqual([503, 503]);
+    recover();
+    await expect.poll(() => served.statusOf("/readyz"), WAIT_OPTIONS).toBe(200);
+    // On a slow machine, the probe passes on the new connection before its check has ended.
+    await expect.poll(() => readinessOf(served.pulsar.client).hasMissedBroker, WAIT_OPTIONS).toBe(false);
+  };
+  const disconnect = async (): Promise<void> => {
+    const disconnected = new Promise((resolve) => served.pulsar.client.on("disconnected", resolve));
+    fail();
+    await disconnected;
+  };
+  return { ...served, recover, disconnect, expectUnreadyUntilRecovery };
+}
+
+it.each([...PATHS, "/requestFrom"].flatMap((path) => ["its own", "a given"].map((owner) => [path, owner] as const)))(
+  "is unready from when %s has found no broker until one answers, with %s client",
+  async (path, owner) => {
+    const { statusOf, disconnect, expectUnreadyUntilRecovery } = await serveInOutage(owner);
+    expect(await statusOf("/readyz")).toBe(200);
+    expect(await statusOf(path)).toBe(path === "/requestFrom" ? 504 : 503);
+    await expectUnreadyUntilRecovery();
+    await disconnect();
+    // No route has needed a broker in this outage.
+    expect(await statusOf("/readyz")).toBe(200);
+  },
+);
+
+it.each(PATHS)("is unready once %s, which has worked before, finds no broker", async (path) => {
+  const { statusOf, recover, disconnect, expectUnreadyUntilRecovery } = await serveInOutage("its own");
+  recover();
+  await expect.poll(() => statusOf(path), WAIT_OPTIONS).toBe(200);
+  await expect.poll(() => statusOf("/readyz"), WAIT_OPTIONS).toBe(200);
+  await disconnect();
+  expect(await statusOf(path)).toBe(503);
+  await expectUnreadyUntilRecovery();
+});
 
 it.each(["down", "silent"] as const)("starts publish timeouts at the call while the broker is %s", async (kind) => {
   const { serviceUrl } = await startOutage(kind);

@@ -77,6 +77,16 @@ async function startShop(): Promise<Locked> {
   return locked;
 }
 
+it("recovers from a missed broker without a request, although its role has no grant", async () => {
+  const locked = await startLockedBroker();
+  const { probe, until, url } = await deploy(locked, publish, {}, { connectTimeoutMs: 20 });
+  using stall = locked.broker.faults.stall();
+  expect((await post(url, { id: 1 })).status).toBe(503);
+  expect(await probe()).toMatchObject({ status: 503, body: { problems: ["CONNECT"] } });
+  stall.remove();
+  await until(200);
+});
+
 it.each([true, false])("is unready while its token is refused, and recovers (checkRoutes: %s)", async (checkRoutes) => {
   const locked = await startShop();
   const { credentials, lines, until, url } = await deploy(locked, publish, { checkRoutes });

@@ -370,6 +370,15 @@ describe("a service", () => {
   });
 });
 
+it("is not ready at any probe until a broker answers, and recovers without a message", async () => {
+  using stall = pulsar.faults.stall();
+  const { app, ready } = await start({}, undefined, { client: optionsOf("a role without grants") });
+  const probe = async () => (await app.get(PulsarHealthIndicator).isReady("p", { timeoutMs: 20 }))["p"]?.status;
+  expect([await probe(), await probe()]).toEqual(["down", "down"]);
+  stall.remove();
+  await expect.poll(ready, WAIT).toBe("up");
+});
+
 it("stays ready with a lost partition, and serves the other partitions' keys", async () => {
   const { admin, feeder } = createRole();
   const topic = pulsar.topic();

@@ -51,6 +51,8 @@ interface Entry {
 
 /** Holds the checks that decide a client's readiness, and repeats those that fail. */
 export class ReadinessRegister {
+  /** Whether a route or caller has failed for lack of a broker. Express's plain probe then checks the cluster until it answers. */
+  hasMissedBroker = false;
   readonly #entries: Map<Check, Entry> = new Map();
   readonly #clock: Clock;
   readonly #closing: AbortSignal | undefined;

@@ -1,6 +1,6 @@
 import { Deferred, onAbort, partsOf, silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import type { RequestDefinition } from "@pulsewire/protocol/topics";
-import { internalsOf } from "../client-internals.ts";
+import { type ClientInternals, internalsOf } from "../client-internals.ts";
 import { AlreadyClosedError, MemoryBufferIsFullError } from "../errors.ts";
 import { operatorLogOf } from "../faults/background-faults.ts";
 import { RingQueue } from "../util/ring-queue.ts";
@@ -89,6 +89,7 @@ interface Receiver {
 }
 
 class ClientCaller implements Caller {
+  readonly #client: ClientInternals | undefined;
   readonly #sender: RequestSender;
   readonly #requestTimeoutMs: number;
   readonly #storeRequests: boolean;
@@ -98,7 +99,8 @@ class ClientCaller implements Caller {
     const options = resolveCallerOptions(given);
     this.#requestTimeoutMs = options.requestTimeoutMs;
     this.#storeRequests = options.storeRequests;
-    const logger = internalsOf(options.client)?.context.logger ?? silentLogger;
+    this.#client = internalsOf(options.client);
+    const logger = this.#client?.context.logger ?? silentLogger;
     const warn = (text: string): void => warnOnce(logger, "PULSEWIRE_SEND_FAILED", text);
     this.#sender = new RequestSender({ ...options, kind: "caller", log: operatorLogOf(logger), warn });
     this.#sender.startChecks();
@@ -198,6 +200,8 @@ class ClientCaller implements Caller {
     };
     const end: Receiver["onEnd"] = (failure) => {
       cancel();
+      const isOutage = failure !== undefined && this.#closed === undefined && this.#client?.connections === 0;
+      if (isOutage) this.#client.readiness.hasMissedBroker = true;
       receiver.onEnd(failure);
     };
     const request = this.#sender.expect(to, timeoutMs, ({ err, isFromService, response, isDisposed }: ReplyPacket) => {

@@ -2,7 +2,7 @@ import { ConnectError, type PulsarClient, PulsarError } from "@pulsewire/client"
 import { refusesCredentials, retriedRefusalOf } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import type { HttpProblem } from "../http/http-problem.ts";
-import { unavailable } from "../http/problem-of.ts";
+import { problemOf, unavailable } from "../http/problem-of.ts";
 import { ClusterCheck, slowIssuerOf } from "./cluster-check.ts";
 
 const DEFAULT_CONNECT_TIMEOUT_MS = 900;
@@ -69,6 +69,12 @@ export class Availability {
   /** True if the brokers are known to be unreachable. */
   get isUnreachable(): boolean {
     return this.#connections === 0 && performance.now() < this.#unreachableUntil;
+  }
+
+  /** Returns the 503 for a request whose open topic has no broker, and makes the readiness probe check the cluster. */
+  noBroker(cause?: unknown): HttpProblem {
+    this.cluster.onMissedBroker();
+    return unavailable(cause);
   }
 
   /**
@@ -141,6 +147,7 @@ export class Availability {
     } catch (error) {
       creating.then((late) => late.close()).catch(() => {});
       if (refusesCredentials(error) && this.#connections === 0) this.cluster.error = error;
+      if ((problemOf(error)?.status ?? 0) >= 500) this.cluster.onMissedBroker();
       // To the caller, an unresponsive broker is the same as an unreachable one.
       throw PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? unavailable(error) : error;
     } finally {

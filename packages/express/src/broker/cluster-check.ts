@@ -1,5 +1,11 @@
 import { ConnectError, type PulsarClient, type PulsarError } from "@pulsewire/client";
-import { clusterErrorOf, internalsOf, refusesCredentials } from "@pulsewire/client/internal";
+import {
+  clusterErrorOf,
+  internalsOf,
+  type ReadinessRegister,
+  readinessOf,
+  refusesCredentials,
+} from "@pulsewire/client/internal";
 
 /** Longer than callers wait, so that a slow refusal of the credentials is still seen. */
 const CHECK_TIMEOUT_MS = 3000;
@@ -15,6 +21,7 @@ export class ClusterCheck {
   /** The latest result. Undefined if the cluster answered, or has not been asked. */
   error: PulsarError | undefined;
   readonly #client: PulsarClient;
+  readonly #readiness: ReadinessRegister;
   readonly #waitMs: number;
   #running: Promise<void> | undefined;
   #slowIssuer: PulsarError | undefined;
@@ -24,7 +31,13 @@ export class ClusterCheck {
   /** @param waitMs how long a cluster may take before it counts as unreachable */
   constructor(client: PulsarClient, waitMs: number) {
     this.#client = client;
+    this.#readiness = readinessOf(client);
     this.#waitMs = waitMs;
+  }
+
+  /** Whether a route or caller has found no broker, and no check has passed since. */
+  get hasMissedBroker(): boolean {
+    return this.#readiness.hasMissedBroker;
   }
 
   /** Whether `error` only means that a token was still loading. The check is still running. */
@@ -44,10 +57,17 @@ export class ClusterCheck {
         clearTimeout(timer);
         this.#running = undefined;
         this.error = error && !refusesCredentials(error) ? (slowIssuerOf(this.#client) ?? error) : error;
+        // A new connection is not enough, because a proxy without brokers accepts it too.
+        if (error === undefined) this.#readiness.hasMissedBroker = false;
         resolve();
       });
     });
     return this.#running;
+  }
+
+  /** Call when a route fails for lack of a broker. */
+  onMissedBroker(): void {
+    this.#readiness.hasMissedBroker = true;
   }
 
   onAccepted(): void {

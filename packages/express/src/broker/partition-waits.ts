@@ -93,7 +93,7 @@ export class PartitionWaits {
   /** Returns the reason to stop waiting, if there is one. */
   #problemOf({ topic, lostAt }: Waiter, isOverdue: boolean): HttpProblem | undefined {
     const { cluster, graceMs } = this.#availability;
-    if (cluster.error !== undefined && !cluster.isWaitingForIssuer) return unavailable(cluster.error);
+    if (cluster.error !== undefined && !cluster.isWaitingForIssuer) return this.#availability.noBroker(cluster.error);
     const awayMs = performance.now() - lostAt;
     const refusal = retriedRefusalOf(this.#client, topic);
     // A broker may refuse briefly, such as while it still holds the previous registration.

@@ -1,7 +1,7 @@
 import type { Producer, ProducerOptions, ProducerState } from "@pulsewire/client";
 import { NOT_EXCLUSIVE } from "@pulsewire/client/internal";
 import { topicNameOf } from "@pulsewire/protocol/internal";
-import { tooMany, unavailable } from "../http/problem-of.ts";
+import { tooMany } from "../http/problem-of.ts";
 import type { Availability } from "./availability.ts";
 import { RouteProducer } from "./route-producer.ts";
 import { type RouteTopic, sharingKeyOf } from "./route-topic.ts";
@@ -54,7 +54,7 @@ export class RouteProducers<T = Uint8Array> {
     const { disconnectedMs } = known;
     if (disconnectedMs > 0 && !waitsForPartitions) {
       const isOverdue = disconnectedMs > (this.#options.givenConnectTimeoutMs ?? Number.POSITIVE_INFINITY);
-      if (isOverdue || this.#availability.connections === 0) throw unavailable();
+      if (isOverdue || this.#availability.connections === 0) throw this.#availability.noBroker();
     }
     return known.get();
   }

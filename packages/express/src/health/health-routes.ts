@@ -104,7 +104,7 @@ async function clusterErrorOf(
 ): Promise<PulsarError | undefined> {
   const { cluster } = availability;
   const waiting = [...producers.states].filter(([, state]) => state === "reconnecting");
-  if (isEager || waiting.length > 0) {
+  if (isEager || cluster.hasMissedBroker || waiting.length > 0) {
     await cluster.run();
     // An old connection can outlive the credentials that opened it.
     const refusals = waiting.map(([topic]) => retriedRefusalOf(client, topic));

@@ -67,7 +67,8 @@ export class PulledSubscription {
       if (into.isEmpty && consumer.state === "reconnecting") {
         // An empty result would hide the outage or the refusal.
         const refusal = retriedRefusalOf(client, this.allowed.topic);
-        if (availability.connections === 0 || isOperatorFault(refusal)) throw unavailable(refusal);
+        if (availability.connections === 0) throw availability.noBroker(refusal);
+        if (isOperatorFault(refusal)) throw unavailable(refusal);
       }
     } catch (error) {
       if (!signal.aborted && into.isEmpty) throw error;
