@@ -1,3 +1,5 @@
+import { letClusterWorkerExit } from "@pulsewire/protocol/internal";
+
 type Shutdown = () => Promise<void>;
 
 /** Under `npm start`, one Ctrl-C can arrive twice: from the terminal and from npm. */
@@ -16,7 +18,7 @@ let interruptedAt: number | undefined;
  */
 export function onSignals(signals: readonly string[] | undefined, shutdown: Shutdown): () => void {
   const names = signals ?? ["SIGTERM"];
-  const onSignal = (): void => void shutdown();
+  const onSignal = (): void => void shutdown().then(letClusterWorkerExit);
   for (const name of names) process.on(name, onSignal);
   if (signals === undefined) beforeInterrupt.add(shutdown);
   updateListener();

@@ -51,10 +51,21 @@ export function waitForSignal(): Promise<number> {
       process.on(signal, () => {
         if (isStopping) process.exit(code);
         isStopping = true;
+        letClusterWorkerExit();
         resolve(code);
       });
     }
   });
+}
+
+/**
+ * Call after a signal to stop. Unlike that of another child process, a `node:cluster` worker's IPC channel always keeps
+ * it running. The channel stays open, so the worker can still send messages.
+ */
+export function letClusterWorkerExit(): void {
+  // An import would keep this module out of browser bundles.
+  const cluster = process.getBuiltinModule("cluster") as { readonly isWorker?: boolean };
+  if (cluster.isWorker) process.channel?.unref();
 }
 
 /** @throws UsageError if the text is not an integer in range */
