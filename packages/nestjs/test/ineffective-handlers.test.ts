@@ -1,4 +1,4 @@
-import { Controller, Injectable, Logger, Module, type ModuleMetadata, Scope } from "@nestjs/common";
+import { Controller, Injectable, Logger, Module, type ModuleMetadata, Scope, type Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { EventPattern, MessagePattern, Transport } from "@nestjs/microservices";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
@@ -10,6 +10,7 @@ import {
   PulsarModule,
   PulsarRequest,
   PulsarServer,
+  type PulsarServerOptions,
 } from "../src/index.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
@@ -112,6 +113,86 @@ it("warns of @PulsarEvent if the only server has its own transportId", async () 
   expect(await warningsOf({ controllers: [Orders] }, Symbol("eu"))).toEqual([
     expect.stringContaining("Orders.store: gets no messages, because the server has its own transportId"),
   ]);
+});
+
+/** Starts an application whose two modules list these controllers. */
+async function startModules(first: Type[], second: Type[], ...servers: Partial<PulsarServerOptions>[]) {
+  @Module({ controllers: first })
+  class First {}
+  @Module({ controllers: second })
+  class Second {}
+  @Module({ imports: [First, Second] })
+  class AppModule {}
+  const { warnings, logger } = collectWarnings();
+  const app = await NestFactory.create(AppModule, { logger });
+  onTestFinished(() => app.close());
+  for (const options of servers) {
+    const client = { serviceUrl: pulsar.serviceUrl };
+    app.connectMicroservice({ strategy: new PulsarServer({ client, subscription: "s", ...options }) });
+  }
+  await app.init();
+  return { warnings, started: app.startAllMicroservices() };
+}
+
+it.each(["DEFAULT", "REQUEST"] as const)(
+  "warns of a controller in two modules, and keeps both (%s scope)",
+  async (scope) => {
+    const topic = pulsar.topic();
+    let calls = 0;
+    @Controller({ scope: Scope[scope] })
+    class Billing {
+      @PulsarEvent([topic, pulsar.topic()]) bill(): void {
+        calls += 1;
+      }
+      @EventPattern(pulsar.topic()) audit(_: unknown): void {}
+      @PulsarEvent(pulsar.topic(), { enabled: false }) disabled(): void {}
+      @PulsarEvent("replaced") configured(): void {}
+    }
+    const handlers = { "Billing.configured": { topics: [pulsar.topic(), pulsar.topic()] } };
+    const { warnings, started } = await startModules([Billing], [Billing], { handlers });
+    await started;
+    expect(warnings).toEqual(
+      ["bill", "audit"].map((method) =>
+        expect.stringContaining(
+          `Billing.${method}: runs 2 times for each event, because 2 modules list Billing in their controllers; list it in one module`,
+        ),
+      ),
+    );
+    const proxy = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl } });
+    onTestFinished(() => proxy.close());
+    proxy.emit(topic, 1);
+    await expect.poll(() => calls, { timeout: 30_000 }).toBe(2);
+  },
+);
+
+it("explains why a request handler that two modules list fails the start", async () => {
+  @Controller()
+  class Prices {
+    @PulsarRequest(pulsar.topic()) quote(): void {}
+  }
+  const { warnings, started } = await startModules([Prices], [Prices], {});
+  await expect(started).rejects.toThrow("used on only one handler");
+  expect(warnings).toEqual([
+    expect.stringContaining("Prices.quote: keeps the server from starting, because 2 modules"),
+  ]);
+});
+
+it("accepts different handlers for one event, inherited handlers and two servers", async () => {
+  const topic = pulsar.topic();
+  const createController = (): Type => {
+    @Controller({ scope: Scope.REQUEST })
+    class Orders {
+      @PulsarEvent([topic, pulsar.topic()]) store(): void {}
+      @EventPattern(topic) audit(_: unknown): void {}
+    }
+    return Orders;
+  };
+  const Orders = createController();
+  @Controller()
+  class Returns extends Orders {}
+  const { warnings, started } = await startModules([Orders], [Returns, createController()], {}, { subscription: "t" });
+  await started;
+  expect(warnings).toEqual([]);
 });
 
 it("warns of replySubscription without replyTopic", async () => {

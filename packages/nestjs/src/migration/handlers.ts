@@ -2,7 +2,7 @@
 import { type Server, Transport } from "@nestjs/microservices";
 import { ignoredOptionsOf } from "@pulsewire/client/internal";
 import { providerHandlersOf } from "../nest-patches/provider-handlers.ts";
-import { declaredHandlersOf } from "../nest-patches/watch-controllers.ts";
+import { type DeclaredHandler, declaredHandlersOf } from "../nest-patches/watch-controllers.ts";
 import type { Registration } from "../server/plan-consumers.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
 import { contextAdvice } from "./contexts.ts";
@@ -40,11 +40,13 @@ export function handlerWarnings(
       `${type}.${method}: gets no messages, because ${type} is a provider; move the method to a class with @Controller() that a module lists in its controllers`,
     );
   }
-  for (const { name, transport, isServed, hasLostPatterns, parameterTypes } of declaredHandlersOf(server)) {
+  for (const handler of declaredHandlersOf(server)) {
+    const { name, transport, isServed, hasLostPatterns, parameterTypes } = handler;
     if (hasLostPatterns) warnings.add(`${name}: ${STACKED}`);
     if (transport === undefined || transport === server.transportId) {
-      const advice = contextAdvice(parameterTypes);
-      if (advice !== undefined) warnings.add(`${name}: ${advice}`);
+      for (const advice of [contextAdvice(parameterTypes), copiesAdvice(handler, registrations)]) {
+        if (advice !== undefined) warnings.add(`${name}: ${advice}`);
+      }
     } else if (typeof transport === "number" && transport !== Transport.GRPC && !isServed) {
       warnings.add(`${name}: gets no Pulsar messages; remove Transport.${Transport[transport]} from its decorator`);
     } else if (transport === PULSAR_TRANSPORT && !isServed) {
@@ -52,6 +54,20 @@ export function handlerWarnings(
     }
   }
   return [...warnings];
+}
+
+function copiesAdvice(
+  { controller, copies, options: own }: DeclaredHandler,
+  registrations: readonly Registration[],
+): string | undefined {
+  if (copies === 1) return undefined;
+  // The server's `handlers` option finds a handler by name. It can disable it, or leave one copy with other topics.
+  const isOwn = (options: Registration["options"]): boolean =>
+    own?.name === undefined ? options === own : options.name === own.name;
+  const [first, ...others] = registrations.filter(({ options }) => isOwn(options) && options.enabled !== false);
+  if (first === undefined || !others.some(({ topic }) => String(topic) === String(first.topic))) return undefined;
+  const effect = first.isEvent ? `runs ${copies} times for each event` : "keeps the server from starting";
+  return `${effect}, because ${copies} modules list ${controller} in their controllers; list it in one module, and if that module is dynamic, call its register() or forRoot() only once`;
 }
 
 /** Only looks at a handler's own options, because the server's defaults may be meant for other handlers. */

@@ -6,6 +6,12 @@ import { hasLostPatterns } from "../server/decorators.ts";
 export interface DeclaredHandler {
   /** The class and method. */
   readonly name: string;
+  /** The class. */
+  readonly controller: string;
+  /** How many instances of the controller the server has. Nest creates one for each module that lists it. */
+  readonly copies: number;
+  /** The decorator's options. Nest registers each pattern of each copy with this object. */
+  readonly options: { readonly name?: unknown } | undefined;
   readonly transport: Server["transportId"];
   /** Whether this process has a server for that transport and controller. */
   readonly isServed: boolean;
@@ -15,9 +21,15 @@ export interface DeclaredHandler {
   readonly parameterTypes: readonly unknown[];
 }
 
+interface ExploredHandler {
+  readonly methodKey: string;
+  readonly transport: Server["transportId"];
+  readonly extras?: DeclaredHandler["options"];
+}
+
 /** The members of Nest 11 and 12 that are used here. */
 interface Listeners {
-  readonly metadataExplorer?: { explore?(instance: object): { methodKey: string; transport: Server["transportId"] }[] };
+  readonly metadataExplorer?: { explore?(instance: object): ExploredHandler[] };
   registerPatternHandlers: (this: Listeners, wrapper: { instance?: object }, server: Server, ...rest: never[]) => void;
 }
 
@@ -43,9 +55,13 @@ export function watchControllers(): void {
 }
 
 export function declaredHandlersOf(server: Server): DeclaredHandler[] {
-  return [...(controllersByServer.get(server) ?? [])].flatMap(([instance, { metadataExplorer }]) =>
-    (metadataExplorer?.explore?.(instance) ?? []).map(({ methodKey, transport }) => ({
+  const controllers = [...(controllersByServer.get(server) ?? [])];
+  return controllers.flatMap(([instance, { metadataExplorer }]) =>
+    (metadataExplorer?.explore?.(instance) ?? []).map(({ methodKey, transport, extras }) => ({
       name: `${instance.constructor.name}.${methodKey}`,
+      controller: instance.constructor.name,
+      copies: controllers.filter(([other]) => other.constructor === instance.constructor).length,
+      options: extras,
       transport,
       isServed: transportsByClass.get(instance.constructor)?.has(transport) === true,
       hasLostPatterns: hasLostPatterns(Reflect.get(instance, methodKey)),
