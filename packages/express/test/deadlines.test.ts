@@ -177,6 +177,22 @@ it.each(PATHS)("is unready once %s, which has worked before, finds no broker", a
   await expectUnreadyUntilRecovery();
 });
 
+it.each(["/publish", "/request/producer"])("stays unready after the producer of %s has given up", async (path) => {
+  const { serviceUrl, recover, fail } = await startOutage("down");
+  recover();
+  const clientOptions = { backoff: { initialMs: 200, maxReconnects: 1 } };
+  const { pulsar, url, topic, statusOf } = await serveAll({ serviceUrl, clientOptions, connectTimeoutMs: SHORT_MS });
+  await expect.poll(() => statusOf(path), WAIT_OPTIONS).toBe(200);
+  await expect.poll(() => statusOf("/readyz"), WAIT_OPTIONS).toBe(200);
+  const disconnected = new Promise((resolve) => pulsar.client.on("disconnected", resolve));
+  fail();
+  await disconnected;
+  expect(await statusOf(path)).toBe(503);
+  const probe = async (): Promise<unknown> => (await post(`${url}/readyz`, {})).json();
+  await expect.poll(probe, WAIT_OPTIONS).toMatchObject({ producers: { [topic]: "failed" } });
+  expect(await statusOf("/readyz")).toBe(503);
+});
+
 it.each(["down", "silent"] as const)("starts publish timeouts at the call while the broker is %s", async (kind) => {
   const { serviceUrl } = await startOutage(kind);
   const timed = await serveAll({ serviceUrl });
