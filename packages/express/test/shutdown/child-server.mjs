@@ -9,9 +9,10 @@ const server = createServer((_, response) => {
   process.send("request");
 });
 const shutdown = pulsar.gracefulShutdown(server);
-process.on("SIGTERM", () => process.send("signal") && shutdown().then(() => process.send("closed")));
+const close = () => void shutdown().then(() => process.send("closed"));
+process.on("SIGTERM", () => process.send("signal") && close());
 process.on("message", (message) => {
-  if (message === "shut down") shutdown().then(() => process.send("closed"));
+  if (message === "shut down") close();
   if (message === "exit") process.exit(7);
 });
 await pulsar.client.createProducer({ topic: "orders" });
