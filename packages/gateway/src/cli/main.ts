@@ -27,6 +27,8 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   const server = await listen(gateway, settings.listen);
   const { address, family, port } = server.address() as AddressInfo;
   const host = family === "IPv6" ? `[${address}]` : address;
+  // Listens before the banner, because a supervisor may send a signal as soon as it has read that.
+  const stop = waitForSignal();
   process.stdout.write(`Pulsewire WebSocket gateway ${version}
 
   WebSocket API         ${settings.listen.tls === undefined ? "ws" : "wss"}://${host}:${port}/ws/v2
@@ -34,7 +36,7 @@ async function run(flags: FlagValues, version: string): Promise<void> {
 
 Press Ctrl-C to stop.
 `);
-  await waitForSignal();
+  await stop;
   process.stdout.write("Stopping. Press Ctrl-C again to force quit.\n");
   server.close();
   await gateway.close();
