@@ -21,7 +21,7 @@ export function nestHttpVariants(repository: string, programs: readonly Program[
     .replace("place(", "placeOwned(")
     .replace("Post()", 'Post("owned")');
   const [definitions, ownedMethod] = renamed.split("\n\n");
-  const [createRoute, onceMethod] = idempotent.split("\n\n");
+  const [createRoute, onceMethod] = idempotent.replace("orders", "owned").split("\n\n");
   const onExpress = guide.source
     .replace("const userOf", `${definitions}\n$&`)
     .replace("  private readonly stream", "  private readonly publish: RequestHandler;\n$&")

@@ -62,7 +62,7 @@ describe.concurrent.for(programs)("$document: $title", (program) => {
       expect((await call("ada", "/owned", { apples: 1, owner: "bob" })).status).toBe(201);
       expect(await stored("owned")).toEqual([["ada", '{"owner":"ada","apples":1}']]);
       const once = async (user: string | undefined) => {
-        const { status, headers } = await call(user, "/once", order(5), { "idempotency-key": "k" });
+        const { status, headers } = await call(user, "/once", { apples: 5, owner: "bob" }, { "idempotency-key": "k" });
         return `${status} ${headers.get("idempotent-replayed")}`;
       };
       expect([await once(undefined), await once("eve"), await once("eve")]).toEqual([
@@ -70,7 +70,7 @@ describe.concurrent.for(programs)("$document: $title", (program) => {
         "202 null",
         "202 true",
       ]);
-      expect((await stored("shop.orders")).slice(users.length)).toEqual([["eve", JSON.stringify(order(5))]]);
+      expect((await stored("owned")).slice(1)).toEqual([["eve", '{"owner":"eve","apples":5}']]);
     }
 
     await vi.waitFor(() => expect([ada.apples().at(-1), bob.apples().at(-1)]).toEqual([3, 4]), 30_000);
