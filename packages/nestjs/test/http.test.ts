@@ -1,15 +1,18 @@
 import {
   type ArgumentsHost,
+  BadRequestException,
   Body,
   Catch,
   Controller,
   Get,
   type INestApplication,
+  Logger,
   type MiddlewareConsumer,
   Module,
   Param,
   Post,
   Res,
+  UnprocessableEntityException,
   UseFilters,
 } from "@nestjs/common";
 import { APP_FILTER, HttpAdapterHost, NestFactory } from "@nestjs/core";
@@ -39,13 +42,22 @@ import { usePulsar } from "../src/testing/index.ts";
 const pulsar = usePulsar({ beforeAll, afterAll });
 
 const SECRET = "broker-7.internal";
+/** Exceeds a socket's buffers. */
+const LARGE = "x".repeat(16 * 1024 * 1024);
 const logged: string[] = [];
-const record = (line: unknown): void => void logged.push(String(line));
-const logger = { log: () => {}, warn: record, error: record };
+const record =
+  (level: string) =>
+  (...parts: unknown[]): void =>
+    void logged.push([level, ...parts].map(String).join(" "));
+const logger = { log: () => {}, warn: record("WARN"), error: record("ERROR") };
 
 const validator = z.object({ id: z.coerce.bigint(), at: z.date(), note: z.string().default("none") });
 const orders = defineTopic({ name: "orders", validator });
-const clock = defineRequest({ name: "clock", validator: z.void(), reply: z.int() });
+const purge = defineRequest({
+  name: "purge",
+  validator: z.object({ dryRun: z.boolean() }).default({ dryRun: false }),
+  reply: z.int(),
+});
 const price = defineRequest({ name: "price", validator: z.object({ apples: z.int() }), reply: z.int() });
 const avro = defineTopic({
   name: "avro",
@@ -72,6 +84,22 @@ it("refuses anything but a definition for the pipe", () => {
   expect(() => new PulsarBodyPipe(validator as never)).toThrow(/defineTopic\(\) or defineRequest\(\)/u);
 });
 
+it.for([
+  [{}, UnprocessableEntityException, "The body does not match the schema."],
+  [Buffer.from("{"), BadRequestException, "The body could not be parsed"],
+] as const)("throws Nest's own exception from the pipe for %o", async ([body, Exception, message]) => {
+  const result = new PulsarBodyPipe(orders).transform(body);
+  await expect(result).rejects.toBeInstanceOf(Exception);
+  await expect(result).rejects.toThrow(message);
+});
+
+it("only logs an error of a WebSocket gateway", () => {
+  Logger.overrideLogger(logger);
+  logged.length = 0;
+  new PulsarExceptionFilter().catch(new TimeoutError(SECRET), { getType: () => "ws" } as ArgumentsHost);
+  expect(logged).toEqual([expect.stringMatching(/^ERROR a WebSocket handler failed.*broker-7/u)]);
+});
+
 describe.for([
   ["Express", ExpressAdapter],
   ["Fastify", FastifyAdapter],
@@ -88,9 +116,9 @@ describe.for([
       return [typeof id, String(id), at.getTime(), note];
     }
 
-    @Post("clock")
-    time(@Body(new PulsarBodyPipe(clock)) input: unknown) {
-      return [typeof input];
+    @Post("purge")
+    purge(@Body(new PulsarBodyPipe(purge)) input: unknown) {
+      return input;
     }
 
     @Post("price")
@@ -121,6 +149,18 @@ describe.for([
     @Get("begun")
     begun(@Res() response: { raw?: never; write(text: string): void }) {
       (response.raw ?? response).write("the first half");
+      throw ERRORS["timeout"];
+    }
+
+    @Get("finished")
+    finished(@Res() response: { send(text: string): void }) {
+      response.send(JSON.stringify(LARGE));
+      throw ERRORS["timeout"];
+    }
+
+    @Get("hijacked")
+    hijacked(@Res() response: { hijack?(): void }) {
+      response.hijack?.();
       throw ERRORS["timeout"];
     }
 
@@ -200,12 +240,12 @@ describe.for([
     ["a 64-bit string", "orders", `{"id":"9007199254740993",${at}}`, 201, ["bigint", "9007199254740993", 1000, "none"]],
     ["invalid fields", "orders", '{"id":7,"at":"soon","note":5}', 422, mismatch("/at", "/note")],
     ["a rounded integer", "orders", `{"id":9007199254740993,${at}}`, 422, mismatch("/id")],
-    ["no body", "orders", undefined, 422, mismatch("")],
-    ["no body for a request that needs one", "price", undefined, 422, mismatch("")],
-    ["no body for a request without input", "clock", undefined, 201, ["undefined"]],
+    ["a request's input", "purge", '{"dryRun":true}', 201, { dryRun: true }],
+    ["no body", "orders", undefined, 400, expect.objectContaining({ code: "BODY_MISSING" })],
+    ["no body, despite a default", "purge", undefined, 400, expect.objectContaining({ code: "BODY_MISSING" })],
     ["an Avro value", "avro", '{"id":7}', 201, { id: 7 }],
     ["an invalid Avro value", "avro", '{"id":"7"}', 422, expect.objectContaining({ code: "SCHEMA_SERIALIZATION" })],
-  ] as const)("the pipe judges %s", async ([, path, given, status, body]) => {
+  ] as const)("the pipe answers %s", async ([, path, given, status, body]) => {
     const answer = await call(path, given);
     expect([answer.status, answer.body]).toEqual([status, body]);
     expect(JSON.stringify(answer.body)).not.toMatch(/lossless|express/iu);
@@ -218,12 +258,12 @@ describe.for([
   });
 
   it.for([
-    ["timeout", 504, "TIMEOUT", {}],
-    ["denied", 403, "AUTHORIZATION", {}],
-    ["closed", 503, "ALREADY_CLOSED", { "retry-after": "1", connection: "close" }],
-    ["copy", 503, "CONNECT", { "retry-after": "1" }],
-    ["bug", 500, "INTERNAL_ERROR", {}],
-  ] as const)("the filter answers and logs the error %s", async ([name, status, code, headers]) => {
+    ["timeout", 504, "TIMEOUT", {}, "WARN", "PULSEWIRE_REQUEST_FAILED"],
+    ["denied", 403, "AUTHORIZATION", {}, "ERROR", "PULSEWIRE_REFUSED"],
+    ["closed", 503, "ALREADY_CLOSED", { "retry-after": "1", connection: "close" }, "WARN", "broker-7"],
+    ["copy", 503, "CONNECT", { "retry-after": "1" }, "WARN", "broker-7"],
+    ["bug", 500, "INTERNAL_ERROR", {}, "ERROR", "broker-7.*    at "],
+  ] as const)("the filter answers and logs the error %s", async ([name, status, code, headers, level, text]) => {
     expect(await call(`throw/${name}`, undefined, "GET")).toMatchObject({
       status,
       body: { status, code },
@@ -234,15 +274,21 @@ describe.for([
         "access-control-allow-origin": "*",
       },
     });
-    expect(logged).toEqual([expect.stringMatching(new RegExp(`with ${status}: .*broker-7`, "u"))]);
+    expect(logged).toEqual([
+      expect.stringMatching(new RegExp(`^${level} GET /throw/:name failed with ${status}.*${text}`, "su")),
+    ]);
   });
 
   it("the filter leaves other errors to the next filter", async () => {
     expect((await call("throw/other", undefined, "GET")).status).toBe(418);
   });
 
-  it("the filter answers an error of middleware", async () => {
-    expect(await call("middleware", undefined, "GET")).toMatchObject({ status: 504, body: { code: "TIMEOUT" } });
+  it.for(["middleware", "hijacked"])("the filter answers through Node's own response: %s", async (path) => {
+    expect(await call(path, undefined, "GET")).toMatchObject({ status: 504, body: { code: "TIMEOUT" } });
+  });
+
+  it("the filter leaves a finished response alone", async () => {
+    expect((await call("finished", undefined, "GET")).body).toHaveLength(LARGE.length);
   });
 
   it("the filter cuts off a response that has begun", async () => {
@@ -259,9 +305,12 @@ describe.for([
   });
 
   it("a global filter lets an event be retried and dead-lettered", async () => {
+    logged.length = 0;
     await pulsar.emit(own(orders), { id: 7n, at: new Date(0) });
     await pulsar.waitUntilHandled(own(orders));
     expect(attempts).toEqual([7n, 7n]);
+    expect(logged.join()).toMatch(/ERROR TimeoutError: broker-7.*RpcExceptionsHandler/u);
+    expect(logged.join()).not.toContain("PulsarHttp");
     expect(await pulsar.deadLetters(own(orders), "s")).toHaveLength(1);
   });
 

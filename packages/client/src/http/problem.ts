@@ -2,7 +2,7 @@
 import { STATUS_CODES } from "node:http";
 import { TooCostlyError } from "@pulsewire/protocol/internal";
 import type { PulsarError, PulsarErrorCode } from "../errors.ts";
-import { InvalidReplyError } from "../requests/wire/defined-payload.ts";
+import { isInvalidReply } from "../requests/wire/defined-payload.ts";
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -66,7 +66,7 @@ export const SHUTDOWN_PROBLEM: Problem = fromTemplate("ALREADY_CLOSED", SHUTTING
 /** Returns undefined for a programming error. */
 export function problemOfError(error: PulsarError): Problem | undefined {
   // The service that replied is at fault, not the caller's body.
-  const code = error instanceof InvalidReplyError ? "REQUEST_FAILED" : error.code;
+  const code = isInvalidReply(error) ? "REQUEST_FAILED" : error.code;
   const template = PROBLEMS[code];
   if (template === undefined) return undefined;
   const problem = { ...fromTemplate(code, template), cause: error };

@@ -1,23 +1,22 @@
-import { HttpException, type PipeTransform, UnprocessableEntityException } from "@nestjs/common";
-import { bodyOfProblem, checkBody, type Problem, roundingProblemOf, schemaMismatch } from "@pulsewire/client/internal";
-import {
-  type DefinitionParts,
-  formatProblem,
-  invalidOption,
-  isOwnException,
-  partsOf,
-  type StandardValidator,
-  validate,
-} from "@pulsewire/protocol/internal";
+import { BadRequestException, type PipeTransform, UnprocessableEntityException } from "@nestjs/common";
+import { bodyOfProblem, checkBody, type Problem, roundingProblemOf } from "@pulsewire/client/internal";
+import { type DefinitionParts, formatProblem, invalidOption, partsOf } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import { httpLog } from "./http-log.ts";
+
+/** A pipe cannot see the request, so it cannot tell the two causes apart. */
+const NO_BODY: Problem = {
+  status: 400,
+  code: "BODY_MISSING",
+  detail: "The request has no body, or no parser accepts its Content-Type.",
+};
 
 /**
  * Validates an HTTP body against a topic or request definition, as in `@Body(new PulsarBodyPipe(orders))`. It returns the
  * validator's output, with the dates and bigints that came as JSON.
  *
  * An invalid body gets a 422 with `errors: [{ pointer, message }]`. So does an integer beyond 2^53, which the JSON parser
- * may have rounded.
+ * may have rounded. A missing body gets a 400.
  *
  * `publishTo()` and `requestFrom()` validate the result again, so the validator must accept its own output.
  */
@@ -37,32 +36,24 @@ export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, P
   }
 
   async transform(body: unknown): Promise<Value> {
-    const { schema, validator, reply } = this.#parts;
-    await schema.load?.();
-    if (body === undefined && reply !== undefined && validator !== undefined) return this.#withoutInput(validator);
-    const rounding = roundingProblemOf(body, body);
-    if (rounding !== undefined) return this.#refuse(rounding, false);
+    // The validator's default must not replace a body that no parser has read.
+    const problem = body === undefined ? NO_BODY : roundingProblemOf(body, body);
+    if (problem !== undefined) throw exceptionOf(problem);
+    await this.#parts.schema.load?.();
     const result = checkBody(this.#parts, body);
-    return result.problem === undefined ? (result.value as Value) : this.#refuse(result.problem, result.isFault);
-  }
-
-  /** Unlike an event, a request may have no value. */
-  #withoutInput(validator: StandardValidator): Value {
-    try {
-      return validate(validator, undefined, this.#parts.maxValidationBytes) as Value;
-    } catch (cause) {
-      return this.#refuse(schemaMismatch(cause), isOwnException(cause));
+    if (result.problem === undefined) return result.value as Value;
+    if (result.isFault) {
+      const what = `the pipe for ${this.#name} failed`;
+      httpLog.failure("exception", "PULSEWIRE_CALLBACK_FAILED", what, result.problem.cause);
     }
+    throw exceptionOf(result.problem);
   }
+}
 
-  #refuse(problem: Problem, isFault: boolean | undefined): never {
-    const { status, detail, cause } = problem;
-    if (isFault) httpLog.failure("exception", "PULSEWIRE_CALLBACK_FAILED", `the pipe for ${this.#name} failed`, cause);
-    const body = bodyOfProblem(problem);
-    const exception =
-      status === 422 ? new UnprocessableEntityException(body, { cause }) : new HttpException(body, status, { cause });
-    // An application's own filter may show the message, which would otherwise be the class's name.
-    exception.message = detail;
-    throw exception;
-  }
+function exceptionOf(problem: Problem): Error {
+  const Exception = problem.status === 400 ? BadRequestException : UnprocessableEntityException;
+  const exception = new Exception(bodyOfProblem(problem), { cause: problem.cause });
+  // An application's own filter may show the message, which would otherwise be the class's name.
+  exception.message = problem.detail;
+  return exception;
 }

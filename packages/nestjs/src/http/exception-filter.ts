@@ -1,13 +1,21 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { type ArgumentsHost, Catch, type ExceptionFilter } from "@nestjs/common";
+import { type ArgumentsHost, Catch, type ExceptionFilter, Logger } from "@nestjs/common";
 import { PulsarError } from "@pulsewire/client";
 import { bodyOfProblem, headersOfProblem, type Problem, problemOfError } from "@pulsewire/client/internal";
 import { httpLog } from "./http-log.ts";
 
 const INTERNAL: Problem = { status: 500, code: "INTERNAL_ERROR", detail: "Internal server error." };
 
+/** Express's or Fastify's request. Middleware has no route. */
+interface RoutedRequest extends IncomingMessage {
+  readonly route?: { readonly path?: string };
+  readonly routeOptions?: { readonly url?: string };
+}
+
 /** The methods that Express's response and Fastify's reply share. */
 interface Reply {
+  /** Set by Fastify's `hijack()`. */
+  readonly sent?: boolean;
   status(code: number): unknown;
   header(name: string, value: string): unknown;
   send(body: string): unknown;
@@ -17,19 +25,24 @@ interface Reply {
  * Answers a `PulsarError` in an HTTP route with the status and body of Express's `errorHandler()`, and logs it. Put
  * `@UseFilters(PulsarExceptionFilter)` on your HTTP controllers.
  *
- * A timeout gives 504, also while the broker is down. A programming error, such as an invalid option, gives 500. The
+ * A timeout gives 504, also while the broker is down. An error without a status gives 500. The
  * response never has the error's message.
  *
- * Outside HTTP, the filter leaves the error to Nest's default filter. So an event is still retried, and a request's caller
- * still gets an error.
+ * In a microservice's handler, the filter leaves the error to Nest's default filter. So an event is still retried, and a
+ * request's caller still gets an error. In a WebSocket gateway, it only logs the error.
  */
 export class PulsarExceptionFilter implements ExceptionFilter<PulsarError> {
   catch(error: PulsarError, host: ArgumentsHost): void {
+    // Nest skips its default filter there, whatever this one returns.
+    if (host.getType() === "ws") log("a WebSocket handler failed", error, INTERNAL);
     if (host.getType() !== "http") return;
     const problem = problemOfError(error) ?? INTERNAL;
-    log(error, problem);
     const http = host.switchToHttp();
-    respond(rawOf(http.getRequest<IncomingMessage>()), http.getResponse(), problem);
+    const request = http.getRequest<RoutedRequest>();
+    // The route's pattern, because a URL may hold a token.
+    const path = request.routeOptions?.url ?? request.route?.path ?? "request";
+    log(`${request.method} ${path} failed with ${problem.status}`, error, problem);
+    respond(rawOf(request), http.getResponse(), problem);
   }
 }
 
@@ -39,11 +52,11 @@ Catch(
 )(PulsarExceptionFilter);
 
 /** Also logs a 422: the pipe has checked the body, so the controller has probably built an invalid value. */
-function log(error: PulsarError, problem: Problem): void {
-  const what = `answered an HTTP request with ${problem.status}`;
+function log(what: string, error: PulsarError, problem: Problem): void {
   if (httpLog.refusal(what, error)) return;
-  const level = problem === INTERNAL ? "error" : "warn";
-  httpLog.failure(`${problem.status} response`, "PULSEWIRE_REQUEST_FAILED", what, error, { level });
+  // A programming error needs its stack, which Nest's default filter would print too.
+  if (problem === INTERNAL) new Logger("PulsarHttp").error(what, error.stack);
+  else httpLog.failure(`${problem.status} response`, "PULSEWIRE_REQUEST_FAILED", what, error, { level: "warn" });
 }
 
 function respond(request: IncomingMessage, response: ServerResponse & Partial<Reply>, problem: Problem): void {
@@ -61,9 +74,9 @@ function respond(request: IncomingMessage, response: ServerResponse & Partial<Re
   response.send(body);
 }
 
-/** On Fastify, middleware has only Node's response. */
+/** On Fastify, only Node's response works in middleware, or after `hijack()`. */
 function isReply(response: Partial<Reply>): response is Reply {
-  return response.send !== undefined;
+  return response.send !== undefined && response.sent !== true;
 }
 
 /** Fastify wraps Node's request and response, whereas Express extends them. */

@@ -9,9 +9,13 @@ import { encodePayload, type Payload } from "./payload.ts";
 import { PROPERTIES } from "./properties.ts";
 
 const NULL = Buffer.from("null");
+/** A registered symbol, because the error may come from another copy of this package. */
+const INVALID_REPLY = Symbol.for("pulsewire.invalidReply");
 
-/** Lets an HTTP server tell an invalid reply from an invalid input, which has the same name and code. */
-export class InvalidReplyError extends SchemaSerializationError {}
+/** Tells an invalid reply from an invalid input, which has the same code. */
+export function isInvalidReply(error: Error): boolean {
+  return INVALID_REPLY in error;
+}
 
 /** Whether a validator rejected a value. */
 export function isInvalidValue(error: unknown): error is Error {
@@ -71,7 +75,11 @@ export function decodeReply(message: Message<unknown> | undefined, schema: Schem
     const { value } = encodeReply(undefined, schema);
     return value?.length ? schema.decode(value) : undefined;
   } catch (cause) {
-    throw new InvalidReplyError(`invalid reply from ${topic}: ${failureMessageOf(cause)}`, { topic, cause });
+    const error = new SchemaSerializationError(`invalid reply from ${topic}: ${failureMessageOf(cause)}`, {
+      topic,
+      cause,
+    });
+    throw Object.defineProperty(error, INVALID_REPLY, { value: true });
   }
 }
 
