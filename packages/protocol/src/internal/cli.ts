@@ -59,13 +59,13 @@ export function waitForSignal(): Promise<number> {
 }
 
 /**
- * Call after a signal to stop. Unlike that of another child process, a `node:cluster` worker's IPC channel always keeps
- * it running. The channel stays open, so the worker can still send messages.
+ * Call after a signal to stop. A `node:cluster` worker's IPC channel keeps it running, even without listeners. The
+ * channel stays open, so the worker can still send messages.
  */
 export function letClusterWorkerExit(): void {
-  // An import would keep this module out of browser bundles.
-  const cluster = process.getBuiltinModule("cluster") as { readonly isWorker?: boolean };
-  if (cluster.isWorker) process.channel?.unref();
+  // An import would keep this module out of browser bundles. Node 21 to 22.2 lack this function.
+  const cluster = process.getBuiltinModule?.("cluster") as { readonly isWorker?: boolean } | undefined;
+  if (cluster?.isWorker) process.channel?.unref();
 }
 
 /** @throws UsageError if the text is not an integer in range */
