@@ -84,10 +84,11 @@ export function readinessOf(client: object): ReadinessRegister {
 export async function clusterErrorOf(
   client: { checkReadiness?(options: CheckReadinessOptions): Promise<ReadinessReport> },
   timeoutMs?: number,
+  needsAnswer = false,
 ): Promise<PulsarError | undefined> {
   const internals = internalsOf(client);
   const error = internals
-    ? await checkCluster(internals, timeoutMs)
+    ? await checkCluster(internals, timeoutMs, needsAnswer)
     : (await client.checkReadiness?.({ timeoutMs }))?.clusterError;
   return error?.code === "ALREADY_CLOSED" ? undefined : error;
 }

@@ -3,7 +3,6 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
-import { readinessOf } from "@pulsewire/client/internal";
 import { createCaller } from "@pulsewire/client/requests";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { defineRequest } from "@pulsewire/protocol/topics";
@@ -40,6 +39,7 @@ async function serveAll(options: Partial<ExpressPulsarOptions>, framework = expr
   call("/request/timed", (own) => own.publish(topic, "m", {}, { timeoutMs: 20 }));
   call("/request/producer", (own) => own.producer(topic));
   call("/request/reader", (own) => own.reader({ topic, startMessageId: "latest" }));
+  call("/request/invalid", (own) => own.reader({ topic: "a/b", startMessageId: "latest" }));
   const price = defineRequest({ name: topic, validator: z.int(), reply: z.int() });
   call("/requestFrom", async ({ client }) => {
     const caller = createCaller({ client, requestTimeoutMs: 20 });
@@ -143,8 +143,6 @@ async function serveInOutage(owner: string) {
     expect([await served.statusOf("/readyz"), await served.statusOf("/readyz")]).toEqual([503, 503]);
     recover();
     await expect.poll(() => served.statusOf("/readyz"), WAIT_OPTIONS).toBe(200);
-    // On a slow machine, the probe passes on the new connection before its check has ended.
-    await expect.poll(() => readinessOf(served.pulsar.client).hasMissedBroker, WAIT_OPTIONS).toBe(false);
   };
   const disconnect = async (): Promise<void> => {
     const disconnected = new Promise((resolve) => served.pulsar.client.on("disconnected", resolve));
@@ -175,6 +173,26 @@ it.each(PATHS)("is unready once %s, which has worked before, finds no broker", a
   await disconnect();
   expect(await statusOf(path)).toBe(503);
   await expectUnreadyUntilRecovery();
+});
+
+it("is unready from when a route has found a frozen broker on an open connection, until it answers", async () => {
+  const { pulsar, statusOf } = await serveAll({ connectTimeoutMs: SHORT_MS, attachTimeoutMs: 200 });
+  await pulsar.client.createProducer({ topic: broker.topic() });
+  using stall = broker.faults.stall();
+  expect([await statusOf("/readyz"), await statusOf("/sse")]).toEqual([200, 503]);
+  await sleep(SHORT_MS + 5);
+  expect([await statusOf("/readyz"), await statusOf("/readyz")]).toEqual([503, 503]);
+  stall.remove();
+  await expect.poll(() => statusOf("/readyz"), WAIT_OPTIONS).toBe(200);
+});
+
+it("stays ready in an outage if only earlier requests have failed, for another reason", async () => {
+  const { pulsar, recover, disconnect, statusOf } = await serveInOutage("its own");
+  recover();
+  await (await pulsar.client.createProducer({ topic: broker.topic() })).close();
+  expect([await statusOf("/requestFrom"), await statusOf("/request/invalid")]).toEqual([504, 400]);
+  await disconnect();
+  expect(await statusOf("/readyz")).toBe(200);
 });
 
 it.each(["/publish", "/request/producer"])("stays unready after the producer of %s has given up", async (path) => {

@@ -55,14 +55,19 @@ export async function checkReadiness(given: CheckReadinessOptions, client: Probe
   return { isReady: problems.length === 0, problems, clusterError: found };
 }
 
-/** Returns why the cluster cannot be used. It opens a connection if there is none. */
+/**
+ * Returns why the cluster cannot be used. It opens a connection if there is none.
+ *
+ * @param needsAnswer whether an open connection is not enough, because its broker may be frozen
+ */
 export function checkCluster(
   client: ProbedClient,
   timeoutMs: number = TIMEOUT_MS,
+  needsAnswer = false,
 ): Promise<PulsarError | undefined> | undefined {
   const { context, resources, shutdown } = client;
   if (shutdown.closing.aborted) return undefined;
-  if (client.connections === 0) return askCluster(client, timeoutMs);
+  if (client.connections === 0 || needsAnswer) return askCluster(client, timeoutMs, needsAnswer);
   // An idle connection to a proxy stays open when the brokers behind it have gone. The client drops it if a request
   // reports that, and a later check then fails.
   const nowMs = context.clock.monotonicNow();
@@ -73,7 +78,11 @@ export function checkCluster(
 }
 
 /** Any broker answers this request itself. A lookup could be redirected to one that is down. */
-async function askCluster(client: ProbedClient, timeoutMs: number): Promise<PulsarError | undefined> {
+async function askCluster(
+  client: ProbedClient,
+  timeoutMs: number,
+  needsAnswer = false,
+): Promise<PulsarError | undefined> {
   const { clock, lookup } = client.context;
   const onTimeout = (): Error => new TimeoutError(`no broker has answered within ${timeoutMs} ms`);
   // An older broker may create the topic that it is asked about, but never for the name of a partition.
@@ -85,6 +94,7 @@ async function askCluster(client: ProbedClient, timeoutMs: number): Promise<Puls
     return undefined;
   } catch (error) {
     const failure = toPulsarError(error);
+    if (needsAnswer && failure.code === "TIMEOUT") return failure;
     // A proxy accepts connections even when it has no broker.
     return client.connections > 0 && !reportsOutage(failure) ? undefined : failure;
   }

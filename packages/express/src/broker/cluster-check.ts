@@ -6,6 +6,7 @@ import {
   readinessOf,
   refusesCredentials,
 } from "@pulsewire/client/internal";
+import { resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 
 /** Longer than callers wait, so that a slow refusal of the credentials is still seen. */
 const CHECK_TIMEOUT_MS = 3000;
@@ -24,6 +25,7 @@ export class ClusterCheck {
   readonly #readiness: ReadinessRegister;
   readonly #waitMs: number;
   #running: Promise<void> | undefined;
+  #confirming: Promise<void> | undefined;
   #slowIssuer: PulsarError | undefined;
   #wasAccepted = false;
   #isTrying = false;
@@ -35,7 +37,7 @@ export class ClusterCheck {
     this.#waitMs = waitMs;
   }
 
-  /** Whether a route or caller has found no broker, and no check has passed since. */
+  /** Whether a route or caller has found no broker, and none has answered a probe since. */
   get hasMissedBroker(): boolean {
     return this.#readiness.hasMissedBroker;
   }
@@ -57,12 +59,24 @@ export class ClusterCheck {
         clearTimeout(timer);
         this.#running = undefined;
         this.error = error && !refusesCredentials(error) ? (slowIssuerOf(this.#client) ?? error) : error;
-        // A new connection is not enough, because a proxy without brokers accepts it too.
-        if (error === undefined) this.#readiness.hasMissedBroker = false;
         resolve();
       });
     });
     return this.#running;
+  }
+
+  /**
+   * After a missed broker, returns an error unless one answers within `waitMs`. A connection is not enough, because a
+   * frozen broker keeps it open, and a proxy without brokers accepts it.
+   */
+  async confirm(): Promise<PulsarError | undefined> {
+    if (!this.hasMissedBroker) return undefined;
+    this.#confirming ??= clusterErrorOf(this.#client, CHECK_TIMEOUT_MS, true).then((error) => {
+      this.#confirming = undefined;
+      if (error === undefined) this.#readiness.hasMissedBroker = false;
+    });
+    await resolvesWithin(this.#confirming, this.#waitMs, systemClock);
+    return this.hasMissedBroker ? new ConnectError("no broker has answered since a request found none") : undefined;
   }
 
   /** Call when a route fails for lack of a broker. */

@@ -108,7 +108,8 @@ async function clusterErrorOf(
     await cluster.run();
     // An old connection can outlive the credentials that opened it.
     const refusals = waiting.map(([topic]) => retriedRefusalOf(client, topic));
-    return cluster.error ?? refusals.find((refusal) => refusal?.code === "AUTHENTICATION" || isIssuerOutage(refusal));
+    const refusal = refusals.find((each) => each?.code === "AUTHENTICATION" || isIssuerOutage(each));
+    return cluster.error ?? refusal ?? cluster.confirm();
   }
   // An instance that has not needed a broker yet is ready without one, but not with credentials that are refused.
   return availability.connections > 0 ? undefined : cluster.refusal();
