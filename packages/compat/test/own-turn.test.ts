@@ -26,3 +26,16 @@ it.each([
   await Promise.all([receive().then(() => events.push("message")), seek().then(() => events.push("moved"))]);
   expect(events).toEqual(["message", "moved"]);
 });
+
+it("rejects a receive only after an earlier one that has its message", async () => {
+  const failing = toConsumer({
+    ...native,
+    receive: () => Promise.reject(new Error()),
+  } as unknown as Consumer<Uint8Array>);
+  const events: string[] = [];
+  await Promise.all([
+    consumer.receive().then(() => events.push("message")),
+    failing.receive().catch(() => events.push("error")),
+  ]);
+  expect(events).toEqual(["message", "error"]);
+});
