@@ -3,6 +3,7 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
+import { readinessOf } from "@pulsewire/client/internal";
 import { createCaller } from "@pulsewire/client/requests";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { defineRequest } from "@pulsewire/protocol/topics";
@@ -143,6 +144,10 @@ async function serveInOutage(owner: string) {
     expect([await served.statusOf("/readyz"), await served.statusOf("/readyz")]).toEqual([503, 503]);
     recover();
     await expect.poll(() => served.statusOf("/readyz"), WAIT_OPTIONS).toBe(200);
+    // A probe waits for the broker's answer in the background.
+    const hasMissedBroker = () =>
+      served.statusOf("/readyz").then(() => readinessOf(served.pulsar.client).hasMissedBroker);
+    await expect.poll(hasMissedBroker, WAIT_OPTIONS).toBe(false);
   };
   const disconnect = async (): Promise<void> => {
     const disconnected = new Promise((resolve) => served.pulsar.client.on("disconnected", resolve));
@@ -175,13 +180,18 @@ it.each(PATHS)("is unready once %s, which has worked before, finds no broker", a
   await expectUnreadyUntilRecovery();
 });
 
-it("is unready from when a route has found a frozen broker on an open connection, until it answers", async () => {
+it("remembers that a route has found a frozen broker, and is unready once that connection has closed", async () => {
   const { pulsar, statusOf } = await serveAll({ connectTimeoutMs: SHORT_MS, attachTimeoutMs: 200 });
-  await pulsar.client.createProducer({ topic: broker.topic() });
+  await (await pulsar.client.createProducer({ topic: broker.topic() })).close();
   using stall = broker.faults.stall();
-  expect([await statusOf("/readyz"), await statusOf("/sse")]).toEqual([200, 503]);
+  expect(await statusOf("/sse")).toBe(503);
   await sleep(SHORT_MS + 5);
-  expect([await statusOf("/readyz"), await statusOf("/readyz")]).toEqual([503, 503]);
+  // With an open connection, another broker may still be serving.
+  expect([await statusOf("/readyz"), await statusOf("/readyz")]).toEqual([200, 200]);
+  const disconnected = new Promise((resolve) => pulsar.client.on("disconnected", resolve));
+  broker.faults.dropConnections();
+  await disconnected;
+  expect(await statusOf("/readyz")).toBe(503);
   stall.remove();
   await expect.poll(() => statusOf("/readyz"), WAIT_OPTIONS).toBe(200);
 });

@@ -6,7 +6,6 @@ import {
   readinessOf,
   refusesCredentials,
 } from "@pulsewire/client/internal";
-import { resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
 
 /** Longer than callers wait, so that a slow refusal of the credentials is still seen. */
 const CHECK_TIMEOUT_MS = 3000;
@@ -66,17 +65,16 @@ export class ClusterCheck {
   }
 
   /**
-   * After a missed broker, returns an error unless one answers within `waitMs`. A connection is not enough, because a
-   * frozen broker keeps it open, and a proxy without brokers accepts it.
+   * Asks for a broker's answer in the background, and then forgets the missed broker. A connection is not enough for that,
+   * because a frozen broker keeps it open, and a proxy without brokers accepts it. Silence does not set `error`, because
+   * other brokers may still be serving.
    */
-  async confirm(): Promise<PulsarError | undefined> {
-    if (!this.hasMissedBroker) return undefined;
+  confirm(): void {
+    if (!this.hasMissedBroker) return;
     this.#confirming ??= clusterErrorOf(this.#client, CHECK_TIMEOUT_MS, true).then((error) => {
       this.#confirming = undefined;
       if (error === undefined) this.#readiness.hasMissedBroker = false;
     });
-    await resolvesWithin(this.#confirming, this.#waitMs, systemClock);
-    return this.hasMissedBroker ? new ConnectError("no broker has answered since a request found none") : undefined;
   }
 
   /** Call when a route fails for lack of a broker. */

@@ -106,10 +106,10 @@ async function clusterErrorOf(
   const waiting = [...producers.states].filter(([, state]) => state === "reconnecting");
   if (isEager || cluster.hasMissedBroker || waiting.length > 0) {
     await cluster.run();
+    cluster.confirm();
     // An old connection can outlive the credentials that opened it.
     const refusals = waiting.map(([topic]) => retriedRefusalOf(client, topic));
-    const refusal = refusals.find((each) => each?.code === "AUTHENTICATION" || isIssuerOutage(each));
-    return cluster.error ?? refusal ?? cluster.confirm();
+    return cluster.error ?? refusals.find((refusal) => refusal?.code === "AUTHENTICATION" || isIssuerOutage(refusal));
   }
   // An instance that has not needed a broker yet is ready without one, but not with credentials that are refused.
   return availability.connections > 0 ? undefined : cluster.refusal();
