@@ -3,10 +3,13 @@ import type { LogFields, Logger } from "@pulsewire/client";
 import { copyWarningsTo } from "@pulsewire/client/internal";
 import { isRecord } from "@pulsewire/protocol/internal";
 
-/** Returns a logger that prints through Nest, with a warning's code at the end of its line. */
+/** Returns a logger that prints through Nest, with a warning's code at the end of its line, and the field `stack` below it. */
 export function loggerOf(context: `Pulsar${string}`): Logger {
-  const print = (level: "debug" | "log" | "warn" | "error") => (text: string, fields?: LogFields) =>
-    new NestLogger(context)[level](typeof fields?.["code"] === "string" ? `${text} [${fields["code"]}]` : text);
+  const print = (level: "debug" | "log" | "warn" | "error") => (text: string, fields?: LogFields) => {
+    const { code, stack } = fields ?? {};
+    const line = typeof code === "string" ? `${text} [${code}]` : text;
+    new NestLogger(context)[level](line, ...(stack === undefined ? [] : [stack]));
+  };
   return { debug: print("debug"), info: print("log"), warn: print("warn"), error: print("error") };
 }
 

@@ -96,7 +96,7 @@ it.for([
 it("only logs an error of a WebSocket gateway", () => {
   Logger.overrideLogger(logger);
   logged.length = 0;
-  new PulsarExceptionFilter().catch(new TimeoutError(SECRET), { getType: () => "ws" } as ArgumentsHost);
+  new PulsarExceptionFilter().catch(new AuthorizationError(SECRET), { getType: () => "ws" } as ArgumentsHost);
   expect(logged).toEqual([expect.stringMatching(/^ERROR a WebSocket handler failed.*broker-7/u)]);
 });
 
@@ -320,4 +320,14 @@ describe.for([
     expect((await call("price", '{"apples":0}')).status).toBe(418);
     expect((await call("price", '{"apples":1}')).status).toBe(409);
   });
+});
+
+// Last, because it uses up the limit that all filters share.
+it("limits the filter's repeats", () => {
+  Logger.overrideLogger(logger);
+  logged.length = 0;
+  const error = new InvalidConfigurationError("options", []);
+  for (let call = 0; call < 100; call++)
+    new PulsarExceptionFilter().catch(error, { getType: () => "ws" } as ArgumentsHost);
+  expect(logged.length).toBeLessThanOrEqual(10);
 });

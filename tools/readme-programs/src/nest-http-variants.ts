@@ -11,7 +11,7 @@ export function nestHttpVariants(repository: string, programs: readonly Program[
   const guide = programs.find((each) => each.document === "docs/nestjs-http.md");
   const page = readFileSync(join(repository, document), "utf8");
   const fragments = [...page.matchAll(/```ts fragment\n(.*?)```/gsu)].map(([, source = ""]) => source);
-  const [addedField = "", idempotent = "", callRoute, fastifyMethod] = fragments;
+  const [addedField = "", mounted = "", idempotent = "", callRoute, fastifyMethod] = fragments;
   if (guide === undefined || callRoute === undefined || fastifyMethod === undefined) {
     throw new Error(`${document} lacks a fragment, or its guide has no program`);
   }
@@ -38,9 +38,13 @@ export function nestHttpVariants(repository: string, programs: readonly Program[
     )
     .replace(/^@Post\("once"\).*?^ {2}\}\n/msu, `${onceOnFastify}${fastifyMethod}`)
     .replace("NestFactory.create(AppModule)", "NestFactory.create(AppModule, new FastifyAdapter())");
+  const withMounts = onExpress.replace(
+    "const app = await NestFactory.create(AppModule);",
+    `const isOperator = () => false;\n${mounted}`,
+  );
   const variant = (title: string, source: string): Program => {
     const line = page.slice(0, page.indexOf(`## ${title}`)).split("\n").length;
     return { ...guide, document, name: `docs-reference-nestjs-http-${line}`, title, line, source };
   };
-  return [variant("Express routes", onExpress), variant("Fastify", onFastify)];
+  return [variant("Express routes", withMounts), variant("Fastify", onFastify)];
 }

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { type ArgumentsHost, Catch, type ExceptionFilter, Logger } from "@nestjs/common";
+import { type ArgumentsHost, Catch, type ExceptionFilter } from "@nestjs/common";
 import { PulsarError } from "@pulsewire/client";
 import { bodyOfProblem, headersOfProblem, type Problem, problemOfError } from "@pulsewire/client/internal";
 import { httpLog } from "./http-log.ts";
@@ -33,10 +33,10 @@ interface Reply {
  */
 export class PulsarExceptionFilter implements ExceptionFilter<PulsarError> {
   catch(error: PulsarError, host: ArgumentsHost): void {
-    // Nest skips its default filter there, whatever this one returns.
-    if (host.getType() === "ws") log("a WebSocket handler failed", error, INTERNAL);
-    if (host.getType() !== "http") return;
     const problem = problemOfError(error) ?? INTERNAL;
+    // Nest skips its default filter there, whatever this one returns.
+    if (host.getType() === "ws") log("a WebSocket handler failed", error, problem);
+    if (host.getType() !== "http") return;
     const http = host.switchToHttp();
     const request = http.getRequest<RoutedRequest>();
     // The route's pattern, because a URL may hold a token.
@@ -55,8 +55,8 @@ Catch(
 function log(what: string, error: PulsarError, problem: Problem): void {
   if (httpLog.refusal(what, error)) return;
   // A programming error needs its stack, which Nest's default filter would print too.
-  if (problem === INTERNAL) new Logger("PulsarHttp").error(what, error.stack);
-  else httpLog.failure(`${problem.status} response`, "PULSEWIRE_REQUEST_FAILED", what, error, { level: "warn" });
+  const entry = problem === INTERNAL ? { fields: { stack: error.stack } } : { level: "warn" as const };
+  httpLog.failure(`${problem.status} response`, "PULSEWIRE_REQUEST_FAILED", what, error, entry);
 }
 
 function respond(request: IncomingMessage, response: ServerResponse & Partial<Reply>, problem: Problem): void {

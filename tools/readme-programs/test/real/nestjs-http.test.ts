@@ -73,6 +73,8 @@ describe.concurrent.for(programs)("$document: $title", (program) => {
       expect((await stored("owned")).slice(1)).toEqual([["eve", '{"owner":"eve","apples":5}']]);
     }
 
+    if (program.source.includes(".pull(")) expect((await call("ada", "/../pull/export", {})).status).toBe(403);
+
     await vi.waitFor(() => expect([ada.apples().at(-1), bob.apples().at(-1)]).toEqual([3, 4]), 30_000);
     child.kill("SIGTERM");
     await Promise.all([ada.ended, bob.ended, closed]);
