@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import {
   type ArgumentsHost,
   BadRequestException,
@@ -59,10 +60,20 @@ const purge = defineRequest({
   reply: z.int(),
 });
 const price = defineRequest({ name: "price", validator: z.object({ apples: z.int() }), reply: z.int() });
-const avro = defineTopic({
-  name: "avro",
-  schema: Schema.avro({ type: "record", name: "Order", fields: [{ name: "id", type: "int" }] }),
-});
+/** A binary schema that must load first, as Avro's does. */
+function lazyTopic() {
+  let isLoaded = false;
+  const schema: Schema<{ id: number }> = {
+    info: undefined,
+    load: async () => {
+      await nextTurn();
+      isLoaded = true;
+    },
+    encode: ({ id }) => (isLoaded ? Schema.int32.encode(id) : expect.unreachable("not loaded")),
+    decode: (bytes) => ({ id: Schema.int32.decode(bytes) }),
+  };
+  return defineTopic({ name: "binary", schema });
+}
 const faulty = defineTopic({
   name: "faulty",
   validator: z.object({}).transform(() => {
@@ -126,8 +137,8 @@ describe.for([
       return app.get(PulsarClientProxy).requestFrom(own(price), basket);
     }
 
-    @Post("avro")
-    avro(@Body(new PulsarBodyPipe(avro)) order: unknown) {
+    @Post("binary")
+    binary(@Body(new PulsarBodyPipe(lazyTopic())) order: unknown) {
       return order;
     }
 
@@ -243,8 +254,14 @@ describe.for([
     ["a request's input", "purge", '{"dryRun":true}', 201, { dryRun: true }],
     ["no body", "orders", undefined, 400, expect.objectContaining({ code: "BODY_MISSING" })],
     ["no body, despite a default", "purge", undefined, 400, expect.objectContaining({ code: "BODY_MISSING" })],
-    ["an Avro value", "avro", '{"id":7}', 201, { id: 7 }],
-    ["an invalid Avro value", "avro", '{"id":"7"}', 422, expect.objectContaining({ code: "SCHEMA_SERIALIZATION" })],
+    ["a value for a binary schema", "binary", '{"id":7}', 201, { id: 7 }],
+    [
+      "an invalid value for a binary schema",
+      "binary",
+      '{"id":"7"}',
+      422,
+      expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }),
+    ],
   ] as const)("the pipe answers %s", async ([, path, given, status, body]) => {
     const answer = await call(path, given);
     expect([answer.status, answer.body]).toEqual([status, body]);
