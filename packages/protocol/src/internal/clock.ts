@@ -36,7 +36,7 @@ export const systemClock: Clock = {
     const onTimeout = (): void => {
       // Node runs timers before polling for I/O, and immediates after it. Browsers have no immediates, so a second timer
       // yields to queued events. A page's polyfill works too, unless it defines only `setImmediate`.
-      if (clearImmediate === undefined) timer.timeout = setTimeout(fn, 0);
+      if (setImmediate === undefined || clearImmediate === undefined) timer.timeout = setTimeout(fn, 0);
       else timer.call = setImmediate(fn);
     };
     const delayMs = Math.min(Math.max(ms, 0), MAX_TIMER_MS);
