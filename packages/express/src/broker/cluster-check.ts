@@ -24,7 +24,7 @@ export class ClusterCheck {
   readonly #readiness: ReadinessRegister;
   readonly #waitMs: number;
   #running: Promise<void> | undefined;
-  #confirming: Promise<void> | undefined;
+  #isConfirming = false;
   #slowIssuer: PulsarError | undefined;
   #wasAccepted = false;
   #isTrying = false;
@@ -70,9 +70,10 @@ export class ClusterCheck {
    * other brokers may still be serving.
    */
   confirm(): void {
-    if (!this.hasMissedBroker) return;
-    this.#confirming ??= clusterErrorOf(this.#client, CHECK_TIMEOUT_MS, true).then((error) => {
-      this.#confirming = undefined;
+    if (!this.hasMissedBroker || this.#isConfirming) return;
+    this.#isConfirming = true;
+    void clusterErrorOf(this.#client, CHECK_TIMEOUT_MS, true).then((error) => {
+      this.#isConfirming = false;
       if (error === undefined) this.#readiness.hasMissedBroker = false;
     });
   }
