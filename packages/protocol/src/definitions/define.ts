@@ -95,8 +95,8 @@ export function defineRequest(options: object): AnyDefinition {
 }
 
 function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefinition {
-  const { schema, validator, avroDefinition, whenMissing, key, keyGroups, reply, storeRequests } = options;
-  const { maxValidationBytes } = options;
+  const { schema, validator, avroDefinition, whenMissing, key, keyGroups, reply, storeRequests, maxValidationBytes } =
+    options;
   const isRequest = kind === "request";
   const known = [
     "name",
@@ -163,7 +163,7 @@ function jsonSchema(
   maxValidationBytes: number | undefined,
   whenMissing?: WhenMissing,
 ): Schema<unknown> {
-  check(option, validator, validator !== undefined && isValidator(validator), "a Standard Schema validator");
+  check(option, validator, isValidator(validator), "a Standard Schema validator");
   return unregisteredSchema({ validator, maxValidationBytes }, undefined, whenMissing);
 }
 

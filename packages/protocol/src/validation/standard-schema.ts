@@ -29,7 +29,7 @@ export type ValidationResult<Output = unknown> =
   | { readonly issues: readonly ValidationIssue[] };
 
 /** Whether a value implements Standard Schema. It may be a function, as ArkType's validators are. */
-export function isValidator(value: unknown): boolean {
+export function isValidator(value: unknown): value is StandardValidator {
   return typeof Object(value)["~standard"]?.validate === "function";
 }
 
