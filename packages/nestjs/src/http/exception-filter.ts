@@ -25,8 +25,8 @@ interface Reply {
  * Answers a `PulsarError` in an HTTP route with the status and body of Express's `errorHandler()`, and logs it. Put
  * `@UseFilters(PulsarExceptionFilter)` on your HTTP controllers.
  *
- * A timeout gives 504, also while the broker is down. An error without a status gives 500. The
- * response never has the error's message.
+ * A timeout gives 504, also while the broker is down. An error without a status gives 500. The response never has the
+ * error's message.
  *
  * In a microservice's handler, the filter leaves the error to Nest's default filter. So an event is still retried, and a
  * request's caller still gets an error. In a WebSocket gateway, it only logs the error.
