@@ -133,9 +133,12 @@ export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situati
     "a limit of producers": {
       before: async ({ context: { admin, namespace }, other, invoices }) => {
         for (const name of ["first", "second"]) await other.createProducer({ topic: invoices, name });
-        await admin.namespaces.setMaxProducersPerTopic(namespace, 2);
-        // Apache Pulsar applies a policy after it has answered, so only a refusal shows that the limit is in force.
-        const tryThird = () => other.createProducer({ topic: invoices }).then((third) => third.close(), String);
+        // Apache Pulsar applies a policy after it has answered, and a topic may miss the change. So only a refusal shows
+        // that the limit is in force.
+        const tryThird = async () => {
+          await admin.namespaces.setMaxProducersPerTopic(namespace, 2);
+          return other.createProducer({ topic: invoices }).then((third) => third.close(), String);
+        };
         await expect.poll(tryThird, WAIT).toMatch(/max producers limit/u);
       },
       repair: ({ other }) => other.close(),
