@@ -1,12 +1,7 @@
 // The HTTP responses to a body that cannot be published.
-import { firstIssuesOf, MAX_ISSUES_LENGTH } from "@pulsewire/protocol/internal";
+import { firstIssuesOf, MAX_ISSUES_LENGTH, type ValidationIssue } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../errors.ts";
 import type { Problem } from "./problem.ts";
-
-interface Issue {
-  readonly message: string;
-  readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
-}
 
 /**
  * Returns the 422 for a value that a schema could not encode. Only the schema's issues are shown, because an arbitrary
@@ -35,7 +30,7 @@ export function fieldErrorsOf(cause: unknown): readonly object[] | undefined {
   return issues && toFieldErrors(issues);
 }
 
-export function toFieldErrors(issues: readonly Issue[]): readonly object[] {
+export function toFieldErrors(issues: readonly ValidationIssue[]): readonly object[] {
   const errors: object[] = [];
   let length = 0;
   for (const issue of issues) {
@@ -47,7 +42,7 @@ export function toFieldErrors(issues: readonly Issue[]): readonly object[] {
   return errors;
 }
 
-function toFieldError({ message, path = [] }: Issue): object {
+function toFieldError({ message, path = [] }: ValidationIssue): object {
   const keys = path.map((part) => String(typeof part === "object" ? part.key : part));
   // A JSON Pointer (RFC 6901).
   return { message, pointer: keys.map((key) => `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`).join("") };
