@@ -26,6 +26,7 @@ type ProblemTemplate = readonly [status: number, detail: string, headers?: Heade
 const UNAVAILABLE: ProblemTemplate = [503, "The message service is unavailable.", RETRY_LATER];
 const SHUTTING_DOWN: ProblemTemplate = [503, "The server is shutting down.", CLOSE];
 const REFUSED: ProblemTemplate = [502, "The message service rejected this server's connection."];
+const NO_ANSWER: ProblemTemplate = [502, "Another service could not answer the request."];
 const FULL: ProblemTemplate = [429, "Too many messages are pending.", RETRY_LATER];
 
 /** Codes not listed here are treated as programming errors. */
@@ -56,7 +57,7 @@ const PROBLEMS: Readonly<Partial<Record<PulsarErrorCode, ProblemTemplate>>> = {
   BROKER_METADATA: UNAVAILABLE,
   BROKER_PERSISTENCE: UNAVAILABLE,
   ALREADY_CLOSED: SHUTTING_DOWN,
-  REQUEST_FAILED: [502, "Another service could not answer the request."],
+  REQUEST_FAILED: NO_ANSWER,
   TIMEOUT: [504, "The message service timed out."],
 };
 
@@ -66,10 +67,10 @@ export const SHUTDOWN_PROBLEM: Problem = fromTemplate("ALREADY_CLOSED", SHUTTING
 /** Returns undefined for a programming error. */
 export function problemOfError(error: PulsarError): Problem | undefined {
   // The service that replied is at fault, not the caller's body.
-  const code = isInvalidReply(error) ? "REQUEST_FAILED" : error.code;
-  const template = PROBLEMS[code];
+  if (isInvalidReply(error)) return { ...fromTemplate("REQUEST_FAILED", NO_ANSWER), cause: error };
+  const template = PROBLEMS[error.code];
   if (template === undefined) return undefined;
-  const problem = { ...fromTemplate(code, template), cause: error };
+  const problem = { ...fromTemplate(error.code, template), cause: error };
   // Unlike other errors of a schema, this one quotes nothing of the value.
   if (!(error.cause instanceof TooCostlyError)) return problem;
   return { ...problem, detail: `${problem.detail} Reason: ${error.cause.message}.` };
