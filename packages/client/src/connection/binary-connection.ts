@@ -46,6 +46,7 @@ import { RejectedRequests } from "./rejected-requests.ts";
 import type { RequestType, ResponseBody, ResponseType } from "./request-types.ts";
 import { RoundTrip } from "./round-trip.ts";
 import { fromServerError } from "./server-errors.ts";
+import { UploadWindow } from "./upload-window.ts";
 import { WriteQueue } from "./write-queue.ts";
 
 type State =
@@ -58,6 +59,7 @@ type CloseCommand = CommandBodies["CLOSE_PRODUCER" | "CLOSE_CONSUMER"];
 
 // Brokers write the type field first, so byte 1 is the type. SEND_RECEIPT has no bytes fields and needs no copy.
 const SEND_RECEIPT_NUMBER = 7;
+const PING = encodeCommand("PING", {});
 // CommandTopicMigrated.ResourceType.Producer
 const MIGRATED_PRODUCER = 0;
 
@@ -70,6 +72,7 @@ export class BinaryConnection implements Connection {
   readonly remote: string;
   /** Set once the connection must get no new users. It closes when its pending requests have ended. */
   isRetired = false;
+  uploadWindow: UploadWindow | undefined;
   readonly #address: BrokerAddress;
   readonly #options: ConnectionOptions;
   readonly #decoder: FrameDecoder = new FrameDecoder({ reusesChunks: true });
@@ -77,6 +80,8 @@ export class BinaryConnection implements Connection {
   readonly #pending: PendingRequests;
   readonly #rejected: RejectedRequests;
   readonly #roundTrip: RoundTrip;
+  /** One callback for each unanswered PING. The broker answers them in order. */
+  readonly #awaitedPongs: (() => void)[] = [];
   readonly #producers = new Map<Int64, ProducerHandler>();
   readonly #consumers = new Map<Int64, ConsumerHandler>();
   readonly #watchers = new Map<Int64, WatchHandler>();
@@ -211,7 +216,10 @@ export class BinaryConnection implements Connection {
     this.#roundTrip.onResponse();
     this.#decoder.maxMessageSizeBytes = this.maxMessageSizeBytes;
     clock.clearTimeout(this.#openTimer);
-    if (supports(this, "PING")) this.#keepAlive();
+    if (supports(this, "PING")) {
+      this.#keepAlive();
+      this.uploadWindow = new UploadWindow((onPong) => this.#ping(onPong));
+    }
     logger.debug("connected", { connection: this.id, remote: this.remote, server: broker.serverVersion });
     this.#opened.resolve();
   }
@@ -219,18 +227,23 @@ export class BinaryConnection implements Connection {
   /** Sends a PING every interval. Any data counts as a response, because the PONG may be queued behind it. */
   #keepAlive(): void {
     const { clock, keepAliveIntervalMs: intervalMs } = this.#options;
-    this.#pingTimer = new PingTimer(clock, intervalMs, this.#ping, (waitedMs) => {
+    this.#pingTimer = new PingTimer(clock, intervalMs, this.#timeRoundTrip, (waitedMs) => {
       this.close(new NotConnectedError(`timed out after ${waitedMs} ms waiting for a PONG from ${this.remote}`));
     });
   }
 
-  readonly #ping = (): void => {
+  #ping(onPong: () => void): void {
+    this.#awaitedPongs.push(onPong);
+    this.write(PING);
+  }
+
+  readonly #timeRoundTrip = (): void => {
     this.#roundTrip.onSent();
-    this.write(encodeCommand("PING", {}));
+    this.#ping(() => this.#roundTrip.onResponse());
   };
 
   roundTripMs(): number {
-    if (this.#roundTrip.needsPing && this.isOpen && supports(this, "PING")) this.#ping();
+    if (this.#roundTrip.needsPing && this.isOpen && supports(this, "PING")) this.#timeRoundTrip();
     return this.#roundTrip.ms;
   }
 
@@ -343,6 +356,8 @@ export class BinaryConnection implements Connection {
     if (this.#state.kind === "closed") return;
     try {
       this.#decoder.decode(chunk, this.#onFrame);
+      // On a narrow link, one message can take longer than the keep-alive. Part of a PING does not count, as below.
+      if (this.#decoder.bufferedBytes >= PING.length) this.#pingTimer?.onResponse();
     } catch (cause) {
       this.#onViolation(reasonOf(cause), { cause });
     }
@@ -373,7 +388,7 @@ export class BinaryConnection implements Connection {
       return;
     }
     if (command.type === "PONG") {
-      this.#roundTrip.onResponse();
+      this.#awaitedPongs.shift()?.();
       return;
     }
     if (state.kind !== "open") {

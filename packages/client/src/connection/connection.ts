@@ -16,6 +16,7 @@ import type { Authentication } from "../security/auth/authentication.ts";
 import type { ResolvedClientOptions } from "./client-options.ts";
 import type { Dialer } from "./dialer.ts";
 import type { RequestType, ResponseBody } from "./request-types.ts";
+import type { UploadWindow } from "./upload-window.ts";
 
 /** The client's options, plus what it takes to connect to one cluster. */
 export interface ConnectionOptions extends ResolvedClientOptions {
@@ -135,6 +136,8 @@ export interface Connection {
   readonly queuedBytes: number;
   /** Calls back once, in a microtask, when less than 1 MiB is queued. Does nothing after close. */
   onceDrained(callback: () => void): void;
+  /** Shared by the producers that have had a send time out. Absent if the broker is too old to answer a PING. */
+  readonly uploadWindow?: UploadWindow | undefined;
 
   /** Routes the producer's frames to the handler. Call before sending PRODUCER. */
   attachProducer(producerId: number, handler: ProducerHandler): void;

@@ -8,7 +8,7 @@ const TIMEOUT_AFTER_PAUSE_MS = 3000;
  *
  * A ping that is more than an interval overdue means that the process was paused, and the network may have forgotten the
  * connection. That ping gets a short timeout. The pause alone never closes the connection, because a blocked event loop
- * or a step of the wall clock looks the same. A link that needs longer for one frame is closed although it works.
+ * or a step of the wall clock looks the same. A link that needs longer to upload one frame is closed although it works.
  */
 export class PingTimer {
   readonly #clock: Clock;

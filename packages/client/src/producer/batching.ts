@@ -112,8 +112,12 @@ export class Batcher {
     );
   }
 
-  /** Whether the message can be added without a flush. */
-  accepts(message: OutgoingMessage, sequenceId: Int64): boolean {
+  /**
+   * Whether the message can be added without a flush.
+   *
+   * @param maxBytes lowers the limit on one batch
+   */
+  accepts(message: OutgoingMessage, sequenceId: Int64, maxBytes: number = this.#maxBytes): boolean {
     if (this.#count === 0) return true;
     // An entry belongs to at most one transaction.
     if (message.transaction !== this.#transaction) return false;
@@ -122,7 +126,7 @@ export class Batcher {
     if (batch === undefined) return true;
     const { first, firstPayloadBytes, writer } = batch;
     return (
-      batch.payloadBytes + message.payload.length <= this.#maxBytes &&
+      batch.payloadBytes + message.payload.length <= Math.min(maxBytes, this.#maxBytes) &&
       // The broker deduplicates by the first and last id, and would drop new messages along with duplicates.
       sequenceId > batch.lastSequenceId &&
       // An entry has a single schema version.

@@ -33,6 +33,10 @@ import type { SendTarget, TargetSettings } from "./send-target.ts";
 import { SendTimer } from "./send-timer.ts";
 import { TransactionalSends } from "./transactional-sends.ts";
 
+/** Apache Pulsar enforces a rate limit silently, by not reading the connection. */
+const CAUSES_WHILE_CONNECTED =
+  "the connection is open, so the link or the broker may be slow, or a publish rate limit may be holding up the whole connection";
+
 /**
  * Sends to one topic, partition or segment. It passes messages to its {@link SendPipeline}, and registers with the broker
  * whenever its {@link Session} connects.
@@ -86,6 +90,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
       sendTimer,
       recorder,
       partitionIndex,
+      settings.history,
     );
     this.#pipeline.flowControl.onAccepted = settings.onRoom;
   }
@@ -237,8 +242,10 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
 
   #onSendTimeout(): void {
     const message = `timed out after ${this.#settings.options.sendTimeoutMs} ms waiting for a send receipt`;
-    const cause = this.#session.state === "ready" ? undefined : this.#settings.context.refusals?.find(this.topic);
-    const explained = cause === undefined ? message : `${message}: ${cause.message}`;
+    const isConnected = this.#session.state === "ready";
+    const cause = isConnected ? undefined : this.#settings.context.refusals?.find(this.topic);
+    const reason = isConnected ? CAUSES_WHILE_CONNECTED : cause?.message;
+    const explained = reason === undefined ? message : `${message}: ${reason}`;
     const error = new TimeoutError(explained, { topic: this.topic, producerName: this.name, cause });
     this.#settings.onQueueFailed(error);
     this.#pipeline.onTimeout(error);

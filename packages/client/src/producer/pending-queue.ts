@@ -1,6 +1,7 @@
 import type { Int64, MessageId, SchemaInfo } from "@pulsewire/protocol";
 import { queueMicrotask } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
+import type { UploadWindow } from "../connection/upload-window.ts";
 import type { PulsarError } from "../errors.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
 import { RingQueue } from "../util/ring-queue.ts";
@@ -66,6 +67,11 @@ export interface SendOp {
 /** Called when the next entry's transaction allows no more writes. Must remove that transaction's unwritten entries. */
 type OnRefused = (transaction: TransactionWork, error: PulsarError) => void;
 
+/** Shared by a producer's partitions, because a retry can go to any of them. */
+export interface SendHistory {
+  hasTimedOut: boolean;
+}
+
 interface FlushWaiter {
   readonly serial: number;
   readonly resolve: () => void;
@@ -80,12 +86,13 @@ interface FlushWaiter {
 export class PendingQueue {
   /** Limits the bytes that are written and have no receipt yet. A larger entry is written alone. */
   windowBytes: number | undefined;
+  history: SendHistory = { hasTimedOut: false };
   readonly #ops: RingQueue<SendOp> = new RingQueue(64);
   #written = 0;
   #lastSerial = 0;
   readonly #flushWaiters: RingQueue<FlushWaiter> = new RingQueue();
   #connection: Connection | undefined;
-  /** Set while waiting for the connection to drain. */
+  /** Set while waiting for the connection to drain, or for its upload window. */
   #isPaused = false;
   #isBehindTransaction = false;
   #bytesWritten = 0;
@@ -109,6 +116,11 @@ export class PendingQueue {
   /** Whether no receipt is outstanding, here or for the last write to the connection. */
   get isIdle(): boolean {
     return this.length === 0 && !(this.#connection && lastWriters.get(this.#connection)?.length);
+  }
+
+  /** The connection's window, if it applies to this producer. */
+  get uploadWindow(): UploadWindow | undefined {
+    return this.history.hasTimedOut ? this.#connection?.uploadWindow : undefined;
   }
 
   get oldestMs(): number {
@@ -149,6 +161,7 @@ export class PendingQueue {
   write(): void {
     const connection = this.#connection;
     if (connection === undefined || this.#isPaused) return;
+    const upload = this.uploadWindow;
     for (let op = this.#ops.at(this.#written); op !== undefined; op = this.#ops.at(this.#written)) {
       // Apache Pulsar stores transactional entries through a slower queue. An entry that overtakes them corrupts its
       // deduplication state, and resends are then rejected forever or dropped as duplicates.
@@ -156,6 +169,10 @@ export class PendingQueue {
         op.transaction === undefined && this.#ops.at(this.#written - 1)?.transaction !== undefined;
       if (this.#isBehindTransaction || (op.transaction !== undefined && this.#refuses(op.transaction))) return;
       if (this.#exceedsWindow(op) || !this.#prepare(op)) return;
+      if (upload?.isFull) {
+        upload.onceOpen(this.#pause());
+        return;
+      }
       if (op.chunked !== undefined) seal(op.frame);
       this.#written += 1;
       op.writes += 1;
@@ -163,15 +180,29 @@ export class PendingQueue {
       this.#bytesWritten += op.frame.length;
       op.writtenUpTo = this.#bytesWritten;
       lastWriters.set(connection, this);
-      if (connection.write(op.frame, op.resolves.length >= URGENT_BATCH_MESSAGES)) continue;
-      this.#isPaused = true;
-      connection.onceDrained(() => {
-        if (this.#connection !== connection) return;
-        this.#isPaused = false;
-        this.write();
-      });
+      const hasRoom = connection.write(op.frame, op.resolves.length >= URGENT_BATCH_MESSAGES);
+      upload?.onWritten(op.frame.length);
+      if (hasRoom) continue;
+      connection.onceDrained(this.#pause());
       return;
     }
+  }
+
+  /** Returns the function that resumes writing. */
+  #pause(): () => void {
+    const connection = this.#connection;
+    this.#isPaused = true;
+    return () => {
+      if (this.#connection !== connection) return;
+      this.#isPaused = false;
+      this.write();
+    };
+  }
+
+  /** Call before rejecting the entries, because their retries must not fill the link. */
+  onTimeout(): void {
+    this.history.hasTimedOut = true;
+    this.uploadWindow?.reset();
   }
 
   #exceedsWindow(next: SendOp): boolean {

@@ -27,7 +27,7 @@ import { FlowControl } from "./flow-control.ts";
 import { HeldMessages } from "./held-messages.ts";
 import { MessageSchemas } from "./message-schemas.ts";
 import { MESSAGE_OVERHEAD_BYTES, type OutgoingMessage, type SendReject } from "./outgoing-message.ts";
-import { PendingQueue, type SendOp } from "./pending-queue.ts";
+import { PendingQueue, type SendHistory, type SendOp } from "./pending-queue.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import { entrySize, isIntact, type SendFrameEncoder, setSchemaVersion } from "./send-frame.ts";
 import type { SendTimer } from "./send-timer.ts";
@@ -76,6 +76,7 @@ export class SendPipeline {
     sendTimer: SendTimer,
     recorder: ProducerStatisticsRecorder,
     partitionIndex: number,
+    history: SendHistory,
   ) {
     this.#options = options;
     this.#clock = context.clock;
@@ -87,6 +88,7 @@ export class SendPipeline {
     this.#recorder = recorder;
     this.#partitionIndex = partitionIndex;
     this.#pending.windowBytes = options.windowBytes;
+    this.#pending.history = history;
     this.#isPersistent = !isNonPersistent(options.topic);
     this.flowControl = new FlowControl(
       context.memoryLimiter,
@@ -160,7 +162,7 @@ export class SendPipeline {
       this.#sendUnbatched(message, sequenceId);
       return;
     }
-    if (!this.#batcher.accepts(message, sequenceId)) this.#flushBatch();
+    if (!this.#batcher.accepts(message, sequenceId, this.#pending.uploadWindow?.sizeBytes)) this.#flushBatch();
     this.#sendTimer.watch(this.#batcher.add(message, sequenceId).startedAtMs);
     const { batchingMaxPublishDelayMs: delayMs, hasDefaultDelay } = this.#options;
     // The batches of many key groups could take all capacity, and no receipt would come to free it.
@@ -537,6 +539,7 @@ export class SendPipeline {
   onTimeout(error: PulsarError): void {
     // If the application sends these sequence ids again, late receipts must not count for the new chunks.
     if (this.sequenceIds.areExplicit && this.#pending.hasChunksInFlight) this.#replaceConnection(error);
+    this.#pending.onTimeout();
     this.failPending(error);
   }
 

@@ -4,6 +4,7 @@ import type { PulsarError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
+import type { SendHistory } from "./pending-queue.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
 /** Where a producer's messages go: one partition, several partitions, or the segments of a scalable topic. */
@@ -37,6 +38,7 @@ export interface TargetSettings<T> {
   readonly options: ResolvedProducerOptions<T>;
   readonly context: ClientContext;
   readonly codec: CompressionCodec | undefined;
+  readonly history: SendHistory;
   /** Reports the state, which may be unchanged. */
   readonly onState: (state: "ready" | "reconnecting", error?: PulsarError) => void;
   /** Reports that a blocked message has been accepted, so there may be room for more. */

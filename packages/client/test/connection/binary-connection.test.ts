@@ -380,6 +380,26 @@ describe("keep-alive", () => {
     expect(ends).toMatchObject([{ code: "NOT_CONNECTED" }]);
   });
 
+  it("stays open while a long frame arrives, and closes once it stops", async () => {
+    const { broker, clock, ends } = await ConnectionFixture.open();
+    const frame = encodeCommand("ERROR", { requestId: 7, error: 0, message: "x".repeat(1000) });
+    for (let part = 0; part < 5; part++) {
+      await clock.advance(30_000);
+      broker.peer.sendBytes(frame.subarray(100 * part, 100 * (part + 1)));
+    }
+    expect(ends).toEqual([]);
+    await clock.advance(60_000);
+    expect(ends).toMatchObject([{ code: "NOT_CONNECTED" }]);
+  });
+
+  it("closes a half-open connection on which PINGs arrive in parts", async () => {
+    const { broker, clock, ends } = await ConnectionFixture.open();
+    await clock.advance(30_000);
+    for (const byte of encodeCommand("PING", {})) broker.peer.sendBytes(Uint8Array.of(byte));
+    await clock.advance(30_000);
+    expect(ends).toMatchObject([{ code: "NOT_CONNECTED" }]);
+  });
+
   it("stays open while other frames arrive", async () => {
     const { broker, clock, ends } = await ConnectionFixture.open();
     for (let round = 0; round < 5; round++) {
@@ -392,6 +412,17 @@ describe("keep-alive", () => {
 });
 
 describe("PING", () => {
+  it("opens the upload window only with the PONG for the window's own PING", async () => {
+    const { broker, clock, connection } = await ConnectionFixture.open();
+    await clock.advance(30_000);
+    connection.uploadWindow?.onWritten(100_000);
+    const isFullAfterPong = (): boolean | undefined => {
+      broker.peer.send("PONG", {});
+      return connection.uploadWindow?.isFull;
+    };
+    expect([isFullAfterPong(), isFullAfterPong()]).toEqual([true, false]);
+  });
+
   it("gets no PONG while the write queue is full", async () => {
     const { broker } = await ConnectionFixture.open();
     broker.peer.queuedBytes = 1024 * 1024;

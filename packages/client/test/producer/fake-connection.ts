@@ -12,6 +12,7 @@ import {
 } from "@pulsewire/protocol";
 import type { BrokerUrls, RequestOptions } from "../../src/connection/connection.ts";
 import type { RequestType } from "../../src/connection/request-types.ts";
+import type { UploadWindow } from "../../src/connection/upload-window.ts";
 import { TestConnection } from "../test-kit.ts";
 
 /** A message within a written entry. */
@@ -50,6 +51,7 @@ export class FakeConnection extends TestConnection {
   readonly producerRequests: ProducerBody[] = [];
   readonly producerOptions: RequestOptions[] = [];
   closeProducerRequests = 0;
+  uploadWindow: UploadWindow | undefined;
   /** Answers GET_OR_CREATE_SCHEMA with a version. */
   registerSchema: (body: CommandGetOrCreateSchema) => Promise<Uint8Array> = () =>
     Promise.reject(new Error("unexpected call"));

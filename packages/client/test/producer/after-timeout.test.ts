@@ -1,0 +1,150 @@
+import { describe, expect, it } from "vitest";
+import { UploadWindow } from "../../src/connection/upload-window.ts";
+import { NotConnectedError } from "../../src/errors.ts";
+import type { Producer } from "../../src/producer/producer.ts";
+import { FakeBroker, send } from "./producer-fixture.ts";
+
+const TIMEOUT_MS = 2000;
+const UNBATCHED = { sendTimeoutMs: TIMEOUT_MS, batchingEnabled: false };
+
+/** A broker that reads only when told to, and sends no receipts. */
+class ReadingBroker extends FakeBroker {
+  #pongs: (() => void)[] = [];
+
+  constructor() {
+    super();
+    this.prepare = (connection) => {
+      connection.uploadWindow = new UploadWindow((onPong) => this.#pongs.push(onPong));
+    };
+  }
+
+  /** Takes one round trip, and returns the frames that were written before it. */
+  read(): Uint8Array[] {
+    const frames = this.connection.frames.splice(0);
+    for (const onPong of this.#pongs.splice(0)) onPong();
+    return frames;
+  }
+
+  async timeOut(producer: Producer<string>): Promise<void> {
+    const sent = send(producer, { value: "first" });
+    await this.clock.advance(TIMEOUT_MS);
+    await expect(sent).rejects.toMatchObject({ code: "TIMEOUT" });
+    this.read();
+  }
+}
+
+function burst(producer: Producer<string>, count: number, bytes = 10_000, letter = "x"): void {
+  const value = letter.repeat(bytes);
+  for (let index = 0; index < count; index++) void send(producer, { value });
+}
+
+describe("a producer after a send timeout", () => {
+  it("writes only a little more than the broker has read", async () => {
+    const broker = new ReadingBroker();
+    const producer = await broker.create(UNBATCHED);
+    await broker.timeOut(producer);
+    burst(producer, 50);
+    expect([broker.read().length, broker.read().length]).toEqual([2, 2]);
+  });
+
+  it("writes nothing behind its own timed-out retries until the broker has read them", async () => {
+    const broker = new ReadingBroker();
+    const producer = await broker.create(UNBATCHED);
+    await broker.timeOut(producer);
+    for (let round = 0; round < 3; round++) {
+      burst(producer, 50);
+      await broker.clock.advance(TIMEOUT_MS);
+    }
+    burst(producer, 50);
+    expect([broker.read().length, broker.read().length]).toEqual([2, 2]);
+  });
+
+  it("regains 100 MB a second within three seconds of round trips of 40 ms, and starts again after a timeout", async () => {
+    const broker = new ReadingBroker();
+    const producer = await broker.create(UNBATCHED);
+    await broker.timeOut(producer);
+    burst(producer, 1000, 50_000);
+    let roundTrips = 1;
+    while (broker.read().length < 80 && roundTrips < 100) roundTrips += 1;
+    expect(roundTrips).toBeLessThanOrEqual(75);
+
+    await broker.timeOut(producer);
+    await broker.timeOut(producer);
+    burst(producer, 50);
+    expect(broker.read()).toHaveLength(2);
+  });
+
+  it("is not stuck if the smaller window is full of bytes that no PING follows", async () => {
+    const broker = new ReadingBroker();
+    const producer = await broker.create(UNBATCHED);
+    await broker.timeOut(producer);
+    burst(producer, 1, 2_000_000);
+    broker.read();
+    burst(producer, 3);
+    await broker.clock.advance(TIMEOUT_MS);
+    burst(producer, 1);
+    expect([broker.read().length, broker.read().length]).toEqual([3, 1]);
+  });
+
+  it("makes batches that fit the window", async () => {
+    const broker = new ReadingBroker();
+    const producer = await broker.create({ sendTimeoutMs: TIMEOUT_MS });
+    await broker.timeOut(producer);
+    burst(producer, 200, 1000);
+    const sizes = broker.read().map(({ length }) => length);
+    expect(Math.max(...sizes)).toBeLessThan(20_000);
+    expect(Math.min(...sizes)).toBeGreaterThan(10_000);
+  });
+
+  it("takes turns with the connection's other producers that have timed out, and does not hold back the rest", async () => {
+    const broker = new ReadingBroker();
+    const busy = await broker.create(UNBATCHED);
+    const { uploadWindow, frames } = broker.connection;
+    broker.prepare = (connection) => void Object.assign(connection, { uploadWindow, frames });
+    const quiet = await broker.create(UNBATCHED);
+    const unaffected = await broker.create(UNBATCHED);
+    await broker.timeOut(busy);
+    await broker.timeOut(quiet);
+    burst(busy, 50, 30_000, "b");
+    burst(quiet, 1, 10, "q");
+    burst(unaffected, 3, 30_000, "u");
+    const read = (): string => String.fromCharCode(...broker.read().map((frame) => frame.at(-1) ?? 0));
+    expect([read(), read(), read()]).toEqual(["buuu", "b", "qb"]);
+  });
+
+  it("resends on a new connection, although the old one's window was full", async () => {
+    const broker = new ReadingBroker();
+    const producer = await broker.create(UNBATCHED);
+    await broker.timeOut(producer);
+    burst(producer, 50);
+    broker.connection.close(new NotConnectedError("lost"));
+    await broker.reconnect();
+    expect([broker.read().length, broker.read().length]).toEqual([2, 2]);
+  });
+});
+
+it.each([
+  ["open", true],
+  ["lost", false],
+])(
+  "names a publish rate limit as a possible cause of a timeout if the connection is %s: %s",
+  async (state, isNamed) => {
+    const broker = new FakeBroker();
+    const sent = send(await broker.create(UNBATCHED), { value: "a" });
+    if (state === "lost") {
+      broker.prepare = (connection) => {
+        connection.producerAnswer = "never";
+      };
+      broker.connection.close(new NotConnectedError("lost"));
+    }
+    await broker.clock.advance(TIMEOUT_MS);
+    const { message } = await sent.then(
+      () => new Error("sent"),
+      (error: Error) => error,
+    );
+    expect([message.startsWith("timed out after 2000 ms"), message.includes("publish rate limit")]).toEqual([
+      true,
+      isNamed,
+    ]);
+  },
+);
