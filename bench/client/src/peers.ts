@@ -37,6 +37,12 @@ const RUN_TIMEOUT_MS = 180_000;
 /** A process is idle while the others run. V8's memory reducer would then undo part of its warm-up. */
 const NODE_FLAGS = ["--no-memory-reducer", "--import", "tsx"];
 const node = (folder: string): Command => [process.execPath, ...NODE_FLAGS, join(here, folder, "main.ts")];
+const java = (target: string, main: string): Command => [
+  "java",
+  "-cp",
+  [join(target, "classes"), join(target, "lib", "*")].join(delimiter),
+  main,
+];
 
 /** Imports the built packages, as users do. */
 const pulsewire: Recipe = { sources: undefined, build: async () => undefined, command: () => node("pulsewire") };
@@ -74,10 +80,10 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const library = join(target, "lib");
       await runCommand("mvn", ["-q", "-B", "dependency:copy-dependencies", `-DoutputDirectory=${library}`], options);
       await runCommand("protoc", [`--java_out=${target}`, "order.proto"], options);
-      const files = ["Bench.java", join(target, "shop", "OrderProto.java")];
+      const files = ["Bench.java", "NarrowLink.java", join(target, "shop", "OrderProto.java")];
       await runCommand("javac", ["-d", join(target, "classes"), "-cp", join(library, "*"), ...files], options);
     },
-    command: (target) => ["java", "-cp", [join(target, "classes"), join(target, "lib", "*")].join(delimiter), "Bench"],
+    command: (target) => java(target, "Bench"),
   },
   official: {
     sources: "official",
@@ -106,6 +112,11 @@ export async function preparePeer(name: string): Promise<Peer> {
   const target =
     recipe.sources === undefined ? here : await built(name, recipe, join(here, "..", "peers", recipe.sources));
   return toPeer(name, recipe.command(target), recipe.supports);
+}
+
+/** Builds the Java programs, and returns the command that runs one of them. */
+export async function javaCommand(main: string): Promise<Command> {
+  return java(await built("java", recipes["java"] as Recipe, join(here, "..", "peers", "java")), main);
 }
 
 function toPeer(name: string, [file, ...args]: Command, supports: Peer["supports"] = () => true): Peer {

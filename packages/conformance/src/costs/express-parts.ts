@@ -1,11 +1,10 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, request, type Server } from "node:http";
-import type { Socket } from "node:net";
-import { duplexPair } from "node:stream";
 import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar, type ExpressPulsar } from "@pulsewire/express";
 import express, { type RequestHandler } from "express";
 import { WebSocket } from "ws";
+import { connectTo } from "../simulation/http-connection.ts";
 import { answerRequests } from "./nest-parts.ts";
 import { ORDER, orders, type Part, price, probeRegularly, type Stage, SUBSCRIPTION } from "./stage.ts";
 
@@ -17,13 +16,6 @@ function serve({ client, onClose }: Stage, route?: Route): { pulsar: ExpressPuls
   const app = express().use(express.json());
   if (route !== undefined) app.use(route(pulsar));
   return { pulsar, server: createServer(app) };
-}
-
-/** Connects through a pair of streams, because the simulation's sockets lack what HTTP needs. */
-function connectTo(server: Server): Socket {
-  const [near, far] = duplexPair();
-  server.emit("connection", Object.assign(far, { setTimeout: () => far, setNoDelay: () => far }));
-  return near as Socket;
 }
 
 /** Resolves once the response has begun, and rejects unless it is a success. */
