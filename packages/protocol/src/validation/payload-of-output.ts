@@ -3,7 +3,7 @@ import type { Schema } from "../schema-info/schema.ts";
 import { type JsonPlan, survives } from "./json-plan.ts";
 import { MAX_UNPROVEN_LENGTH } from "./validated-json.ts";
 
-const encoder = new TextEncoder();
+const encoder = /* @__PURE__ */ new TextEncoder();
 
 /**
  * Encodes a value that was just read from JSON and validated, without validating it as new input. Returns undefined if

@@ -27,8 +27,10 @@ const SLOT_BYTES = 8;
  * transform runs on their unchecked values. Only a list has more parts, and the issues of its first items are enough.
  */
 const MAX_FAILED_SKIPS = 500;
-/** The call stack that must stay free: room for `slots` arguments, checked after every `schemas` levels of nesting. */
-const STACK_RESERVE = { slots: 8192, schemas: 32 } as const;
+/** The call stack must keep room for this many arguments. */
+const RESERVED_SLOTS = 8192;
+/** The levels of nested schemas between two checks of the call stack. */
+const LEVELS_PER_CHECK = 32;
 
 /**
  * Calls `run`, and stops the validator once its issues exceed the budget.
@@ -43,13 +45,13 @@ export function runMetered<T>(validator: object, budget: Budget, run: () => T): 
   // The values of `heldBytes` and `heldIssues` when each running schema started, indexed by depth.
   const bytesAtStart: number[] = [];
   const issuesAtStart: number[] = [];
-  let safeDepth = 4 * STACK_RESERVE.schemas;
+  let safeDepth = 4 * LEVELS_PER_CHECK;
   let skips = 0;
   let failure: unknown;
 
   function before(input: Payload): Payload | undefined {
     if (depth >= safeDepth) {
-      safeDepth += STACK_RESERVE.schemas;
+      safeDepth += LEVELS_PER_CHECK;
       failure ??= stackOverflow();
     }
     if (failure) return stop(input, skips++ < MAX_FAILED_SKIPS);
@@ -117,7 +119,7 @@ function bytesPerLevel(issues: readonly Issue[], context: unknown): number {
 
 function stackOverflow(): unknown {
   try {
-    return Reflect.apply(() => undefined, undefined, { length: STACK_RESERVE.slots });
+    return Reflect.apply(() => undefined, undefined, { length: RESERVED_SLOTS });
   } catch (error) {
     return error;
   }

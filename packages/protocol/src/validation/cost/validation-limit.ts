@@ -14,9 +14,11 @@ const MIB = 1024 * 1024;
  * The default limit on the bytes of the issues held at once. It grows with the length of the value's JSON. Its base is
  * the smallest memory limit, because a plain union holds the issues of its failed branches even for a valid value.
  */
-const HELD = { base: 128 * MIB, perCharacter: 1024 } as const;
+const HELD_BASE = 128 * MIB;
+const HELD_PER_CHARACTER = 1024;
 /** The limit on the bytes of all issues, including those that a union discards. Those are freed, so only cost time. */
-const TOTAL = { base: 1024 * MIB, perCharacter: 16 * 1024 } as const;
+const TOTAL_BASE = 1024 * MIB;
+const TOTAL_PER_CHARACTER = 16 * 1024;
 
 /** The most items and levels of a small value. It is cheap to validate even if all invalid, so it is not measured. */
 const SMALL_ITEMS = 512;
@@ -45,7 +47,7 @@ let maxHeldBytes: number | undefined;
 export function heldLimitOf(length: number, maxBytes: number | undefined): number {
   // The memory limit assumes a heap of 256 MB. A smaller one gets a third, because a repair holds two sets of issues.
   maxHeldBytes ??= Math.floor(heapBytes() < 256 * MIB ? heapBytes() / 3 : maxDecodedBytes());
-  return maxBytes ?? Math.min(HELD.base + HELD.perCharacter * length, maxHeldBytes);
+  return maxBytes ?? Math.min(HELD_BASE + HELD_PER_CHARACTER * length, maxHeldBytes);
 }
 
 /** Names a limit and the ways out. A missing nullable field counts as an issue until it is read as null. */
@@ -98,7 +100,7 @@ function budgetFor(held: Held, maxBytes: number | undefined): Budget {
     if (totalBytes <= baseBytes) return undefined;
     length ??= lengthOf(held.value);
     const heldLimit = heldLimitOf(length, maxBytes);
-    const totalLimit = Math.max(heldLimit, TOTAL.base + TOTAL.perCharacter * length);
+    const totalLimit = Math.max(heldLimit, TOTAL_BASE + TOTAL_PER_CHARACTER * length);
     if (heldBytes <= heldLimit && totalBytes <= totalLimit) return undefined;
     const limit = heldBytes > heldLimit ? heldLimit : totalLimit;
     const message = limitMessage(`${limit} bytes (maxValidationBytes)`);
