@@ -1,12 +1,13 @@
 import { randomUUID } from "node:crypto";
 import dns from "node:dns/promises";
 import { once } from "node:events";
-import { connect } from "node:net";
+import net from "node:net";
 import { type HealthReport, PulsarClient } from "@pulsewire/client";
 import { parseSniProxy, parseSocks5Proxy, requiredPrefixOf, temporarySubscription } from "@pulsewire/client/internal";
 import { formatServiceHost, parseServiceUrl, type ServiceHost, TopicName } from "@pulsewire/protocol";
 import {
   anySignal,
+  dualStackOptions,
   isIssuerOutage,
   isScalable,
   reasonOf,
@@ -93,7 +94,7 @@ class Checks {
       return this.#fail("DNS", `cannot resolve ${host} (${codeOf(error) ?? "timed out"})`, advice);
     }
     const address = `${isProxy ? "the proxy at " : ""}${formatServiceHost({ host, port })}`;
-    const socket = connect({ host, port });
+    const socket = net.connect({ host, port, ...dualStackOptions(net) });
     try {
       await once(socket, "connect", { signal });
     } catch (error) {

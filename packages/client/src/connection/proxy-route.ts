@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { Socket } from "node:net";
 import { formatServiceHost } from "@pulsewire/protocol";
-import { reasonOf, untilAborted } from "@pulsewire/protocol/internal";
+import { dualStackOptions, reasonOf, untilAborted } from "@pulsewire/protocol/internal";
 import { AuthenticationError } from "../errors.ts";
 import { net, socks } from "../util/on-demand.cjs";
 import type { HostPort } from "./broker-address.ts";
@@ -18,9 +18,6 @@ export interface ProxyRoute {
   open(server: HostPort, signal: AbortSignal): Promise<Socket>;
 }
 
-// Applies to every resolved address except the last. Node's default of 250 ms is too short for distant brokers.
-export const ADDRESS_TIMEOUT_MS = 2000;
-
 /** Returns undefined if this kind of traffic connects directly. */
 export function proxyRouteOf(options: ProxyOptions | undefined, traffic: "binary" | "http"): ProxyRoute | undefined {
   if (options === undefined) return undefined;
@@ -36,7 +33,7 @@ export function proxyRouteOf(options: ProxyOptions | undefined, traffic: "binary
     isSni: sni !== undefined,
     open: async (server, signal) => {
       signal.throwIfAborted();
-      const socket = net().connect({ ...first, noDelay: true, autoSelectFamilyAttemptTimeout: ADDRESS_TIMEOUT_MS });
+      const socket = net().connect({ ...first, noDelay: true, ...dualStackOptions(net()) });
       // Covers the gaps between the listeners of each phase.
       socket.on("error", () => {});
       try {

@@ -1,11 +1,11 @@
 import type { OnReadOpts, Socket } from "node:net";
-import { onAbort } from "@pulsewire/protocol/internal";
+import { dualStackOptions, onAbort } from "@pulsewire/protocol/internal";
 import { ConnectError } from "../errors.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
 import { net, tls as nodeTls } from "../util/on-demand.cjs";
 import type { HostPort } from "./broker-address.ts";
 import type { Dialer, Transport, TransportEvents } from "./dialer.ts";
-import { ADDRESS_TIMEOUT_MS, type ProxyRoute } from "./proxy-route.ts";
+import type { ProxyRoute } from "./proxy-route.ts";
 
 const READ_BUFFER_BYTES = 256 * 1024;
 
@@ -83,7 +83,7 @@ function targetOf({ host, port }: HostPort, events: TransportEvents) {
       return true;
     },
   };
-  return { host, port, onread, autoSelectFamilyAttemptTimeout: ADDRESS_TIMEOUT_MS };
+  return { host, port, onread, ...dualStackOptions(net()) };
 }
 
 function transportOf(socket: Socket): Transport {

@@ -1,7 +1,8 @@
 import type { Agent as HttpAgent, IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { Agent as HttpsAgent } from "node:https";
+import { dualStackOptions } from "@pulsewire/protocol/internal";
 import { CLIENT_VERSION } from "../util/client-version.ts";
-import { http, https } from "../util/on-demand.cjs";
+import { http, https, net } from "../util/on-demand.cjs";
 import type { TlsContext } from "./tls/tls-context.ts";
 
 export interface HttpRequest {
@@ -41,7 +42,7 @@ export async function exchange(request: HttpRequest): Promise<HttpResponse> {
   // Web application firewalls commonly reject requests without a user agent.
   const headers = { "user-agent": CLIENT_VERSION, ...request.headers };
   // Node does not pass `signal` on to the agent.
-  const options = { method, headers, signal, connectSignal: signal };
+  const options = { method, headers, signal, connectSignal: signal, ...dualStackOptions(net()) };
   const isSecure = url.protocol === "https:";
   const secured = isSecure ? await tls.connectionOptions(url.hostname.replace(/^\[|\]$/g, ""), signal) : {};
   return new Promise((resolve, reject) => {

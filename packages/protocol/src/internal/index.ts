@@ -32,6 +32,7 @@ export * from "./cli.ts";
 export * from "./clock.ts";
 export * from "./corked-socket.ts";
 export * from "./deferred.ts";
+export * from "./dual-stack.ts";
 export * from "./gap.ts";
 export * from "./is-promise.ts";
 export * from "./issuer-outage.ts";

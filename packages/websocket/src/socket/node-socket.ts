@@ -1,6 +1,7 @@
 import type { Agent, IncomingMessage } from "node:http";
+import net from "node:net";
 import type { Duplex } from "node:stream";
-import { CorkedSocket, TimeSlice } from "@pulsewire/protocol/internal";
+import { CorkedSocket, dualStackOptions, TimeSlice } from "@pulsewire/protocol/internal";
 import { WebSocket } from "ws";
 import { readTlsOptions } from "../options/tls-options.ts";
 import { refused } from "../session/session-errors.ts";
@@ -64,6 +65,7 @@ function connect({ url, headers, tls, agent }: SocketRequest, events: SocketEven
     headers,
     agent: agent as Agent | undefined,
     perMessageDeflate: false,
+    ...dualStackOptions(net),
     ...(isSecure && tlsSettings(tls)),
   });
   let lastError: Error | undefined;
