@@ -15,7 +15,7 @@ export interface ProducerStatistics {
   readonly totalSendFailed: number;
   /** Messages resent after a reconnect. */
   readonly totalMsgsResent: number;
-  /** Messages awaiting a receipt. */
+  /** Messages awaiting a receipt, including those held back on a narrow link. */
   readonly pendingQueueSize: number;
   /** Encoded size of the pending messages. */
   readonly pendingQueueBytes: number;

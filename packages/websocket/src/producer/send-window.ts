@@ -30,8 +30,8 @@ export interface SendWindowLimits {
 }
 
 export interface SendWindowEvents {
-  /** The message entered the window. Send it now or after reconnecting. */
-  readonly onAdmitted: (message: OutgoingMessage) => void;
+  /** A message entered the window, and is held. */
+  readonly onAdmitted: () => void;
   /** The oldest message has reached its deadline. */
   readonly onTimeout: () => void;
   /** Keeps abandoned messages in the window once sent, because they have used a sequence id. */
@@ -43,6 +43,8 @@ export interface SendWindowEvents {
  * deadline.
  */
 export class SendWindow {
+  /** The pending messages that the current connection has not written yet. The producer takes them from the front. */
+  readonly held: LinkedQueue<OutgoingMessage> = new LinkedQueue();
   readonly #limits: SendWindowLimits;
   readonly #events: SendWindowEvents;
   readonly #clock: Clock;
@@ -129,6 +131,7 @@ export class SendWindow {
     const all = [...this.#pending.values(), ...this.#waiting];
     this.#pending.clear();
     this.#waiting.drain();
+    this.held.drain();
     this.#pendingBytes = 0;
     for (const { outcome } of all) outcome.reject(error);
   }
@@ -142,11 +145,13 @@ export class SendWindow {
   #admit(message: OutgoingMessage): void {
     this.#pending.set(message.context, message);
     this.#pendingBytes += message.text.length;
-    this.#events.onAdmitted(message);
+    this.held.push(message);
+    this.#events.onAdmitted();
   }
 
   #remove(message: OutgoingMessage): void {
     this.#pending.delete(message.context);
+    this.held.remove(message);
     this.#pendingBytes -= message.text.length;
     this.#admitWaiting();
   }

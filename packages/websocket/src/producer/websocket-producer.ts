@@ -30,6 +30,7 @@ import { type Probe, Session, type SessionLink, type SessionState, type StateCha
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { errorClassOf, exceptionIn } from "../session/session-errors.ts";
 import { onAbortOrTimeout } from "../util/wait-for.ts";
+import { FlowControl } from "./flow-control.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerStatistics } from "./producer.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 import { formatProducerPath, type ResolvedProducerOptions } from "./producer-options.ts";
@@ -46,6 +47,8 @@ import { textSizeBytes } from "./text-size.ts";
 
 /** A heartbeat is a publish without a payload, which the service harmlessly rejects with code 7. */
 const HEARTBEAT = "heartbeat";
+/** The context of a heartbeat that follows the written messages while others are held. */
+const FLOW = "flow";
 const MAX_SEEN_FIELDS = 30;
 const NO_KEY_GROUPS = "keyGroups needs the Pulsewire gateway, with a definition in allowTopics that has keyGroups too";
 
@@ -75,6 +78,8 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   readonly #window: SendWindow;
   /** The known message fields, and the unknown ones that have been reported. */
   readonly #seenFields: Set<string> = new Set(MESSAGE_FIELDS);
+  /** Replaced for each connection. */
+  #flow!: FlowControl;
   #nextContext = 1;
   /** Undefined if the service chooses the initial sequence id. */
   #nextSequenceId: bigint | undefined;
@@ -105,7 +110,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
     this.#window = new SendWindow(
       options,
       {
-        onAdmitted: (message) => this.#transmit(message),
+        onAdmitted: () => this.#transmit(),
         onTimeout: () => this.#timeOut(),
         keepsSlots: this.#nextSequenceId !== undefined,
       },
@@ -218,7 +223,15 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   }
 
   onReady(): void {
-    for (const message of this.#window.pending.values()) this.#transmit(message);
+    const { pending, held } = this.#window;
+    this.#flow = new FlowControl(this.#environment.clock);
+    held.drain();
+    for (const message of pending.values()) {
+      // Numbered now, because an id of the previous session would mislead the next one if the message is still held.
+      if (message.wasSent) this.#number(message);
+      held.push(message);
+    }
+    this.#transmit();
   }
 
   onText(text: string): void {
@@ -234,10 +247,16 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
       this.session.reconnect(new NotConnectedError("resending with unused sequence ids", this.errorContext));
       return;
     }
-    const message = receipt.context === undefined ? undefined : this.#window.take(receipt.context);
+    const { context = "" } = receipt;
+    this.#flow.onReply(context);
+    const message = this.#window.take(context);
+    this.#transmit();
+    if (context === FLOW) return;
     if (message === undefined) {
-      // Never match receipts by order. The affected message will time out instead.
-      this.#environment.options.logger.warn("receipt for an unknown message", { ...this.errorContext, text });
+      // With a context, it is late: its message timed out or was aborted. Without one, its message will time out,
+      // because receipts cannot be matched by order.
+      const level = context ? "debug" : "warn";
+      this.#environment.options.logger[level]("receipt for an unknown message", { ...this.errorContext, text });
       return;
     }
     if (receipt.kind === "error") this.#refuse(message, receipt);
@@ -247,11 +266,12 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   onDisconnected(error: PulsarError): void {
     if (error.closeCode !== 1009) return;
     // Resending an oversized message would close every session. The service does not identify it, so fail the largest.
-    const [first, ...others] = this.#window.pending.values();
+    const pending = [...this.#window.pending.values()];
+    const [first, ...others] = pending.filter(({ context }) => this.#flow.awaitsReply(context));
     if (first === undefined) return;
     const longest = others.reduce((most, each) => (each.text.length > most.text.length ? each : most), first);
     // The service has not read the later ones, so their ids are unused.
-    for (const each of others) if (Number(each.context) > Number(longest.context)) each.sequenceId = undefined;
+    for (const each of pending) if (Number(each.context) > Number(longest.context)) each.sequenceId = undefined;
     this.#window.take(longest.context);
     longest.outcome.reject(
       this.#failed(
@@ -336,11 +356,31 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
     warnOnce(this.#environment.options.logger, "PULSEWIRE_UNKNOWN_FIELD", describeUnknownField(name));
   }
 
-  #transmit(message: OutgoingMessage): void {
-    if (!this.session.send(message.text)) return;
-    if (message.wasSent) this.#messagesResent += 1;
+  /** Writes the held messages that flow control allows. */
+  #transmit(): void {
+    const { held } = this.#window;
+    for (let message = held.peek(); message !== undefined && this.state === "ready"; message = held.peek()) {
+      // A cancelled message that keeps its slot has no deadline.
+      if (!this.#flow.allows(message.isCancelled ? Number.POSITIVE_INFINITY : message.deadline)) {
+        // The service replies at once, so held messages do not depend on a receipt that is slow or never comes.
+        if (!this.#flow.awaitsReply(FLOW)) this.#write(FLOW, JSON.stringify({ context: FLOW }));
+        return;
+      }
+      held.shift();
+      this.#write(message.context, message.text);
+      if (message.wasSent) this.#messagesResent += 1;
+      else this.#number(message);
+      message.wasSent = true;
+    }
+  }
+
+  #write(context: string, text: string): void {
+    this.#flow.onWrite(context, text.length);
+    this.session.send(text);
+  }
+
+  #number(message: OutgoingMessage): void {
     if (this.#nextSequenceId !== undefined) message.sequenceId = this.#nextSequenceId++;
-    message.wasSent = true;
   }
 
   #resolve({ outcome, isCancelled }: OutgoingMessage, messageId: string): void {

@@ -1,0 +1,169 @@
+import { flushPromises, silentLogger } from "@pulsewire/protocol/internal";
+import { expect, it, vi } from "vitest";
+import type { ProducerOptions } from "../../src/producer/producer-options.ts";
+import { Schema } from "../../src/schema/schema.ts";
+import { FakeService, type FakeSession } from "../util/fake-service.ts";
+
+type Frame = Record<string, unknown>;
+
+async function start(options: Partial<ProducerOptions<string>> = {}, isBrowser = false) {
+  const service = new FakeService(isBrowser);
+  const logger = { ...silentLogger, debug: vi.fn(), warn: vi.fn() };
+  const producer = await service.accepted(
+    service.client({ logger }).createProducer({ topic: "orders", schema: Schema.string, ...options }),
+  );
+  /** The default size fills a connection that has not been measured yet. */
+  const send = (key: string, bytes = 60_000, signal?: AbortSignal): Promise<string> =>
+    producer.send({ key, value: "x".repeat(bytes) }, { signal });
+  return { service, session: await service.next(), producer, logger, send };
+}
+
+const reply = ({ payload, context }: Frame = {}): Frame =>
+  payload === undefined
+    ? { result: "send-error:7", errorMsg: "Empty payload", context }
+    : { result: "ok", messageId: "CAoQAjAA", context };
+
+const keys = (session: FakeSession): unknown[] => session.received.flatMap(({ key }) => key ?? []);
+
+/** Replies to every frame, including those that the replies release. */
+async function replyToAll(session: FakeSession, from = 0): Promise<void> {
+  for (let index = from; index < session.received.length; index++)
+    await session.deliver(reply(session.received[index]));
+}
+
+it.each([
+  { count: 50, bytes: 200_000, kbits: 1000, isBrowser: false },
+  { count: 50, bytes: 200_000, kbits: 1000, isBrowser: true },
+  { count: 3000, bytes: 1000, kbits: 256, isBrowser: false },
+])("confirms $count messages of $bytes bytes at $kbits kbit/s (browser: $isBrowser)", async (row) => {
+  const { service, session, send } = await start({}, row.isBrowser);
+  const { clock } = service;
+  const bytesPerMs = row.kbits / 8;
+  let [freeAt, longestQueueMs, confirmed] = [0, 0, 0];
+  session.send = (text) => {
+    const now = clock.monotonicNow();
+    longestQueueMs = Math.max(longestQueueMs, freeAt - now);
+    freeAt = Math.max(freeAt, now) + text.length / bytesPerMs;
+    clock.setTimeout(() => void session.deliver(reply(JSON.parse(text))), freeAt - now + 40);
+  };
+  const sendUntilConfirmed = (): void =>
+    void send("k", row.bytes).then(() => {
+      confirmed += 1;
+    }, sendUntilConfirmed);
+  for (let count = 0; count < row.count; count++) sendUntilConfirmed();
+  // Base64 adds a third.
+  await clock.advance((1.4 * ((row.count * row.bytes * 4) / 3)) / bytesPerMs);
+  expect(confirmed).toBe(row.count);
+  expect(longestQueueMs).toBeLessThan(8000);
+  const small = send("small", 10);
+  await clock.advance(100);
+  await small;
+  expect(service.sessions).toHaveLength(1);
+});
+
+it("writes eight times as much after each fast round trip, without waiting for a receipt", async () => {
+  const { service, session, producer, send } = await start();
+  for (let count = 0; count < 100; count++) void send(`${count}`);
+  expect(producer.statistics()).toMatchObject({ pendingQueueSize: 100, waitingMessages: 0 });
+  for (const written of [1, 10, 83, 100]) {
+    expect(keys(session)).toEqual(Array.from({ length: written }, (_, index) => `${index}`));
+    await service.clock.advance(40);
+    await session.deliver(reply(session.received.at(-1)));
+  }
+});
+
+it("never writes a held message that timed out or was aborted", async () => {
+  const { service, session, producer, send } = await start();
+  const abort = new AbortController();
+  const failed = Promise.allSettled([send("a"), send("b"), send("c", 10, abort.signal)]);
+  abort.abort();
+  await service.clock.advance(30_000);
+  await failed;
+  const sending = send("d", 10);
+  expect(keys(session)).toEqual(["a"]);
+  await replyToAll(session);
+  await sending;
+  expect(keys(session)).toEqual(["a", "d"]);
+  expect(producer.statistics()).toMatchObject({ totalMsgsSent: 1, totalSendFailed: 2, pendingQueueBytes: 0 });
+});
+
+it("writes a held message although the one before it was aborted and gets no receipt", async () => {
+  const { session, send } = await start({ sendTimeoutMs: 0 });
+  const abort = new AbortController();
+  void send("a", 60_000, abort.signal);
+  abort.abort();
+  const sending = send("b");
+  await replyToAll(session, 1);
+  await sending;
+});
+
+it("flushes and closes only after the held messages", async () => {
+  const { session, producer, send } = await start();
+  for (const key of "abc") void send(key);
+  const onEnd = vi.fn();
+  const ends = [producer.flush().then(onEnd), producer.close().then(onEnd)];
+  await flushPromises();
+  expect(onEnd).not.toHaveBeenCalled();
+  await replyToAll(session);
+  await Promise.all(ends);
+  expect([keys(session), producer.statistics().totalMsgsSent]).toEqual([["a", "b", "c"], 3]);
+});
+
+it("keeps encrypted messages in order while it holds them", async () => {
+  const encrypt = async (payload: Uint8Array) => ({ payload, param: new Uint8Array(12) });
+  const { session, send } = await start({ encryption: { encryptionKeys: async () => "e30=", encrypt } });
+  const sends = [send("a"), send("b"), send("c", 10)];
+  await flushPromises();
+  expect(keys(session)).toEqual(["a"]);
+  await replyToAll(session);
+  await Promise.all(sends);
+  expect(keys(session)).toEqual(["a", "b", "c"]);
+});
+
+it("gives a held message no sequence id, and does not count it as resent", async () => {
+  const { service, producer, send } = await start({ name: "p", initialSequenceId: -1 });
+  const abort = new AbortController();
+  const sends = Promise.allSettled([send("a"), send("b", 10, abort.signal), send("c")]);
+  abort.abort();
+  const next = await service.reconnect();
+  expect([next.parameters["initialSequenceId"], keys(next)]).toEqual(["-1", ["a"]]);
+  await replyToAll(next);
+  await sends;
+  expect([keys(next), producer.statistics().totalMsgsResent]).toEqual([["a", "c"], 1]);
+  expect((await service.reconnect()).parameters).toMatchObject({ initialSequenceId: "1" });
+});
+
+it("renumbers a resent message even while it is held", async () => {
+  const { service, session, send } = await start({ name: "p", initialSequenceId: -1 });
+  for (const key of "abc") void send(key);
+  await session.deliver(reply(session.received[1]));
+  await session.deliver({ result: "send-error:8", errorMsg: "no", context: session.received[2]?.["context"] });
+  // The gap makes this session resend "a" with id 3, while "c" is held.
+  const second = await service.reconnect();
+  expect([second.parameters["initialSequenceId"], keys(second)]).toEqual(["2", ["a"]]);
+  // "a" and "c" now have the ids 3 and 4, so they can keep them.
+  expect((await service.reconnect()).parameters).toMatchObject({ initialSequenceId: "2" });
+});
+
+it("blames close code 1009 on a written message, not on a larger held one", async () => {
+  const { service, session, send } = await start();
+  const tooBig = expect(send("a")).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG" });
+  void send("b", 70_000);
+  await session.finish({ kind: "closed", code: 1009, reason: "" });
+  await tooBig;
+  await service.clock.advance(100);
+  const next = await service.next();
+  await next.accept();
+  expect(keys(next)).toEqual(["b"]);
+});
+
+it("logs a late receipt at debug level, and warns of one without a context", async () => {
+  const { service, session, logger, send } = await start({ sendTimeoutMs: 1000 });
+  void send("a", 10);
+  await service.clock.advance(1000);
+  await replyToAll(session);
+  expect(logger.debug).toHaveBeenCalledWith("receipt for an unknown message", expect.anything());
+  expect(logger.warn).not.toHaveBeenCalled();
+  await session.deliver({ result: "send-error:3", errorMsg: "cannot parse" });
+  expect(logger.warn).toHaveBeenCalledOnce();
+});
