@@ -142,7 +142,9 @@ it("renumbers a resent message even while it is held", async () => {
   const second = await service.reconnect();
   expect([second.parameters["initialSequenceId"], keys(second)]).toEqual(["2", ["a"]]);
   // "a" and "c" now have the ids 3 and 4, so they can keep them.
-  expect((await service.reconnect()).parameters).toMatchObject({ initialSequenceId: "2" });
+  await second.finish();
+  await service.clock.advance(1000);
+  expect(service.sessions.map(({ parameters }) => parameters["initialSequenceId"])).toEqual(["-1", "2", "2"]);
 });
 
 it("blames close code 1009 on a written message, not on a larger held one", async () => {
