@@ -6,10 +6,17 @@ import { ordersTopic, updatesTopic } from "./topics.ts";
 
 type Outbox = "outbox" | "update_outbox";
 
+const MAX_BATCH_ROWS = 100;
+
 /** Publishes the oldest rows that no other relay holds, and returns their count. A rollback restores them. */
-async function publishRows<Event>(sql: PoolClient, table: Outbox, producer: Producer<Event>): Promise<number> {
+async function publishRows<Event>(
+  sql: PoolClient,
+  table: Outbox,
+  producer: Producer<Event>,
+  limit: number,
+): Promise<number> {
   const { rows } = await sql.query<{ id: string; event: Event }>(`
-    WITH batch AS (SELECT position FROM ${table} ORDER BY position LIMIT 100 FOR UPDATE SKIP LOCKED),
+    WITH batch AS (SELECT position FROM ${table} ORDER BY position LIMIT ${limit} FOR UPDATE SKIP LOCKED),
       deleted AS (DELETE FROM ${table} queued USING batch WHERE queued.position = batch.position RETURNING queued.*)
     SELECT id, event FROM deleted ORDER BY position`);
   await Promise.all(rows.map((row) => producer.send({ value: row.event, idempotencyKey: row.id })));
@@ -22,8 +29,9 @@ export function startRelay(pool: Pool, client: PulsarClient): () => Promise<void
 
   async function run<Event>(table: Outbox, producer: Producer<Event>): Promise<void> {
     try {
-      while (!isStopping) {
-        const count = await transaction(pool, (sql) => publishRows(sql, table, producer));
+      // A full batch may never fit the send timeout on a narrow link. So each run starts small, and a failure ends it.
+      for (let limit = 1; !isStopping; limit = Math.min(2 * limit, MAX_BATCH_ROWS)) {
+        const count = await transaction(pool, (sql) => publishRows(sql, table, producer, limit));
         if (count === 0) await sleep(100);
       }
     } finally {
