@@ -28,7 +28,6 @@ export function toPartitionOptions<T>(
   options: ResolvedConsumerOptions<T>,
   { topic: parent, count }: Pick<TopicPartitions, "topic" | "count">,
   { topic }: TopicPartition,
-  startPaused: boolean,
 ): ResolvedConsumerOptions<T> {
   const { receiverQueueSize, receiverQueueSizeBytes, maxTotalReceiverQueueSizeAcrossPartitions: total } = options;
   const share = count === 0 ? receiverQueueSize : Math.max(1, Math.floor(total / count));
@@ -44,7 +43,8 @@ export function toPartitionOptions<T>(
     growsReceiverQueue: false,
     receiverQueueSizeBytes: Math.ceil(receiverQueueSizeBytes / Math.max(1, count)),
     partitionCount: Math.max(1, count),
-    startPaused,
+    // The parent pauses and resumes its partitions.
+    startPaused: false,
     // Subscribing must not recreate a topic that was deleted after it was discovered.
     forceTopicCreation: options.forceTopicCreation && !isDiscovered,
   };

@@ -1,6 +1,6 @@
 import { setMaxListeners } from "node:events";
 import type { TopicName } from "@pulsewire/protocol";
-import { anySignal, isScalable } from "@pulsewire/protocol/internal";
+import { anySignal, isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
 import {
   AlreadyClosedError,
   NotAllowedError,
@@ -72,6 +72,7 @@ export class TopicAttachments<T> {
   readonly #links: WeakMap<AbortSignal, AbortSignal> = new WeakMap();
   readonly #prefetchBudget: PrefetchBudget | undefined;
   #isPaused: boolean;
+  #hasStarted = false;
 
   constructor(options: TopicAttachmentsOptions<T>) {
     this.#options = options;
@@ -223,7 +224,22 @@ export class TopicAttachments<T> {
 
   resume(): void {
     this.#isPaused = false;
-    for (const partition of this.#options.set.all) partition.resume();
+    for (const partition of this.#options.set.all) this.#applyPause(partition);
+  }
+
+  /** Lets the partitions prefetch. Call once the consumer's start awaits no more responses. */
+  start(): void {
+    this.#hasStarted = true;
+    for (const partition of this.#options.set.all) this.#applyPause(partition);
+  }
+
+  /**
+   * On a narrow link, the responses that the start awaits would time out behind prefetched messages. A non-persistent
+   * topic has no backlog, and drops messages without permits.
+   */
+  #applyPause(partition: PartitionConsumer<T>): void {
+    if (this.#isPaused || !(this.#hasStarted || isNonPersistent(partition.topic))) partition.pause();
+    else partition.resume();
   }
 
   /** Unsubscribes from every partition and removes those that succeed. */
@@ -332,8 +348,7 @@ export class TopicAttachments<T> {
     const topics = additions.map(({ topic }) => topic).filter((topic) => set.partitionsOf(topic).length === 0);
     for (const { topic, partition, consumer } of added) {
       // The paused state may have changed while subscribing.
-      if (this.#isPaused) consumer.pause();
-      else consumer.resume();
+      this.#applyPause(consumer);
       set.add(topic, partition.partitionIndex, consumer);
     }
     for (const { topic, consumer } of added)
@@ -364,7 +379,7 @@ export class TopicAttachments<T> {
     const consumer: PartitionConsumer<T> = factory.create(
       {
         options: {
-          ...toPartitionOptions(options, addition, partition, this.#isPaused),
+          ...toPartitionOptions(options, addition, partition),
           prefetchBudget: this.#prefetchBudget,
         },
         context,
@@ -374,6 +389,7 @@ export class TopicAttachments<T> {
       },
       isLater,
     );
+    this.#applyPause(consumer);
     consumer.on("stateChange", ({ state, error }) => {
       if (state === "failed") this.#onFailed(addition.topic, consumer, error);
       else if (state === "ready" || state === "reconnecting") onChange(error);

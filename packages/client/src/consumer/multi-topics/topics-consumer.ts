@@ -150,6 +150,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
       throw error;
     }
     this.#isOpen = true;
+    this.attachments.start();
     this.#lastState = this.state;
     this.reportState({ state: this.#lastState });
     this.startListener();
