@@ -45,8 +45,13 @@ export function brokerDefaultOf({ name }: Pick<Policy, "name">, broker: BrokerCo
       inactiveTopicDeleteMode: broker["brokerDeleteInactiveTopicsMode"],
     },
     "delayed-delivery": {
-      active: isOn("delayedDeliveryEnabled"),
+      // The embedded broker has no such setting.
+      active: broker["delayedDeliveryEnabled"] !== "false",
       maxDeliveryDelayInMillis: number("delayedDeliveryMaxDelayInMillis"),
+    },
+    "publish-rate": {
+      publishThrottlingRateInMsg: number("maxPublishRatePerTopicInMessages"),
+      publishThrottlingRateInByte: number("maxPublishRatePerTopicInBytes"),
     },
     "auto-subscription-creation": { allowAutoSubscriptionCreation: isOn("allowAutoSubscriptionCreation") },
     "schema-compatibility": broker["schemaCompatibilityStrategy"],

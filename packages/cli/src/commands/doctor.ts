@@ -18,6 +18,7 @@ import type { Context } from "../context.ts";
 import { codeOf, EXIT, exitCodeOf, Stopped } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
 import { checkDeletion } from "../policies/deletion-check.ts";
+import { checkPublishRate } from "../policies/publish-rate-check.ts";
 import { lookupTopicOf } from "../same-cluster.ts";
 import { clientOptionsFor, SET_ADMIN_URL } from "../settings.ts";
 
@@ -242,9 +243,11 @@ class Checks {
   async #policies(topic: string | undefined): Promise<void> {
     const { admin, signal } = this.#context;
     const newCall = () => ({ signal: anySignal(signal, AbortSignal.timeout(this.#timeoutMs)) });
-    const findings = await checkDeletion(admin, lookupTopicOf({ topic }), newCall);
-    signal.throwIfAborted();
-    for (const { status, detail, advice } of findings) await this.#print(status, "policies", detail, advice);
+    for (const [name, check] of Object.entries({ policies: checkDeletion, "publish rate": checkPublishRate })) {
+      const findings = await check(admin, lookupTopicOf({ topic }), newCall);
+      signal.throwIfAborted();
+      for (const { status, detail, advice } of findings) await this.#print(status, name, detail, advice);
+    }
   }
 
   async #fail(check: string, problem: string, advice: string, exitCode: number = EXIT.unreachable): Promise<false> {

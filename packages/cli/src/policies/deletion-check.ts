@@ -6,6 +6,7 @@ import {
   brokerDefaultOf,
   hasReadCache,
   mapLimited,
+  type Policy,
   policyClientOf,
   policyInEffect,
   readBrokerConfiguration,
@@ -36,7 +37,7 @@ export interface Finding {
 }
 
 /** Returns the options for one read, so that each has its own timeout. */
-type NewCall = () => CallOptions;
+export type NewCall = () => CallOptions;
 type TargetSetting = Setting & { readonly target: Target };
 
 /** Checks a classic topic, its retry and dead letter topics, and its namespace. The topic need not exist. Never rejects. */
@@ -72,7 +73,8 @@ async function check(
   try {
     const targets = [...(await listTopics()), namespace].map(parseTarget);
     const broker = await readBrokerConfiguration(admin, newCall());
-    const read = (each: DeletingPolicy): Promise<TargetSetting[]> => settingsOf(admin, each, targets, broker, newCall);
+    const read = ({ policy }: DeletingPolicy): Promise<TargetSetting[]> =>
+      settingsOf(admin, policy, targets, broker, newCall);
     // A plan fills its cache with all policies at once. The reads of `doctor` would time out in the admin client's queue.
     if (hasReadCache(newCall())) await Promise.allSettled(DELETING_POLICIES.map(read));
     for (const deleting of DELETING_POLICIES) {
@@ -95,16 +97,17 @@ async function check(
 }
 
 /** Matches by name, because the subscription that a dead letter topic is named after may have expired. */
-function relatedTopics(names: readonly string[], topic: string): string[] {
+export function relatedTopics(names: readonly string[], topic: string): string[] {
   const source = withDomain("persistent", parentTopicOf(topic));
   const isCopy = (name: string): boolean =>
     name.startsWith(`${source}-`) && [RETRY_SUFFIX, DEAD_LETTER_SUFFIX].some((suffix) => name.endsWith(`-${suffix}`));
   return [...new Set(names.map(parentTopicOf))].filter((name) => name === source || isCopy(name)).sort();
 }
 
-async function settingsOf(
+/** Returns the value in effect on each target that exists. It is undefined for a default that the role cannot read. */
+export async function settingsOf(
   admin: PulsarAdmin,
-  { policy }: DeletingPolicy,
+  policy: Policy,
   targets: readonly Target[],
   broker: BrokerConfiguration | undefined,
   newCall: NewCall,
@@ -124,25 +127,29 @@ async function settingsOf(
   return settings.map((setting) => ({ ...setting, value: setting.value ?? fallback }));
 }
 
-/** Returns one warning for each topic with its own value, and one for all that inherit theirs. */
 function warningsOf(deleting: DeletingPolicy, settings: readonly TargetSetting[]): Finding[] {
   const { policy, effect, safeValue } = deleting;
   const harmful = settings.filter(({ value }) => deletesWork(deleting, value));
-  const inheriting = harmful.filter(
+  return describeSettings(policy, harmful).map(({ name, text }) => ({
+    status: "warn",
+    policy: policy.name,
+    detail: `${text}: ${effect}`,
+    advice: `To keep them, run "pulsewire policies set ${name} ${policy.name} ${safeValue}".`,
+  }));
+}
+
+/** Returns one text for each topic with its own value, and one for all that inherit theirs. */
+export function describeSettings(policy: Policy, settings: readonly TargetSetting[]): { name: string; text: string }[] {
+  const inheriting = settings.filter(
     ({ target, source }) => target.level === "topic" && (source === "namespace" || source === "broker"),
   );
   const names = inheriting.map(({ target }) => TopicName.parse(target.name).localName).join(", ");
-  return harmful
+  return settings
     .filter((setting) => !inheriting.includes(setting))
     .map(({ target: { level, name }, source, value }) => {
       const origin = source === "broker" ? "by the broker's default" : `on ${level} ${name}`;
       const scope = level === "topic" ? "" : `, for ${names && `${names} and `}new topics`;
-      return {
-        status: "warn",
-        policy: policy.name,
-        detail: `${policy.name} is ${formatValue(policy, value)} ${origin}${scope}: ${effect}`,
-        advice: `To keep them, run "pulsewire policies set ${name} ${policy.name} ${safeValue}".`,
-      };
+      return { name, text: `${policy.name} is ${formatValue(policy, value)} ${origin}${scope}` };
     });
 }
 

@@ -69,7 +69,40 @@ onEachBroker("pulsewire doctor on policies", (behaviour) => {
   });
 });
 
+const STALLS = /: at that rate the broker stops reading the whole connection/;
+
+/** Returns each finding without its explanation. `cliJson` fails unless the exit code is 0. */
+async function rateLimits(context: Context, ...args: string[]): Promise<string[]> {
+  const found = (await cliJson(context, "doctor", ...args)).filter(({ check }) => check === "publish rate");
+  for (const each of found.filter(({ status }) => status === "warn")) {
+    expect(each).toMatchObject({
+      detail: expect.stringMatching(STALLS),
+      advice: expect.stringMatching(/separate client/),
+    });
+  }
+  return found.map(({ status, detail }) => `${String(status)} ${String(detail).split(": ")[0]}`);
+}
+
+onEachBroker("pulsewire doctor on publish rates", (behaviour) => {
+  behaviour("reports the limits of a namespace and a topic, and still passes", async (context) => {
+    const { admin, namespace } = context;
+    const topic = `persistent://${namespace}/orders`;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    expect(await rateLimits(context, topic)).toEqual([]);
+    await admin.namespaces.setPublishRate(namespace, { publishThrottlingRateInMsg: 100 });
+    const inherited = `warn publish-rate is messages=100 bytes=unlimited on namespace ${namespace}, for`;
+    expect(await rateLimits(context, topic)).toEqual([`${inherited} orders and new topics`]);
+    await admin.topicPolicies.setPublishRate(topic, { publishThrottlingRateInByte: 2 ** 20 });
+    expect(await rateLimits(context, topic)).toEqual([
+      `warn publish-rate is messages=unlimited bytes=1MB on topic ${topic}`,
+      `${inherited} new topics`,
+    ]);
+  });
+});
+
 const config = {
+  maxPublishRatePerTopicInMessages: 500,
+  brokerPublisherThrottlingMaxMessageRate: 9000,
   ttlDurationDefaultInSeconds: 3600,
   subscriptionExpirationTimeMinutes: 30,
   backlogQuotaDefaultLimitGB: 0.5,
@@ -94,6 +127,10 @@ onOwnBroker("pulsewire doctor on a broker's defaults", options, (behaviour) => {
         `inactive-topics is delete=true mode=${CAUGHT_UP}`,
       ].map((text) => `warn ${text} by the broker's default, for new topics`),
     );
+    expect(await rateLimits(context, topic, ...token)).toEqual([
+      "warn publish-rate is messages=500 bytes=unlimited by the broker's default, for new topics",
+      "warn the broker's brokerPublisherThrottlingMaxMessageRate is 9000, for all its topics",
+    ]);
     await admin.topics.createNonPartitionedTopic(topic);
     expect(await findings(context, topic, ...token)).toHaveLength(5);
     expect(await admin.namespaces.getBacklogQuotaMap(namespace)).toEqual({});
@@ -110,6 +147,10 @@ onOwnBroker("pulsewire doctor on a broker's defaults", options, (behaviour) => {
     expect(await summary(context, topic, "--token", broker.token("billing"))).toEqual([
       "skip this role may not read the policies of shop/eu",
     ]);
+    expect(await rateLimits(context, topic, "--token", broker.token("billing"))).toEqual([]);
+    expect((await rateLimits(context, topic, "--token", broker.token("owner"))).at(-1)).toBe(
+      "skip cannot read the broker's own limits",
+    );
     const owner = await summary(context, topic, "--token", broker.token("owner"));
     expect(owner[0]).toBe("warn message-ttl is 1h by the broker's default, for orders and new topics");
     expect(owner.at(-1)).toMatch(/^skip cannot read the broker's default for backlog-size-quota, backlog-age-quota/);
