@@ -8,7 +8,7 @@ import { z } from "zod";
 import type { OwnBroker } from "../../src/broker/broker-adapter.ts";
 import { type DeclareBehaviour, onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { DEFAULT_ROWS, POLICY_ROWS, type Row, STRICT_DEFAULTS } from "./plan-policies/rows.ts";
-import { consumer, producer, type Service } from "./plan-policies/services.ts";
+import { consumer, producer, type Service, worker } from "./plan-policies/services.ts";
 import { Site } from "./plan-policies/site.ts";
 
 const TIMEOUT_MS = 180_000;
@@ -115,6 +115,14 @@ onOwnBroker("a plan, on a broker with policies", wildcards, (behaviour, brokerNa
       behaviour,
       POLICY_ROWS.filter(({ needsPulsar }) => !needsPulsar || brokerName === "apache-pulsar"),
     );
+    behaviour("only warns of delayed delivery that is off for a worker's retries", async (context) => {
+      const site = await new Site(context, "namespace").create();
+      const services = [worker("billing"), worker("audit", { subscription: "audit", retry: { mode: "inline" } })];
+      expect(await site.apply(services)).toMatchObject({ problems: [], warnings: [] });
+      await site.set("delayedDelivery", { active: false, tickTime: 1000 });
+      const warning = `billing delays retries on ${site.topic}-billing-RETRY, but delayed-delivery is off`;
+      expect(await site.apply(services)).toMatchObject({ problems: [], warnings: [expect.stringContaining(warning)] });
+    });
     for (const strategy of SCHEMA_COMPATIBILITY_STRATEGIES) {
       for (const style of ["Avro", "definitions"] as const) {
         behaviour(

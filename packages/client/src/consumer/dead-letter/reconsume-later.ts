@@ -1,10 +1,11 @@
-import { rejected, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
+import { rejected, untilAborted } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError, NotAllowedError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { ignoreRejection, settleAll } from "../promises.ts";
 import type { MessageQueue } from "../receiving/async-queue.ts";
+import { warnIfRetryIsImmediate } from "../receiving/ignored-delays.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { DeadLetters } from "./dead-letters.ts";
 
@@ -80,10 +81,7 @@ export class ReconsumeLater<T> {
     } catch (error) {
       return rejected(error);
     }
-    if (delayMs > 0 && isOrdered(options.subscriptionType)) {
-      const text = `the retry delay is ignored on the ${options.subscriptionType} subscription "${options.subscription}": the broker only delays messages for Shared and Key_Shared`;
-      warnOnce(this.#partition.context.logger, "PULSEWIRE_RETRY_DELAY_IGNORED", text, { topic: options.topic });
-    }
+    if (delayMs > 0) warnIfRetryIsImmediate(this.#partition);
     const send = async (message: Message<T>): Promise<void> => {
       try {
         await deadLetters.sendLater(message, delayMs, properties);

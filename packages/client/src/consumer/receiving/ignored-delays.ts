@@ -14,26 +14,39 @@ export function peeks(options: object | undefined): boolean | undefined {
   return (options as { readonly [PEEKS]?: boolean } | undefined)?.[PEEKS];
 }
 
-/**
- * Whether a partition's consumer gets delayed messages at once, and should say so. A Shared subscription never does: there
- * a message is only early by the broker's tick, or by a difference between clocks.
- */
-export function ignoresDelays<T>({ options, isPersistent }: PartitionContext<T>): boolean {
-  // `reconsumeLater` has its own warning.
-  if (options.peeks === true || isRetryPartition(options)) return false;
-  return !isPersistent || isOrdered(options.subscriptionType);
+/** A broker that delays messages still delivers them early by its tick, and by the difference between the clocks. */
+const TOLERANCE_MS = 5000;
+
+const POSSIBLE_CAUSES =
+  "Delayed delivery may be turned off, which also makes retries run at once: check the delayed-delivery policy. " +
+  "Other possible causes are a long tick in that policy, and a clock that is behind the broker's";
+
+/** Whether a partition's consumer should warn of a message that arrives before its time. */
+export function watchesDelays<T>({ options }: PartitionContext<T>): boolean {
+  // These retries are covered by `warnIfRetryIsImmediate`.
+  return options.peeks !== true && !(isRetryPartition(options) && isOrdered(options.subscriptionType));
+}
+
+/** Warns, once per subscription, of a delayed retry that the subscription's type will get at once. */
+export function warnIfRetryIsImmediate<T>({ options, context }: PartitionContext<T>): void {
+  if (!isOrdered(options.subscriptionType)) return;
+  const text = `the retry delay is ignored on the ${options.subscriptionType} subscription "${options.subscription}": the broker only delays messages for Shared and Key_Shared`;
+  warnOnce(context.logger, "PULSEWIRE_RETRY_DELAY_IGNORED", text, { topic: options.topic });
 }
 
 /** Warns, once per subscription and topic, if a message is not due yet. Returns whether that is so. */
 export function warnIfEarly<T>(partition: PartitionContext<T>, metadata: MessageMetadata): boolean {
-  const { options, clock, context, autoAcknowledge: isReader } = partition;
+  const { options, clock, context, isPersistent, autoAcknowledge: isReader } = partition;
   // A producer whose clock is ahead can set a time in the future without asking for a delay.
-  if (Number(metadata.deliverAtTime) <= Math.max(clock.now(), Number(metadata.publishTime))) return false;
+  const earlyMs = Number(metadata.deliverAtTime) - Math.max(clock.now(), Number(metadata.publishTime));
+  const canDelay = isPersistent && !isOrdered(options.subscriptionType);
+  if (earlyMs <= (canDelay ? TOLERANCE_MS : 0)) return false;
   const topic = parentTopicOf(options.topic);
   const subscription = isReader || options.hasGeneratedName ? undefined : options.subscription;
   const receiver =
     subscription === undefined ? `a ${isReader ? "reader" : "consumer"}` : `subscription "${subscription}"`;
-  const text = `${receiver} on ${topic} got a message before its delivery delay had passed, because ${causeOf(partition)}`;
+  const reason = canDelay ? `. ${POSSIBLE_CAUSES}` : `, because ${causeOf(partition)}`;
+  const text = `${receiver} on ${topic} got a message before its delivery delay had passed${reason}`;
   warnOnce(context.logger, "PULSEWIRE_DELAY_IGNORED", text, { topic, subscription });
   return true;
 }

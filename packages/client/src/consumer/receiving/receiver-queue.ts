@@ -14,7 +14,7 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import { AsyncQueue } from "./async-queue.ts";
 import { ChunkCollector } from "./chunk-collector.ts";
 import { EntryDecoder, type EntrySink } from "./entry-decoder.ts";
-import { ignoresDelays, warnIfEarly } from "./ignored-delays.ts";
+import { warnIfEarly, watchesDelays } from "./ignored-delays.ts";
 import { evicted, type ParkedFrame, ParkedFrames, permitsOfFrame } from "./parked-frames.ts";
 import { Permits, permitsOfRawEntry } from "./permits.ts";
 import { QueueMemory } from "./queue-memory.ts";
@@ -73,7 +73,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.#deliveries = deliveries;
     this.#parked = new ParkedFrames(partition);
     const { options, clock, autoAcknowledge } = partition;
-    this.#watchesDelays = ignoresDelays(partition);
+    this.#watchesDelays = watchesDelays(partition);
     this.filterFrom(start);
     // A batch that is being collected has its own limit.
     const queuedBytes = (): number => (this.#releasedEarly > 0 ? 0 : this.#queuedBytes);
