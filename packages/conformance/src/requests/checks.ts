@@ -88,6 +88,8 @@ const CHECKS: Record<string, (call: Call, context: Context) => boolean> = {
       case "STREAM_INTERRUPTED":
         return isLost || (call.plan.method === "streamFrom" && runsDiffer(call)) || isOnlyRunCutOff(call, context);
       case "REQUEST_FAILED":
+        // A second run's value restarts the caller's timeout, so the first run can report that timeout before it.
+        if (runs.length > 1 && goesQuiet(call) && end.atMs >= startMs + REQUEST_TIMEOUT_MS) return true;
         return mayLoseMessages(call, context) || isOnlyRunCutOff(call, context);
       case "CONNECT":
         return mayLoseMessages(call, context) && runs.length === 0;
