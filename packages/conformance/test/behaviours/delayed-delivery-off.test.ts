@@ -3,13 +3,13 @@ import { Controller } from "@nestjs/common";
 import { type Logger, type Message, type PulsarClient, Schema } from "@pulsewire/client";
 import { PulsarEvent } from "@pulsewire/nestjs";
 import { expect } from "vitest";
-import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { collectLog, WAIT } from "./readiness-kit.ts";
 
 interface Scene {
-  readonly context: BehaviourContext;
+  readonly context: BehaviourContext<BehaviourBroker>;
   readonly client: PulsarClient;
   readonly logger: Logger;
   readonly topic: string;
@@ -101,7 +101,7 @@ const PATHS: Readonly<Record<string, Path>> = {
 };
 
 /** Returns the warnings about delays, once the path has got its message early. */
-async function run(context: BehaviourContext, { start, deliverAfterMs }: Path): Promise<string[]> {
+async function run(context: BehaviourContext<BehaviourBroker>, { start, deliverAfterMs }: Path): Promise<string[]> {
   const { topic } = context;
   const { logger, lines } = collectLog();
   const client = context.connect({ logger });

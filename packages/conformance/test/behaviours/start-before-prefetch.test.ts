@@ -4,13 +4,13 @@ import { type PulsarClient, Schema } from "@pulsewire/client";
 import { PulsarEvent } from "@pulsewire/nestjs";
 import { expect } from "vitest";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
-import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { WAIT } from "./readiness-kit.ts";
 
 interface Scene {
-  readonly context: BehaviourContext;
+  readonly context: BehaviourContext<BehaviourBroker>;
   readonly client: PulsarClient;
   readonly serviceUrl: string;
   /** Has one message. */
