@@ -218,7 +218,7 @@ export class BinaryConnection implements Connection {
     clock.clearTimeout(this.#openTimer);
     if (supports(this, "PING")) {
       this.#keepAlive();
-      this.uploadWindow = new UploadWindow((onPong) => this.#ping(onPong));
+      this.uploadWindow = new UploadWindow(clock, this.#roundTrip.ms, (onPong) => this.#ping(onPong));
     }
     logger.debug("connected", { connection: this.id, remote: this.remote, server: broker.serverVersion });
     this.#opened.resolve();

@@ -1,7 +1,11 @@
+import type { Clock } from "@pulsewire/protocol/internal";
+
 /** Two seconds of a link with 64 kbit/s. */
 const INITIAL_BYTES = 16 * 1024;
-/** The window grows by this share of what the broker reads, so the next timeout abandons at most that share of the link's time. */
-const GROWTH = 1 / 8;
+/** The share of the send timeout that an entry should wait in the link's buffers. The next timeout abandons that much. */
+const QUEUE_SHARE = 1 / 6;
+/** Per round trip. A traffic shaper passes a first burst at full speed, so one sample can be far too fast. */
+const MAX_GROWTH = 8;
 /** Several probes keep a distant link busy while the oldest is answered. */
 const PROBES_PER_WINDOW = 4;
 
@@ -9,9 +13,11 @@ const PROBES_PER_WINDOW = 4;
  * Limits the bytes that the broker has not read yet, for a connection's producers that have had a send time out. Written
  * bytes cannot be taken back, so abandoned entries would fill a narrow link, and their retries would time out behind them.
  *
- * A PONG shows how far the broker has read. Receipts would let one topic with stalled storage block the others.
+ * A PONG shows how far and how fast the broker has read. Receipts would let one topic with stalled storage block the others.
  */
 export class UploadWindow {
+  readonly #clock: Pick<Clock, "monotonicNow">;
+  readonly #roundTripMs: number;
   readonly #ping: (onPong: () => void) => void;
   readonly #waiting: (() => void)[] = [];
   #sizeBytes = INITIAL_BYTES;
@@ -19,7 +25,10 @@ export class UploadWindow {
   /** The unread bytes that no PING follows yet. */
   #unprobedBytes = 0;
 
-  constructor(ping: (onPong: () => void) => void) {
+  /** @param roundTripMs of the idle connection */
+  constructor(clock: Pick<Clock, "monotonicNow">, roundTripMs: number, ping: (onPong: () => void) => void) {
+    this.#clock = clock;
+    this.#roundTripMs = roundTripMs;
     this.#ping = ping;
   }
 
@@ -33,16 +42,16 @@ export class UploadWindow {
   }
 
   /** Call after writing an entry. It may be larger than the window. */
-  onWritten(bytes: number): void {
+  onWritten(bytes: number, sendTimeoutMs: number): void {
     this.#unreadBytes += bytes;
     this.#unprobedBytes += bytes;
-    this.#probeIfDue();
+    this.#probeIfDue(sendTimeoutMs);
   }
 
-  /** Call when a send times out. */
-  reset(): void {
+  /** Nothing else shrinks the window. If the link was not the cause, the next PONG restores it. */
+  onTimeout(sendTimeoutMs: number): void {
     this.#sizeBytes = INITIAL_BYTES;
-    this.#probeIfDue();
+    this.#probeIfDue(sendTimeoutMs);
   }
 
   /** Call only while full. Producers get their turns in the order of these calls. */
@@ -50,13 +59,17 @@ export class UploadWindow {
     this.#waiting.push(callback);
   }
 
-  #probeIfDue(): void {
+  #probeIfDue(sendTimeoutMs: number): void {
     const bytes = this.#unprobedBytes;
     if (bytes < this.#sizeBytes / PROBES_PER_WINDOW) return;
     this.#unprobedBytes = 0;
+    const bytesAhead = this.#unreadBytes;
+    const allowedMs = this.#roundTripMs + sendTimeoutMs * QUEUE_SHARE;
+    const startMs = this.#clock.monotonicNow();
     this.#ping(() => {
+      const growth = Math.min(MAX_GROWTH, allowedMs / (this.#clock.monotonicNow() - startMs));
+      this.#sizeBytes = Math.max(this.#sizeBytes, bytesAhead * growth);
       this.#unreadBytes -= bytes;
-      this.#sizeBytes += bytes * GROWTH;
       while (!this.isFull && this.#waiting.length > 0) this.#waiting.shift()?.();
     });
   }

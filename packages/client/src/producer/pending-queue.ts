@@ -69,7 +69,8 @@ type OnRefused = (transaction: TransactionWork, error: PulsarError) => void;
 
 /** Shared by a producer's partitions, because a retry can go to any of them. */
 export interface SendHistory {
-  hasTimedOut: boolean;
+  /** The send timeout once a send has exceeded it, and 0 until then. */
+  exceededTimeoutMs: number;
 }
 
 interface FlushWaiter {
@@ -86,7 +87,7 @@ interface FlushWaiter {
 export class PendingQueue {
   /** Limits the bytes that are written and have no receipt yet. A larger entry is written alone. */
   windowBytes: number | undefined;
-  history: SendHistory = { hasTimedOut: false };
+  history: SendHistory = { exceededTimeoutMs: 0 };
   readonly #ops: RingQueue<SendOp> = new RingQueue(64);
   #written = 0;
   #lastSerial = 0;
@@ -120,7 +121,7 @@ export class PendingQueue {
 
   /** The connection's window, if it applies to this producer. */
   get uploadWindow(): UploadWindow | undefined {
-    return this.history.hasTimedOut ? this.#connection?.uploadWindow : undefined;
+    return this.history.exceededTimeoutMs > 0 ? this.#connection?.uploadWindow : undefined;
   }
 
   get oldestMs(): number {
@@ -181,7 +182,7 @@ export class PendingQueue {
       op.writtenUpTo = this.#bytesWritten;
       lastWriters.set(connection, this);
       const hasRoom = connection.write(op.frame, op.resolves.length >= URGENT_BATCH_MESSAGES);
-      upload?.onWritten(op.frame.length);
+      upload?.onWritten(op.frame.length, this.history.exceededTimeoutMs);
       if (hasRoom) continue;
       connection.onceDrained(this.#pause());
       return;
@@ -199,10 +200,10 @@ export class PendingQueue {
     };
   }
 
-  /** Call before rejecting the entries, because their retries must not fill the link. */
-  onTimeout(): void {
-    this.history.hasTimedOut = true;
-    this.uploadWindow?.reset();
+  /** Makes all later entries of the producer wait for the upload window. */
+  onTimeout(sendTimeoutMs: number): void {
+    this.history.exceededTimeoutMs = sendTimeoutMs;
+    this.uploadWindow?.onTimeout(sendTimeoutMs);
   }
 
   #exceedsWindow(next: SendOp): boolean {

@@ -539,7 +539,7 @@ export class SendPipeline {
   onTimeout(error: PulsarError): void {
     // If the application sends these sequence ids again, late receipts must not count for the new chunks.
     if (this.sequenceIds.areExplicit && this.#pending.hasChunksInFlight) this.#replaceConnection(error);
-    this.#pending.onTimeout();
+    this.#pending.onTimeout(this.#options.sendTimeoutMs);
     this.failPending(error);
   }
 

@@ -102,7 +102,7 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
       options: encryption === undefined ? options : { ...options, encryption },
       context,
       codec,
-      history: { hasTimedOut: false },
+      history: { exceededTimeoutMs: 0 },
       onState: (state, error) => {
         if (this.#isOpen && state !== this.#state) this.#setState(state, state === "ready" ? undefined : error);
       },

@@ -415,7 +415,7 @@ describe("PING", () => {
   it("opens the upload window only with the PONG for the window's own PING", async () => {
     const { broker, clock, connection } = await ConnectionFixture.open();
     await clock.advance(30_000);
-    connection.uploadWindow?.onWritten(100_000);
+    connection.uploadWindow?.onWritten(100_000, 30_000);
     const isFullAfterPong = (): boolean | undefined => {
       broker.peer.send("PONG", {});
       return connection.uploadWindow?.isFull;

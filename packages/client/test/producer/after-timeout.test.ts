@@ -11,14 +11,14 @@ const UNBATCHED = { sendTimeoutMs: TIMEOUT_MS, batchingEnabled: false };
 class ReadingBroker extends FakeBroker {
   #pongs: (() => void)[] = [];
 
-  constructor() {
+  constructor(roundTripMs = 0) {
     super();
     this.prepare = (connection) => {
-      connection.uploadWindow = new UploadWindow((onPong) => this.#pongs.push(onPong));
+      connection.uploadWindow = new UploadWindow(this.clock, roundTripMs, (onPong) => this.#pongs.push(onPong));
     };
   }
 
-  /** Takes one round trip, and returns the frames that were written before it. */
+  /** Answers the PINGs so far, and returns the frames that were written before that. */
   read(): Uint8Array[] {
     const frames = this.connection.frames.splice(0);
     for (const onPong of this.#pongs.splice(0)) onPong();
@@ -39,12 +39,24 @@ function burst(producer: Producer<string>, count: number, bytes = 10_000, letter
 }
 
 describe("a producer after a send timeout", () => {
-  it("writes only a little more than the broker has read", async () => {
-    const broker = new ReadingBroker();
+  it.each([
+    { link: "a narrow link", roundTripMs: 0, readMs: 400, entries: [2, 2, 2, 2] },
+    { link: "a fast link", roundTripMs: 40, readMs: 40, entries: [2, 16, 110, 372] },
+    {
+      link: "a fast link with a round trip of a quarter of the timeout",
+      roundTripMs: 490,
+      readMs: 490,
+      entries: [2, 4, 7, 10],
+    },
+  ])("writes as much as $link carries", async ({ roundTripMs, readMs, entries }) => {
+    const broker = new ReadingBroker(roundTripMs);
     const producer = await broker.create(UNBATCHED);
     await broker.timeOut(producer);
-    burst(producer, 50);
-    expect([broker.read().length, broker.read().length]).toEqual([2, 2]);
+    burst(producer, 500);
+    for (const expected of entries) {
+      await broker.clock.advance(readMs);
+      expect(broker.read()).toHaveLength(expected);
+    }
   });
 
   it("writes nothing behind its own timed-out retries until the broker has read them", async () => {
@@ -59,19 +71,17 @@ describe("a producer after a send timeout", () => {
     expect([broker.read().length, broker.read().length]).toEqual([2, 2]);
   });
 
-  it("regains 100 MB a second within three seconds of round trips of 40 ms, and starts again after a timeout", async () => {
+  it("starts small after each timeout, but regains its rate with the next PONG if the link was not the cause", async () => {
     const broker = new ReadingBroker();
     const producer = await broker.create(UNBATCHED);
     await broker.timeOut(producer);
-    burst(producer, 1000, 50_000);
-    let roundTrips = 1;
-    while (broker.read().length < 80 && roundTrips < 100) roundTrips += 1;
-    expect(roundTrips).toBeLessThanOrEqual(75);
-
-    await broker.timeOut(producer);
-    await broker.timeOut(producer);
-    burst(producer, 50);
-    expect(broker.read()).toHaveLength(2);
+    burst(producer, 1, 500_000);
+    broker.read();
+    await broker.clock.advance(TIMEOUT_MS - 10);
+    burst(producer, 100);
+    await broker.clock.advance(10);
+    burst(producer, 200);
+    expect([broker.read().length, broker.read().length]).toEqual([100, 200]);
   });
 
   it("is not stuck if the smaller window is full of bytes that no PING follows", async () => {
@@ -108,18 +118,20 @@ describe("a producer after a send timeout", () => {
     burst(busy, 50, 30_000, "b");
     burst(quiet, 1, 10, "q");
     burst(unaffected, 3, 30_000, "u");
-    const read = (): string => String.fromCharCode(...broker.read().map((frame) => frame.at(-1) ?? 0));
-    expect([read(), read(), read()]).toEqual(["buuu", "b", "qb"]);
+    for (const expected of ["buuu", "b", "qb"]) {
+      await broker.clock.advance(600);
+      expect(String.fromCharCode(...broker.read().map((frame) => frame.at(-1) ?? 0))).toBe(expected);
+    }
   });
 
   it("resends on a new connection, although the old one's window was full", async () => {
     const broker = new ReadingBroker();
     const producer = await broker.create(UNBATCHED);
     await broker.timeOut(producer);
-    burst(producer, 50);
+    burst(producer, 10);
     broker.connection.close(new NotConnectedError("lost"));
     await broker.reconnect();
-    expect([broker.read().length, broker.read().length]).toEqual([2, 2]);
+    expect([broker.read().length, broker.read().length]).toEqual([2, 8]);
   });
 });
 

@@ -49,6 +49,8 @@ import { textSizeBytes } from "./text-size.ts";
 const HEARTBEAT = "heartbeat";
 /** The context of a heartbeat that follows the written messages while others are held. */
 const FLOW = "flow";
+/** A message should wait in the link's buffers for at most a sixth of its send timeout. */
+const QUEUES_PER_TIMEOUT = 6;
 const MAX_SEEN_FIELDS = 30;
 const NO_KEY_GROUPS = "keyGroups needs the Pulsewire gateway, with a definition in allowTopics that has keyGroups too";
 
@@ -80,6 +82,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   readonly #seenFields: Set<string> = new Set(MESSAGE_FIELDS);
   /** Replaced for each connection. */
   #flow!: FlowControl;
+  #connectStartMs = 0;
   #nextContext = 1;
   /** Undefined if the service chooses the initial sequence id. */
   #nextSequenceId: bigint | undefined;
@@ -204,6 +207,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   }
 
   async path(): Promise<string> {
+    this.#connectStartMs = this.#environment.clock.monotonicNow();
     const ids = [...this.#window.pending.values()].flatMap(({ sequenceId }) => sequenceId ?? []);
     const [first] = ids;
     // Rewinds so that resent messages keep their sequence ids. That is unsafe with partitions, or if a rejected
@@ -224,7 +228,10 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   onReady(): void {
     const { pending, held } = this.#window;
-    this.#flow = new FlowControl(this.#environment.clock);
+    const { clock } = this.#environment;
+    const queueMs = this.#options.sendTimeoutMs / QUEUES_PER_TIMEOUT || Number.POSITIVE_INFINITY;
+    // The time to connect stands for the round trip, which may be longer than the queue.
+    this.#flow = new FlowControl(clock, clock.monotonicNow() - this.#connectStartMs + queueMs);
     held.drain();
     for (const message of pending.values()) {
       // Numbered now, because an id of the previous session would mislead the next one if the message is still held.
@@ -248,7 +255,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
       return;
     }
     const { context = "" } = receipt;
-    this.#flow.onReply(context);
+    this.#flow.onReply(context, context !== FLOW && this.#window.pending.get(context)?.isCancelled !== false);
     const message = this.#window.take(context);
     this.#transmit();
     if (context === FLOW) return;
@@ -360,8 +367,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   #transmit(): void {
     const { held } = this.#window;
     for (let message = held.peek(); message !== undefined && this.state === "ready"; message = held.peek()) {
-      // A cancelled message that keeps its slot has no deadline.
-      if (!this.#flow.allows(message.isCancelled ? Number.POSITIVE_INFINITY : message.deadline)) {
+      if (this.#flow.isFull) {
         // The service replies at once, so held messages do not depend on a receipt that is slow or never comes.
         if (!this.#flow.awaitsReply(FLOW)) this.#write(FLOW, JSON.stringify({ context: FLOW }));
         return;

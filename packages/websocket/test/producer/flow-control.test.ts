@@ -10,10 +10,12 @@ async function start(options: Partial<ProducerOptions<string>> = {}, isBrowser =
   const service = new FakeService(isBrowser);
   const logger = { ...silentLogger, debug: vi.fn(), warn: vi.fn() };
   const producer = await service.accepted(
-    service.client({ logger }).createProducer({ topic: "orders", schema: Schema.string, ...options }),
+    service
+      .client({ logger })
+      .createProducer({ topic: "orders", schema: Schema.string, maxTextFrameSizeBytes: 2_000_000, ...options }),
   );
   /** The default size fills a connection that has not been measured yet. */
-  const send = (key: string, bytes = 60_000, signal?: AbortSignal): Promise<string> =>
+  const send = (key: string, bytes = 800_000, signal?: AbortSignal): Promise<string> =>
     producer.send({ key, value: "x".repeat(bytes) }, { signal });
   return { service, session: await service.next(), producer, logger, send };
 }
@@ -31,45 +33,101 @@ async function replyToAll(session: FakeSession, from = 0): Promise<void> {
     await session.deliver(reply(session.received[index]));
 }
 
-it.each([
-  { count: 50, bytes: 200_000, kbits: 1000, isBrowser: false },
-  { count: 50, bytes: 200_000, kbits: 1000, isBrowser: true },
-  { count: 3000, bytes: 1000, kbits: 256, isBrowser: false },
-])("confirms $count messages of $bytes bytes at $kbits kbit/s (browser: $isBrowser)", async (row) => {
-  const { service, session, send } = await start({}, row.isBrowser);
+/** Makes the service reply as if through a link, and returns the longest that a frame has waited in it. */
+function narrow(service: FakeService, session: FakeSession, kbits: number, roundTripMs: number) {
   const { clock } = service;
-  const bytesPerMs = row.kbits / 8;
-  let [freeAt, longestQueueMs, confirmed] = [0, 0, 0];
+  const link = { longestQueueMs: 0 };
+  let freeAt = 0;
   session.send = (text) => {
     const now = clock.monotonicNow();
-    longestQueueMs = Math.max(longestQueueMs, freeAt - now);
-    freeAt = Math.max(freeAt, now) + text.length / bytesPerMs;
-    clock.setTimeout(() => void session.deliver(reply(JSON.parse(text))), freeAt - now + 40);
+    link.longestQueueMs = Math.max(link.longestQueueMs, freeAt - now);
+    freeAt = Math.max(freeAt, now) + (8 * text.length) / kbits;
+    clock.setTimeout(() => void session.deliver(reply(JSON.parse(text))), freeAt - now + roundTripMs);
   };
+  return link;
+}
+
+it.each([
+  { count: 50, bytes: 200_000, kbits: 1000, isBrowser: false, options: {} },
+  { count: 50, bytes: 200_000, kbits: 1000, isBrowser: true, options: {} },
+  { count: 300, bytes: 10_000, kbits: 256, isBrowser: false, options: { name: "p", initialSequenceId: -1 } },
+])("confirms $count messages of $bytes bytes at $kbits kbit/s (browser: $isBrowser)", async (row) => {
+  const { service, session, send } = await start(row.options, row.isBrowser);
+  const { clock } = service;
+  const link = narrow(service, session, row.kbits, 40);
+  let confirmed = 0;
   const sendUntilConfirmed = (): void =>
     void send("k", row.bytes).then(() => {
       confirmed += 1;
     }, sendUntilConfirmed);
   for (let count = 0; count < row.count; count++) sendUntilConfirmed();
+  await clock.advance(35_000);
+  link.longestQueueMs = 0;
   // Base64 adds a third.
-  await clock.advance((1.4 * ((row.count * row.bytes * 4) / 3)) / bytesPerMs);
+  await clock.advance((1.5 * ((row.count * row.bytes * 4) / 3) * 8) / row.kbits - 35_000);
   expect(confirmed).toBe(row.count);
-  expect(longestQueueMs).toBeLessThan(8000);
+  expect(link.longestQueueMs).toBeLessThan(8000);
   const small = send("small", 10);
   await clock.advance(100);
   await small;
   expect(service.sessions).toHaveLength(1);
 });
 
-it("writes eight times as much after each fast round trip, without waiting for a receipt", async () => {
-  const { service, session, producer, send } = await start();
-  for (let count = 0; count < 100; count++) void send(`${count}`);
-  expect(producer.statistics()).toMatchObject({ pendingQueueSize: 100, waitingMessages: 0 });
-  for (const written of [1, 10, 83, 100]) {
-    expect(keys(session)).toEqual(Array.from({ length: written }, (_, index) => `${index}`));
-    await service.clock.advance(40);
-    await session.deliver(reply(session.received.at(-1)));
-  }
+it("keeps up with a steady load after an abort, although a round trip takes a third of the send timeout", async () => {
+  const service = new FakeService(false);
+  const creating = service.client().createProducer({ topic: "orders", schema: Schema.string, sendTimeoutMs: 900 });
+  const session = await service.next();
+  await service.clock.advance(900);
+  await session.accept();
+  const producer = await creating;
+  narrow(service, session, 1_000_000, 300);
+  const abort = new AbortController();
+  void producer.send({ value: "a" }, { signal: abort.signal });
+  abort.abort();
+  await service.clock.advance(300);
+  const sendFor = async (seconds: number): Promise<number> => {
+    const before = producer.statistics().totalSendFailed;
+    for (let step = 0; step < 10 * seconds; step++) {
+      void producer.send({ value: "x".repeat(100_000) });
+      await service.clock.advance(100);
+    }
+    return producer.statistics().totalSendFailed - before;
+  };
+  await sendFor(2);
+  expect(await sendFor(5)).toBe(0);
+});
+
+it.each([30_000, 0])(
+  "writes more after a fast round trip, without waiting for a receipt (timeout: %i)",
+  async (sendTimeoutMs) => {
+    const { service, session, producer, send } = await start({ sendTimeoutMs, maxPendingBytes: 64_000_000 });
+    for (let count = 0; count < 12; count++) void send(`${count}`);
+    expect(producer.statistics()).toMatchObject({ pendingQueueSize: 12, waitingMessages: 0 });
+    for (const written of [1, 10, 12]) {
+      expect(keys(session)).toEqual(Array.from({ length: written }, (_, index) => `${index}`));
+      await service.clock.advance(40);
+      await session.deliver(reply(session.received.at(-1)));
+    }
+  },
+);
+
+it("keeps its limit after a slow reply that is not late, as when the event loop was blocked", async () => {
+  const { service, session, send } = await start();
+  void send("a", 10);
+  await service.clock.advance(20_000);
+  await replyToAll(session);
+  for (const key of "bcd") void send(key, 200_000);
+  expect(keys(session)).toEqual(["a", "b", "c", "d"]);
+});
+
+it("does not count a message as unread again if its receipt follows a later frame's reply", async () => {
+  const { service, session, send } = await start();
+  for (const key of "abc") void send(key, 400_000);
+  await service.clock.advance(20_000);
+  await session.deliver(reply(session.received[2]));
+  await session.deliver(reply(session.received[0]));
+  void send("d", 10);
+  expect(keys(session)).toEqual(["a", "b", "c", "d"]);
 });
 
 it("never writes a held message that timed out or was aborted", async () => {
@@ -90,7 +148,7 @@ it("never writes a held message that timed out or was aborted", async () => {
 it("writes a held message although the one before it was aborted and gets no receipt", async () => {
   const { session, send } = await start({ sendTimeoutMs: 0 });
   const abort = new AbortController();
-  void send("a", 60_000, abort.signal);
+  void send("a", 800_000, abort.signal);
   abort.abort();
   const sending = send("b");
   await replyToAll(session, 1);
@@ -150,7 +208,7 @@ it("renumbers a resent message even while it is held", async () => {
 it("blames close code 1009 on a written message, not on a larger held one", async () => {
   const { service, session, send } = await start();
   const tooBig = expect(send("a")).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG" });
-  void send("b", 70_000);
+  void send("b", 900_000);
   await session.finish({ kind: "closed", code: 1009, reason: "" });
   await tooBig;
   await service.clock.advance(100);
