@@ -51,7 +51,7 @@ import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOpti
 import { type PulsarServerEvents, ServerReports } from "./server-reports.ts";
 import { ServerShutdown } from "./server-shutdown.ts";
 import type { StartGate } from "./start-gate.ts";
-import { Startup } from "./startup.ts";
+import { holdPrefetch, Startup } from "./startup.ts";
 
 const MAX_REPLY_PRODUCERS = 1000;
 const NOT_SUBSCRIBED = "the server has not subscribed yet";
@@ -340,6 +340,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       for (const step of this.#setupSteps) await step(plans, this.#stopping.signal);
       if (!this.#stopping.signal.aborted)
         this.#withdrawNeeds = check?.add(serverNeeds(plans, this.#options), false, attempted.promise);
+      holdPrefetch(this.#consumers, attempted.promise, this.#stopping.signal);
       opening = this.#consumers.map((consumer) => consumer.open(() => attempted.resolve()));
       await Promise.all(opening);
       attempted.resolve();

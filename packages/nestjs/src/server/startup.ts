@@ -42,6 +42,30 @@ export class Startup {
   readonly retriesStart = (error: unknown): boolean => this.#isInBackground || this.retriesCall(error);
 }
 
+/**
+ * Holds consumers back until `attempted`, because on a narrow link a subscribe would time out behind prefetched
+ * messages. The limit keeps an unavailable topic from stalling the other handlers and their keys.
+ */
+export function holdPrefetch(
+  consumers: readonly { setAwaitsOthers(awaitsOthers: boolean): void }[],
+  attempted: Promise<void>,
+  stopping: AbortSignal,
+): void {
+  if (stopping.aborted) return;
+  const cancel = (): void => {
+    systemClock.clearTimeout(timer);
+    stopping.removeEventListener("abort", cancel);
+  };
+  const release = (): void => {
+    cancel();
+    for (const consumer of consumers) consumer.setAwaitsOthers(false);
+  };
+  const timer = systemClock.setTimeout(release, FOREGROUND_MS);
+  stopping.addEventListener("abort", cancel);
+  for (const consumer of consumers) consumer.setAwaitsOthers(true);
+  void attempted.then(release);
+}
+
 /** Repeats a step until it succeeds, or fails with an error that is not retried. */
 export async function repeat(
   step: () => Promise<void>,
