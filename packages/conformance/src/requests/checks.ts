@@ -88,9 +88,7 @@ const CHECKS: Record<string, (call: Call, context: Context) => boolean> = {
       case "STREAM_INTERRUPTED":
         return isLost || (call.plan.method === "streamFrom" && runsDiffer(call)) || isOnlyRunCutOff(call, context);
       case "REQUEST_FAILED":
-        // A second run's value restarts the caller's timeout, so the first run can report that timeout before it.
-        if (runs.length > 1 && goesQuiet(call) && end.atMs >= startMs + REQUEST_TIMEOUT_MS) return true;
-        return mayLoseMessages(call, context) || isOnlyRunCutOff(call, context);
+        return mayLoseMessages(call, context) || isOnlyRunCutOff(call, context) || hasOldRunTimedOut(call, context);
       case "CONNECT":
         return mayLoseMessages(call, context) && runs.length === 0;
       default:
@@ -180,4 +178,12 @@ export function checkHistory(scenario: Scenario, { calls, disruptions }: History
 function show(value: object): string {
   const json = JSON.stringify(value, (_, part) => (typeof part === "number" ? Math.round(part) : part));
   return `  ${json.replaceAll('"', "")}`;
+}
+
+/** A second run's value restarts the caller's timeout, so an older service's first run can report that timeout early. */
+function hasOldRunTimedOut(call: Call, { toleranceMs }: Context): boolean {
+  const { runs, plan, end, startMs } = call;
+  if (runs.length <= 1 || plan.ending !== "never" || !goesQuiet(call)) return false;
+  if (!end?.message?.startsWith("the caller timed out") || end.atMs < startMs + REQUEST_TIMEOUT_MS) return false;
+  return runs.some((run) => run.instance.isOld && Math.abs(endOf(run) - end.atMs) <= toleranceMs);
 }
