@@ -21,8 +21,10 @@ interface Scene {
 
 interface Path {
   readonly start: (scene: Scene) => Promise<unknown>;
-  /** The producer's delay. Without one, the path retries the message once. */
+  /** The producer's delay. Without one, the path retries the message. */
   readonly deliverAfterMs?: number;
+  /** The number of deliveries of a retried message. Default 2. */
+  readonly attempts?: number;
   readonly isSilent?: boolean;
 }
 
@@ -59,6 +61,16 @@ const consumerOf =
 const PATHS: Readonly<Record<string, Path>> = {
   "a worker's retry": {
     start: ({ client, topic, failOnce }) => client.createWorker({ ...own, topic, retry, handler: failOnce }),
+  },
+  "a worker with the default retry options": {
+    attempts: 5,
+    start: ({ client, topic, handler }) => {
+      const fail = (): void => {
+        handler();
+        throw new Error("the bank is down");
+      };
+      return client.createWorker({ ...own, topic, handler: fail });
+    },
   },
   "a NestJS handler's retry": {
     start: ({ context, logger, topic, failOnce }) => {
@@ -101,7 +113,10 @@ const PATHS: Readonly<Record<string, Path>> = {
 };
 
 /** Returns the warnings about delays, once the path has got its message early. */
-async function run(context: BehaviourContext<BehaviourBroker>, { start, deliverAfterMs }: Path): Promise<string[]> {
+async function run(
+  context: BehaviourContext<BehaviourBroker>,
+  { start, deliverAfterMs, attempts = 2 }: Path,
+): Promise<string[]> {
   const { topic } = context;
   const { logger, lines } = collectLog();
   const client = context.connect({ logger });
@@ -112,7 +127,7 @@ async function run(context: BehaviourContext<BehaviourBroker>, { start, deliverA
   };
   await start({ context, client, logger, topic, handler, failOnce });
   await (await client.createProducer({ topic, schema })).send({ key: "a", value: "order", deliverAfterMs });
-  await expect.poll(() => deliveries, WAIT).toBe(deliverAfterMs === undefined ? 2 : 1);
+  await expect.poll(() => deliveries, WAIT).toBe(deliverAfterMs === undefined ? attempts : 1);
   return lines.filter((line) => line.includes("DELAY_IGNORED"));
 }
 

@@ -82,3 +82,26 @@ onEachBroker("no permits are granted while a start awaits a subscribe", (behavio
     });
   }
 });
+
+onEachBroker("a start that awaits a subscribe", (behaviour) => {
+  behaviour("keeps the messages of a non-persistent topic", async (context) => {
+    const { topic } = context;
+    const live = `non-${topic}-live`;
+    const producer = await context.connect().createProducer({ topic: live, schema });
+    const proxy = await context.startProxy();
+    let hasPermits = false;
+    let release: (() => void) | undefined;
+    proxy.onFrame(({ command, connection, bytes }) => {
+      if (command.type === "FLOW") hasPermits = true;
+      if (command.type !== "SUBSCRIBE" || command.body.topic !== topic) return pass;
+      release = () => connection.inject("toBroker", bytes);
+      return { kind: "drop" };
+    });
+    const starting = context.connect({ serviceUrl: proxy.serviceUrl }).subscribe({ ...own, topics: [live, topic] });
+    starting.catch(() => {});
+    await expect.poll(() => hasPermits && release !== undefined, WAIT).toBe(true);
+    await producer.send({ value: "order" });
+    release?.();
+    expect((await (await starting).receive({ timeoutMs: 5000 })).value).toBe("order");
+  });
+});
