@@ -1,13 +1,11 @@
-import type { Clock } from "@pulsewire/protocol/internal";
+import { allowedReplyMs, type Clock } from "@pulsewire/protocol/internal";
 
 /** Two seconds of a link with 64 kbit/s. */
 const INITIAL_BYTES = 16 * 1024;
-/** The share of the send timeout that an entry should wait in the link's buffers. The next timeout abandons that much. */
-const QUEUE_SHARE = 1 / 6;
 /** Per round trip. A traffic shaper passes a first burst at full speed, so one sample can be far too fast. */
 const MAX_GROWTH = 8;
-/** Several probes keep a distant link busy while the oldest is answered. */
-const PROBES_PER_WINDOW = 4;
+/** Many probes keep a distant link busy, and the count of unread bytes exact. */
+const PROBES_PER_WINDOW = 16;
 
 /**
  * Limits the bytes that the broker has not read yet, for a connection's producers that have had a send time out. Written
@@ -64,7 +62,7 @@ export class UploadWindow {
     if (bytes < this.#sizeBytes / PROBES_PER_WINDOW) return;
     this.#unprobedBytes = 0;
     const bytesAhead = this.#unreadBytes;
-    const allowedMs = this.#roundTripMs + sendTimeoutMs * QUEUE_SHARE;
+    const allowedMs = allowedReplyMs(this.#roundTripMs, sendTimeoutMs);
     const startMs = this.#clock.monotonicNow();
     this.#ping(() => {
       const growth = Math.min(MAX_GROWTH, allowedMs / (this.#clock.monotonicNow() - startMs));

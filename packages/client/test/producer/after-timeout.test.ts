@@ -40,14 +40,9 @@ function burst(producer: Producer<string>, count: number, bytes = 10_000, letter
 
 describe("a producer after a send timeout", () => {
   it.each([
-    { link: "a narrow link", roundTripMs: 0, readMs: 400, entries: [2, 2, 2, 2] },
-    { link: "a fast link", roundTripMs: 40, readMs: 40, entries: [2, 16, 110, 372] },
-    {
-      link: "a fast link with a round trip of a quarter of the timeout",
-      roundTripMs: 490,
-      readMs: 490,
-      entries: [2, 4, 7, 10],
-    },
+    { link: "a narrow link", roundTripMs: 0, readMs: 900, entries: [2, 2] },
+    { link: "a fast link", roundTripMs: 40, readMs: 40, entries: [2, 16, 128, 354] },
+    { link: "a distant link", roundTripMs: 490, readMs: 490, entries: [2, 5, 11, 23] },
   ])("writes as much as $link carries", async ({ roundTripMs, readMs, entries }) => {
     const broker = new ReadingBroker(roundTripMs);
     const producer = await broker.create(UNBATCHED);
@@ -82,6 +77,19 @@ describe("a producer after a send timeout", () => {
     await broker.clock.advance(10);
     burst(producer, 200);
     expect([broker.read().length, broker.read().length]).toEqual([100, 200]);
+  });
+
+  it("keeps its window after a slow PONG, as when the event loop was blocked", async () => {
+    const broker = new ReadingBroker();
+    const producer = await broker.create(UNBATCHED);
+    await broker.timeOut(producer);
+    burst(producer, 1, 100_000);
+    broker.read();
+    burst(producer, 1, 60_000);
+    await broker.clock.advance(TIMEOUT_MS - 10);
+    broker.read();
+    burst(producer, 50);
+    expect(broker.read()).toHaveLength(50);
   });
 
   it("is not stuck if the smaller window is full of bytes that no PING follows", async () => {
@@ -119,7 +127,7 @@ describe("a producer after a send timeout", () => {
     burst(quiet, 1, 10, "q");
     burst(unaffected, 3, 30_000, "u");
     for (const expected of ["buuu", "b", "qb"]) {
-      await broker.clock.advance(600);
+      await broker.clock.advance(expected === "qb" ? 0 : 900);
       expect(String.fromCharCode(...broker.read().map((frame) => frame.at(-1) ?? 0))).toBe(expected);
     }
   });

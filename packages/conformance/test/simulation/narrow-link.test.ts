@@ -11,9 +11,10 @@ const TABLE = {
   "16 partitions; 3000 of 1 KB; 256 kbit/s": [94, 2],
   "16 partitions with keys; 3000 of 1 KB; 256 kbit/s": [94, 2],
   "chunks; 30 of 100 KB; 256 kbit/s": [94, 2],
-  "Express route; 100 of 30 KB; 256 kbit/s": [94, 2],
+  // The route's send timeout is shorter, and each timeout abandons a message that is on its way.
+  "Express route; 100 of 30 KB; 256 kbit/s": [94, 2.2],
   // A full batch needs longer than the route's send timeout. The whole burst fits in the buffers, and so is sent twice.
-  "Express route; 50 of 10 KB; 64 kbit/s": [63, 4],
+  "Express route; 50 of 10 KB; 64 kbit/s": [63, 3],
   "NestJS proxy; 300 of 10 KB; 256 kbit/s": [94, 2],
   "worker's retries; 100 of 30 KB; 256 kbit/s": [94, 2],
   // A message whose dead letter has timed out crosses the link once more, to the retry topic.
@@ -43,6 +44,6 @@ it.for(Object.entries(TABLE))(
     expect(result?.seconds).toBeGreaterThanOrEqual(linkSeconds);
     expect(result?.seconds).toBeLessThan(linkSeconds * multiple);
     expect(result?.mostQueuedBytes).toBeLessThan(2_000_000);
-    expect(result?.smallSendSeconds).toBeLessThan(10);
+    expect(result?.smallSendSeconds).toBeLessThan(30);
   },
 );

@@ -1,14 +1,14 @@
-import type { Clock } from "@pulsewire/protocol/internal";
+import { allowedReplyMs, type Clock } from "@pulsewire/protocol/internal";
 
 /** An ordinary burst is never held back. */
-const INITIAL_BYTES = 1_048_576;
+const INITIAL_BYTES = 1024 * 1024;
 /** Two seconds of a link with 64 kbit/s. */
-const MIN_BYTES = 16_384;
+const MIN_BYTES = 16 * 1024;
 /** Per round trip. A traffic shaper passes a first burst at full speed, so one sample can be far too fast. */
 const MAX_GROWTH = 8;
 
 /**
- * Limits the bytes that one connection has written and the service has not read yet. They cannot be taken back, so on a
+ * Limits the bytes that a producer has written and the service has not read yet. They cannot be taken back, so on a
  * narrow link, retries would wait behind timed-out messages and time out too. The binary client's `UploadWindow` sets its
  * limit in the same way.
  *
@@ -16,17 +16,27 @@ const MAX_GROWTH = 8;
  */
 export class FlowControl {
   readonly #clock: Clock;
-  readonly #allowedMs: number;
   /** By context: the frame's end in the stream, the bytes up to it that were unread, and the time of its write. */
   readonly #frames: Map<string, readonly [end: number, bytesAhead: number, startMs: number]> = new Map();
   #written = 0;
   #read = 0;
   #limit = INITIAL_BYTES;
+  #connectStartMs = 0;
+  #allowedMs = 0;
 
-  /** @param allowedMs how long a reply should take on a full link */
-  constructor(clock: Clock, allowedMs: number) {
+  constructor(clock: Clock) {
     this.#clock = clock;
-    this.#allowedMs = allowedMs;
+  }
+
+  onConnecting(): void {
+    this.#connectStartMs = this.#clock.monotonicNow();
+  }
+
+  /** Keeps the limit, because a narrow link often drops its connections. */
+  onConnected(sendTimeoutMs: number): void {
+    this.#frames.clear();
+    this.#read = this.#written;
+    this.#allowedMs = allowedReplyMs(this.#clock.monotonicNow() - this.#connectStartMs, sendTimeoutMs);
   }
 
   get isFull(): boolean {

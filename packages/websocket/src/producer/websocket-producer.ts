@@ -49,8 +49,6 @@ import { textSizeBytes } from "./text-size.ts";
 const HEARTBEAT = "heartbeat";
 /** The context of a heartbeat that follows the written messages while others are held. */
 const FLOW = "flow";
-/** A message should wait in the link's buffers for at most a sixth of its send timeout. */
-const QUEUES_PER_TIMEOUT = 6;
 const MAX_SEEN_FIELDS = 30;
 const NO_KEY_GROUPS = "keyGroups needs the Pulsewire gateway, with a definition in allowTopics that has keyGroups too";
 
@@ -80,9 +78,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   readonly #window: SendWindow;
   /** The known message fields, and the unknown ones that have been reported. */
   readonly #seenFields: Set<string> = new Set(MESSAGE_FIELDS);
-  /** Replaced for each connection. */
-  #flow!: FlowControl;
-  #connectStartMs = 0;
+  readonly #flow: FlowControl;
   #nextContext = 1;
   /** Undefined if the service chooses the initial sequence id. */
   #nextSequenceId: bigint | undefined;
@@ -110,6 +106,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
     this.#emitter = new TypedEmitter(environment.options.logger);
     if (options.initialSequenceId !== undefined) this.#nextSequenceId = options.initialSequenceId + 1n;
     if (options.topic.isPartition) this.#hasPartitions = false;
+    this.#flow = new FlowControl(environment.clock);
     this.#window = new SendWindow(
       options,
       {
@@ -207,7 +204,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   }
 
   async path(): Promise<string> {
-    this.#connectStartMs = this.#environment.clock.monotonicNow();
+    this.#flow.onConnecting();
     const ids = [...this.#window.pending.values()].flatMap(({ sequenceId }) => sequenceId ?? []);
     const [first] = ids;
     // Rewinds so that resent messages keep their sequence ids. That is unsafe with partitions, or if a rejected
@@ -228,10 +225,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   onReady(): void {
     const { pending, held } = this.#window;
-    const { clock } = this.#environment;
-    const queueMs = this.#options.sendTimeoutMs / QUEUES_PER_TIMEOUT || Number.POSITIVE_INFINITY;
-    // The time to connect stands for the round trip, which may be longer than the queue.
-    this.#flow = new FlowControl(clock, clock.monotonicNow() - this.#connectStartMs + queueMs);
+    this.#flow.onConnected(this.#options.sendTimeoutMs);
     held.drain();
     for (const message of pending.values()) {
       // Numbered now, because an id of the previous session would mislead the next one if the message is still held.
@@ -243,7 +237,8 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   onText(text: string): void {
     const receipt = parseReceipt(text);
-    if (receipt.context === HEARTBEAT) return;
+    const { context = "" } = receipt;
+    if (context === HEARTBEAT) return;
     if (receipt.kind === "error" && receipt.message.includes("AlreadyClosedException")) {
       // The service's own producer is closed, so every publish on this session would fail.
       this.session.reconnect(new NotConnectedError(receipt.message, this.errorContext));
@@ -254,16 +249,17 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
       this.session.reconnect(new NotConnectedError("resending with unused sequence ids", this.errorContext));
       return;
     }
-    const { context = "" } = receipt;
-    this.#flow.onReply(context, context !== FLOW && this.#window.pending.get(context)?.isCancelled !== false);
     const message = this.#window.take(context);
+    this.#flow.onReply(context, context !== FLOW && (message?.isCancelled ?? true));
     this.#transmit();
     if (context === FLOW) return;
     if (message === undefined) {
       // With a context, it is late: its message timed out or was aborted. Without one, its message will time out,
       // because receipts cannot be matched by order.
-      const level = context ? "debug" : "warn";
-      this.#environment.options.logger[level]("receipt for an unknown message", { ...this.errorContext, text });
+      this.#environment.options.logger[context ? "debug" : "warn"]("receipt for an unknown message", {
+        ...this.errorContext,
+        text,
+      });
       return;
     }
     if (receipt.kind === "error") this.#refuse(message, receipt);
@@ -274,9 +270,9 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
     if (error.closeCode !== 1009) return;
     // Resending an oversized message would close every session. The service does not identify it, so fail the largest.
     const pending = [...this.#window.pending.values()];
-    const [first, ...others] = pending.filter(({ context }) => this.#flow.awaitsReply(context));
-    if (first === undefined) return;
-    const longest = others.reduce((most, each) => (each.text.length > most.text.length ? each : most), first);
+    const written = pending.filter(({ context }) => this.#flow.awaitsReply(context));
+    const [longest] = written.sort((a, b) => b.text.length - a.text.length);
+    if (longest === undefined) return;
     // The service has not read the later ones, so their ids are unused.
     for (const each of pending) if (Number(each.context) > Number(longest.context)) each.sequenceId = undefined;
     this.#window.take(longest.context);

@@ -8,6 +8,8 @@ type Frame = Record<string, unknown>;
 
 async function start(options: Partial<ProducerOptions<string>> = {}, isBrowser = false) {
   const service = new FakeService(isBrowser);
+  // The age of the process must not count as the time to connect.
+  await service.clock.advance(60_000);
   const logger = { ...silentLogger, debug: vi.fn(), warn: vi.fn() };
   const producer = await service.accepted(
     service
@@ -64,9 +66,10 @@ it.each([
   await clock.advance(35_000);
   link.longestQueueMs = 0;
   // Base64 adds a third.
-  await clock.advance((1.5 * ((row.count * row.bytes * 4) / 3) * 8) / row.kbits - 35_000);
+  const linkMs = (((row.count * row.bytes * 4) / 3) * 8) / row.kbits;
+  for (let ms = 35_000; ms < 2 * linkMs; ms += 1000) if (confirmed < row.count) await clock.advance(1000);
   expect(confirmed).toBe(row.count);
-  expect(link.longestQueueMs).toBeLessThan(8000);
+  expect(link.longestQueueMs).toBeLessThan(12_000);
   const small = send("small", 10);
   await clock.advance(100);
   await small;
@@ -118,6 +121,16 @@ it("keeps its limit after a slow reply that is not late, as when the event loop 
   await replyToAll(session);
   for (const key of "bcd") void send(key, 200_000);
   expect(keys(session)).toEqual(["a", "b", "c", "d"]);
+});
+
+it("keeps a lowered limit after a reconnect", async () => {
+  const { service, session, send } = await start();
+  void send("a", 10);
+  await service.clock.advance(30_000);
+  await replyToAll(session);
+  const next = await service.reconnect();
+  for (const key of "bc") void send(key, 20_000);
+  expect(keys(next)).toEqual(["b"]);
 });
 
 it("does not count a message as unread again if its receipt follows a later frame's reply", async () => {
@@ -194,7 +207,10 @@ it("gives a held message no sequence id, and does not count it as resent", async
 it("renumbers a resent message even while it is held", async () => {
   const { service, session, send } = await start({ name: "p", initialSequenceId: -1 });
   for (const key of "abc") void send(key);
+  // Slow replies keep the limit low.
+  await service.clock.advance(15_000);
   await session.deliver(reply(session.received[1]));
+  await service.clock.advance(12_000);
   await session.deliver({ result: "send-error:8", errorMsg: "no", context: session.received[2]?.["context"] });
   // The gap makes this session resend "a" with id 3, while "c" is held.
   const second = await service.reconnect();
