@@ -20,7 +20,7 @@ const HAS_OTHER_FLAGS =
 const OTHER_TOOLS_FLAGS = Object.values({
   "pulsewire add": "--dev --save-dev --package-manager --replace-pulsar-client",
   "npm start": "--pulsar",
-  node: "--conditions --disable-warning --env-file --import",
+  node: "--conditions --disable-warning --env-file --import --network-family-autoselection-attempt-timeout",
   v8: "--expose-gc --no-expose-gc --max-old-space-size --max-old-space-size-percentage --max-semi-space-size",
   "pulsar-admin": "--all-version --enable --global",
   curl: "--http2 --noproxy",
