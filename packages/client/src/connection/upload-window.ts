@@ -4,7 +4,7 @@ import { allowedReplyMs, type Clock } from "@pulsewire/protocol/internal";
 const INITIAL_BYTES = 16 * 1024;
 /** Per round trip. A traffic shaper passes a first burst at full speed, so one sample can be far too fast. */
 const MAX_GROWTH = 8;
-/** Many probes keep a distant link busy, and the count of unread bytes exact. */
+/** Many probes keep a distant link busy, and the count of unread bytes accurate. */
 const PROBES_PER_WINDOW = 16;
 
 /**

@@ -1,6 +1,6 @@
 import { allowedReplyMs, type Clock } from "@pulsewire/protocol/internal";
 
-/** An ordinary burst is never held back. */
+/** Large enough that a fast link rarely waits before it has been measured. */
 const INITIAL_BYTES = 1024 * 1024;
 /** Two seconds of a link with 64 kbit/s. */
 const MIN_BYTES = 16 * 1024;
