@@ -2,7 +2,7 @@ import net, { type OnReadOpts, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { schedule } from "../simulation/virtual-time.ts";
 
-/** What the kernel accepts from each socket, and the process can then no longer take back. */
+/** The size of each socket's send buffer in the kernel. */
 const KERNEL_BYTES = 512 * 1024;
 const LATENCY_MS = 20;
 const TURN_MS = 50;
@@ -100,7 +100,7 @@ export class Link {
     this.#down = new Wire(downKbit);
   }
 
-  /** What the near sockets hold in the process. */
+  /** The bytes in the client sockets' write queues, without the kernel's buffers. */
   get queuedBytes(): number {
     return this.#sockets.reduce((sum, socket) => sum + (socket.destroyed ? 0 : socket.writableLength), 0);
   }

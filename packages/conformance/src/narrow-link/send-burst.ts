@@ -24,7 +24,7 @@ export interface BurstResult {
   readonly failedSends: number;
   readonly lostConnections: number;
   readonly seconds: number;
-  /** The most that the sender's sockets held, beside the kernel's buffers. */
+  /** The peak size of the sender's write queues, without the kernel's buffers. */
   readonly mostQueuedBytes: number;
   /** The time for a small send after the burst, if it succeeded. */
   readonly smallSendSeconds?: number;

@@ -1,8 +1,6 @@
-import { execFile } from "node:child_process";
-import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { beforeAll, expect, it } from "vitest";
 import type { Costs, Row } from "../../src/costs/count-commands.ts";
+import { runRows } from "./run-rows.ts";
 
 // Each row has the commands of the first 135 seconds, of the next hour, and of the close. CONNECT counts connections:
 // one for the topics, and one for lookups. Each gets 120 PINGs an hour, but the second closes once lookups have ended.
@@ -289,14 +287,11 @@ const TABLE = {
   ],
 } satisfies Partial<Record<Row, Costs>>;
 
-const program = fileURLToPath(new URL("../../src/costs/count-commands.ts", import.meta.url));
+const program = new URL("../../src/costs/count-commands.ts", import.meta.url);
 let counted: ReadonlyMap<string, Costs>;
 
 beforeAll(async () => {
-  const args = ["--no-warnings", "--import=tsx", program, ...Object.keys(TABLE)];
-  const { stdout } = await promisify(execFile)(process.execPath, args);
-  const lines = stdout.trim().split("\n");
-  counted = new Map(lines.map((line) => JSON.parse(line)));
+  counted = await runRows(program, Object.keys(TABLE));
 }, 300_000);
 
 it.for(Object.entries(TABLE))("sends only the listed commands: %s", ([row, costs]) => {

@@ -1,8 +1,6 @@
-import { execFile } from "node:child_process";
-import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { beforeAll, expect, it } from "vitest";
 import type { Burst, BurstResult } from "../../src/narrow-link/send-burst.ts";
+import { runRows } from "./run-rows.ts";
 
 // Each row has the seconds that the link needs for one copy of the burst, and the multiple of that which is allowed.
 const TABLE = {
@@ -26,14 +24,11 @@ const TABLE = {
   "broker to a worker; 1 of 2500 KB; 256 kbit/s": [78, 1.1],
 } satisfies Partial<Record<Burst, [linkSeconds: number, multiple: number]>>;
 
-const program = fileURLToPath(new URL("../../src/narrow-link/send-burst.ts", import.meta.url));
+const program = new URL("../../src/narrow-link/send-burst.ts", import.meta.url);
 let results: ReadonlyMap<string, BurstResult>;
 
 beforeAll(async () => {
-  const args = ["--no-warnings", "--import=tsx", program, ...Object.keys(TABLE)];
-  const { stdout } = await promisify(execFile)(process.execPath, args);
-  const lines = stdout.trim().split("\n");
-  results = new Map(lines.map((line) => JSON.parse(line)));
+  results = await runRows(program, Object.keys(TABLE));
 }, 300_000);
 
 it.for(Object.entries(TABLE))(

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { PulsarError } from "@pulsewire/client";
 import { isTransient } from "@pulsewire/client/internal";
-import { resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
+import { resolvesWithin, systemClock, untilAborted } from "@pulsewire/protocol/internal";
 import { serverLogger } from "../logger.ts";
 import type { ResolvedServerOptions } from "./server-options.ts";
 
@@ -52,18 +52,16 @@ export function holdPrefetch(
   stopping: AbortSignal,
 ): void {
   if (stopping.aborted) return;
-  const cancel = (): void => {
-    systemClock.clearTimeout(timer);
-    stopping.removeEventListener("abort", cancel);
+  const hold = (awaitsOthers: boolean): void => {
+    for (const consumer of consumers) consumer.setAwaitsOthers(awaitsOthers);
   };
-  const release = (): void => {
-    cancel();
-    for (const consumer of consumers) consumer.setAwaitsOthers(false);
-  };
-  const timer = systemClock.setTimeout(release, FOREGROUND_MS);
-  stopping.addEventListener("abort", cancel);
-  for (const consumer of consumers) consumer.setAwaitsOthers(true);
-  void attempted.then(release);
+  hold(true);
+  const ended = untilAborted(stopping, () => attempted);
+  // After a stop, the consumers are closing and stay paused.
+  resolvesWithin(ended, FOREGROUND_MS, systemClock).then(
+    () => hold(false),
+    () => {},
+  );
 }
 
 /** Repeats a step until it succeeds, or fails with an error that is not retried. */
