@@ -350,6 +350,10 @@ importers:
       tsx:
         specifier: 4.23.15
         version: 4.23.15
+    devDependencies:
+      '@pulsewire/bench-client':
+        specifier: workspace:*
+        version: link:../client
 
   bench/client:
     dependencies:
@@ -576,6 +580,9 @@ importers:
       '@node-rs/crc32':
         specifier: 1.10.8
         version: 1.10.8
+      '@pulsewire/bench-client':
+        specifier: workspace:*
+        version: link:../client
       fflate:
         specifier: 0.8.3
         version: 0.8.3

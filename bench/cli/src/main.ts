@@ -3,8 +3,9 @@ import { once } from "node:events";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { parseArgs } from "node:util";
+import { median, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import { EmbeddedBroker } from "@pulsewire/broker";
-import { BIN, median, timeMs } from "./timing.ts";
+import { BIN, timeMs } from "./timing.ts";
 
 // On Linux, maxRSS starts at the size of the parent process, which holds the broker's messages.
 const REPORT_MEMORY = `data:text/javascript,import { readFileSync } from "node:fs";
@@ -21,7 +22,7 @@ for (let round = 0; round < ROUNDS; round++) {
 }
 const [bareMs, helpMs] = [median(bare), median(help)];
 console.log(
-  `Node starts in ${bareMs.toFixed(0)} ms, and --help takes ${helpMs.toFixed(0)} ms: ${(helpMs / bareMs).toFixed(1)} times as long.\n`,
+  `Node starts in ${bareMs.toFixed(0)} ms, and --help takes ${helpMs.toFixed(0)} ms: ${withSpread(ratiosOf(help, bare), 1)} times as long.\n`,
 );
 
 console.log("| lines | produce, peak RSS MB | read | consume |\n| ---: | ---: | ---: | ---: |");

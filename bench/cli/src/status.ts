@@ -3,9 +3,10 @@ import { execFile } from "node:child_process";
 import { parseArgs, promisify } from "node:util";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { startStandalone } from "@pulsewire/apache-pulsar";
+import { median } from "@pulsewire/bench-client/results";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, Schema } from "@pulsewire/client";
-import { BIN, median, timeMs } from "./timing.ts";
+import { BIN, timeMs } from "./timing.ts";
 
 const ROUNDS = 5;
 const GOAL_MS = 5000;

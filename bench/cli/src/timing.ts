@@ -15,7 +15,3 @@ export async function timeMs(args: readonly string[]): Promise<number> {
   if (code !== 0) throw new Error(`node ${args.join(" ")} exited with ${code}`);
   return performance.now() - startedMs;
 }
-
-export function median(samples: readonly number[]): number {
-  return samples.toSorted((a, b) => a - b)[samples.length >> 1] ?? 0;
-}

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { median, publishResults, withSpread } from "./results.ts";
+import { publishResults, ratiosOf, withSpread } from "./results.ts";
 
 const { values: flags } = parseArgs({
   options: { rounds: { type: "string", default: "201" }, write: { type: "boolean" } },
@@ -42,8 +42,8 @@ try {
     for (let round = 0; round < Number(flags.rounds); round++) {
       for (const { run, times } of round % 2 === 0 ? [ours, theirs] : [theirs, ours]) times.push(run());
     }
-    const ratios = ours.times.map((ms, round) => ms / (theirs.times[round] ?? Number.NaN));
-    const cells = [format.name, withSpread(ours.times, 0), withSpread(theirs.times, 0), median(ratios).toFixed(2)];
+    const ratios = ratiosOf(ours.times, theirs.times);
+    const cells = [format.name, withSpread(ours.times, 0), withSpread(theirs.times, 0), withSpread(ratios, 2)];
     rows.push(`| ${cells.join(" | ")} |`);
   }
 } finally {

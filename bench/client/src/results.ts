@@ -14,6 +14,12 @@ export function withSpread(values: readonly number[], digits: number): string {
   return `${middle} (${low}–${high})`;
 }
 
+/** Divides each round's figure by the other side's figure of the same round, which cancels slow changes of the machine. */
+export function ratiosOf(ours: readonly number[], theirs: readonly number[]): number[] {
+  if (ours.length !== theirs.length) throw new Error(`cannot compare ${ours.length} rounds with ${theirs.length}`);
+  return ours.map((value, round) => value / (theirs[round] ?? Number.NaN));
+}
+
 /** Prints results with their command and machine. With `write`, they also replace the README's marked section. */
 export async function publishResults(readme: URL, section: string, markdown: string, write = false): Promise<void> {
   // Where the results go does not affect them.

@@ -1,6 +1,6 @@
 import type { Case } from "./cases.ts";
 import type { Outcome } from "./job.ts";
-import { median, withSpread } from "./results.ts";
+import { median, ratiosOf, withSpread } from "./results.ts";
 import { type Measurement, type Outcomes, rateOf } from "./rounds.ts";
 
 type Results = readonly (readonly [Case, Measurement])[];
@@ -55,8 +55,7 @@ function ratioCells(peers: readonly string[], outcomes: Outcomes): string[] {
 /** Divides Pulsewire's rate by the peer's, round by round. */
 function ratiosTo(peer: string, outcomes: Outcomes): number[] {
   const ratesOf = (client: string): number[] => outcomes.get(client)?.map(rateOf) ?? [];
-  const ours = ratesOf("pulsewire");
-  return ratesOf(peer).map((rate, round) => (ours[round] ?? 0) / rate);
+  return ratiosOf(ratesOf("pulsewire"), ratesOf(peer));
 }
 
 const COSTS: readonly (readonly [heading: string, figure: (outcome: Outcome) => number])[] = [

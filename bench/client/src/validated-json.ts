@@ -6,7 +6,7 @@ import { applyDefinition } from "@pulsewire/client/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { z } from "zod";
 import { ORDER_DEFINITION } from "./formats.ts";
-import { median, publishResults } from "./results.ts";
+import { median, publishResults, ratiosOf, withSpread } from "./results.ts";
 import { createSamples } from "./samples.ts";
 
 interface Codec {
@@ -75,10 +75,9 @@ function compare<T>(ours: (input: T) => unknown, byHand: (input: T) => unknown, 
     oursUs: microseconds(ours, inputs),
     byHandUs: microseconds(byHand, inputs),
   })).slice(WARM_UP_ROUNDS);
-  return [
-    median(rounds.map(({ byHandUs }) => byHandUs)).toFixed(1),
-    median(rounds.map(({ oursUs, byHandUs }) => oursUs / byHandUs)).toFixed(2),
-  ];
+  const oursUs = rounds.map((round) => round.oursUs);
+  const byHandUs = rounds.map((round) => round.byHandUs);
+  return [median(byHandUs).toFixed(1), withSpread(ratiosOf(oursUs, byHandUs), 2)];
 }
 
 function row(name: string, form: string, ours: Codec, byHand: Codec, values: readonly unknown[]): string {

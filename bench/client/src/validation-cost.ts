@@ -8,7 +8,7 @@ import type { StandardValidator } from "@pulsewire/protocol/internal";
 import { scope } from "arktype";
 import * as v from "valibot";
 import { z } from "zod";
-import { median, publishResults } from "./results.ts";
+import { publishResults, ratiosOf, withSpread } from "./results.ts";
 
 const { values: flags } = parseArgs({
   options: { rounds: { type: "string", default: "15" }, baseline: { type: "string" }, write: { type: "boolean" } },
@@ -104,8 +104,12 @@ for (const [name, kind, json, isValid] of VALUES) {
     const other = earlier ? withSchema(earlier, validator) : alone(validator);
     for (const check of [ours, other]) strictEqual(check(data), isValid);
     const length = WARM_UP_ROUNDS + Number(flags.rounds);
-    const rounds = Array.from({ length }, () => milliseconds(ours, data) / milliseconds(other, data));
-    return median(rounds.slice(WARM_UP_ROUNDS)).toFixed(2);
+    const rounds = Array.from({ length }, () => ({
+      oursMs: milliseconds(ours, data),
+      otherMs: milliseconds(other, data),
+    }));
+    const of = (side: "oursMs" | "otherMs"): number[] => rounds.slice(WARM_UP_ROUNDS).map((round) => round[side]);
+    return withSpread(ratiosOf(of("oursMs"), of("otherMs")), 2);
   });
   rows.push(`| ${name} | ${ratios.join(" | ")} |`);
 }

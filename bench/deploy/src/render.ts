@@ -1,4 +1,4 @@
-import { withSpread } from "@pulsewire/bench-client/results";
+import { ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import type { Audit } from "./fleet/audit.ts";
 import type { Outcome } from "./fleet/deploy.ts";
 import type { Call, Phase } from "./fleet/load.ts";
@@ -17,7 +17,7 @@ export function render(rounds: readonly Outcome[]): string {
       rounds.map(({ calls }) => p99(calls.filter(({ kind, phase }) => kinds.includes(kind) && phases.includes(phase))));
     const steady = during("before", "after");
     const deploy = during("starting", "stopping");
-    const ratios = deploy.map((latencyMs, round) => latencyMs / (steady[round] ?? Number.NaN));
+    const ratios = ratiosOf(deploy, steady);
     const parts = [during("starting"), during("stopping")].map((values) => withSpread(values, 0));
     return `| ${[name, withSpread(steady, 0), withSpread(deploy, 0), withSpread(ratios, 2), ...parts].join(" | ")} |`;
   });

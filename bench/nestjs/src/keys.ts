@@ -1,6 +1,6 @@
 // Measures what it costs the proxy to keep keys in separate batches.
 import { startBroker } from "@pulsewire/bench-client/broker";
-import { publishResults, withSpread } from "@pulsewire/bench-client/results";
+import { publishResults, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import { PulsarClientProxy, PulsarRecord } from "@pulsewire/nestjs";
 import { lastValueFrom } from "rxjs";
 import { orderOf } from "./transports.ts";
@@ -40,17 +40,20 @@ const rows = Object.entries(PRODUCERS).map(([name, [separate, mixed]]) => ({
   name,
   separate: new PulsarClientProxy({ client, producer: separate }),
   mixed: new PulsarClientProxy({ client, producer: mixed }),
-  cells: KEY_COUNTS.map((keys) => ({ keys, ratios: [] as number[] })),
+  cells: KEY_COUNTS.map((keys) => ({ keys, rates: [] as number[], mixedRates: [] as number[] })),
 }));
 try {
   for (let round = 1 - WARM_UP_ROUNDS; round <= ROUNDS; round++) {
     for (const { name, separate, mixed, cells } of rows) {
-      for (const { keys, ratios } of cells) {
+      for (const { keys, rates, mixedRates } of cells) {
         const rate = await measure(separate, keys);
-        const ratio = rate / (await measure(mixed, keys));
-        if (round > 0) ratios.push(ratio);
+        const mixedRate = await measure(mixed, keys);
+        if (round > 0) {
+          rates.push(rate);
+          mixedRates.push(mixedRate);
+        }
         console.error(
-          `round ${round}, ${name}, ${keys} keys: ${rate.toFixed(1)} k events/s, ratio ${ratio.toFixed(2)}`,
+          `round ${round}, ${name}, ${keys} keys: ${rate.toFixed(1)} k events/s, ${mixedRate.toFixed(1)} mixed`,
         );
       }
     }
@@ -58,7 +61,10 @@ try {
   const table = [
     "| `producer` | No key | 4 keys in turn | 10,000 keys in turn |",
     "| --- | ---: | ---: | ---: |",
-    ...rows.map(({ name, cells }) => `| ${name} | ${cells.map(({ ratios }) => withSpread(ratios, 2)).join(" | ")} |`),
+    ...rows.map(
+      ({ name, cells }) =>
+        `| ${name} | ${cells.map(({ rates, mixedRates }) => withSpread(ratiosOf(rates, mixedRates), 2)).join(" | ")} |`,
+    ),
   ];
   await publishResults(
     new URL("../README.md", import.meta.url),

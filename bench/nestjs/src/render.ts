@@ -1,4 +1,4 @@
-import { median, withSpread } from "@pulsewire/bench-client/results";
+import { median, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import type { Case, Outcome } from "./measure.ts";
 import { NAMES, type Transport } from "./transports.ts";
 
@@ -16,9 +16,13 @@ export function render(
     return `| ${NAMES[transport]} | ${cells.join(" | ")} |`;
   });
   const ratio = (title: string, what: Case, figure: "perSecond" | "p50Ms", ...pair: readonly Transport[]): string[] => {
-    const [ours = [], theirs = []] = pair.map((transport) => outcomes.get(what)?.get(transport));
-    const ratios = theirs.map((outcome, round) => (ours[round]?.[figure] ?? 0) / outcome[figure]);
-    return ours.length === 0 || ratios.length === 0 ? [] : ["", `${title}: ${withSpread(ratios, 2)}.`];
+    const [ours = [], theirs = []] = pair.map((transport) =>
+      outcomes
+        .get(what)
+        ?.get(transport)
+        ?.map((outcome) => outcome[figure]),
+    );
+    return ours.length === 0 || theirs.length === 0 ? [] : ["", `${title}: ${withSpread(ratiosOf(ours, theirs), 2)}.`];
   };
   return [
     "| Transport | k events/s | Sequential requests: p50, p99 ms | k concurrent requests/s | p50, p99 ms |",

@@ -2,7 +2,7 @@
 import type { ChildProcess } from "node:child_process";
 import { startBroker } from "@pulsewire/bench-client/broker";
 import { cpuSecondsOf } from "@pulsewire/bench-client/measured";
-import { publishResults, withSpread } from "@pulsewire/bench-client/results";
+import { publishResults, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import { PulsarClient } from "@pulsewire/client";
 import { end, nextMessage, startProcess, startService } from "./processes.ts";
 import type { ReplicaRound } from "./replica-process.ts";
@@ -62,14 +62,13 @@ async function rowsOf(count: number): Promise<string[]> {
         console.error(`${count} replicas, round ${round}, ${name}: ${outcome.perSecond.toFixed(0)} requests/s`);
       }
     }
+    const ratesOf = (outcomes: readonly Outcome[]): number[] => outcomes.map(({ perSecond }) => perSecond);
     return layouts.map(({ name, outcomes }) => {
-      const cell = (read: (outcome: Outcome, round: number) => number, digits: number): string =>
+      const cell = (read: (outcome: Outcome) => number, digits: number): string =>
         withSpread(outcomes.map(read), digits);
       const cells = [
         cell(({ perSecond }) => perSecond / 1000, 1),
-        name === "shared"
-          ? cell(({ perSecond }, round) => perSecond / (layouts[0]?.outcomes[round]?.perSecond ?? 1), 2)
-          : "1",
+        name === "shared" ? withSpread(ratiosOf(ratesOf(outcomes), ratesOf(layouts[0]?.outcomes ?? [])), 2) : "1",
         cell(({ p50Ms }) => p50Ms, 0),
         cell(({ replicaCpu }) => replicaCpu, 0),
         cell(({ brokerCpu }) => brokerCpu, 0),

@@ -1,3 +1,4 @@
+import { ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import {
   crc32c,
   decodeCommand,
@@ -9,7 +10,7 @@ import {
   type FrameView,
   readPayloadPart,
 } from "@pulsewire/protocol";
-import { type Measurement, measure, measureInterleaved, sink } from "./measure.ts";
+import { type InterleavedMeasurement, type Measurement, measure, measureInterleaved, sink } from "./measure.ts";
 import { noise } from "./socket-bytes.ts";
 import { renderTable } from "./table.ts";
 
@@ -81,11 +82,11 @@ export function benchFrames(): string {
     { name: "reused chunks, 1 MiB: one copy", work: largeWork, run: decoding(large, large.length, true) },
     { name: "reused chunks, 64 KiB: every frame split", work: largeWork, run: decoding(large, 65_536, true) },
     { name: "reused chunks, 16 KiB", work: largeWork, run: decoding(large, 16_384, true) },
-  ]) as [Measurement, ...Measurement[]];
+  ]) as [InterleavedMeasurement, ...InterleavedMeasurement[]];
   const ratios = new Map(
-    decoded.map(({ name, nanosPerOperation }) => [
+    decoded.map(({ name, secondsByRound }) => [
       name,
-      `${(nanosPerOperation / crc.nanosPerOperation).toFixed(2)} x CRC32-C`,
+      `${withSpread(ratiosOf(secondsByRound, crc.secondsByRound), 2)} x CRC32-C`,
     ]),
   );
   return [

@@ -1,3 +1,5 @@
+import { median } from "@pulsewire/bench-client/results";
+
 /** The work done by one call. */
 export interface Work {
   /** Operations per call: messages, frames, commands. */
@@ -12,6 +14,10 @@ export interface Measurement {
   readonly nanosPerOperation: number;
   /** Undefined if `Work.bytes` was omitted. */
   readonly megabytesPerSecond: number | undefined;
+}
+
+export interface InterleavedMeasurement extends Measurement {
+  readonly secondsByRound: readonly number[];
 }
 
 export interface Effort {
@@ -45,15 +51,15 @@ export function measure(name: string, work: Work, run: () => unknown, effort: Ef
 export function measureInterleaved(
   cases: readonly Case[],
   effort: Effort = { rounds: 31, roundMs: 60 },
-): Measurement[] {
+): InterleavedMeasurement[] {
   const running = cases.map((each) => ({ ...each, calls: callsPerRound(each.run, effort), seconds: [] as number[] }));
   for (let round = 0; round < effort.rounds; round++) {
     for (const { run, calls, seconds } of running) seconds.push(secondsOf(run, calls) / calls);
   }
-  return running.map(({ name, work, seconds }) => {
-    seconds.sort((a, b) => a - b);
-    return measurementOf(name, work, seconds[seconds.length >> 1] ?? Number.NaN);
-  });
+  return running.map(({ name, work, seconds }) => ({
+    ...measurementOf(name, work, median(seconds)),
+    secondsByRound: seconds,
+  }));
 }
 
 function callsPerRound(run: () => unknown, { roundMs }: Effort): number {

@@ -1,5 +1,5 @@
 // The rows that measure what a protection costs when nothing fails.
-import { median, withSpread } from "@pulsewire/bench-client/results";
+import { median, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import { createJobs, sendSteadily } from "./jobs.ts";
 import type { Server } from "./servers.ts";
 import type { Protections } from "./side.ts";
@@ -45,7 +45,6 @@ export function asRatio(measure: (trial: Trial) => Promise<number>, unit: string
       for (const values of round % 2 === 0 ? [on, off] : [off, on])
         values.push(await run(values === on ? protections : {}));
     }
-    const ratios = on.map((value, round) => value / (off[round] ?? Number.NaN));
-    return `${withSpread(ratios, 2)}; ${median(off).toFixed(2)} ${unit} without`;
+    return `${withSpread(ratiosOf(on, off), 2)}; ${median(off).toFixed(2)} ${unit} without`;
   };
 }

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { parseList, parsePositive } from "../argument-values.ts";
-import { median, publishResults } from "../results.ts";
+import { median, publishResults, ratiosOf, withSpread } from "../results.ts";
 import { runCommand } from "../run-command.ts";
 import type { Cost } from "./step.ts";
 import { SCENARIOS, TABLES } from "./tables.ts";
@@ -50,14 +50,17 @@ const lines = [
   "| --- | ---: | ---: | ---: | ---: | ---: |",
 ];
 for (const name of parseList(values.cases, Object.keys(table), "case")) {
+  const runs = (SCENARIOS[name]?.sizes ?? []).map((size) => ({ size, costs: [] as Cost[] }));
+  for (let round = 0; round < rounds; round++) {
+    for (const { size, costs } of runs) costs.push(await measure(name, size));
+  }
   let smaller: readonly Cost[] | undefined;
-  for (const size of SCENARIOS[name]?.sizes ?? []) {
-    const costs: Cost[] = [];
-    while (costs.length < rounds) costs.push(await measure(name, size));
-    const of = (figure: keyof Cost, all: readonly Cost[]): number => median(all.map((cost) => cost[figure]));
-    const growth = (figure: keyof Cost, base: readonly Cost[]): number => of(figure, costs) / of(figure, base);
+  for (const { size, costs } of runs) {
+    const of = (figure: keyof Cost, all: readonly Cost[]): number[] => all.map((cost) => cost[figure]);
+    const growth = (figure: keyof Cost, base: readonly Cost[]): string =>
+      withSpread(ratiosOf(of(figure, costs), of(figure, base)), 1);
     const cell = (figure: keyof Cost, digits: number, base?: readonly Cost[]): string =>
-      of(figure, costs).toFixed(digits) + (base === undefined ? "" : ` (×${growth(figure, base).toFixed(1)})`);
+      median(of(figure, costs)).toFixed(digits) + (base === undefined ? "" : `, ×${growth(figure, base)}`);
     const cells = [cell("seconds", 2, smaller), cell("cpuSeconds", 2, smaller), cell("addedMb", 0, smaller)];
     const row = `| ${[name, size.toLocaleString("en"), ...cells, cell("longestBlockMs", 0)].join(" | ")} |`;
     console.error(row);

@@ -5,7 +5,7 @@ import nodeModule from "node:module";
 import { parseArgs, promisify } from "node:util";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient, Schema } from "@pulsewire/client";
-import { median, publishResults, withSpread } from "../results.ts";
+import { median, publishResults, ratiosOf, withSpread } from "../results.ts";
 import type { Cost, Step } from "./step.ts";
 
 const { values: flags } = parseArgs({
@@ -65,11 +65,10 @@ const rows = [
 for (const { name, listener, worker } of settings) {
   const pair = (figure: keyof Cost, digits: number): string =>
     [listener, worker].map((side) => median(side.map((cost) => cost[figure])).toFixed(digits)).join("/");
-  const ratio = (figure: keyof Cost): string =>
-    withSpread(
-      worker.map((cost, round) => cost[figure] / (listener[round]?.[figure] ?? Number.NaN)),
-      2,
-    );
+  const ratio = (figure: keyof Cost): string => {
+    const of = (side: readonly Cost[]): number[] => side.map((cost) => cost[figure]);
+    return withSpread(ratiosOf(of(worker), of(listener)), 2);
+  };
   const cells = [name, pair("cpuUs", 2), ratio("cpuUs"), pair("rssMb", 0), ratio("rssMb"), pair("youngMb", 0)];
   rows.push(`| ${cells.join(" | ")} |`);
 }

@@ -2,6 +2,7 @@
 import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { parsePositive } from "@pulsewire/bench-client/argument-values";
+import { median, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
 import { ask, type Child, end, start } from "../child.ts";
@@ -73,10 +74,6 @@ async function measure(way: Way, users: number): Promise<Cost> {
   return { ...cost, reads: reads / missed, resumeSeconds };
 }
 
-function median(numbers: readonly number[]): number {
-  return numbers.toSorted((a, b) => a - b)[numbers.length >> 1] ?? 0;
-}
-
 console.log(
   "| Users | CPU µs per change | Rooms | Ratio | KiB per user | Rooms | Ratio | Resumed in, s | Messages read per missed one |",
 );
@@ -84,11 +81,12 @@ console.log(`|${" ---: |".repeat(9)}`);
 for (const users of values.users.split(",").map((text) => parsePositive("users", text))) {
   const results: (readonly [Cost, Cost])[] = [];
   while (results.length < rounds) results.push([await measure("channels", users), await measure("rooms", users)]);
-  const of = (side: 0 | 1, name: keyof Cost): string => median(results.map((round) => round[side][name])).toFixed(1);
-  const cells = (["microseconds", "kibibytes"] as const).flatMap((name) => {
-    const ratios = results.map(([channels, rooms]) => channels[name] / rooms[name]);
-    const range = `${Math.min(...ratios).toFixed(2)}–${Math.max(...ratios).toFixed(2)}`;
-    return [of(0, name), of(1, name), `${median(ratios).toFixed(2)} (${range})`];
-  });
-  console.log(`| ${[users, ...cells, of(0, "resumeSeconds"), of(0, "reads")].join(" | ")} |`);
+  const of = (side: 0 | 1, name: keyof Cost): number[] => results.map((round) => round[side][name]);
+  const cell = (side: 0 | 1, name: keyof Cost): string => median(of(side, name)).toFixed(1);
+  const cells = (["microseconds", "kibibytes"] as const).flatMap((name) => [
+    cell(0, name),
+    cell(1, name),
+    withSpread(ratiosOf(of(0, name), of(1, name)), 2),
+  ]);
+  console.log(`| ${[users, ...cells, cell(0, "resumeSeconds"), cell(0, "reads")].join(" | ")} |`);
 }

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { parsePositive } from "@pulsewire/bench-client/argument-values";
+import { median, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
 import { PulsarClient } from "@pulsewire/client";
 import { processSeconds } from "../process-time.ts";
 import type { Listening } from "../services.ts";
@@ -82,10 +83,6 @@ async function measure({ server: kind, open }: Side): Promise<Cost> {
   return { microseconds, kibibytes };
 }
 
-function median(numbers: readonly number[]): number {
-  return numbers.toSorted((a, b) => a - b)[numbers.length >> 1] ?? 0;
-}
-
 const results: Cost[][] = [];
 while (results.length < rounds) {
   const round: Cost[] = [];
@@ -96,10 +93,8 @@ console.log("| Server and pages | CPU µs per delivery | To socket.io | KiB per 
 console.log("| --- | ---: | ---: | ---: | ---: |");
 for (const [index, { name }] of SIDES.entries()) {
   const cells = (["microseconds", "kibibytes"] as const).flatMap((cost) => {
-    const own = results.map((round) => round[index]?.[cost] ?? 0);
-    const ratios = own.map((value, round) => value / (results[round]?.[0]?.[cost] ?? 1));
-    const range = `${Math.min(...ratios).toFixed(2)}–${Math.max(...ratios).toFixed(2)}`;
-    return [median(own).toFixed(1), index === 0 ? "–" : `${median(ratios).toFixed(2)} (${range})`];
+    const of = (side: number): number[] => results.map((round) => round[side]?.[cost] ?? Number.NaN);
+    return [median(of(index)).toFixed(1), index === 0 ? "–" : withSpread(ratiosOf(of(index), of(0)), 2)];
   });
   console.log(`| ${name} | ${cells.join(" | ")} |`);
 }
