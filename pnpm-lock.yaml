@@ -616,6 +616,9 @@ importers:
 
   bench/websocket:
     dependencies:
+      '@pulsewire/admin':
+        specifier: workspace:*
+        version: link:../../packages/admin
       '@pulsewire/bench-client':
         specifier: workspace:*
         version: link:../client

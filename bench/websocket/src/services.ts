@@ -10,6 +10,9 @@ export interface Service {
   readonly url: string;
   /** Binary protocol URL for preloading messages. */
   readonly serviceUrl: string;
+  readonly adminUrl: string;
+  /** Set if the broker is Apache Pulsar. */
+  readonly jvmPid?: number;
   /** All processes that serve the endpoint, including the broker. */
   readonly pids: readonly number[];
 }
@@ -33,15 +36,28 @@ export async function startServices(): Promise<{
   readonly close: () => Promise<void>;
 }> {
   const pulsar = await startBroker();
-  const { serviceUrl, webSocketUrl, pid } = pulsar;
+  const { serviceUrl, adminUrl, webSocketUrl, pid } = pulsar;
   if (pid === undefined) throw new Error("Apache Pulsar is not running");
   const gateway = await startProcess("gateway-process.ts", serviceUrl);
   const embedded = await startProcess("embedded-process.ts");
   return {
     services: [
-      { name: "Apache Pulsar", url: webSocketUrl, serviceUrl, pids: [pid] },
-      { name: "gateway + Apache Pulsar", url: gateway.url, serviceUrl, pids: [pid, gateway.pid] },
-      { name: "embedded broker", url: embedded.url, serviceUrl: embedded.serviceUrl, pids: [embedded.pid] },
+      { name: "Apache Pulsar", url: webSocketUrl, serviceUrl, adminUrl, jvmPid: pid, pids: [pid] },
+      {
+        name: "gateway + Apache Pulsar",
+        url: gateway.url,
+        serviceUrl,
+        adminUrl,
+        jvmPid: pid,
+        pids: [pid, gateway.pid],
+      },
+      {
+        name: "embedded broker",
+        url: embedded.url,
+        serviceUrl: embedded.serviceUrl,
+        adminUrl: embedded.url.replace("ws", "http"),
+        pids: [embedded.pid],
+      },
     ],
     close: async () => {
       await gateway.close();
@@ -54,7 +70,8 @@ export async function startServices(): Promise<{
 /** Starts a script of this directory, and waits until it listens. */
 export async function startProcess(file: string, ...args: readonly string[]): Promise<Started> {
   const program = fileURLToPath(new URL(file, import.meta.url));
-  const child = spawn(process.execPath, ["--import", "tsx", program, ...args], {
+  // V8's memory reducer slows a process down after it has waited for its turn.
+  const child = spawn(process.execPath, ["--no-memory-reducer", "--import", "tsx", program, ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
   const [listening] = (await once(child, "message")) as [Listening];

@@ -1,63 +1,54 @@
-import { setTimeout } from "node:timers/promises";
+// Compares our client with hand-written `ws` code, alternating the same workload in one process.
+import { publishResults } from "@pulsewire/bench-client/results";
+import { WarmUp } from "@pulsewire/bench-client/warm-up";
 import { parsePlan } from "../arguments.ts";
-import { fill, type Load, SIZE_BYTES } from "../load.ts";
+import { type Load, SIZE_BYTES } from "../load.ts";
 import { type Service, startServices } from "../services.ts";
+import { compare, renderRow, type Side } from "../turns.ts";
 import { startOurConsumer, startOurProducer } from "./our-client.ts";
 import { startRawConsumer, startRawProducer } from "./raw-client.ts";
 import type { Work } from "./work.ts";
 
-// Compares our client with hand-written `ws` code, alternating the same workload in one process.
-const clients = ["pulsewire", "hand-written"] as const;
-type Client = (typeof clients)[number];
+const CLIENTS = ["hand-written", "Pulsewire"] as const;
+type Client = (typeof CLIENTS)[number];
 
-/** One client's results, with one entry per round. */
-interface Rounds {
-  readonly messagesPerSecond: number[];
-  readonly secondsPerMillion: number[];
-}
-
-const WARM_UP_MS = 1000;
-const STORED = 300_000;
 const PATH = "persistent/public/default";
 const payload = Buffer.alloc(SIZE_BYTES, "x");
 
 const plan = parsePlan(process.argv.slice(2));
+const warmUp = new WarmUp(plan.warmUpSeconds);
+const lines = [
+  "| Case | Hand-written, k msg/s | Pulsewire | Ratio | CPU seconds per million |",
+  "| --- | ---: | ---: | ---: | ---: |",
+];
 const { services, close } = await startServices();
 try {
   for (const load of plan.loads) {
-    for (const service of services.filter(({ name }) => !name.startsWith("gateway"))) await compare(load, service);
+    for (const service of services.filter(({ name }) => !name.startsWith("gateway"))) {
+      const sides = CLIENTS.map((client) => sideOf(client, load, service));
+      lines.push(renderRow(`${load}, ${service.name}`, await compare(load, sides, plan, warmUp)));
+    }
   }
 } finally {
   await close();
 }
+lines.push(...warmUp.notes());
+await publishResults(new URL("../../README.md", import.meta.url), "clients", lines.join("\n"), plan.write);
 
-async function compare(load: Load, service: Service): Promise<void> {
-  const topic = `bench-clients-${load}-${Date.now()}`;
-  if (load === "consume") await fill(service, topic, STORED);
-  const results = new Map<Client, Rounds>(
-    clients.map((client) => [client, { messagesPerSecond: [], secondsPerMillion: [] }]),
-  );
-  for (let round = 1; round <= plan.rounds; round++) {
-    // Alternate the order, because the second client gets a warmer service.
-    const ordered = round % 2 === 1 ? clients : clients.toReversed();
-    for (const client of ordered) {
-      const work = await start(client, load, service, topic, `${client}-${round}`);
-      await setTimeout(WARM_UP_MS);
-      const [count, before, startMs] = [work.count, process.cpuUsage(), performance.now()];
-      await setTimeout(plan.seconds * 1000);
-      const messages = work.count - count;
-      const { user, system } = process.cpuUsage(before);
-      const rounds = results.get(client);
-      rounds?.messagesPerSecond.push((messages / (performance.now() - startMs)) * 1000);
-      rounds?.secondsPerMillion.push((user + system) / messages);
-      await work.close();
-    }
-  }
-  console.log(render(load, service, results));
+function sideOf(client: Client, load: Load, service: Service): Side {
+  return {
+    name: `${service.name}, ${client}`,
+    service,
+    pids: [process.pid],
+    start: async (topic, subscription) => {
+      const work = await start(client, load, service, topic, subscription);
+      return { count: () => work.count, close: () => work.close() };
+    },
+  };
 }
 
 function start(client: Client, load: Load, { url }: Service, topic: string, subscription: string): Promise<Work> {
-  const isOurs = client === "pulsewire";
+  const isOurs = client === "Pulsewire";
   if (load === "consume") {
     const path = `${url}/ws/v2/consumer/${PATH}/${topic}/${subscription}?subscriptionInitialPosition=Earliest`;
     return isOurs ? startOurConsumer(url, topic, subscription) : startRawConsumer(path);
@@ -65,19 +56,4 @@ function start(client: Client, load: Load, { url }: Service, topic: string, subs
   const isBatched = load === "produce-batched";
   const path = `${url}/ws/v2/producer/${PATH}/${topic}?batchingEnabled=${isBatched}`;
   return isOurs ? startOurProducer(url, topic, payload, isBatched) : startRawProducer(path, payload);
-}
-
-function render(load: Load, { name }: Service, results: ReadonlyMap<Client, Rounds>): string {
-  const rates = new Map(Array.from(results, ([client, rounds]) => [client, median(rounds.messagesPerSecond)]));
-  const rows = Array.from(results, ([client, rounds]) => {
-    const rate = rates.get(client) ?? 0;
-    const ratio = rate / (rates.get("hand-written") ?? 1);
-    return `| ${client} | ${(rate / 1000).toFixed(1)} | ${ratio.toFixed(2)} | ${median(rounds.secondsPerMillion).toFixed(0)} |`;
-  });
-  const head = ["| client | k msg/s | ratio | client CPU seconds per million |", "| --- | ---: | ---: | ---: |"];
-  return [`### ${load}, ${name}`, "", ...head, ...rows, ""].join("\n");
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
 }
