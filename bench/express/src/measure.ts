@@ -1,83 +1,84 @@
-import autocannon from "autocannon";
+import { setTimeout } from "node:timers/promises";
+import { median, ratiosOf, withSpread } from "@pulsewire/bench-client/results";
+import { logTurn, type Turn, type WarmUp, watchCompiler } from "@pulsewire/bench-client/warm-up";
 import type { Plan } from "./arguments.ts";
 import { ask, type Child } from "./child.ts";
+import { withLoad } from "./load.ts";
 import type { Route } from "./routes.ts";
+import type { Pair } from "./tables.ts";
 
 /** One route's results for one round. */
-export interface Round {
-  readonly requestsPerSecond: number;
-  /** Latency percentiles in milliseconds. */
-  readonly p50: number;
-  readonly p99: number;
+export interface Round extends Turn {
+  readonly p50Ms: number;
+  readonly p99Ms: number;
   /** Server CPU time in microseconds. */
   readonly cpuPerRequest: number;
 }
 
-const BODY = JSON.stringify({ id: "4711", customer: "c-1029", amount: 129.9, items: [{ sku: "a-1", count: 2 }] });
+/** Keeps the opening of connections out of the measurement. */
+const LEAD_IN_MS = 250;
 
 /** Runs every route once per round in alternating order, so that machine noise affects them equally. */
 export async function measure(
   servers: ReadonlyMap<Route, Child>,
-  { rounds, seconds, connections }: Plan,
+  plan: Plan,
+  warmUp: WarmUp,
+  jvmPid: number | undefined,
 ): Promise<ReadonlyMap<Route, readonly Round[]>> {
   const results = new Map<Route, Round[]>([...servers].map(([route]) => [route, []]));
-  const load = (url: string, duration: number): Promise<autocannon.Result> =>
-    autocannon({
-      url,
-      duration,
-      connections,
-      pipelining: 4,
-      method: "POST",
-      headers: { "content-type": "application/json" },
-      body: BODY,
-    });
-  for (const { url } of servers.values()) await load(url, 2);
-  for (let round = 1; round <= rounds; round++) {
-    console.error(`round ${round}`);
-    const ordered = round % 2 === 1 ? [...servers] : [...servers].reverse();
-    for (const [route, server] of ordered) {
-      const before = await ask<number>(server, "CPU time");
-      const { requests, latency, duration, non2xx, errors } = await load(server.url, seconds);
-      const used = (await ask<number>(server, "CPU time")) - before;
-      if (non2xx + errors > 0) throw new Error(`${route}: ${non2xx} non-2xx responses, ${errors} connection errors`);
-      const requestsPerSecond = requests.total / duration;
-      results.get(route)?.push({
-        requestsPerSecond,
-        p50: latency.p50,
-        p99: latency.p99,
-        cpuPerRequest: used / requests.total,
-      });
+  for (const [route, server] of servers) await warmUp.run(route, () => takeTurn(server, plan, jvmPid));
+  for (let round = 1; round <= plan.rounds; round++) {
+    for (const [route, server] of round % 2 === 1 ? [...servers] : [...servers].reverse()) {
+      const result = await takeTurn(server, plan, jvmPid);
+      logTurn(`${route}, round ${round}`, result);
+      results.get(route)?.push(result);
     }
   }
   return results;
 }
 
-/**
- * Renders medians as a Markdown table. Ratios to the hand-written route, or else the last, are computed per round to
- * cancel out noise.
- */
-export function render(results: ReadonlyMap<Route, readonly Round[]>): string {
-  const baseline = results.get("by-hand") ?? [...results.values()].at(-1) ?? [];
-  const rows = Array.from(results, ([route, rounds]) => {
-    const ratio = (figure: keyof Round): number =>
-      median(rounds.map((round, index) => round[figure] / (baseline[index]?.[figure] ?? Number.NaN)));
-    const cells = [
-      (median(rounds.map(({ requestsPerSecond }) => requestsPerSecond)) / 1000).toFixed(1),
-      ratio("requestsPerSecond").toFixed(2),
-      median(rounds.map(({ cpuPerRequest }) => cpuPerRequest)).toFixed(0),
-      ratio("cpuPerRequest").toFixed(2),
-      median(rounds.map(({ p50 }) => p50)).toFixed(0),
-      median(rounds.map(({ p99 }) => p99)).toFixed(0),
-    ];
-    return `| ${route} | ${cells.join(" | ")} |`;
+function takeTurn(server: Child, { connections, seconds }: Plan, jvmPid: number | undefined): Promise<Round> {
+  return withLoad(server.url, connections, async (latenciesMs) => {
+    await setTimeout(LEAD_IN_MS);
+    const compilerShare = watchCompiler(jvmPid);
+    const cpuBefore = await ask<number>(server, "CPU time");
+    const [skipped, startMs] = [latenciesMs.length, performance.now()];
+    await setTimeout(seconds * 1000);
+    const cpuMicroseconds = (await ask<number>(server, "CPU time")) - cpuBefore;
+    const elapsedMs = performance.now() - startMs;
+    const sorted = Float64Array.from(latenciesMs.slice(skipped)).sort();
+    const at = (share: number): number => sorted[Math.floor(sorted.length * share)] ?? Number.NaN;
+    return {
+      perSecond: (sorted.length / elapsedMs) * 1000,
+      cpuPerRequest: cpuMicroseconds / sorted.length,
+      p50Ms: at(0.5),
+      p99Ms: at(0.99),
+      compilerShare: compilerShare(),
+    };
   });
-  return [
-    "| route | k requests/s | ratio | CPU µs per request | ratio | p50, ms | p99, ms |",
-    "| --- | ---: | ---: | ---: | ---: | ---: | ---: |",
-    ...rows,
-  ].join("\n");
 }
 
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
+/** Renders the lines of a Markdown table. Each route is followed by its baseline. */
+export function render(pairs: readonly Pair[], results: ReadonlyMap<Route, readonly Round[]>): string[] {
+  const of = (route: Route, figure: keyof Round): number[] => results.get(route)?.map((round) => round[figure]) ?? [];
+  const row = (route: Route, baseline?: Route): string => {
+    const ratio = (figure: keyof Round): string =>
+      baseline === undefined ? "–" : withSpread(ratiosOf(of(route, figure), of(baseline, figure)), 2);
+    const cells = [
+      route,
+      baseline ?? "–",
+      (median(of(route, "perSecond")) / 1000).toFixed(1),
+      ratio("perSecond"),
+      median(of(route, "cpuPerRequest")).toFixed(0),
+      ratio("cpuPerRequest"),
+      median(of(route, "p50Ms")).toFixed(0),
+      median(of(route, "p99Ms")).toFixed(0),
+    ];
+    return `| ${cells.join(" | ")} |`;
+  };
+  return [
+    "| Route | Ratios are to | k requests/s | Ratio | CPU µs per request | Ratio | p50, ms | p99, ms |",
+    `| --- | --- |${" ---: |".repeat(6)}`,
+    ...pairs.flatMap(([route, baseline]) => [row(route, baseline), row(baseline)]),
+  ];
 }

@@ -1,9 +1,19 @@
 import { PulsarClient } from "@pulsewire/client";
 import { createPulsar } from "@pulsewire/express";
 import express, { type Express } from "express";
+import { orders } from "./channels/orders.ts";
 
 /** Each route runs in its own process. */
-export const ROUTES = ["publish", "by-hand", "middleware", "nothing", "keys", "mixed-keys"] as const;
+export const ROUTES = [
+  "publish",
+  "by-hand",
+  "definition",
+  "definition-by-hand",
+  "middleware",
+  "nothing",
+  "keys",
+  "mixed-keys",
+] as const;
 export type Route = (typeof ROUTES)[number];
 
 const TOPIC = "persistent://public/default/bench-express";
@@ -35,6 +45,22 @@ export async function createApp(route: Route, serviceUrl: string): Promise<Expre
       });
       return app;
     }
+    case "definition": {
+      app.post("/", express.json(), createPulsar({ serviceUrl }).publish({ topic: orders }));
+      return app;
+    }
+    case "definition-by-hand": {
+      // The producer validates, sets the key and keeps keys in separate batches, as the route does.
+      const producer = await new PulsarClient({ serviceUrl }).createProducer({ topic: orders });
+      app.post("/", express.json(), async (request, response) => {
+        const messageId = await producer.send({
+          value: request.body,
+          properties: { "content-type": request.get("content-type") ?? "" },
+        });
+        response.status(202).json({ messageId: messageId.toString(), topic: producer.topic });
+      });
+      return app;
+    }
     case "middleware":
       app.use(createPulsar({ serviceUrl }).middleware());
       return withNoopRoute(app);
@@ -45,7 +71,9 @@ export async function createApp(route: Route, serviceUrl: string): Promise<Expre
 
 function withNoopRoute(app: Express): Express {
   app.post("/", express.json(), (_, response) => {
-    response.status(202).json({ messageId: "12:345:-1", topic: TOPIC });
+    // Responds in bursts, like a route that awaits receipts. Otherwise the server pays for waking the load generator for
+    // every second response, which costs about as much as publishing.
+    setImmediate(() => response.status(202).json({ messageId: "12:345:-1", topic: TOPIC }));
   });
   return app;
 }
