@@ -1,8 +1,9 @@
-import { BatchWriter, type Int64 } from "@pulsewire/protocol";
+import type { Int64 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/protocol/internal";
 import { largePayloads } from "../compression/off-thread.ts";
 import { keyGroupsOn } from "../key-groups.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
+import { BatchContainer } from "./batch-container.ts";
 import { keySharedKeyOf } from "./message-batcher.ts";
 import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
 import type { ProducerSettings } from "./producer-options.ts";
@@ -10,7 +11,7 @@ import { oldestOf } from "./send-timer.ts";
 
 /** Messages that share an entry, in send order. */
 export interface Batch {
-  readonly writer: BatchWriter;
+  readonly container: BatchContainer;
   /** Its `payload` is still the caller's buffer, which may have been changed, resized or detached since. */
   readonly first: OutgoingMessage;
   readonly firstPayloadBytes: number;
@@ -25,8 +26,6 @@ export interface Batch {
   readonly rejects: SendReject[];
 }
 
-/** Estimated per-message overhead. Used only to size the initial buffer. */
-const ESTIMATED_OVERHEAD_BYTES = 16;
 const SMALLEST_CAPACITY_BYTES = 1024;
 /** Keeps the cost of reading the clock low, and an overdue batch large enough to be worth sending. */
 const MESSAGES_PER_AGE_CHECK = 32;
@@ -124,7 +123,7 @@ export class Batcher {
     if (this.#payloadBytes + message.payload.length > this.#maxTotalBytes) return false;
     const batch = this.#openBatch(this.#keyOf?.(message));
     if (batch === undefined) return true;
-    const { first, firstPayloadBytes, writer } = batch;
+    const { first, firstPayloadBytes, container } = batch;
     return (
       batch.payloadBytes + message.payload.length <= Math.min(maxBytes, this.#maxBytes) &&
       // The broker deduplicates by the first and last id, and would drop new messages along with duplicates.
@@ -132,15 +131,16 @@ export class Batcher {
       // An entry has a single schema version.
       message.schemaVersion === first.schemaVersion &&
       // The first message's key is repeated in the entry metadata.
-      writer.sizeBytes + message.sizeBytes + first.sizeBytes - firstPayloadBytes <= this.maxContainerBytes
+      container.writer.sizeBytes + message.sizeBytes + first.sizeBytes - firstPayloadBytes <= this.maxContainerBytes
     );
   }
 
   /** Check {@link accepts} first. Returns the message's batch. */
   add(message: OutgoingMessage, sequenceId: Int64): Batch {
     const key = this.#keyOf?.(message);
-    const batch = this.#openBatch(key) ?? this.#start(key, message, sequenceId);
-    batch.writer.add(message, message.payload);
+    const open = this.#openBatch(key);
+    open?.container.writer.add(message, message.payload);
+    const batch = open ?? this.#start(key, message, sequenceId);
     if (message.entryHashes !== undefined) widenHashes(batch.first.entryHashes, message.entryHashes);
     if (message.startedAtMs !== undefined) batch.startedAtMs = Math.min(batch.startedAtMs, message.startedAtMs);
     batch.lastSequenceId = sequenceId;
@@ -164,14 +164,15 @@ export class Batcher {
     if (open !== undefined) {
       this.#open = undefined;
       // The next batch is likely to be about as large as this one.
-      this.#capacityBytes = Math.max(SMALLEST_CAPACITY_BYTES, open.writer.sizeBytes + (open.writer.sizeBytes >> 4));
+      const bytes = open.container.approximateBytes;
+      this.#capacityBytes = Math.max(SMALLEST_CAPACITY_BYTES, bytes + (bytes >> 4));
       return [open];
     }
 
     const batches = [...this.#openByKey.values()];
     if (this.#keyGroups > 0) {
       // Empty groups count too, or one large message would set the size of every group's next buffer.
-      const meanBytes = batches.reduce((sum, { writer }) => sum + writer.sizeBytes, 0) / this.#keyGroups;
+      const meanBytes = batches.reduce((sum, { container }) => sum + container.approximateBytes, 0) / this.#keyGroups;
       this.#capacityBytes = Math.max(SMALLEST_CAPACITY_BYTES, Math.ceil(1.5 * meanBytes));
     }
     // A cleared Map would keep the batches alive until a full garbage collection: see `BusyMap`.
@@ -189,9 +190,8 @@ export class Batcher {
   }
 
   #start(key: string | undefined, message: OutgoingMessage, sequenceId: Int64): Batch {
-    const capacity = Math.max(this.#capacityBytes, message.payload.length + ESTIMATED_OVERHEAD_BYTES);
     const batch: Batch = {
-      writer: new BatchWriter(batchMemory.take(capacity)),
+      container: new BatchContainer(message, this.#capacityBytes),
       first: message,
       firstPayloadBytes: message.payload.length,
       firstSequenceId: sequenceId,
@@ -215,55 +215,3 @@ function widenHashes(range: OutgoingMessage["entryHashes"], by: NonNullable<Outg
   range.entryHashMin = Math.min(range.entryHashMin, by.entryHashMin);
   range.entryHashMax = Math.max(range.entryHashMax, by.entryHashMax);
 }
-
-/** Smaller buffers are not worth pooling, and larger ones are rarely reused. */
-const SMALLEST_POOLED_BYTES = 16 * 1024;
-const LARGEST_POOLED_BYTES = 512 * 1024;
-
-/** Sizes are rounded up to a multiple of this, so that similar batches can share buffers. */
-const STEP_BYTES = 16 * 1024;
-
-/** A bounded pool of batch buffers. Reuse saves a busy producer page faults and garbage collection. */
-export class BatchMemory {
-  readonly #maxBytes: number;
-  readonly #free: Buffer[] = [];
-  #freeBytes = 0;
-
-  /** @param maxBytes limit on idle buffers */
-  constructor(maxBytes: number) {
-    this.#maxBytes = maxBytes;
-  }
-
-  get freeBytes(): number {
-    return this.#freeBytes;
-  }
-
-  /** Returns an uninitialized buffer of at least this size, or the number of bytes to allocate instead. */
-  take(bytes: number): Buffer | number {
-    if (bytes < SMALLEST_POOLED_BYTES || bytes > LARGEST_POOLED_BYTES) return bytes;
-    const newest = this.#free.at(-1);
-    if (newest !== undefined && newest.length >= bytes) {
-      this.#free.pop();
-      this.#freeBytes -= newest.length;
-      return newest;
-    }
-    return Math.ceil(bytes / STEP_BYTES) * STEP_BYTES;
-  }
-
-  /** Returns a buffer to the pool. It must no longer be in use. */
-  release(memory: Buffer): void {
-    const { length } = memory;
-    if (length < SMALLEST_POOLED_BYTES || length > LARGEST_POOLED_BYTES) return;
-    // Evict the oldest, which are least likely to fit the current batch size.
-    while (this.#freeBytes + length > this.#maxBytes) {
-      const oldest = this.#free.shift();
-      if (oldest === undefined) return;
-      this.#freeBytes -= oldest.length;
-    }
-    this.#free.push(memory);
-    this.#freeBytes += length;
-  }
-}
-
-/** Shared by all producers, like Node's own buffer pool. */
-export const batchMemory: BatchMemory = new BatchMemory(4 * 1024 * 1024);

@@ -19,7 +19,8 @@ import { MessageTooBigError } from "../errors.ts";
 import type { ValueEncryptionFields } from "../security/crypto/encrypted-value.ts";
 import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
 import { nextTurn } from "../util/sleep.ts";
-import { type Batch, batchMemory } from "./batching.ts";
+import { batchMemory } from "./batch-memory.ts";
+import type { Batch } from "./batching.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { ChunkedMessage, SendOp } from "./pending-queue.ts";
 import type { ProducerSettings } from "./producer-options.ts";
@@ -135,9 +136,9 @@ export class SendFrameEncoder {
     const fitsAsBatch = 2 * batch.first.sizeBytes - batch.firstPayloadBytes <= this.maxContainerBytes;
     const isBatch = resolves.length > 1 || (this.#options.usesCppBatching && fitsAsBatch);
     const frame = isBatch ? this.#encodeContainer(batch) : this.#encodeSingle(batch);
-    const { memory } = batch.writer;
-    const isInPlace = frame.buffer === memory.buffer;
-    if (!isInPlace) batchMemory.release(memory);
+    const { memory } = batch.container;
+    const isInPlace = memory !== undefined && frame.buffer === memory.buffer;
+    if (memory !== undefined && !isInPlace) batchMemory.release(memory);
     this.#checkSize(entrySize(frame));
     return inTransaction(batch.first, {
       frame,
@@ -189,10 +190,9 @@ export class SendFrameEncoder {
     return this.#encodeChunks(message, metadata, payload, startedAtMs);
   }
 
-  #encodeSingle({ writer, first, firstPayloadBytes, firstSequenceId: sequenceId, publishTimeMs }: Batch): Uint8Array {
-    // Use the copy at the end of the container, because the caller's buffer may have changed.
-    const container = writer.bytes();
-    const payload = container.subarray(container.length - firstPayloadBytes);
+  #encodeSingle({ container, first, firstSequenceId: sequenceId, publishTimeMs }: Batch): Uint8Array {
+    // Use the container's copy, because the caller's buffer may have changed.
+    const payload = container.firstPayload;
     const metadata = this.#plainMetadata(first, payload.length, sequenceId, publishTimeMs);
     return this.#encode(first, { producerId: this.producerId, sequenceId }, metadata, this.#compress(payload));
   }
@@ -298,7 +298,8 @@ export class SendFrameEncoder {
 
   #encodeContainer(batch: Batch): Uint8Array {
     const { producerId } = this;
-    const { writer, first, firstSequenceId, lastSequenceId } = batch;
+    const { first, firstSequenceId, lastSequenceId } = batch;
+    const { writer } = batch.container;
     const numMessages = batch.resolves.length;
     const payload = this.#codec === undefined ? writer.payload() : this.#compress(writer.bytes());
     const metadata: MessageMetadata = {

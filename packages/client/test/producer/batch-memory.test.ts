@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { BatchMemory } from "../../src/producer/batching.ts";
+import { BatchMemory } from "../../src/producer/batch-memory.ts";
 import { FakeBroker, send } from "./producer-fixture.ts";
 
 describe("BatchMemory", () => {

@@ -180,6 +180,24 @@ describe("a message", () => {
     }
   });
 
+  // A small first message waits outside the batch's buffer.
+  it.each([0, 1, 4095, 4096, 20_000])("is copied at %i bytes, alone and at the start of a batch", async (bytes) => {
+    const broker = new FakeBroker();
+    const shared = Buffer.alloc(bytes);
+    const schema = { info: undefined, encode: (): Uint8Array => shared, decode: (): string => "" };
+    for (const letters of [["a"], ["a", "b", "c"]]) {
+      const producer = await broker.create({ schema, batchingMaxPublishDelayMs: 1 });
+      for (const letter of letters) {
+        shared.fill(letter);
+        void send(producer, { value: "x" });
+      }
+      shared.fill("z");
+      await broker.clock.advance(1);
+      expect(broker.connection.sends()).toHaveLength(1);
+      expect(broker.connection.texts()).toEqual(letters.map((letter) => letter.repeat(bytes)));
+    }
+  });
+
   it("is also copied when the send blocks", async () => {
     const broker = new FakeBroker();
     const shared = Buffer.alloc(1);
