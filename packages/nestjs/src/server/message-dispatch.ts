@@ -15,6 +15,7 @@ import {
   PROPERTIES,
   type Producers,
   type RunningCall,
+  readProperty,
   SKIPPED,
   type Slots,
   UNSETTLED,
@@ -75,6 +76,10 @@ function otherClusterOf(message: Message<unknown>): string | undefined {
   return message.replicatedFrom ?? asStored(message).replicatedFrom;
 }
 
+function isRequest(message: Message<unknown>): boolean {
+  return readProperty(message, PROPERTIES.kind) === "req";
+}
+
 /** Routes messages to their handlers and returns the outcome. Does not settle messages. */
 export class MessageDispatch implements Dispatch {
   readonly #transactions: HandlerTransactions;
@@ -83,6 +88,7 @@ export class MessageDispatch implements Dispatch {
   readonly #messages: MessageStatistics;
   readonly #completed: CompletedHandlers;
   readonly #events: readonly EventRegistration[];
+  readonly #hasFilters: boolean;
   readonly #statistics: Map<EventRegistration, HandlerStatistics>;
   readonly #batches: Map<EventRegistration, EventBatches<BatchedEvent>> = new Map();
   readonly #streams: StreamSlots;
@@ -107,6 +113,7 @@ export class MessageDispatch implements Dispatch {
     // As on Nest's own transports, a request handler also takes events if they have no handler of their own.
     const fallback = plan.events.length === 0 ? plan.request : undefined;
     this.#events = fallback === undefined ? plan.events : [fallback];
+    this.#hasFilters = this.#events.some(({ filter }) => filter !== undefined);
     for (const event of plan.events) {
       if (event.batch === undefined) continue;
       const rate = plan.options.maxMessagesPerSecond;
@@ -121,15 +128,13 @@ export class MessageDispatch implements Dispatch {
   call([attempt]: Attempts, call: RunningCall, slots: Slots): Outcome | Promise<Outcome> {
     const { message } = attempt;
     const delivery = { attempt, call, slots };
-    if (message.properties[PROPERTIES.kind] === "req") {
+    if (isRequest(message)) {
       const outcome = this.#handleRequest(message, delivery);
       return this.#once !== undefined && this.#plan.storage === "unstored"
         ? this.#failIfAbandoned(message, outcome)
         : outcome;
     }
-    const handlers = this.#events.filter(
-      ({ filter }) => filter === undefined || message.properties[filter.property] === filter.equals,
-    );
+    const handlers = this.#hasFilters ? this.#handlersOf(message) : this.#events;
     if (handlers.length === 0) return this.#unhandled(message);
     let payloads: unknown[];
     try {
@@ -152,6 +157,10 @@ export class MessageDispatch implements Dispatch {
     return this.#handleEvent(handlers[0] as EventRegistration, message, delivery, payloads[0]);
   }
 
+  #handlersOf({ properties }: Message<unknown>): EventRegistration[] {
+    return this.#events.filter(({ filter }) => filter === undefined || properties[filter.property] === filter.equals);
+  }
+
   /** Skips the requests of other regions, and keeps expired ones from using up the rate limit. */
   screen(message: Message<unknown>): Outcome | Promise<Outcome | undefined> | undefined {
     if (this.#isForOtherRegion(message)) {
@@ -160,13 +169,13 @@ export class MessageDispatch implements Dispatch {
     }
     const { request, options } = this.#plan;
     if (request === undefined || options.maxMessagesPerSecond === undefined) return undefined;
-    const expired = message.properties[PROPERTIES.kind] === "req" && this.#services.deadlines.isExpired(message);
+    const expired = isRequest(message) && this.#services.deadlines.isExpired(message);
     return expired === false ? undefined : Promise.resolve(expired).then((isExpired) => this.#skipIf(isExpired));
   }
 
   /** The service decides this, because a caller cannot know whether a service runs in its own region. */
   #isForOtherRegion(message: Message<unknown>): boolean {
-    if (otherClusterOf(message) === undefined || message.properties[PROPERTIES.kind] !== "req") return false;
+    if (otherClusterOf(message) === undefined || !isRequest(message)) return false;
     const hasRegions = internalsOf(this.#services.client)?.geoReplication !== undefined;
     return !(this.#plan.options.acceptReplicatedRequests ?? !hasRegions);
   }
@@ -203,7 +212,7 @@ export class MessageDispatch implements Dispatch {
     // The wait for a batch to fill does not count.
     const call = delivery.call.fork(handler.batch === undefined ? this.#timeoutMsOf(handler) : 0);
     const { attempt } = delivery;
-    const runsOnce = this.#once !== undefined && message.properties[PROPERTIES.kind] === "req";
+    const runsOnce = this.#once !== undefined && isRequest(message);
     const context = new PulsarContext(message, {
       consumer: attempt.consumer,
       settlement: transactional ? readOnlySettlement(attempt) : attempt,
@@ -215,9 +224,8 @@ export class MessageDispatch implements Dispatch {
       isUnstored: this.#plan.storage === "unstored",
     });
     return new Promise((resolve, reject) => {
-      let isStarted = false;
+      let running: Promise<void> | undefined;
       const run = async (): Promise<void> => {
-        isStarted = true;
         try {
           resolve(await handle(context, call));
         } catch (error) {
@@ -226,13 +234,18 @@ export class MessageDispatch implements Dispatch {
         call.end();
         this.#services.onEnd(context);
       };
-      // Keeps what this call sets with `enterWith` from the message's other handlers and its next attempt.
-      newScope()
-        .runInAsyncScope(async () => this.#services.onStart(context, run))
-        .catch((error: unknown) => {
-          if (!isStarted) call.end();
-          reject(error as Error);
-        });
+      const onHookFailed = (error: unknown): void => {
+        if (running === undefined) call.end();
+        reject(error as Error);
+      };
+      try {
+        // Keeps what this call sets with `enterWith` from the message's other handlers and its next attempt.
+        const hooked = newScope().runInAsyncScope(() => this.#services.onStart(context, () => (running = run())));
+        // Nest's default hook returns the promise of `run`, which never rejects.
+        if (hooked !== running) Promise.resolve(hooked).catch(onHookFailed);
+      } catch (error) {
+        onHookFailed(error);
+      }
     });
   }
 

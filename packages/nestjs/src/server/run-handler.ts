@@ -1,6 +1,6 @@
 import type { MessageHandler } from "@nestjs/microservices";
 import type { RunningCall } from "@pulsewire/client/internal";
-import { isObservable, takeWhile } from "rxjs";
+import { isObservable, type Subscription, takeWhile } from "rxjs";
 import type { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 
@@ -24,24 +24,28 @@ export function runHandler(
       reject(call.reason);
       return;
     }
-    let unsubscribe = (): void => {};
+    let subscription: Subscription | undefined;
     const onAbort = (reason: Error): void => {
-      unsubscribe();
+      subscription?.unsubscribe();
       reject(reason);
     };
     call.onAbort = onAbort;
     const onResult = (result: unknown): void => {
       if (call.reason !== undefined) return;
-      if (!isObservable(result)) {
-        onValue(result);
-        resolve();
-        return;
+      // A `catch` on the promise would cost every message another one.
+      try {
+        if (!isObservable(result)) {
+          onValue(result);
+          resolve();
+          return;
+        }
+        subscription = result.pipe(takeWhile(onValue)).subscribe({ error: reject, complete: resolve });
+        if (!subscription.closed) onOpen?.();
+      } catch (error) {
+        reject(error as Error);
       }
-      const subscription = result.pipe(takeWhile(onValue)).subscribe({ error: reject, complete: resolve });
-      unsubscribe = () => subscription.unsubscribe();
-      if (!subscription.closed) onOpen?.();
     };
     // Nest's handler wrappers are async. A synchronous throw also rejects this promise.
-    Promise.resolve(callback(data, context)).then(onResult).catch(reject);
+    Promise.resolve(callback(data, context)).then(onResult, reject);
   });
 }

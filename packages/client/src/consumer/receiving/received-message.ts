@@ -171,6 +171,18 @@ export class ReceivedMessage<T> implements Message<T> {
     };
   }
 
+  /** Whether a search of the undecoded metadata shows that there is no such property. The name must be ASCII. */
+  static lacksProperty<T>(message: ReceivedMessage<T>, name: string): boolean {
+    if (message.#batchIndex < 0 || message.#metadata !== undefined) return false;
+    const { payload } = message.#entry;
+    for (let start = message.#metadataStart; start + name.length <= message.#start; start++) {
+      let matched = 0;
+      while (matched < name.length && payload[start + matched] === name.charCodeAt(matched)) matched++;
+      if (matched === name.length) return false;
+    }
+    return true;
+  }
+
   /** Returns -1 if the message is not part of a batch. */
   static batchIndexOf<T>(message: ReceivedMessage<T>): number {
     return message.#batchIndex;

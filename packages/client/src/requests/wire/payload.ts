@@ -2,6 +2,7 @@ import { formatJson, parseJson } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
 import { Schema } from "../../schema/schema.ts";
 import { PROPERTIES } from "./properties.ts";
+import { readProperty } from "./read-property.ts";
 
 /** An encoded value and the properties needed to decode it. */
 export interface Payload {
@@ -19,7 +20,7 @@ export function encodePayload(data: unknown): Payload {
 
 /** @throws SyntaxError if the payload is invalid JSON */
 export function decodePayload(message: Message<unknown>): unknown {
-  const content = message.properties[PROPERTIES.content];
+  const content = readProperty(message, PROPERTIES.content);
   if (content === "none") return undefined;
   if (message.isNull) return null;
   return content === "bytes" ? message.data : parseJson(Schema.string.decode(message.data));
