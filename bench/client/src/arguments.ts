@@ -1,12 +1,14 @@
 import { parseArgs } from "node:util";
 import { parseList, parsePositive } from "./argument-values.ts";
-import { CASES, type Case, DISTANT_CASES } from "./cases.ts";
+import { CASES, type Case, DISTANT_CASES, ORDERED_CASES } from "./cases.ts";
 import { PEER_NAMES } from "./peers.ts";
 
 export interface Plan {
   readonly rounds: number;
   readonly seconds: number;
   readonly cases: readonly Case[];
+  /** The README's section for these cases. */
+  readonly section: keyof typeof SECTIONS;
   readonly withMemory: boolean;
   readonly peers: readonly string[];
   /** A running broker to use instead of starting one. */
@@ -23,6 +25,11 @@ export interface Plan {
 }
 
 const MEMORY = "memory";
+const SECTIONS: Readonly<Record<"clients" | "ordered" | "distance", readonly Case[]>> = {
+  clients: CASES,
+  ordered: ORDERED_CASES,
+  distance: DISTANT_CASES,
+};
 
 export function parsePlan(args: readonly string[]): Plan {
   const { values } = parseArgs({
@@ -31,6 +38,7 @@ export function parsePlan(args: readonly string[]): Plan {
       rounds: { type: "string", default: "5" },
       seconds: { type: "string", default: "2" },
       cases: { type: "string" },
+      ordered: { type: "boolean", default: false },
       peers: { type: "string" },
       "service-url": { type: "string" },
       "admin-url": { type: "string", default: "http://localhost:8080" },
@@ -41,14 +49,16 @@ export function parsePlan(args: readonly string[]): Plan {
     },
   });
   const roundTrip = values["round-trip-ms"];
-  const usual = roundTrip === undefined ? CASES : DISTANT_CASES;
-  const known = values.cases === undefined ? usual : [...new Set([...usual, ...CASES, ...DISTANT_CASES])];
+  const nearby = values.ordered ? "ordered" : "clients";
+  const section = roundTrip === undefined ? nearby : "distance";
+  const known = values.cases === undefined ? SECTIONS[section] : Object.values(SECTIONS).flat();
   const wanted = parseList(values.cases, [...known.map(({ name }) => name), MEMORY], "case");
   const peers = parseList(values.peers, PEER_NAMES, "client");
   return {
     rounds: parsePositive("rounds", values.rounds),
     seconds: parsePositive("seconds", values.seconds),
     cases: known.filter(({ name }) => wanted.includes(name)),
+    section,
     withMemory: values.cases !== undefined && wanted.includes(MEMORY),
     // Always include Pulsewire.
     peers: PEER_NAMES.filter((name) => name === "pulsewire" || peers.includes(name)),

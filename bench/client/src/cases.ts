@@ -7,6 +7,7 @@ export interface Case
     | "format"
     | "definition"
     | "keyGroups"
+    | "hashingScheme"
     | "keyBasedBatching"
     | "compression"
     | "batched"
@@ -33,8 +34,6 @@ const produce = { ...orders, kind: "produce", stored: 0 } as const;
 const consume = { ...orders, kind: "consume", stored: 1_000_000 } as const;
 const texts = { format: "bytes", textBytes: 1024 } as const;
 const small = { format: "bytes", textBytes: 100 } as const;
-/** Both Pulsewire and Java keep each key's order across instances. */
-const inKeyOrder = { definition: "keyed", keyGroups: 64, keyBasedBatching: true } as const;
 
 export const CONSUME_JSON: Case = { ...consume, name: "consume-json" };
 
@@ -42,10 +41,6 @@ export const CASES: readonly Case[] = [
   { ...produce, name: "produce-json" },
   { ...produce, name: "produce-json-send-many", listSize: 250 },
   { ...produce, name: "produce-json-16-partitions", partitions: 16 },
-  { ...produce, name: "produce-json-16-partitions-zod", partitions: 16, definition: "keyed" },
-  { ...produce, name: "produce-json-16-partitions-zod-mixed", partitions: 16, definition: "mixed" },
-  { ...produce, ...inKeyOrder, name: "produce-json-zod-groups" },
-  { ...produce, ...inKeyOrder, name: "produce-json-16-partitions-zod-groups", partitions: 16 },
   { ...produce, name: "produce-avro", format: "avro" },
   { ...produce, name: "produce-protobuf", format: "protobuf" },
   { ...produce, ...texts, name: "produce-lz4", compression: "LZ4" },
@@ -56,7 +51,6 @@ export const CASES: readonly Case[] = [
   { ...produce, name: "await-32-callers", kind: "await", openSends: 32 },
   CONSUME_JSON,
   { ...consume, name: "consume-json-nullable-async", format: "nullable-json", awaitsAcks: true },
-  { ...consume, name: "consume-json-zod", definition: "keyed" },
   { ...consume, name: "consume-json-unbatched", batched: false, stored: 200_000 },
   { ...consume, name: "consume-avro", format: "avro" },
   { ...consume, name: "consume-protobuf", format: "protobuf" },
@@ -65,10 +59,32 @@ export const CASES: readonly Case[] = [
   { ...consume, ...texts, name: "consume-zstd", compression: "ZSTD" },
   { ...consume, name: "worker-json", kind: "work" },
   { ...consume, name: "worker-json-by-key", kind: "work", ordering: "key" },
-  { ...consume, name: "worker-json-by-key-zod", kind: "work", ordering: "key", definition: "keyed" },
-  { ...consume, ...inKeyOrder, name: "worker-json-by-key-zod-groups", kind: "work", ordering: "key", stored: 300_000 },
   { ...produce, name: "latency-20000-per-second", kind: "paced", perSecond: 20_000 },
   { ...produce, ...small, name: "latency-non-persistent", kind: "latency", batched: false },
+];
+
+const partitioned = { ...produce, partitions: 16 } as const;
+/** Both Pulsewire and Java keep each key's order across instances. */
+const inKeyOrder = { definition: "keyed", keyBasedBatching: true } as const;
+const grouped = { ...inKeyOrder, keyGroups: 64 } as const;
+
+export const PRODUCE_VALIDATED: Case = { ...partitioned, name: "produce-mixed", definition: "mixed" };
+export const CONSUME_VALIDATED: Case = { ...consume, name: "consume-validated", definition: "keyed" };
+
+/** The default cases of `--ordered`. */
+export const ORDERED_CASES: readonly Case[] = [
+  { ...partitioned, ...inKeyOrder, name: "produce-keys" },
+  { ...partitioned, ...grouped, name: "produce-groups" },
+  { ...partitioned, ...grouped, name: "produce-groups-murmur3", hashingScheme: "Murmur3_32Hash" },
+  { ...produce, ...grouped, name: "produce-groups-no-partitions" },
+  { ...consume, ...grouped, name: "worker-groups", kind: "work", ordering: "key", stored: 300_000 },
+  { ...consume, name: "worker-by-topic", kind: "work", ordering: "topic" },
+  { ...consume, name: "worker-by-topic-queue-8000", kind: "work", ordering: "topic", receiverQueueSize: 8000 },
+  { ...consume, name: "worker-by-topic-validated", kind: "work", ordering: "topic", definition: "keyed" },
+  CONSUME_VALIDATED,
+  PRODUCE_VALIDATED,
+  { ...partitioned, name: "produce-keys-to-mixed", definition: "keyed" },
+  { ...consume, name: "worker-by-key-on-mixed", kind: "work", ordering: "key", definition: "keyed" },
 ];
 
 const unbatched = { batched: false, stored: 200_000 } as const;

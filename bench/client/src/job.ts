@@ -27,6 +27,10 @@ export interface Job {
   readonly definition?: "keyed" | "mixed" | undefined;
   /** The option of a `keyed` definition. */
   readonly keyGroups?: number | undefined;
+  /** The option of a `keyed` definition, and of Java's producer. */
+  readonly hashingScheme?: "Murmur3_32Hash" | undefined;
+  /** Passes a definition's validator through `z.compile()`. */
+  readonly compilesValidator?: boolean | undefined;
   /** Makes the Java client batch by key. */
   readonly keyBasedBatching?: boolean | undefined;
   readonly compression: "NONE" | "LZ4" | "SNAPPY" | "ZSTD";
@@ -37,8 +41,8 @@ export interface Job {
   readonly listSize?: number | undefined;
   /** The rate of `paced`. */
   readonly perSecond?: number | undefined;
-  /** The option of Pulsewire's worker. Listeners then use a Key_Shared subscription. */
-  readonly ordering?: "key" | undefined;
+  /** The option of Pulsewire's worker. Listeners then use a Key_Shared subscription, or Failover for `topic`. */
+  readonly ordering?: "key" | "topic" | undefined;
   /** The option of Pulsewire's worker. Default 100. With `handlerMs`, it limits Java's waiting messages too. */
   readonly concurrency?: number | undefined;
   /** How long each message of `work` waits on a timer before it is acknowledged. */

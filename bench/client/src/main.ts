@@ -35,8 +35,8 @@ try {
     await writeFile(plan.json, `${JSON.stringify(raw, undefined, 2)}\n`);
   }
   const readme = new URL("../README.md", import.meta.url);
-  const [section, tables] = relay ? ["distance", renderRates(results)] : ["clients", renderTables(results)];
-  if (results.size > 0) await publishResults(readme, section, tables, plan.write);
+  const tables = relay ? renderRates(results) : renderTables(results);
+  if (results.size > 0) await publishResults(readme, plan.section, tables, plan.write);
   if (plan.withMemory) console.log(await measureMemory(serviceUrl));
 } finally {
   relay?.close();

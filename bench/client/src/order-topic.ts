@@ -16,10 +16,10 @@ const ORDER_VALIDATOR: z.ZodType<{ customerId: string }> = z.object({
 
 export function defineOrders(
   { defineTopic }: typeof Topics,
-  { topic, definition, keyGroups }: Job,
+  { topic, definition, keyGroups, hashingScheme, compilesValidator }: Job,
 ): Topics.TopicDefinition<unknown> {
-  const options = { name: topic, validator: ORDER_VALIDATOR };
+  const options = { name: topic, validator: compilesValidator ? z.compile(ORDER_VALIDATOR) : ORDER_VALIDATOR };
   return definition === "keyed"
-    ? defineTopic({ ...options, key: (order) => order.customerId, keyGroups })
+    ? defineTopic({ ...options, key: (order) => order.customerId, keyGroups, ...(hashingScheme && { hashingScheme }) })
     : defineTopic(options);
 }

@@ -90,7 +90,8 @@ const recipes: Readonly<Record<string, Recipe>> = {
     async build(sources, target) {
       await runCommand("sh", [join(sources, "build.sh")], { cwd: target, timeoutMs: BUILD_TIMEOUT_MS });
     },
-    supports: ({ keyBasedBatching, handlerMs, awaitsAcks }) => !keyBasedBatching && !handlerMs && !awaitsAcks,
+    supports: ({ keyBasedBatching, handlerMs, awaitsAcks, ordering }) =>
+      !keyBasedBatching && !handlerMs && !awaitsAcks && ordering !== "topic",
     // The C++ client may need a newer C++ library than the system's, which Node would load first.
     command: (target) => ["env", `LD_PRELOAD=${join(target, "cpp/lib/libstdc++.so.6")}`, ...node("official"), target],
   },
@@ -103,6 +104,12 @@ export function baselinePeer(checkout: string): Peer {
   const entries = ["client/dist/esm/index.js", "protocol/dist/esm/definitions/index.js"];
   const urls = entries.map((entry) => pathToFileURL(join(checkout, "packages", entry)).href);
   return toPeer("baseline", [...node("pulsewire"), ...urls]);
+}
+
+/** Returns this checkout's client on another Node executable. */
+export function peerOn(name: string, executable: string): Peer {
+  const [, ...args] = node("pulsewire");
+  return toPeer(name, [executable, ...args]);
 }
 
 /** Builds a client's program if needed and caches it in `~/.cache/pulsewire`. */

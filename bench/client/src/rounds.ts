@@ -55,6 +55,7 @@ export async function measureCase(
     format: each.format,
     definition: each.definition,
     keyGroups: each.keyGroups,
+    hashingScheme: each.hashingScheme,
     keyBasedBatching: each.keyBasedBatching,
     compression: each.compression,
     batched: each.batched,

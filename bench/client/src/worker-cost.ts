@@ -5,7 +5,7 @@ import { startBroker } from "./broker.ts";
 import { CONSUME_JSON } from "./cases.ts";
 import { isPreloaded, type Job, type Outcome } from "./job.ts";
 import { type Peer, preparePeer } from "./peers.ts";
-import { median, publishResults, withSpread } from "./results.ts";
+import { median, publishResults, ratiosOf, withSpread } from "./results.ts";
 import { measureCase, rateOf } from "./rounds.ts";
 
 const { values: flags } = parseArgs({ options: { write: { type: "boolean" } } });
@@ -40,7 +40,7 @@ try {
   const { outcomes } = await measureCase(CONSUME_JSON, peers, target, { rounds: 5, seconds: 6 });
   const cells = (peer: Peer, other: Peer | undefined, digits: number, figure: (outcome: Outcome) => number): string => {
     const [own = [], theirs] = [peer, other].map((each) => each && outcomes.get(each.name)?.map(figure));
-    const ratios = theirs && own.map((value, round) => value / (theirs[round] ?? Number.NaN));
+    const ratios = theirs && ratiosOf(own, theirs);
     return `${median(own).toFixed(digits)} | ${ratios === undefined ? "–" : withSpread(ratios, 2)}`;
   };
   const rows = [

@@ -23,6 +23,7 @@ import org.apache.avro.reflect.AvroSchema;
 import org.apache.avro.reflect.Nullable;
 import org.apache.pulsar.client.api.BatcherBuilder;
 import org.apache.pulsar.client.api.CompressionType;
+import org.apache.pulsar.client.api.HashingScheme;
 import org.apache.pulsar.client.api.MessageId;
 import org.apache.pulsar.client.api.Producer;
 import org.apache.pulsar.client.api.PulsarClient;
@@ -45,6 +46,7 @@ public final class Bench<T> {
         String compression;
         boolean batched;
         boolean keyBasedBatching;
+        String hashingScheme;
         String ordering;
         int concurrency;
         int handlerMs;
@@ -182,6 +184,7 @@ public final class Bench<T> {
                 .topic(job.topic)
                 .enableBatching(job.batched)
                 .batcherBuilder(job.keyBasedBatching ? BatcherBuilder.KEY_BASED : BatcherBuilder.DEFAULT)
+                .hashingScheme(HashingScheme.valueOf(Objects.requireNonNullElse(job.hashingScheme, "JavaStringHash")))
                 .maxPendingMessages(Math.max(job.openSends, 1000))
                 .blockIfQueueFull(true)
                 .compressionType(CompressionType.valueOf(job.compression))
@@ -193,7 +196,11 @@ public final class Bench<T> {
     }
 
     void listen() throws Exception {
-        SubscriptionType shared = job.ordering == null ? SubscriptionType.Shared : SubscriptionType.Key_Shared;
+        SubscriptionType shared = switch (Objects.requireNonNullElse(job.ordering, "none")) {
+            case "key" -> SubscriptionType.Key_Shared;
+            case "topic" -> SubscriptionType.Failover;
+            default -> SubscriptionType.Shared;
+        };
         Semaphore slots = new Semaphore(job.concurrency);
         client.newConsumer(schema)
                 .topic(job.topic)

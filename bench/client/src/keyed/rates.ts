@@ -4,7 +4,7 @@ import { PulsarAdmin } from "@pulsewire/admin";
 import { startBroker } from "../broker.ts";
 import type { Job } from "../job.ts";
 import { type Peer, preparePeer } from "../peers.ts";
-import { median, publishResults, withSpread } from "../results.ts";
+import { median, publishResults, ratiosOf, withSpread } from "../results.ts";
 import { deleteTopic, rateOf } from "../rounds.ts";
 import { createSamples, writeSamples } from "../samples.ts";
 
@@ -18,6 +18,7 @@ interface Rates {
   readonly publishing: number;
   readonly handling: number;
   readonly both: number;
+  readonly messagesPerEntry: number;
 }
 
 const { values: flags } = parseArgs({
@@ -40,19 +41,28 @@ const byKey: Variant = {
   peer: java,
   job: { keyBasedBatching: true, ordering: "key" },
 };
+const inGroups = (keyGroups: number, hashingScheme?: Job["hashingScheme"]): Variant => ({
+  name: `${keyGroups} groups${hashingScheme === undefined ? "" : `, \`${hashingScheme}\``}`,
+  peer: pulsewire,
+  job: { ...keyed, keyGroups, hashingScheme },
+});
 const variants: readonly Variant[] = [
   unordered,
   byKey,
   { name: "a key", peer: pulsewire, job: keyed },
-  ...[16, 32, 64, 256].map((keyGroups) => ({
-    name: `${keyGroups} groups`,
-    peer: pulsewire,
-    job: { ...keyed, keyGroups },
-  })),
+  ...(partitions === 0
+    ? [16, 32, 64, 256].map((count) => inGroups(count))
+    : [inGroups(16), inGroups(64), inGroups(16, "Murmur3_32Hash"), inGroups(64, "Murmur3_32Hash")]),
 ];
 const samplesFile = writeSamples(createSamples());
 const broker = await startBroker();
 const admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
+
+async function entriesOf(topic: string): Promise<number> {
+  const names = partitions === 0 ? [topic] : Array.from({ length: partitions }, (_, at) => `${topic}-partition-${at}`);
+  const stats = await Promise.all(names.map((name) => admin.topics.getInternalStats(name)));
+  return stats.reduce((sum, { entriesAddedCounter }) => sum + Number(entriesAddedCounter), 0);
+}
 
 async function measure({ peer, job: own }: Variant): Promise<Rates> {
   const topic = `persistent://public/default/bench-keyed-${Date.now()}`;
@@ -74,10 +84,11 @@ async function measure({ peer, job: own }: Variant): Promise<Rates> {
     ...own,
   };
   const publishing = rateOf(await peer.run(job));
+  const messagesPerEntry = (WARM_UP_MESSAGES + MESSAGES) / (await entriesOf(topic));
   // Leaves a margin, because a listener runs on while the warm-up ends.
   const handling = rateOf(await peer.run({ ...job, kind: "work", messages: MESSAGES - 2 * WARM_UP_MESSAGES }));
   await deleteTopic(admin, topic, { partitions });
-  return { publishing, handling, both: 1 / (1 / publishing + 1 / handling) };
+  return { publishing, handling, both: 1 / (1 / publishing + 1 / handling), messagesPerEntry };
 }
 
 try {
@@ -89,18 +100,18 @@ try {
     }
   }
   const rows = [
-    "| Definition | Publishing, k/s | Handling, k/s | Both, to no key | Both, to Java |",
-    "| --- | ---: | ---: | ---: | ---: |",
+    "| Definition | Messages an entry | Publishing, k/s | To no key | Handling, k/s | Both, to no key | Both, to Java |",
+    "| --- | ---: | ---: | ---: | ---: | ---: | ---: |",
   ];
-  for (const [{ name }, rounds] of results) {
-    const rate = (step: keyof Rates): string => (median(rounds.map((rates) => rates[step])) / 1000).toFixed(0);
-    const ratioTo = (other: Variant): string =>
-      withSpread(
-        rounds.map(({ both }, round) => both / (results.get(other)?.[round]?.both ?? Number.NaN)),
-        2,
-      );
-    const ratios = [unordered, byKey].map((other) => (other.name === name ? "–" : ratioTo(other)));
-    rows.push(`| ${name} | ${rate("publishing")} | ${rate("handling")} | ${ratios.join(" | ")} |`);
+  const figuresOf = (variant: Variant, figure: keyof Rates): number[] =>
+    results.get(variant)?.map((rates) => rates[figure]) ?? [];
+  for (const variant of variants) {
+    const rate = (step: keyof Rates): string => (median(figuresOf(variant, step)) / 1000).toFixed(0);
+    const ratioTo = (other: Variant, step: keyof Rates): string =>
+      other === variant ? "–" : withSpread(ratiosOf(figuresOf(variant, step), figuresOf(other, step)), 2);
+    const perEntry = median(figuresOf(variant, "messagesPerEntry")).toFixed(1);
+    const cells = [variant.name, perEntry, rate("publishing"), ratioTo(unordered, "publishing"), rate("handling")];
+    rows.push(`| ${[...cells, ratioTo(unordered, "both"), ratioTo(byKey, "both")].join(" | ")} |`);
   }
   const section = partitions === 0 ? "keyed" : "keyed-partitions";
   await publishResults(new URL("../../README.md", import.meta.url), section, rows.join("\n"), flags.write);

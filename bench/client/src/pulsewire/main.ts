@@ -52,7 +52,7 @@ await serveJobs(async (job) => {
       return client.subscribe({
         ...target,
         subscription,
-        subscriptionType: ordering && "Key_Shared",
+        subscriptionType: ordering && (ordering === "key" ? "Key_Shared" : "Failover"),
         subscriptionInitialPosition: "Earliest",
         messageListener: job.awaitsAcks
           ? async (message, consumer) => {
