@@ -2,13 +2,14 @@ import { type AnyDefinition, invalidOption, isDefinition, partsOf } from "@pulse
 import { InvalidConfigurationError } from "../errors.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { applyDefinition } from "../schema/definition-schema.ts";
+import { definedRouting, routingConflicts } from "./defined-routing.ts";
 import { keyOrderOptions } from "./key-order.ts";
 import { DEFINITION, type ProducerOptions } from "./producer-options.ts";
 
 const SUBJECT = "producer options";
 
 /**
- * Replaces a definition in `topic` with its name, its schema, its key, and batching that keeps keys in order.
+ * Replaces a definition in `topic` with its name, its schema, its key, its hash, and batching that keeps keys in order.
  *
  * @param isAlone keeps a message out of batches
  * @throws InvalidConfigurationError if the options contradict the definition
@@ -25,6 +26,8 @@ export function applyProducerDefinition<T>(
     const expected = "omitted, because the topic definition has a key and a batch must not mix keys";
     throw new InvalidConfigurationError(SUBJECT, [invalidOption(mixesKeys, options[mixesKeys], expected)]);
   }
-  const defined = { ...options, [DEFINITION]: parts };
+  const conflicts = routingConflicts(options, parts);
+  if (conflicts.length > 0) throw new InvalidConfigurationError(SUBJECT, conflicts);
+  const defined = { ...options, ...definedRouting(options.topic, parts, options), [DEFINITION]: parts };
   return { ...defined, ...keyOrderOptions(defined, isAlone) };
 }

@@ -172,7 +172,8 @@ export interface ProducerOptions<T = Uint8Array, Topic = string> {
   readonly messageRouter?: MessageRouter<T> | undefined;
   /**
    * The hash that maps keys to partitions. Default "JavaStringHash", as in the Java client. Only "Murmur3_32Hash" is
-   * consistent across all clients. The C++, Python and Node.js clients default to "BoostHash".
+   * consistent across all clients. The C++, Python and Node.js clients default to "BoostHash". A topic definition's
+   * `hashingScheme` takes precedence, and refuses another one that is given for its topic alone.
    */
   readonly hashingScheme?: HashingScheme | undefined;
   /**

@@ -6,6 +6,7 @@ import {
   isNonPersistent,
   partsOf,
 } from "@pulsewire/protocol/internal";
+import { definedRouting } from "../producer/defined-routing.ts";
 import { applyProducerDefinition } from "../producer/definition-options.ts";
 import { keyOrderOptions } from "../producer/key-order.ts";
 import type { ProducerMessage } from "../producer-message.ts";
@@ -22,12 +23,20 @@ const MAX_PENDING_NON_PERSISTENT = 250;
 /** The client refuses a request's parts, and derives a schema for each new copy. */
 const withoutReply: WeakMap<DefinitionParts, DefinitionParts> = new WeakMap();
 
-/** Completes one producer's settings. @throws InvalidConfigurationError if they contradict the definition */
+/**
+ * Completes one producer's settings.
+ *
+ * @param shared the settings for all topics
+ * @param own the settings for this topic alone
+ * @throws InvalidConfigurationError if they contradict the definition
+ */
 export function withProducerDefaults(
   topic: string,
-  given: ProducerSettings,
+  shared: ProducerSettings,
   definition?: AnyDefinition,
+  own?: ProducerSettings,
 ): ProducerSettings {
+  const given = { ...shared, ...definedRouting(topic, partsOf(definition), shared), ...own };
   const settings = definition === undefined ? given : withDefinition(definition, given);
   const { batchingEnabled = true, blockIfQueueFull = true } = settings;
   const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption(settings));

@@ -1,5 +1,12 @@
 import type { ProducerState, PulsarClient, Schema } from "@pulsewire/client";
-import { applyProducerDefinition, isExclusive, keyOrderOptions, OPENS_PARTLY } from "@pulsewire/client/internal";
+import {
+  applyProducerDefinition,
+  definedRouting,
+  isExclusive,
+  keyOrderOptions,
+  OPENS_PARTLY,
+} from "@pulsewire/client/internal";
+import { partsOf } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { Availability } from "./availability.ts";
 import type { PartitionWaits } from "./partition-waits.ts";
@@ -57,7 +64,8 @@ export class ProducerPools {
 
   /** @throws InvalidConfigurationError if the producers' options or the route's schema contradict the definition */
   check(topic: TopicDefinition, schema?: Schema<unknown>): void {
-    applyProducerDefinition({ ...this.#options.producer, topic, schema });
+    const { producer } = this.#options;
+    applyProducerDefinition({ ...producer, ...definedRouting(topic.name, partsOf(topic), producer), topic, schema });
   }
 
   /** Waits for the producers that are being created. Never rejects. */
@@ -84,9 +92,12 @@ export class ProducerPools {
     const producer = { ...this.#options.producer, ...overrides, [OPENS_PARTLY]: true };
     const create: CreateProducer<unknown> = (options, signal) => {
       const { topic } = options;
-      // The client does the same for a definition.
-      const keyOrder = typeof topic === "string" && keyOrderOptions({ ...options, topic });
-      return this.#client.createProducer<unknown, unknown>({ ...options, ...keyOrder }, { signal });
+      // The client adds the key order of a definition itself.
+      const added =
+        typeof topic === "string"
+          ? keyOrderOptions({ ...options, topic })
+          : definedRouting(topic.name, partsOf(topic), options);
+      return this.#client.createProducer<unknown, unknown>({ ...options, ...added }, { signal });
     };
     const pool = new RouteProducers<unknown>(this.#availability, { ...this.#options, producer }, create);
     this.#pools.push(pool);

@@ -73,7 +73,8 @@ export interface PulsarClientProxyOptions<Topic = string> {
   readonly producer?: ProducerSettings | undefined;
   /**
    * Per-topic producer overrides, keyed by pattern or by a definition's name: `[orders.name]`. A definition cannot be
-   * combined with a `schema` here, but replaces the `schema` in `producer`.
+   * combined with a `schema` here, but replaces the `schema` in `producer`. Its `hashingScheme` likewise refuses
+   * another one here, and replaces the one in `producer`.
    */
   readonly producers?: Readonly<Record<string, ProducerSettings>> | undefined;
   /** Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. */
@@ -161,7 +162,7 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   const settingsOf: SettingsOf = (topic, definition) => {
     // The schema for all producers is only a default.
     const shared = definition === undefined ? producer : { ...producer, schema: undefined };
-    return withProducerDefaults(topic, { ...shared, ...overridesOf(topic, definition) }, definition);
+    return withProducerDefaults(topic, shared, definition, overridesOf(topic, definition));
   };
   const hasSchema = (topic: string): boolean =>
     producer.schema !== undefined || overridesOf(topic)?.schema !== undefined;

@@ -16,10 +16,14 @@ import { type AnyDefinition, DEFINITION_PARTS, type DefinitionParts, type KeyedE
 import type { LenientFields } from "./lenient-fields.ts";
 import { decoder, encoder, unregisteredSchema } from "./unregistered-schema.ts";
 
+const HASHING_SCHEMES: readonly unknown[] = ["JavaStringHash", "Murmur3_32Hash", "BoostHash"];
+
 type KeyOf = NonNullable<DefinitionOptions<unknown>["key"]>;
 
 interface GivenOptions
-  extends Partial<Pick<DefinitionParts, "schema" | "validator" | "avroDefinition" | "whenMissing" | "keyGroups">> {
+  extends Partial<
+    Pick<DefinitionParts, "schema" | "validator" | "avroDefinition" | "whenMissing" | "keyGroups" | "hashingScheme">
+  > {
   readonly name: string;
   readonly key?: KeyOf;
   readonly reply?: StandardValidator;
@@ -95,13 +99,24 @@ export function defineRequest(options: object): AnyDefinition {
 }
 
 function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefinition {
-  const { schema, validator, avroDefinition, whenMissing, key, keyGroups, reply, storeRequests, maxValidationBytes } =
-    options;
+  const {
+    validator,
+    maxValidationBytes,
+    whenMissing,
+    keyGroups,
+    hashingScheme,
+    storeRequests,
+    schema,
+    avroDefinition,
+    key,
+    reply,
+  } = options;
   const isRequest = kind === "request";
   const known = [
     "name",
     "key",
     "keyGroups",
+    "hashingScheme",
     "validator",
     "avroDefinition",
     "whenMissing",
@@ -111,37 +126,36 @@ function define(kind: AnyDefinition["kind"], options: GivenOptions): AnyDefiniti
   for (const name in options) {
     if (!known.includes(name)) throw new TypeError(formatProblem(unknownOption("", name, known)));
   }
-  if (key !== undefined) {
-    check("key", key, !schema?.split, "omitted with a SEPARATED schema");
-    check("key", key, typeof key === "function", "a function of the payload");
-  }
-  if (keyGroups !== undefined) {
-    const isValid = Number.isInteger(keyGroups) && keyGroups >= 1 && keyGroups <= 1024;
-    check("keyGroups", keyGroups, isValid, "an integer from 1 to 1024");
-    check("keyGroups", keyGroups, key !== undefined, "omitted unless key is set");
-  }
-  if (schema !== undefined) {
-    check("schema", schema, "info" in Object(schema), 'a Schema (pass a validator as "validator")');
-    check("schema", schema, (validator ?? avroDefinition) === undefined, "omitted with validator or avroDefinition");
-    check("whenMissing", whenMissing, whenMissing === undefined, "omitted with schema");
-  }
-  if (maxValidationBytes !== undefined) {
-    check("maxValidationBytes", maxValidationBytes, schema === undefined, "omitted with schema");
-    check("maxValidationBytes", maxValidationBytes, maxValidationBytes > 0, "a positive number");
-  }
-  if (storeRequests !== undefined)
-    check("storeRequests", storeRequests, typeof storeRequests === "boolean", "a boolean");
+  const checkIfSet = (option: keyof GivenOptions, isValid: boolean, expected: string): void => {
+    if (options[option] !== undefined) check(option, options[option], isValid, expected);
+  };
+  checkIfSet("key", !schema?.split, "omitted with a SEPARATED schema");
+  checkIfSet("key", typeof key === "function", "a function");
+  checkIfSet(
+    "keyGroups",
+    Number.isInteger(keyGroups) && (keyGroups as number) >= 1 && (keyGroups as number) <= 1024,
+    "an integer from 1 to 1024",
+  );
+  checkIfSet("keyGroups", key !== undefined, "omitted unless key is set");
+  checkIfSet("hashingScheme", HASHING_SCHEMES.includes(hashingScheme), HASHING_SCHEMES.join(" or "));
+  checkIfSet("schema", "info" in Object(schema), 'a Schema (pass a validator as "validator")');
+  checkIfSet("schema", (validator ?? avroDefinition) === undefined, "omitted with validator or avroDefinition");
+  checkIfSet("whenMissing", schema === undefined, "omitted with schema");
+  checkIfSet("maxValidationBytes", schema === undefined, "omitted with schema");
+  checkIfSet("maxValidationBytes", (maxValidationBytes as number) > 0, "a positive number");
+  checkIfSet("storeRequests", typeof storeRequests === "boolean", "a boolean");
   checkWhenMissing("whenMissing", whenMissing, "an object", []);
   const parts: DefinitionParts = {
-    schema: schema ?? jsonSchema("validator", validator, maxValidationBytes, whenMissing),
     validator,
     maxValidationBytes,
-    avroDefinition: avroDefinition ?? (isRequest && takesNoInput(validator) ? false : undefined),
     whenMissing,
-    encodeWithKey: key && keyedEncode(key),
     keyGroups,
-    reply: isRequest ? jsonSchema("reply", reply, maxValidationBytes) : undefined,
+    hashingScheme,
     storeRequests,
+    schema: schema ?? jsonSchema("validator", validator, maxValidationBytes, whenMissing),
+    avroDefinition: avroDefinition ?? (isRequest && takesNoInput(validator) ? false : undefined),
+    encodeWithKey: key && keyedEncode(key),
+    reply: isRequest ? jsonSchema("reply", reply, maxValidationBytes) : undefined,
   };
   const parse = (json: string): unknown => parts.schema.decode(encoder.encode(json));
   const stringify = (value: unknown): string => decoder.decode(parts.schema.encode(value));
@@ -172,7 +186,7 @@ function jsonSchema(
 
 /** Such a request has no schema to register. Zod and Valibot name a validator's type. */
 function takesNoInput(validator: StandardValidator | undefined): boolean {
-  return /^(void|undefined)$/u.test(Object(validator).type);
+  return ["void", "undefined"].includes(Object(validator).type);
 }
 
 function checkWhenMissing(option: string, rules: unknown, expected: string, seen: unknown[]): void {

@@ -2,7 +2,7 @@
 import type { Schema } from "../schema-info/schema.ts";
 import type { StandardValidator } from "../validation/standard-schema.ts";
 import type { WhenMissing } from "../validation/when-missing.ts";
-import type { RequestDefinition, TopicDefinition } from "./definition.ts";
+import type { DefinitionOptions, RequestDefinition, TopicDefinition } from "./definition.ts";
 
 /** A registered symbol, so that two copies of this package accept each other's definitions. */
 export const DEFINITION_PARTS: unique symbol = Symbol.for("pulsewire.definition");
@@ -34,6 +34,7 @@ export interface DefinitionParts {
   /** Set if the definition has a key. */
   readonly encodeWithKey: KeyedEncode | undefined;
   readonly keyGroups?: number | undefined;
+  readonly hashingScheme?: DefinitionOptions<unknown>["hashingScheme"];
   /** Set for a request. It registers nothing, because one reply topic carries the replies to all requests. */
   readonly reply: Schema<unknown> | undefined;
   readonly storeRequests?: boolean | undefined;

@@ -87,6 +87,17 @@ export interface DefinitionOptions<Value> {
    * group's batch. Batches may leave sooner once half of `maxPendingMessages` or `memoryLimitBytes` is in use.
    */
   readonly keyGroups?: number | undefined;
+  /**
+   * The hash that maps keys to partitions, including keys that are set on each message. Scalable topics ignore it.
+   * Default none: each producer's own option applies, which defaults to "JavaStringHash".
+   *
+   * Use "Murmur3_32Hash" for a new partitioned topic with `keyGroups`, and "BoostHash" beside Python or C++ producers.
+   * Setting or changing it on a topic in use moves keys to other partitions, which breaks their order.
+   *
+   * It replaces a `hashingScheme` or `messageRouter` that a service sets for all topics. A producer for this topic alone
+   * refuses a router or another scheme. A page needs the Pulsewire gateway, with the same scheme in `allowTopics`.
+   */
+  readonly hashingScheme?: "JavaStringHash" | "Murmur3_32Hash" | "BoostHash" | undefined;
 }
 
 /** Options for a topic of JSON values. */
