@@ -21,6 +21,7 @@ const allowTopics = [
   "news-split-DLQ",
   keyed.named("news-partition-1-split-DLQ"),
   unkeyed,
+  defineTopic({ name: "hashed", schema: Schema.string, key: (text) => text, hashingScheme: "BoostHash" }),
   defineTopic({ name: "pairs", schema: Schema.keyValue(Schema.string, Schema.string, "SEPARATED") }),
   defineTopic({ name: "auto", schema: Schema.autoProduceBytes }),
 ];
@@ -115,6 +116,8 @@ it.each([
   [400, "unkeyed-partition-0?encryptionKeys=mine"],
   [400, "keyed-partition-0"],
   [400, "keyed?hashingScheme=Murmur3_32Hash"],
+  [101, "hashed?hashingScheme=Murmur3_32Hash"],
+  [400, "hashed-partition-0"],
   [400, "pairs"],
   [400, "auto"],
 ])("responds with %i to the producer %s", async (status, target) => {

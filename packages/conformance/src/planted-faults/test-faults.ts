@@ -292,8 +292,8 @@ export const TEST_FAULTS: readonly Fault[] = [
   {
     name: "a page publishes to a grouped topic through a service that sets no group",
     file: "websocket/src/producer/websocket-producer.ts",
-    find: "if (options.hasKeyGroups) {",
-    replace: "if (options.hasKeyGroups === undefined) {",
+    find: "this.probeContext = options.probeContext;",
+    replace: "this.probeContext = undefined;",
     caughtBy: "conformance/test/behaviours/key-groups.test.ts",
   },
   {

@@ -4,7 +4,6 @@ import type { DefinitionParts } from "@pulsewire/protocol/internal";
 import {
   formatReceipt,
   formatSendError,
-  KEY_GROUPS_CONTEXT,
   KEY_GROUPS_REPLY,
   type Publish,
   parsePublish,
@@ -12,6 +11,7 @@ import {
 import type { ClientFaults } from "../faults/client-faults.ts";
 import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
+import { confirmsProbe } from "../topics/defined-producer.ts";
 import { definedPublish } from "../topics/defined-publish.ts";
 import { readEncryption, type WrappedKeys } from "./client-encryption.ts";
 import { ignoredFieldWarner } from "./ignored-fields.ts";
@@ -98,8 +98,7 @@ export class ProducerHandler implements SessionHandler {
         else this.#publishDefined(peer, publish, text, this.#definition);
         return;
       case "refused":
-        if (publish.context === KEY_GROUPS_CONTEXT && this.#definition?.keyGroups !== undefined)
-          peer.send(KEY_GROUPS_REPLY);
+        if (confirmsProbe(this.#definition, publish.context)) peer.send(KEY_GROUPS_REPLY);
         else peer.send(formatSendError(publish.code, publish.reason, publish.context));
         return;
       case "fatal":

@@ -1,6 +1,6 @@
 import type { ProducerOptions, Schema } from "@pulsewire/client";
-import { keyOrderOptions, schemaOfDefinition } from "@pulsewire/client/internal";
-import { type DefinitionParts, partitionOf } from "@pulsewire/protocol/internal";
+import { definedRouting, keyOrderOptions, schemaOfDefinition } from "@pulsewire/client/internal";
+import { type DefinitionParts, partitionOf, probeContextOf } from "@pulsewire/protocol/internal";
 import type { ProducerParameters } from "@pulsewire/protocol/websocket";
 import { RefusedError } from "../upgrade/refusal.ts";
 
@@ -18,7 +18,9 @@ export function checkDefinedProducer(topic: string, given: ProducerParameters, d
   }
   if (definition.encodeWithKey === undefined) return;
   if (partitionOf(topic) >= 0) throw refused("publishing to one partition, because the key chooses it");
-  if (given.hashingScheme === "Murmur3_32Hash") throw refused("another hashingScheme than JavaStringHash");
+  if (definition.hashingScheme === undefined && given.hashingScheme === "Murmur3_32Hash") {
+    throw refused("another hashingScheme than JavaStringHash");
+  }
 }
 
 /** Returns the options that replace a session's own on a topic with a definition. */
@@ -29,9 +31,19 @@ export function definedProducerOptions(
   return {
     name: options.name === undefined ? undefined : `${NAME_PREFIX}${options.name}`,
     schema: forEncodedValues(schemaOfDefinition(definition)),
+    // Every page sends a hashingScheme, so it is only a default.
+    ...definedRouting(options.topic, definition, options),
     // A batcher would still mix keys on a non-persistent topic.
     ...(definition.encodeWithKey === undefined ? keyOrderOptions(options) : { batchingEnabled: false }),
   };
+}
+
+/** Whether `context` is a producer's probe, and the definition has every option that it names. */
+export function confirmsProbe(definition: DefinitionParts | undefined, context: string | undefined): boolean {
+  const { keyGroups, hashingScheme } = definition ?? {};
+  if (keyGroups !== undefined && context === probeContextOf(keyGroups, undefined)) return true;
+  if (hashingScheme === undefined) return false;
+  return context === probeContextOf(undefined, hashingScheme) || context === probeContextOf(keyGroups, hashingScheme);
 }
 
 /** Registers what `schema` does, and takes the payloads that it has already encoded. */

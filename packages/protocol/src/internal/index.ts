@@ -24,6 +24,7 @@ export * from "../validation/standard-schema.ts";
 export { validatingParser } from "../validation/validating-parser.ts";
 export { fillMissing, lacksFields, type WhenMissing } from "../validation/when-missing.ts";
 export { planOf } from "../validation/zod-plan.ts";
+export { probeContextOf } from "../websocket/definition-probe.ts";
 export * from "./allowed-reply.ts";
 export * from "./any-signal.ts";
 export * from "./as-buffer.ts";

@@ -27,6 +27,7 @@ export {
   parseReaderCommand,
   parseSessionMessage,
 } from "./consumer-messages.ts";
+export { KEY_GROUPS_CONTEXT, KEY_GROUPS_PROBE, KEY_GROUPS_REPLY } from "./definition-probe.ts";
 export type { EncryptionKeys, WrappedKeyJson } from "./encryption-keys.ts";
 export { parseEncryptionKeys } from "./encryption-keys.ts";
 export type { ConsumerParameters, ProducerParameters, ReaderParameters } from "./endpoint-parameters.ts";
@@ -43,7 +44,6 @@ export type { EndpointDomain, EndpointRefusal, EndpointTopic, WebSocketEndpoint 
 export { endpointTopicName, formatEndpointPath, parseEndpointPath, parseTopicSelection } from "./endpoint-path.ts";
 export type { WebSocketErrorCode } from "./error-code.ts";
 export { formatSendResult, readSendResult, WEBSOCKET_ERRORS } from "./error-code.ts";
-export { KEY_GROUPS_CONTEXT, KEY_GROUPS_PROBE, KEY_GROUPS_REPLY } from "./key-groups-probe.ts";
 export {
   DEFAULT_KEEP_ALIVE_MS,
   KEEP_ALIVE_PARAMETER,

@@ -1,4 +1,4 @@
-import { type KeyedEncode, partsOf, type Resolved } from "@pulsewire/protocol/internal";
+import { type KeyedEncode, partsOf, probeContextOf, type Resolved } from "@pulsewire/protocol/internal";
 import { formatEndpointPath } from "@pulsewire/protocol/websocket";
 import { applyDefinition } from "../options/definition.ts";
 import { OptionReader } from "../options/option-reader.ts";
@@ -51,7 +51,7 @@ export interface ProducerOptions<T = Uint8Array, Name = string> {
   readonly messageRoutingMode?: MessageRoutingMode | undefined;
   /** Compression applied by the service. Default "NONE". */
   readonly compressionType?: CompressionType | undefined;
-  /** Hash function that maps keys to partitions. Default "JavaStringHash". */
+  /** Hash function that maps keys to partitions. Default "JavaStringHash". Refused if the topic's definition has another. */
   readonly hashingScheme?: HashingScheme | undefined;
   /**
    * The first message uses this sequence id plus one. With `name` set and deduplication enabled on the namespace,
@@ -70,17 +70,19 @@ export interface ResolvedProducerOptions<T>
   extends Resolved<Omit<ProducerOptions<T>, "topic" | "initialSequenceId">, "name" | "encryptionKeys" | "encryption"> {
   readonly topic: Topic;
   readonly encodeWithKey?: KeyedEncode | undefined;
-  readonly hasKeyGroups?: boolean | undefined;
+  /** Set if the service must confirm that it follows the definition. */
+  readonly probeContext?: string | undefined;
   readonly initialSequenceId: bigint | undefined;
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveProducerOptions<T>(given: ProducerOptions<T>): ResolvedProducerOptions<T> {
   const options = new OptionReader("producer options", applyDefinition(given));
+  const { encodeWithKey, keyGroups, hashingScheme } = partsOf(given?.topic) ?? {};
   const resolved: ResolvedProducerOptions<T> = {
     topic: readTopic(options),
-    encodeWithKey: partsOf(given?.topic)?.encodeWithKey,
-    hasKeyGroups: partsOf(given?.topic)?.keyGroups !== undefined,
+    encodeWithKey,
+    probeContext: keyGroups || hashingScheme ? probeContextOf(keyGroups, hashingScheme) : undefined,
     name: options.text("name"),
     schema: readSchema<T>(options),
     sendTimeoutMs: options.range("sendTimeoutMs", 30_000, 0),
@@ -106,8 +108,10 @@ export function resolveProducerOptions<T>(given: ProducerOptions<T>): ResolvedPr
     if (options.has(name) && !resolved.batchingEnabled) options.reject(name, "omitted unless batchingEnabled is true");
   }
   // The service's batches mix keys.
-  if (resolved.encodeWithKey && resolved.batchingEnabled)
+  if (encodeWithKey && resolved.batchingEnabled)
     options.reject("batchingEnabled", "omitted when the topic definition has a key");
+  if (hashingScheme && options.has("hashingScheme") && resolved.hashingScheme !== hashingScheme)
+    options.reject("hashingScheme", "omitted when the topic definition has another");
   if (options.has("encryption")) {
     for (const name of ["encryptionKeys", "compressionType", "batchingEnabled"]) {
       if (options.has(name)) options.reject(name, "omitted when encryption is set");

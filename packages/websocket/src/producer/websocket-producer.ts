@@ -6,19 +6,11 @@ import {
   TypedEmitter,
   warnOnce,
 } from "@pulsewire/protocol/internal";
-import {
-  formatPublish,
-  KEY_GROUPS_PROBE,
-  KEY_GROUPS_REPLY,
-  parseReceipt,
-  type Receipt,
-  toBase64,
-} from "@pulsewire/protocol/websocket";
+import { formatPublish, parseReceipt, type Receipt, toBase64 } from "@pulsewire/protocol/websocket";
 import {
   AlreadyClosedError,
   MessageTooBigError,
   NotConnectedError,
-  NotSupportedError,
   type PulsarError,
   type PulsarErrorContext,
   TimeoutError,
@@ -26,7 +18,7 @@ import {
 } from "../errors.ts";
 import { isInPartition } from "../message-id/message-id-text.ts";
 import { DRAIN, SIGNAL } from "../options/call-options.ts";
-import { type Probe, Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
+import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { errorClassOf, exceptionIn } from "../session/session-errors.ts";
 import { onAbortOrTimeout } from "../util/wait-for.ts";
@@ -50,7 +42,6 @@ const HEARTBEAT = "heartbeat";
 /** The context of a heartbeat that follows the written messages while others are held. */
 const FLOW = "flow";
 const MAX_SEEN_FIELDS = 30;
-const NO_KEY_GROUPS = "keyGroups needs the Pulsewire gateway, with a definition in allowTopics that has keyGroups too";
 
 /** Rejects with the last attempt's error or the abort reason. */
 export async function openProducer<T>(
@@ -71,7 +62,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   readonly name: string | undefined;
   readonly errorContext: PulsarErrorContext;
   readonly session: Session;
-  readonly probe: Probe | undefined;
+  readonly probeContext: string | undefined;
   readonly #options: ResolvedProducerOptions<T>;
   readonly #environment: SessionEnvironment;
   readonly #emitter: TypedEmitter<ProducerEvents>;
@@ -116,10 +107,7 @@ export class WebSocketProducer<T> implements Producer<T>, SessionLink {
       },
       environment.clock,
     );
-    if (options.hasKeyGroups) {
-      const error = (): PulsarError => new NotSupportedError(NO_KEY_GROUPS, this.errorContext);
-      this.probe = { request: KEY_GROUPS_PROBE, reply: KEY_GROUPS_REPLY, error };
-    }
+    this.probeContext = options.probeContext;
     this.session = new Session(this, environment);
   }
 

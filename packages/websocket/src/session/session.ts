@@ -1,9 +1,10 @@
 import { Deferred, isIssuerOutage, onAbort, rejected, type Timer, warnOnce } from "@pulsewire/protocol/internal";
-import { KEEP_ALIVE_PARAMETER, SESSION_PARAMETER } from "@pulsewire/protocol/websocket";
+import { KEEP_ALIVE_PARAMETER, KEY_GROUPS_REPLY, SESSION_PARAMETER } from "@pulsewire/protocol/websocket";
 import {
   AlreadyClosedError,
   describeTarget,
   NotConnectedError,
+  NotSupportedError,
   PulsarError,
   type PulsarErrorContext,
   SchemaSerializationError,
@@ -40,8 +41,8 @@ export interface SessionLink {
   path(): string | Promise<string>;
   /** Returns a request with no side effects, for runtimes that cannot ping. */
   heartbeat(): string;
-  /** A request that each connection sends first. An unexpected reply fails the session. */
-  readonly probe?: Probe | undefined;
+  /** Each connection first asks the service to confirm these options of a definition. Otherwise the session fails. */
+  readonly probeContext?: string | undefined;
   onReady(): void;
   /** @throws on a protocol violation, which triggers a reconnect */
   onText(text: string): void;
@@ -51,11 +52,7 @@ export interface SessionLink {
   onStateChange(change: StateChange): void;
 }
 
-export interface Probe {
-  readonly request: string;
-  readonly reply: string;
-  error(): PulsarError;
-}
+const NEEDS_GATEWAY = "keyGroups and hashingScheme need the Pulsewire gateway, with the definition in allowTopics";
 
 /** One connection attempt and its socket. */
 interface Attempt {
@@ -255,19 +252,19 @@ export class Session {
         this.#environment,
       );
       if (!this.#isCurrent(attempt)) return;
-      let { probe } = this.#link;
+      let probe = this.#link.probeContext;
       const events: SocketEvents = {
         onOpen: () => (probe === undefined ? this.#onOpen(attempt) : undefined),
         onText: (text) => {
           if (probe === undefined) this.#onText(attempt, text);
-          else if (text === probe.reply) this.#onOpen(attempt);
-          else if (this.#isCurrent(attempt)) this.fail(probe.error());
+          else if (text === KEY_GROUPS_REPLY) this.#onOpen(attempt);
+          else if (this.#isCurrent(attempt)) this.fail(new NotSupportedError(NEEDS_GATEWAY, this.#link.errorContext));
           probe = undefined;
         },
         onPong: () => this.#onActivity(attempt),
         onEnd: (end) => this.#onEnd(attempt, end),
       };
-      const first = probe?.request ?? (needsCloseCode ? this.#link.heartbeat() : undefined);
+      const first = probe ? JSON.stringify({ context: probe }) : needsCloseCode ? this.#link.heartbeat() : undefined;
       attempt.socket = openSocket(platform, request, events, first);
     };
     open().catch((error: unknown) => {
