@@ -1,7 +1,7 @@
 // @module-tag long-on-pulsar
 import { readFile } from "node:fs/promises";
 import { type Message, Schema } from "@pulsewire/client";
-import { javaStringHash, murmur3Hash32 } from "@pulsewire/protocol";
+import { boostHash, javaStringHash, murmur3Hash32 } from "@pulsewire/protocol";
 import { formatJson } from "@pulsewire/protocol/internal";
 import { type } from "arktype";
 import * as v from "valibot";
@@ -12,6 +12,9 @@ import { DIFFERENCES, type Difference, type Format, KEY_GROUPS, setUp, WAYS, typ
 
 const REFUSED = "refused";
 const PARTITIONS = 4;
+const HASHES = { JavaStringHash: javaStringHash, Murmur3_32Hash: murmur3Hash32, BoostHash: boostHash };
+/** Each hash puts this key on another partition. */
+const SPLIT_KEY = "alan";
 
 /** The stored value. Its key is its customer, unless it has a `KEY`. */
 type Result = object | typeof REFUSED;
@@ -56,6 +59,14 @@ const INPUTS: readonly Input[] = [
     },
     isInGate: true,
   },
+  ...(["Murmur3_32Hash", "BoostHash"] as const).map(
+    (hashingScheme): Input => ({
+      title: `the partition that ${hashingScheme} chooses`,
+      format: { ...order({}), hashingScheme },
+      value: { customer: SPLIT_KEY },
+      isInGate: true,
+    }),
+  ),
 
   { title: "a date", format: order({ at: z.date() }), value: { customer, at }, except: needsConversion },
   { title: "a coerced date", format: order({ at: z.coerce.date() }), value: { customer, at } },
@@ -296,14 +307,16 @@ function applies({ needs, has }: Way, { format, except = {} }: Input): boolean {
   return needs === "a JSON schema" || Schema.json({ validator, definition }).info !== undefined;
 }
 
-function expectedOf(name: string, { has }: Way, { value, result = value, except = {} }: Input): unknown {
+function expectedOf(name: string, { has }: Way, { format, value, result = value, except = {} }: Input): unknown {
   const chosen = has.map((difference) => except[difference]).find((each) => each !== undefined) ?? result;
   const stored: Result = typeof chosen === "function" ? chosen(name) : chosen;
   if (stored === REFUSED) return REFUSED;
   const key = Reflect.get(stored, KEY in stored ? KEY : "customer");
   if (key === undefined) return { json: formatJson(stored) };
-  const group = has.includes("Route options") ? undefined : `pw-group-${murmur3Hash32(key) % KEY_GROUPS}/${KEY_GROUPS}`;
-  return { json: formatJson(stored), key, group, partition: javaStringHash(key) % PARTITIONS };
+  const hasDefinition = !has.includes("Route options");
+  const group = hasDefinition ? `pw-group-${murmur3Hash32(key) % KEY_GROUPS}/${KEY_GROUPS}` : undefined;
+  const { hashingScheme = "JavaStringHash" }: Format = hasDefinition ? format : {};
+  return { json: formatJson(stored), key, group, partition: HASHES[hashingScheme](key) % PARTITIONS };
 }
 
 function describeMessage({ data, key, orderingKey, messageId }: Message<Uint8Array>, { schema }: Format): unknown {
@@ -354,6 +367,10 @@ onEachBroker("every way to publish", (behaviour) => {
       input.isInGate ? [] : ["long"],
     );
   }
+
+  behaviour("uses a key that tells the hashing schemes apart", async () => {
+    expect(new Set(Object.values(HASHES).map((hash) => hash(SPLIT_KEY) % PARTITIONS)).size).toBe(3);
+  });
 
   behaviour("has a row in the reference, and an input, for each difference", async () => {
     const page = await readFile(new URL("../../../../docs/reference/topics.md", import.meta.url), "utf8");

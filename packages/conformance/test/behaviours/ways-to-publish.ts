@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
-import { type ProducerInterceptor, Schema } from "@pulsewire/client";
+import { type HashingScheme, type ProducerInterceptor, Schema } from "@pulsewire/client";
 import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar, hmac, losslessJson, type PublishOptions } from "@pulsewire/express";
 import { PulsarBodyPipe, PulsarClientProxy } from "@pulsewire/nestjs";
@@ -35,6 +35,7 @@ export interface Format {
   readonly avroDefinition?: never;
   readonly whenMissing?: never;
   readonly schema?: Schema<unknown>;
+  readonly hashingScheme?: HashingScheme;
 }
 
 const logger = { debug() {}, info() {}, warn() {}, error() {} };
@@ -50,6 +51,8 @@ export async function setUp(
 ) {
   const { topic: name } = context;
   const client = context.connect({ logger });
+  // The definition must replace this default of the services.
+  const producer = format.hashingScheme === undefined ? {} : ({ hashingScheme: "JavaStringHash" } as const);
   const app = express();
   const server = app.listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -60,14 +63,14 @@ export async function setUp(
       logger,
       connectTimeoutMs: 30_000,
       attachTimeoutMs: 30_000,
-      producer: { interceptors },
+      producer: { ...producer, interceptors },
     });
     context.onEnd(() => routes.close());
     return routes;
   };
   const pulsar = createRoutes();
-  const proxy = new PulsarClientProxy({ client });
-  const caller = createCaller({ client });
+  const proxy = new PulsarClientProxy({ client, producer });
+  const caller = createCaller({ client, producer });
   context.onEnd(async () => {
     await Promise.all([proxy.close(), caller.close()]);
     server.close().closeAllConnections();
@@ -87,7 +90,7 @@ export async function setUp(
     createRoutes,
     jsonSchema,
     topic: define(format),
-    withSchema: (options = {}) => define({ schema: jsonSchema(options) }),
+    withSchema: (options = {}) => define({ schema: jsonSchema(options), hashingScheme: format.hashingScheme }),
 
     post: async (value: unknown, handlers: RequestHandler[], headers = {}): Promise<void> => {
       const path = `/${++paths}`;
