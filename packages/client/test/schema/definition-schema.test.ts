@@ -105,6 +105,16 @@ it("refuses a request where a topic is expected", () => {
   expect(() => applyDefinition("options", { topic })).toThrow("topic must be from defineTopic(), got a request");
 });
 
+it.each([
+  ["Zod", z.object({ id: z.string() }), "JSON"],
+  ["z.void()", z.void(), undefined],
+  // Requests in use have no schema, and their topic could refuse one.
+  ["ArkType", type({ id: "string" }), undefined],
+])("registers what 0.1.0 does for a request with %s", (_, validator: StandardValidator, expected) => {
+  const request = defineRequest({ name: "price", validator, reply: Event });
+  expect(schemaOfDefinition(partsOf(request)).info?.type).toBe(expected);
+});
+
 it("lets a consumer add a name, or a named() copy of its definition", () => {
   const events = defineTopic({ name: "events", validator: Event });
   const schema = schemaOfDefinition(partsOf(events));

@@ -184,9 +184,12 @@ function jsonSchema(
   return unregisteredSchema({ validator, maxValidationBytes }, undefined, whenMissing);
 }
 
-/** Such a request has no schema to register. Zod and Valibot name a validator's type. */
+/**
+ * Such a request has no schema to register. Zod and Valibot name a validator's type. Other validators match too, and must
+ * keep doing so: a topic in use could refuse their schema.
+ */
 function takesNoInput(validator: StandardValidator | undefined): boolean {
-  return ["void", "undefined"].includes(Object(validator).type);
+  return /^(void|undefined)$/u.test(Object(validator).type);
 }
 
 function checkWhenMissing(option: string, rules: unknown, expected: string, seen: unknown[]): void {
