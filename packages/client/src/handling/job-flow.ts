@@ -55,10 +55,12 @@ export class JobFlow {
     this.#rules = rules;
     this.#advance = advance;
     if (plan.batch === undefined) return;
-    this.batches = new MessageBatches(plan.batch, services.clock, services.rate, (jobs) => {
+    const onBatch = (jobs: Jobs): void => {
       workload.ready.push(jobs);
       queueMicrotask(advance);
-    });
+    };
+    const mayKeepFilling = (): boolean => !workload.slots.hasFree && workload.limits.hasRoomForBytes;
+    this.batches = new MessageBatches<Job>(plan.batch, services.clock, services.rate, onBatch, mayKeepFilling);
   }
 
   get isSettling(): boolean {

@@ -245,6 +245,7 @@ export class Scheduler implements MessageTaker {
   /** Starts the next ready call, or discards it if it can no longer run. Returns false if no call can start yet. */
   #startNext(): boolean {
     const { ready, calls, slots, isPaused, source } = this.#workload;
+    if (ready.length === 0) this.#flow.batches?.flushIfDue();
     const next = ready.peek();
     if (next === undefined || isPaused || !slots.hasFree) return false;
     const nowMs = this.#clock.monotonicNow();

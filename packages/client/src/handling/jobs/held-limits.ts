@@ -33,9 +33,13 @@ export class HeldLimits {
     this.#maxBytes = plan.options.ordering === "topic" ? Number.POSITIVE_INFINITY : receiverQueueSizeBytes / 2;
   }
 
+  get hasRoomForBytes(): boolean {
+    return this.#workload.held.bytes < this.#maxBytes;
+  }
+
   areReached(): boolean {
-    const { count, bytes, withheldAcks } = this.#workload.held;
-    if (count >= this.#active + this.#maxWaiting || (count > this.#active && bytes >= this.#maxBytes)) return true;
+    const { count, withheldAcks } = this.#workload.held;
+    if (count >= this.#active + this.#maxWaiting || (count > this.#active && !this.hasRoomForBytes)) return true;
     return withheldAcks >= MAX_UNSENT || this.#hasLongLanes();
   }
 

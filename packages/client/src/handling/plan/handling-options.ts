@@ -53,7 +53,10 @@ export interface BatchOptions {
    * messages divide about evenly into them.
    */
   readonly maxMessages: number;
-  /** Milliseconds to wait for a batch to fill. Default 100, minimum 1. */
+  /**
+   * Milliseconds to wait for a batch to fill. Default 100, minimum 1. While `concurrency` is used up, the next batch can
+   * fill for up to a second longer.
+   */
   readonly maxWaitMs?: number | undefined;
 }
 

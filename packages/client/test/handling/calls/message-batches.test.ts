@@ -1,5 +1,6 @@
 import { Deferred } from "@pulsewire/protocol/internal";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
+import { single } from "../../consumer/entries.ts";
 import { start } from "../../worker/worker-fixture.ts";
 
 it("counts a batch as one call, and starts a partial batch after maxWaitMs", async () => {
@@ -17,4 +18,56 @@ it("counts a batch as one call, and starts a partial batch after maxWaitMs", asy
   expect(batches).toEqual(["a,b", "c,d"]);
   await advance(1);
   expect(batches).toEqual(["a,b", "c,d", "e"]);
+});
+
+describe("a batch that is due while the handler is busy", () => {
+  /** Leaves a call running for `first`, and a due batch with "b". */
+  async function startBusy(first: string, options: object = {}) {
+    const release = new Deferred<void>();
+    const batches: string[] = [];
+    const handler = (values: string[]): Promise<void> => {
+      batches.push(values.join());
+      return release.promise;
+    };
+    const { worker, connection, advance } = await start([first], { batch: { maxMessages: 5 }, handler, ...options });
+    await advance(100);
+    connection.deliver(single(1, "b"));
+    await advance(100);
+    const addAfter = async (ms: number): Promise<void> => {
+      await advance(ms);
+      connection.deliver(single(2, "c"));
+      await advance(0);
+    };
+    const endCall = async (): Promise<string[]> => {
+      release.resolve();
+      await advance(1);
+      return batches.slice(1);
+    };
+    return { worker, addAfter, endCall };
+  }
+
+  it("keeps filling, and starts as soon as the call ends", async () => {
+    const { addAfter, endCall } = await startBusy("a");
+    await addAfter(900);
+    expect(await endCall()).toEqual(["b,c"]);
+  });
+
+  it("stops filling after a second", async () => {
+    const { addAfter, endCall } = await startBusy("a");
+    await addAfter(1001);
+    expect(await endCall()).toEqual(["b"]);
+  });
+
+  it("does not keep filling once the worker holds half its byte limit", async () => {
+    const { addAfter, endCall } = await startBusy("a".repeat(500), { consumer: { receiverQueueSizeBytes: 1000 } });
+    await addAfter(10);
+    expect(await endCall()).toEqual(["b"]);
+  });
+
+  it("is left to the broker if the worker closes", async () => {
+    const { worker, addAfter, endCall } = await startBusy("a");
+    await addAfter(10);
+    void worker.close();
+    expect(await endCall()).toEqual([]);
+  });
 });
