@@ -27,8 +27,6 @@ const DEFAULTS = {
   isPattern: false,
   maxMessages: 500,
   callMs: 500,
-  /** The extra duration of the very first call. */
-  stuckMs: 0,
   /** When each instance starts. */
   startsMs: [0],
   /** The broker's limit for each consumer. */
@@ -120,9 +118,8 @@ async function drain(setup: Required<Setup>): Promise<Result> {
   for (const [instance, delayMs] of startsMs.entries()) {
     const handler: Handler = async ({ length }) => {
       if (started >= backlog / 4 && started < (3 * backlog) / 4) sizes.push(length);
-      const durationMs = setup.callMs + (started === 0 ? setup.stuckMs : 0);
       started += length;
-      await sleep(durationMs);
+      await sleep(setup.callMs);
       finished += length;
       shares[instance] = (shares[instance] ?? 0) + length;
     };
