@@ -1,9 +1,12 @@
 // ways-to-publish.test.ts checks that every publisher follows a definition's `hashingScheme`.
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
 import { type HashingScheme, type PulsarClient, Schema } from "@pulsewire/client";
 import { createPulsar } from "@pulsewire/express";
 import { PulsarClientProxy } from "@pulsewire/nestjs";
 import { boostHash, javaStringHash, murmur3Hash32 } from "@pulsewire/protocol";
 import { defineTopic } from "@pulsewire/protocol/topics";
+import express from "express";
 import { expect } from "vitest";
 import { z } from "zod";
 import { keepMessages } from "../../src/suite/keep-messages.ts";
@@ -62,8 +65,15 @@ onEachBroker("a definition's hashingScheme", (behaviour) => {
     const producer = { messageRoutingMode: "CustomPartition", messageRouter: () => 3 } as const;
     const [proxy, pulsar] = [new PulsarClientProxy({ client, producer }), createPulsar({ client, producer })];
     context.onEnd(async () => void (await Promise.all([proxy.close(), pulsar.close()])));
-    expect(() => pulsar.publish({ topic })).not.toThrow();
-    await Promise.all(KEYS.map((key) => proxy.publishTo(topic, key)));
+    const server = express()
+      .post("/", express.json({ strict: false }), pulsar.publish({ topic }))
+      .listen(0, "127.0.0.1");
+    context.onEnd(() => void server.close());
+    await once(server, "listening");
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const headers = { "content-type": "application/json" };
+    const post = (key: string) => fetch(url, { method: "POST", headers, body: JSON.stringify(key) });
+    await Promise.all(KEYS.map((key, n) => (n % 2 === 0 ? post(key) : proxy.publishTo(topic, key))));
     expect(await storedPartitions(client, topic.name)).toEqual(partitionsBy(boostHash));
     const plain = define(topic.name);
     const routed = await Promise.all(KEYS.map((key) => proxy.publishTo(plain, key)));

@@ -91,7 +91,7 @@ export interface DefinitionOptions<Value> {
    * The hash that maps keys to partitions, including keys that are set on each message. Scalable topics ignore it.
    * Default none: each producer's own option applies, which defaults to "JavaStringHash".
    *
-   * Use "Murmur3_32Hash" for a new partitioned topic with `keyGroups`, and "BoostHash" beside Python or C++ producers.
+   * Use "Murmur3_32Hash" for a new partitioned topic with `keyGroups`, and "BoostHash" beside Python's client 3.6.1 or later.
    * Setting or changing it on a topic in use moves keys to other partitions, which breaks their order.
    *
    * It replaces a `hashingScheme` or `messageRouter` that a service sets for all topics. A producer for this topic alone
