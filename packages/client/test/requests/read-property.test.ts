@@ -23,3 +23,11 @@ it.each([
   expect(messages.map((message) => readProperty(message, "pw-kind"))).toEqual(kinds);
   expect(messages.map((message) => message.properties["pw-kind"])).toEqual(kinds);
 });
+
+it("reads the properties that an interceptor has defined", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe();
+  broker.connection.deliver(batch(0, ["a"]));
+  const message = Object.defineProperty(await consumer.receive(), "properties", { value: { "pw-kind": "req" } });
+  expect(readProperty(message, "pw-kind")).toBe("req");
+});

@@ -43,6 +43,10 @@ const TABLE: Record<string, [Setup, Bounds]> = {
     { ...FULL, minShare: 1800 },
   ],
   "three slow workers with less than a batch each": [{ ...THREE, backlog: 900 }, { minShare: 250 }],
+  "slow workers that join late, with a backlog of two full batches and a little more": [
+    { ...LATE, backlog: 1500 },
+    { minShare: 150 },
+  ],
   "slow workers that join late": [LATE, { ...FULL, minShare: 800 }],
   "a slow worker that joins a Key_Shared subscription late": [
     { ...LATE, startsMs: [0, 3000], entrySize: 1, options: { subscriptionType: "Key_Shared" } },

@@ -240,9 +240,11 @@ export class MessageDispatch implements Dispatch {
       };
       try {
         // Keeps what this call sets with `enterWith` from the message's other handlers and its next attempt.
-        const hooked = newScope().runInAsyncScope(() => this.#services.onStart(context, () => (running = run())));
-        // Nest's default hook returns the promise of `run`, which never rejects.
-        if (hooked !== running) Promise.resolve(hooked).catch(onHookFailed);
+        newScope().runInAsyncScope(() => {
+          const hooked = this.#services.onStart(context, () => (running = run()));
+          // Nest's default hook returns the promise of `run`, which never rejects.
+          if (hooked !== running) Promise.resolve(hooked).catch(onHookFailed);
+        });
       } catch (error) {
         onHookFailed(error);
       }

@@ -173,7 +173,9 @@ export class ReceivedMessage<T> implements Message<T> {
 
   /** Whether a search of the undecoded metadata shows that there is no such property. The name must be ASCII. */
   static lacksProperty<T>(message: ReceivedMessage<T>, name: string): boolean {
-    if (message.#batchIndex < 0 || message.#metadata !== undefined) return false;
+    // An interceptor can give the message properties of its own.
+    if (message.#batchIndex < 0 || message.#metadata !== undefined || Object.hasOwn(message, "properties"))
+      return false;
     const { payload } = message.#entry;
     for (let start = message.#metadataStart; start + name.length <= message.#start; start++) {
       let matched = 0;

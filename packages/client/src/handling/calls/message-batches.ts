@@ -41,6 +41,8 @@ export class MessageBatches<Member> {
 
   /** @param isAlone whether the member gets a batch of its own, at once */
   add(member: Member, isAlone: boolean): void {
+    // A due batch must not wait for all the single calls of a batch that has failed.
+    if (isAlone && this.#isDue) this.flush();
     if (isAlone) this.#onBatch([member]);
     else if (this.#members.push(member) >= this.#maxMessages) this.flush();
     else if (this.#members.length === 1) this.#timer = this.#clock.setTimeout(this.#onDue, this.#maxWaitMs, true);

@@ -33,9 +33,10 @@ describe("a batch that is due while the handler is busy", () => {
     await advance(100);
     connection.deliver(single(1, "b"));
     await advance(100);
-    const addAfter = async (ms: number): Promise<void> => {
+    let entry = 2;
+    const addAfter = async (ms: number, text = "c"): Promise<void> => {
       await advance(ms);
-      connection.deliver(single(2, "c"));
+      connection.deliver(single(entry++, text));
       await advance(0);
     };
     const endCall = async (): Promise<string[]> => {
@@ -52,6 +53,21 @@ describe("a batch that is due while the handler is busy", () => {
     expect(await endCall()).toEqual(["b,c"]);
   });
 
+  it("runs before the single calls of a batch that fails", async () => {
+    const release = new Deferred<void>();
+    const batches: string[] = [];
+    const handler = (values: string[]): Promise<void> | undefined =>
+      batches.push(values.join()) === 1 ? release.promise : undefined;
+    const options = { batch: { maxMessages: 5 }, retry: { maxAttempts: 1 }, handler };
+    const { connection, advance } = await start(["a", "b"], options);
+    await advance(100);
+    connection.deliver(single(2, "c"));
+    await advance(100);
+    release.reject(new Error("one of them is invalid"));
+    await advance(1);
+    expect(batches).toEqual(["a,b", "c", "a", "b"]);
+  });
+
   it("stops filling after a second", async () => {
     const { addAfter, endCall } = await startBusy("a");
     await addAfter(1001);
@@ -62,6 +78,13 @@ describe("a batch that is due while the handler is busy", () => {
     const { addAfter, endCall } = await startBusy("a".repeat(500), { consumer: { receiverQueueSizeBytes: 1000 } });
     await addAfter(10);
     expect(await endCall()).toEqual(["b"]);
+  });
+
+  it("stops filling when it reaches half the byte limit", async () => {
+    const { addAfter, endCall } = await startBusy("a", { consumer: { receiverQueueSizeBytes: 4000 } });
+    await addAfter(10, "c".repeat(2000));
+    await addAfter(10, "d");
+    expect(await endCall()).toEqual([`b,${"c".repeat(2000)}`]);
   });
 
   it("is left to the broker if the worker closes", async () => {
