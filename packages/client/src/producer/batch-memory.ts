@@ -1,9 +1,12 @@
 /** Smaller buffers are not worth pooling, and larger ones are rarely reused. */
-const SMALLEST_POOLED_BYTES = 16 * 1024;
+const SMALLEST_POOLED_BYTES = 4 * 1024;
 const LARGEST_POOLED_BYTES = 512 * 1024;
 
 /** Sizes are rounded up to a multiple of this, so that similar batches can share buffers. */
 const STEP_BYTES = 16 * 1024;
+
+/** A batch keeps its buffer until the receipt, so a small one must not take a much larger buffer. */
+const MAX_OVERSIZE = 8;
 
 /** A bounded pool of batch buffers. Reuse saves a busy producer page faults and garbage collection. */
 export class BatchMemory {
@@ -24,12 +27,13 @@ export class BatchMemory {
   take(bytes: number): Buffer | number {
     if (bytes < SMALLEST_POOLED_BYTES || bytes > LARGEST_POOLED_BYTES) return bytes;
     const newest = this.#free.at(-1);
-    if (newest !== undefined && newest.length >= bytes) {
+    if (newest !== undefined && newest.length >= bytes && newest.length <= bytes * MAX_OVERSIZE) {
       this.#free.pop();
       this.#freeBytes -= newest.length;
       return newest;
     }
-    return Math.ceil(bytes / STEP_BYTES) * STEP_BYTES;
+    const step = bytes < STEP_BYTES ? SMALLEST_POOLED_BYTES : STEP_BYTES;
+    return Math.ceil(bytes / step) * step;
   }
 
   /** Returns a buffer to the pool. It must no longer be in use. */

@@ -16,6 +16,15 @@ describe("BatchMemory", () => {
     expect(memory.freeBytes).toBe(0);
   });
 
+  it("pools the small batches of key groups, but gives them no much larger buffer", () => {
+    const memory = new BatchMemory(1_000_000);
+    memory.release(Buffer.alloc(500_000));
+    expect(memory.take(5000)).toBe(8192);
+    const small = Buffer.alloc(8192);
+    memory.release(small);
+    expect(memory.take(5000)).toBe(small);
+  });
+
   it("stays within its limit and does not pool very small or large buffers", () => {
     const memory = new BatchMemory(100_000);
     for (let count = 0; count < 10; count++) memory.release(Buffer.alloc(32_768));

@@ -1,6 +1,6 @@
 import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
-import { single } from "../../consumer/entries.ts";
+import { batch, single } from "../../consumer/entries.ts";
 import { start } from "../../worker/worker-fixture.ts";
 
 it("counts a batch as one call, and starts a partial batch after maxWaitMs", async () => {
@@ -33,10 +33,9 @@ describe("a batch that is due while the handler is busy", () => {
     await advance(100);
     connection.deliver(single(1, "b"));
     await advance(100);
-    let entry = 2;
-    const addAfter = async (ms: number, text = "c"): Promise<void> => {
+    const addAfter = async (ms: number, texts = ["c"]): Promise<void> => {
       await advance(ms);
-      connection.deliver(single(entry++, text));
+      connection.deliver(batch(2, texts));
       await advance(0);
     };
     const endCall = async (): Promise<string[]> => {
@@ -82,8 +81,7 @@ describe("a batch that is due while the handler is busy", () => {
 
   it("stops filling when it reaches half the byte limit", async () => {
     const { addAfter, endCall } = await startBusy("a", { consumer: { receiverQueueSizeBytes: 4000 } });
-    await addAfter(10, "c".repeat(2000));
-    await addAfter(10, "d");
+    await addAfter(10, ["c".repeat(2000), "d"]);
     expect(await endCall()).toEqual([`b,${"c".repeat(2000)}`]);
   });
 
