@@ -35,7 +35,7 @@ try {
     await writeFile(plan.json, `${JSON.stringify(raw, undefined, 2)}\n`);
   }
   const readme = new URL("../README.md", import.meta.url);
-  const tables = relay ? renderRates(results) : renderTables(results);
+  const tables = relay ? renderRates(results) : renderTables(results, plan.section === "clients");
   if (results.size > 0) await publishResults(readme, plan.section, tables, plan.write);
   if (plan.withMemory) console.log(await measureMemory(serviceUrl));
 } finally {

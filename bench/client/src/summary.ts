@@ -11,11 +11,11 @@ function table(headings: readonly string[], rows: readonly (readonly string[])[]
 }
 
 /** Renders Pulsewire's ratios, its costs beside Java's, and the latencies, as Markdown. */
-export function renderTables(results: ReadonlyMap<Case, Measurement>): string {
+export function renderTables(results: ReadonlyMap<Case, Measurement>, withMeans: boolean): string {
   const rates = [...results].filter(([{ kind }]) => kind !== "paced");
   // With a full window of sends, latency would only restate the rate.
   const latencies = [...results].filter(([{ kind }]) => kind === "paced" || kind === "latency");
-  return [...ratioTable(rates), ...costTable(rates), ...latencyTable(latencies)].join("\n\n");
+  return [...ratioTable(rates, withMeans), ...costTable(rates), ...latencyTable(latencies)].join("\n\n");
 }
 
 /** Renders one table of Pulsewire's rates and ratios, as Markdown. */
@@ -33,7 +33,7 @@ function clientsOf(results: Results): string[] {
   return [...new Set(results.flatMap(([, { outcomes }]) => [...outcomes.keys()]))];
 }
 
-function ratioTable(results: Results): string[] {
+function ratioTable(results: Results, withMeans: boolean): string[] {
   const peers = clientsOf(results).filter((name) => name !== "pulsewire");
   const rows = results.map(([{ name, compression }, { outcomes, compressionRatio }]) => [
     compression === "NONE" ? name : `${name} (${compressionRatio.toFixed(1)}:1)`,
@@ -44,7 +44,7 @@ function ratioTable(results: Results): string[] {
     const product = measured.reduce((all, [, { outcomes }]) => all * median(ratiosTo(peer, outcomes)), 1);
     return (product ** (1 / measured.length)).toFixed(2);
   });
-  if (rows.length > 1) rows.push(["geometric mean", ...means]);
+  if (withMeans && rows.length > 1) rows.push(["geometric mean", ...means]);
   return table(["Case", ...peers.map((peer) => `To ${peer}`)], rows);
 }
 
