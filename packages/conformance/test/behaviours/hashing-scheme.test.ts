@@ -68,7 +68,7 @@ onEachBroker("a definition's hashingScheme", (behaviour) => {
     const server = express()
       .post("/", express.json({ strict: false }), pulsar.publish({ topic }))
       .listen(0, "127.0.0.1");
-    context.onEnd(() => void server.close());
+    context.onEnd(async () => void server.close());
     await once(server, "listening");
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const headers = { "content-type": "application/json" };
