@@ -12,11 +12,13 @@ const { values: flags } = parseArgs({ options: { write: { type: "boolean" } } })
 // Not a flag, because the README repeats the flags.
 const otherNode = process.env["OTHER_NODE"];
 const plain = peerOn("plain", process.execPath);
-const compiled = peerOn("`z.compile()`", process.execPath);
+const compiled = peerOn("compiled", process.execPath);
 const others: Peer[] = [{ ...compiled, run: (job) => compiled.run({ ...job, compilesValidator: true }) }];
+const headings = ["With `z.compile()`"];
 if (otherNode !== undefined) {
   const version = execFileSync(otherNode, ["--print", "process.versions.node"], { encoding: "utf8" }).trim();
-  others.push(peerOn(`Node ${version}`, otherNode));
+  others.push(peerOn("other-node", otherNode));
+  headings.push(`On Node ${version}`);
 }
 
 const broker = await startBroker();
@@ -24,7 +26,7 @@ try {
   await using admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
   const target = { serviceUrl: broker.serviceUrl, admin };
   const rows = [
-    `| Case | CPU µs / message | ${others.map(({ name }) => `With ${name}`).join(" | ")} |`,
+    `| Case | CPU µs / message | ${headings.join(" | ")} |`,
     `| --- | ---: |${" ---: |".repeat(others.length)}`,
   ];
   for (const each of [PRODUCE_VALIDATED, CONSUME_VALIDATED]) {

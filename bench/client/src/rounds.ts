@@ -149,6 +149,8 @@ async function fill(job: Job, messages: number, filler: Peer): Promise<void> {
   await filler.run({
     ...job,
     kind: "produce",
+    // Pulsewire fills the topic if Java is absent, and must then mix keys as Java does.
+    definition: job.definition === undefined || job.keyBasedBatching ? job.definition : "mixed",
     warmUpMessages: 1,
     warmUpSeconds: 0,
     messages,

@@ -52,7 +52,8 @@ await using broker = await EmbeddedBroker.start();
 const { serviceUrl } = broker;
 await fill(serviceUrl);
 for (let round = 0; round < Number(flags.rounds); round++) {
-  for (const { kind, folder, costs } of sides) {
+  const first = round % sides.length;
+  for (const { kind, folder, costs } of [...sides.slice(first), ...sides.slice(0, first)]) {
     const step: Step = { kind, serviceUrl, topic, messages: MESSAGES };
     const args = ["--input-type=module", "--eval", program, JSON.stringify(step)];
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: folder, timeout: 120_000 });
