@@ -35,10 +35,11 @@ const consume = { ...orders, kind: "consume", stored: 1_000_000 } as const;
 const texts = { format: "bytes", textBytes: 1024 } as const;
 const small = { format: "bytes", textBytes: 100 } as const;
 
+export const PRODUCE_JSON: Case = { ...produce, name: "produce-json" };
 export const CONSUME_JSON: Case = { ...consume, name: "consume-json" };
 
 export const CASES: readonly Case[] = [
-  { ...produce, name: "produce-json" },
+  PRODUCE_JSON,
   { ...produce, name: "produce-json-send-many", listSize: 250 },
   { ...produce, name: "produce-json-16-partitions", partitions: 16 },
   { ...produce, name: "produce-avro", format: "avro" },

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { startBroker } from "./broker.ts";
-import { CONSUME_VALIDATED, PRODUCE_VALIDATED } from "./cases.ts";
+import { CONSUME_VALIDATED, PRODUCE_JSON, PRODUCE_VALIDATED } from "./cases.ts";
 import { type Peer, peerOn } from "./peers.ts";
 import { median, publishResults, ratiosOf, withSpread } from "./results.ts";
 import { measureCase } from "./rounds.ts";
@@ -29,7 +29,7 @@ try {
     `| Case | CPU µs / message | ${headings.join(" | ")} |`,
     `| --- | ---: |${" ---: |".repeat(others.length)}`,
   ];
-  for (const each of [PRODUCE_VALIDATED, CONSUME_VALIDATED]) {
+  for (const each of [PRODUCE_JSON, PRODUCE_VALIDATED, CONSUME_VALIDATED]) {
     const { outcomes } = await measureCase(each, [plain, ...others], target, { rounds: 7, seconds: 2 });
     const cpuOf = ({ name }: Peer): number[] =>
       outcomes.get(name)?.map(({ cpuSeconds, messages }) => (cpuSeconds / messages) * 1e6) ?? [];
