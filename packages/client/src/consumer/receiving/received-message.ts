@@ -177,8 +177,11 @@ export class ReceivedMessage<T> implements Message<T> {
     if (message.#batchIndex < 0 || message.#metadata !== undefined || Object.hasOwn(message, "properties"))
       return false;
     const { payload } = message.#entry;
-    for (let start = message.#metadataStart; start + name.length <= message.#start; start++) {
-      let matched = 0;
+    const first = name.charCodeAt(0);
+    const lastStart = message.#start - name.length;
+    for (let start = message.#metadataStart; start <= lastStart; start++) {
+      if (payload[start] !== first) continue;
+      let matched = 1;
       while (matched < name.length && payload[start + matched] === name.charCodeAt(matched)) matched++;
       if (matched === name.length) return false;
     }
