@@ -9,7 +9,6 @@ export type { ProducerSettings } from "@pulsewire/client/internal";
 export { PROPERTIES as PULSAR_PROPERTIES } from "@pulsewire/client/internal";
 export type { PulsarClientProxyOptions } from "./client/client-proxy-options.ts";
 export { PulsarClientProxy, type PulsarReceipt, type PulsarSendError } from "./client/pulsar-client-proxy.ts";
-export { PulsarRecord, type PulsarRecordOptions } from "./client/pulsar-record.ts";
 export type { PulsarConnection } from "./connection.ts";
 export { PulsarFailureInterceptor } from "./context/failure-interceptor.ts";
 export { PulsarKey, PulsarMessageId, PulsarProperty } from "./context/parameters.ts";
@@ -42,19 +41,20 @@ export {
   InjectReader,
   InjectTableView,
 } from "./module/tokens.ts";
-export type { PulsarHandlerConfig } from "./server/configure-handlers.ts";
-export { PulsarEvent, type PulsarPattern, PulsarRequest } from "./server/decorators.ts";
-export type { PulsarHandlerDecorator } from "./server/handler-decorator.ts";
+export type { PulsarHandlerConfig } from "./options/configure-handlers.ts";
+export { PulsarEvent, type PulsarPattern, PulsarRequest } from "./options/decorators.ts";
+export type { PulsarHandlerDecorator } from "./options/handler-decorator.ts";
 export type {
   PulsarConsumerOptions,
   PulsarConsumerSettings,
   PulsarHandlerOptions,
   UnhandledPolicy,
-} from "./server/handler-options.ts";
+} from "./options/handler-options.ts";
+export type { PulsarMessageEvent, PulsarServerEvents } from "./outcomes/server-reports.ts";
+export { PulsarRecord, type PulsarRecordOptions } from "./pulsar-record.ts";
 export type { PulsarConsumerState } from "./server/managed-consumer.ts";
 export { type PulsarHandlerControl, type PulsarHandlerState, PulsarHandlers } from "./server/pulsar-handlers.ts";
 export { PulsarServer } from "./server/pulsar-server.ts";
 export type { PulsarServerOptions } from "./server/server-options.ts";
-export type { PulsarMessageEvent, PulsarServerEvents } from "./server/server-reports.ts";
-export type { PulsarTopicSetup } from "./topics/topic-setup.ts";
+export type { PulsarTopicSetup } from "./topic-setup.ts";
 export { PULSAR_TRANSPORT } from "./transport.ts";

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { StreamSlots } from "../src/server/stream-slots.ts";
-import { StreamWatchdog } from "../src/server/stream-watchdog.ts";
+import { StreamSlots } from "../src/requests/stream-slots.ts";
+import { StreamWatchdog } from "../src/requests/stream-watchdog.ts";
 import { type Properties, scriptCaller } from "./scripted-caller.ts";
 
 const STREAM = { "pw-stream": "1", "pw-timeout": "3600000" };

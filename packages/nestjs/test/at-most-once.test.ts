@@ -1,6 +1,6 @@
 import { DONE, SKIPPED, StoppingError } from "@pulsewire/client/internal";
 import { describe, expect, it, vi } from "vitest";
-import { AtMostOnce } from "../src/server/at-most-once.ts";
+import { AtMostOnce } from "../src/requests/at-most-once.ts";
 import { type Properties, scriptCaller } from "./scripted-caller.ts";
 
 function setUp(ordering = "none") {

@@ -5,8 +5,8 @@ import { OperatorLog, RunningCall, StreamControl } from "@pulsewire/client/inter
 import { AsyncManualClock } from "@pulsewire/protocol/internal";
 import { afterAll, beforeAll, expect, it, type TestContext, vi } from "vitest";
 import { loggerOf } from "../src/logger.ts";
-import { ControlTopic } from "../src/server/control-topic.ts";
-import { StreamWatchdog } from "../src/server/stream-watchdog.ts";
+import { ControlTopic } from "../src/requests/control-topic.ts";
+import { StreamWatchdog } from "../src/requests/stream-watchdog.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
 

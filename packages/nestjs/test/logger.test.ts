@@ -9,7 +9,7 @@ import { firstValueFrom } from "rxjs";
 import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, type TestContext, vi } from "vitest";
 import { PulsarAdminModule } from "../src/admin/index.ts";
 import { getPulsarClientToken, PulsarModule, PulsarServer } from "../src/index.ts";
-import { ServerReports } from "../src/server/server-reports.ts";
+import { ServerReports } from "../src/outcomes/server-reports.ts";
 import { createProxy, createServer, listen } from "./support.ts";
 
 const broker = await EmbeddedBroker.start();

@@ -7,7 +7,7 @@ import { PulsarClient } from "@pulsewire/client";
 import { filter, finalize, firstValueFrom, interval } from "rxjs";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { PulsarClientProxy, PulsarRecord, PulsarServer } from "../src/index.ts";
-import { controlTopicDeclaration } from "../src/server/control-topic.ts";
+import { controlTopicDeclaration } from "../src/requests/control-topic.ts";
 import { resolveServerOptions } from "../src/server/server-options.ts";
 import { createProxy, createServer, listen } from "./support.ts";
 

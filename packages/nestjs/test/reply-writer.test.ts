@@ -2,7 +2,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { Producer } from "@pulsewire/client";
 import { expect, it, vi } from "vitest";
-import { ReplyWriter } from "../src/server/reply-writer.ts";
+import { ReplyWriter } from "../src/requests/reply-writer.ts";
 
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;

@@ -1,8 +1,8 @@
 import { RunningCall } from "@pulsewire/client/internal";
 import { of } from "rxjs";
 import { expect, it } from "vitest";
+import { runHandler } from "../src/calls/run-handler.ts";
 import type { PulsarContext } from "../src/index.ts";
-import { runHandler } from "../src/server/run-handler.ts";
 
 it.each([
   ["a value", 1],

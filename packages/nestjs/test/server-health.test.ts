@@ -1,7 +1,7 @@
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { ControlTopic } from "../src/server/control-topic.ts";
+import { ControlTopic } from "../src/requests/control-topic.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
 

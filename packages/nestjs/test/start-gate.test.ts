@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { type Gated, StartGate } from "../src/lifecycle/start-gate.ts";
 import { announce } from "../src/outgoing.ts";
-import { type Gated, StartGate } from "../src/server/start-gate.ts";
 import "./support.ts";
 
 beforeEach(() => void vi.useFakeTimers());

@@ -130,7 +130,7 @@ export const TEST_FAULTS: readonly Fault[] = [
   },
   {
     name: "a service expires a replica's requests by another replica's clock",
-    file: "nestjs/src/server/request-deadlines.ts",
+    file: "nestjs/src/requests/request-deadlines.ts",
     find: 'callerIdOf(properties[PROPERTIES.id] ?? "")',
     replace: 'callerIdOf("")',
     caughtBy: "nestjs/test/replica-clocks.test.ts",
@@ -221,7 +221,7 @@ export const TEST_FAULTS: readonly Fault[] = [
   },
   {
     name: "an abandoned call exceeds a concurrency that the user has set",
-    file: "nestjs/src/server/stream-slots.ts",
+    file: "nestjs/src/requests/stream-slots.ts",
     find: "hasDefaultConcurrency ? new InferredFeeds() : undefined",
     replace: "new InferredFeeds()",
     caughtBy: "nestjs/test/abandoned-streams.test.ts",
@@ -235,7 +235,7 @@ export const TEST_FAULTS: readonly Fault[] = [
   },
   {
     name: "a quiet stream keeps its slot after its caller is killed",
-    file: "nestjs/src/server/stream-watchdog.ts",
+    file: "nestjs/src/requests/stream-watchdog.ts",
     find: "else if (this.#hasHeartbeats) this.#onCallerGone(reason);",
     replace: "else if (this.#hasHeartbeats) return;",
     caughtBy: "nestjs/test/abandoned-streams.test.ts",

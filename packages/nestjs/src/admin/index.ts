@@ -5,7 +5,7 @@ import { PulsarAdmin, type PulsarAdminOptions, type TopicDeclaration } from "@pu
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { loggerOf, withNestLogger } from "../logger.ts";
 import { DECLARED_TOPICS } from "../module/tokens.ts";
-import { declareTopics } from "../topics/topic-setup.ts";
+import { declareTopics } from "../topic-setup.ts";
 
 export { clientTopics, moduleTopics, serverTopics } from "./list-topics.ts";
 

@@ -9,15 +9,15 @@ import type { TopicDeclaration } from "@pulsewire/client";
 import { asTopicList } from "@pulsewire/client/internal";
 import type { AnyDefinition } from "@pulsewire/protocol/internal";
 import { type PulsarClientProxyOptions, resolveProxyOptions } from "../client/client-proxy-options.ts";
+import { clientTopicsOf } from "../client/client-topics.ts";
+import { internalsOf } from "../lifecycle/server-internals.ts";
 import { MODULE_OPTIONS, type PulsarModuleOptions, partOptionsOf } from "../module/connection-options.ts";
 import { featureNeedsOf } from "../module/feature-needs.ts";
 import { DEFAULT_CONNECTION } from "../module/tokens.ts";
 import { OptionReader } from "../option-reader.ts";
 import { PulsarServer } from "../server/pulsar-server.ts";
-import { internalsOf } from "../server/server-internals.ts";
 import { type PulsarServerOptions, resolveServerOptions } from "../server/server-options.ts";
-import { clientTopicsOf } from "../topics/client-topics.ts";
-import { serverNeeds, warnOfPatterns } from "../topics/server-topics.ts";
+import { serverNeeds, warnOfPatterns } from "../server/server-topics.ts";
 
 type NestModule = NonNullable<ReturnType<ModulesContainer["get"]>>;
 

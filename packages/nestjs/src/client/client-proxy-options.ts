@@ -23,7 +23,7 @@ import {
 import type { PulsarConnection } from "../connection.ts";
 import { checkDefinition } from "../definitions.ts";
 import { OptionReader } from "../option-reader.ts";
-import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
+import { type PulsarTopicSetup, readTopicSetup } from "../topic-setup.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 
 /** Options for {@link PulsarClientProxy}. */

@@ -39,7 +39,7 @@ import { senderPatternAdvice } from "../migration/patterns.ts";
 import { innerValueOf, recordAdvice } from "../migration/records.ts";
 import { requireNestMember } from "../nest-version.ts";
 import { announce, announceRequest } from "../outgoing.ts";
-import { DeclaringClient } from "../topics/client-topics.ts";
+import { PulsarRecord, type PulsarRecordOptions, toRecord, withOwnBytes } from "../pulsar-record.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import {
   type PulsarClientProxyOptions,
@@ -47,9 +47,9 @@ import {
   replyTopicOf,
   resolveProxyOptions,
 } from "./client-proxy-options.ts";
+import { DeclaringClient } from "./client-topics.ts";
 import { EventPublisher } from "./event-publisher.ts";
 import { FLUSH } from "./flush-events.ts";
-import { PulsarRecord, type PulsarRecordOptions, toRecord, withOwnBytes } from "./pulsar-record.ts";
 
 // Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTurn = promisify(setImmediate);

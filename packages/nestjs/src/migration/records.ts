@@ -1,6 +1,6 @@
 // Recognises the wrappers that other transports remove from a value. Here they become part of the payload.
 import { NatsRecord, RmqRecord } from "@nestjs/microservices";
-import { isPulsarRecord } from "../client/pulsar-record.ts";
+import { isPulsarRecord } from "../pulsar-record.ts";
 import { looksLikeJson } from "./json-strings.ts";
 
 const KAFKA_FIELDS: readonly string[] = ["key", "value", "headers", "partition", "timestamp"];

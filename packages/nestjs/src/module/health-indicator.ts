@@ -10,10 +10,10 @@ import {
   refusesCredentials,
 } from "@pulsewire/client/internal";
 import { type HealthSource, healthOf } from "../health-source.ts";
+import { internalsOf } from "../lifecycle/server-internals.ts";
 import { loggerOf } from "../logger.ts";
 import { messageOf } from "../reason-of.ts";
 import type { PulsarConsumerState } from "../server/managed-consumer.ts";
-import { internalsOf } from "../server/server-internals.ts";
 import type { ApplicationServers } from "./application-servers.ts";
 import { getPulsarClientToken } from "./tokens.ts";
 

@@ -1,8 +1,8 @@
 import { type HttpAdapterHost, MetadataScanner, type ModulesContainer } from "@nestjs/core";
 import { ListenerMetadataExplorer } from "@nestjs/microservices/listener-metadata-explorer.js";
 import { systemClock } from "@pulsewire/protocol/internal";
+import { internalsOf } from "../lifecycle/server-internals.ts";
 import { loggerOf } from "../logger.ts";
-import { internalsOf } from "../server/server-internals.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
 import { ApplicationServers } from "./application-servers.ts";
 

@@ -3,11 +3,11 @@ import type { OnModuleDestroy, Type } from "@nestjs/common";
 import type { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { ClosingServer } from "@pulsewire/client/internal";
 import { Deferred, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
+import { HttpRequests } from "../lifecycle/http-requests.ts";
+import { internalsOf } from "../lifecycle/server-internals.ts";
 import { destroyFirst, destroyLast } from "../nest-patches/destroy-order.ts";
-import { internalsOf } from "../server/server-internals.ts";
 import { ApplicationServers } from "./application-servers.ts";
 import { ClientCloser } from "./client-closer.ts";
-import { HttpRequests } from "./http-requests.ts";
 
 /** Limits the waits that only workers need: for HTTP requests without a server, and for the calls that served them. */
 const WORKERS_TIMEOUT_MS = 5000;

@@ -6,10 +6,10 @@ import { catchError, from, isObservable, mergeMap, type Observable, of, throwErr
 import { filterOutsideTransaction } from "../context/handler-transaction.ts";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
+import { FilteredError, isError, replyOf } from "../outcomes/outcome.ts";
+import { failureLogs } from "../outcomes/server-reports.ts";
+import { filteredErrors } from "../outcomes/swallowed-errors.ts";
 import { reasonOf } from "../reason-of.ts";
-import { FilteredError, isError, replyOf } from "../server/outcome.ts";
-import { failureLogs } from "../server/server-reports.ts";
-import { filteredErrors } from "../server/swallowed-errors.ts";
 
 let isInstalled = false;
 

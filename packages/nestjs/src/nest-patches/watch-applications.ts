@@ -1,8 +1,8 @@
 import type { EventEmitter } from "node:events";
 import { type ModulesContainer, NestApplication } from "@nestjs/core";
-import { HttpRequests } from "../module/http-requests.ts";
-import { internalsOf } from "../server/server-internals.ts";
-import { StartGate } from "../server/start-gate.ts";
+import { HttpRequests } from "../lifecycle/http-requests.ts";
+import { internalsOf } from "../lifecycle/server-internals.ts";
+import { StartGate } from "../lifecycle/start-gate.ts";
 
 const WATCHED = Symbol.for("pulsewire.nestjs.watched");
 

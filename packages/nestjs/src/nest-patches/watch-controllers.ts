@@ -1,6 +1,6 @@
 import type { Server } from "@nestjs/microservices";
 import { ListenersController } from "@nestjs/microservices/listeners-controller.js";
-import { hasLostPatterns } from "../server/decorators.ts";
+import { hasLostPatterns } from "../options/decorators.ts";
 
 /** A decorated method of a controller, for any transport. */
 export interface DeclaredHandler {

@@ -1,8 +1,8 @@
 import type { ModulesContainer } from "@nestjs/core";
 import { NestMicroservice } from "@nestjs/microservices";
+import { internalsOf } from "../lifecycle/server-internals.ts";
 import { serverLogger } from "../logger.ts";
 import { ignoredOptionsAdvice } from "../migration/options.ts";
-import { internalsOf } from "../server/server-internals.ts";
 
 /** The members of Nest 11 and 12 that are used here. */
 interface Microservice {

@@ -1,5 +1,5 @@
 import { AlreadyClosedError, NotAllowedError } from "@pulsewire/client";
-import type { PulsarHandlerOptions } from "./handler-options.ts";
+import type { PulsarHandlerOptions } from "../options/handler-options.ts";
 import type { ManagedConsumer } from "./managed-consumer.ts";
 import type { PulsarHandlerControl, PulsarHandlerState } from "./pulsar-handlers.ts";
 

@@ -1,6 +1,6 @@
 import { InvalidConfigurationError } from "@pulsewire/client";
 import { invalidOption } from "@pulsewire/protocol/internal";
-import { describeNames } from "./configure-handlers.ts";
+import { describeNames } from "../options/configure-handlers.ts";
 
 /**
  * - `running`: it receives messages.

@@ -1,11 +1,11 @@
 import type { AnyDefinition, Resolved } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
-import { type PulsarTopicSetup, readTopicSetup } from "../topics/topic-setup.ts";
+import { type PulsarHandlerConfig, readHandlerConfigs } from "../options/configure-handlers.ts";
+import { CONSUMER_OPTIONS, type PulsarConsumerOptions } from "../options/handler-options.ts";
+import { readControlTopic } from "../requests/control-topic.ts";
+import { type PulsarTopicSetup, readTopicSetup } from "../topic-setup.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
-import { type PulsarHandlerConfig, readHandlerConfigs } from "./configure-handlers.ts";
-import { readControlTopic } from "./control-topic.ts";
-import { CONSUMER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
 
 /** Options for {@link PulsarServer}. The consumer options act as defaults for all handlers. */
 export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptions {

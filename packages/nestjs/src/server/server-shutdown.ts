@@ -1,10 +1,10 @@
 import { setMaxListeners } from "node:events";
 import { StoppingError } from "@pulsewire/client/internal";
 import { monotonicNow, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
+import type { ClosingApplication } from "../lifecycle/server-internals.ts";
 import { serverLogger } from "../logger.ts";
 import type { ManagedConsumer } from "./managed-consumer.ts";
 import { OwnRequests } from "./own-requests.ts";
-import type { ClosingApplication } from "./server-internals.ts";
 
 /** Time to send acknowledgements and disconnect, even if handlers have used up `drainTimeoutMs`. */
 const MIN_CLOSE_MS = 1000;

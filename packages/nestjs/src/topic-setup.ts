@@ -10,9 +10,9 @@ import {
   isString,
   topicNameOf,
 } from "@pulsewire/protocol/internal";
-import { checkDefinition } from "../definitions.ts";
-import type { OptionReader } from "../option-reader.ts";
-import { topicOfPattern } from "../wire/topic-of-pattern.ts";
+import { checkDefinition } from "./definitions.ts";
+import type { OptionReader } from "./option-reader.ts";
+import { topicOfPattern } from "./wire/topic-of-pattern.ts";
 
 /** Creates missing topics and subscriptions at start. */
 export interface PulsarTopicSetup<Topic = string> {

@@ -1,14 +1,14 @@
 import type { Logger, TopicDeclaration } from "@pulsewire/client";
 import { handlingNeeds, isTopicNeed, type Need, withPartitions } from "@pulsewire/client/internal";
+import type { SetupStep } from "../lifecycle/server-internals.ts";
 import { serverLogger } from "../logger.ts";
-import { controlTopicDeclaration } from "../server/control-topic.ts";
-import { handlingPlanOf } from "../server/handling-plan.ts";
-import type { ConsumerPlan } from "../server/plan-consumers.ts";
-import type { SetupStep } from "../server/server-internals.ts";
-import type { ResolvedServerOptions } from "../server/server-options.ts";
-import type { ServerReports } from "../server/server-reports.ts";
-import { repeat, type Startup } from "../server/startup.ts";
-import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
+import { handlingPlanOf } from "../options/handling-plan.ts";
+import type { ConsumerPlan } from "../options/plan-consumers.ts";
+import type { ServerReports } from "../outcomes/server-reports.ts";
+import { controlTopicDeclaration } from "../requests/control-topic.ts";
+import { declareTopics, type PulsarTopicSetup } from "../topic-setup.ts";
+import type { ResolvedServerOptions } from "./server-options.ts";
+import { repeat, type Startup } from "./startup.ts";
 
 /** Returns everything that a server needs, except the reply topics of its callers. */
 export function serverNeeds(plans: readonly ConsumerPlan[], options: ResolvedServerOptions): Need[] {

@@ -6,8 +6,8 @@ import { HandlerTransaction } from "../context/handler-transaction.ts";
 import type { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import type { PulsarContext, Settlement } from "../context/pulsar-context.ts";
 import { serverLogger } from "../logger.ts";
-import { TransactionFailure } from "./outcome.ts";
-import type { ConsumerPlan } from "./plan-consumers.ts";
+import type { ConsumerPlan } from "../options/plan-consumers.ts";
+import { TransactionFailure } from "../outcomes/outcome.ts";
 
 /** An open transaction holds up the consumers of its topics, so its handler always has a timeout. */
 const DEFAULT_HANDLER_TIMEOUT_MS = 60_000;

@@ -21,27 +21,27 @@ import {
   UNSETTLED,
 } from "@pulsewire/client/internal";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
+import type { Delivery } from "../context/delivery.ts";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
 import { missingMethodAdvice, requestErrorAdvice } from "../migration/contexts.ts";
 import { innerValueOf, replyAdvice } from "../migration/records.ts";
+import type { ConsumerPlan, EventRegistration } from "../options/plan-consumers.ts";
+import { failureOf, outcomeOf, thrownOf, worstOf } from "../outcomes/outcome.ts";
+import type { ServerReports } from "../outcomes/server-reports.ts";
+import { reportSwallowedError } from "../outcomes/swallowed-errors.ts";
 import { reasonOf } from "../reason-of.ts";
-import { AtMostOnce } from "./at-most-once.ts";
+import { AtMostOnce } from "../requests/at-most-once.ts";
+import type { ControlTopic } from "../requests/control-topic.ts";
+import { failDropped } from "../requests/fail-dropped.ts";
+import { handleRequest } from "../requests/handle-request.ts";
+import type { RequestDeadlines } from "../requests/request-deadlines.ts";
+import { StreamSlots } from "../requests/stream-slots.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
-import type { ControlTopic } from "./control-topic.ts";
-import type { Delivery } from "./delivery.ts";
 import { EventBatches } from "./event-batches.ts";
-import { failDropped } from "./fail-dropped.ts";
-import { handleRequest } from "./handle-request.ts";
 import { type HandlerTransactions, readOnlySettlement } from "./handler-transactions.ts";
 import { measureCall } from "./measure-call.ts";
-import { failureOf, outcomeOf, thrownOf, worstOf } from "./outcome.ts";
-import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
-import type { RequestDeadlines } from "./request-deadlines.ts";
 import { runHandler } from "./run-handler.ts";
-import type { ServerReports } from "./server-reports.ts";
-import { StreamSlots } from "./stream-slots.ts";
-import { reportSwallowedError } from "./swallowed-errors.ts";
 
 export interface DispatchServices {
   readonly client: PulsarClient;

@@ -12,11 +12,11 @@ import {
 } from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 import { wrapsPromise } from "../nest-patches/handler-results.ts";
+import { replyOf, thrownOf } from "../outcomes/outcome.ts";
+import type { ServerReports } from "../outcomes/server-reports.ts";
 import { reasonOf } from "../reason-of.ts";
 import type { ControlTopic } from "./control-topic.ts";
-import { replyOf, thrownOf } from "./outcome.ts";
 import { ReplyWriter } from "./reply-writer.ts";
-import type { ServerReports } from "./server-reports.ts";
 import type { StreamSlot } from "./stream-slots.ts";
 import { CancelledError, StreamWatchdog } from "./stream-watchdog.ts";
 

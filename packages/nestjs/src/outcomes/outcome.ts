@@ -2,8 +2,8 @@ import { types } from "node:util";
 import { RpcException } from "@nestjs/microservices";
 import { PulsarError } from "@pulsewire/client";
 import { ABANDONED, controlOf, DONE, type Outcome, outcomeOfError, StoppingError } from "@pulsewire/client/internal";
+import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { reasonOf } from "../reason-of.ts";
-import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
 
 /** Nest's error message when a guard returns false. */
 const FORBIDDEN = "Forbidden resource";

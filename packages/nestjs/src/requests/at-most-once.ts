@@ -11,12 +11,12 @@ import {
   statusMessage,
 } from "@pulsewire/client/internal";
 import { type Clock, Deferred, resolvesWithin, systemClock } from "@pulsewire/protocol/internal";
+import type { Delivery } from "../context/delivery.ts";
+import type { ServerReports } from "../outcomes/server-reports.ts";
 import type { ControlTopic } from "./control-topic.ts";
-import type { Delivery } from "./delivery.ts";
 import { onReplyTopicFailed } from "./handle-request.ts";
 import { errorReply } from "./reply-writer.ts";
 import { RequestControl } from "./request-control.ts";
-import type { ServerReports } from "./server-reports.ts";
 
 /** The answer travels on a non-persistent topic, so it can be lost. */
 const REPEAT_MS = 250;

@@ -7,8 +7,8 @@ import {
 } from "@pulsewire/client";
 import { type Attacher, callerNeeds, replyNeeds } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
-import { type ResolvedProxyOptions, replyTopicOf } from "../client/client-proxy-options.ts";
-import { declareTopics, type PulsarTopicSetup } from "./topic-setup.ts";
+import { declareTopics, type PulsarTopicSetup } from "../topic-setup.ts";
+import { type ResolvedProxyOptions, replyTopicOf } from "./client-proxy-options.ts";
 
 /** Returns the topics of the options `declareTopics`, `producers`, `checkRoutes` and `replyTopic`. */
 export function clientTopicsOf(options: ResolvedProxyOptions): TopicDeclaration[] {

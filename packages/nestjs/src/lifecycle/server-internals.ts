@@ -1,4 +1,4 @@
-import type { ConsumerPlan } from "./plan-consumers.ts";
+import type { ConsumerPlan } from "../options/plan-consumers.ts";
 import type { StartGate } from "./start-gate.ts";
 
 /** A global symbol, because the server may come from another copy of the package. */

@@ -1,7 +1,7 @@
 import type { RunningCall, Slots } from "@pulsewire/client/internal";
 import { monotonicNow } from "@pulsewire/protocol/internal";
+import type { ServerReports } from "../outcomes/server-reports.ts";
 import { type AbandonedCall, InferredFeeds } from "./inferred-feeds.ts";
-import type { ServerReports } from "./server-reports.ts";
 
 const REPORT_INTERVAL_MS = 60_000;
 

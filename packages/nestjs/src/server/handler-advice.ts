@@ -1,12 +1,12 @@
 // Finds the handlers that will not work as written, when a server starts.
 import { type Server, Transport } from "@nestjs/microservices";
 import { ignoredOptionsOf } from "@pulsewire/client/internal";
+import { contextAdvice } from "../migration/contexts.ts";
+import { handlerPatternAdvice } from "../migration/patterns.ts";
 import { providerHandlersOf } from "../nest-patches/provider-handlers.ts";
 import { type DeclaredHandler, declaredHandlersOf } from "../nest-patches/watch-controllers.ts";
-import type { Registration } from "../server/plan-consumers.ts";
+import type { Registration } from "../options/plan-consumers.ts";
 import { PULSAR_TRANSPORT } from "../transport.ts";
-import { contextAdvice } from "./contexts.ts";
-import { handlerPatternAdvice } from "./patterns.ts";
 
 const NO_HANDLERS =
   "the server has no handlers, so it receives nothing; list their classes in a module's controllers, and check that their decorators name no other transport";

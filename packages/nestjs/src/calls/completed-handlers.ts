@@ -1,5 +1,5 @@
 import { type Attempt, identityOf } from "@pulsewire/client/internal";
-import type { EventRegistration } from "./plan-consumers.ts";
+import type { EventRegistration } from "../options/plan-consumers.ts";
 
 const MAX_MESSAGES = 10_000;
 
