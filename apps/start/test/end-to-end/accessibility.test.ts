@@ -67,6 +67,22 @@ describe.skipIf(skipped !== "")(`dashboard accessibility${skipped}`, () => {
     await page.close();
   });
 
+  it.each([
+    { width: 390, height: 844 },
+    { width: 320, height: 568 },
+  ])("starts the messaging cards on the first screen of a $width by $height phone", async (viewport) => {
+    const page = await open({ ...phone, viewport });
+    const headings = await page
+      .locator("h2")
+      .evaluateAll((all) => all.map((each) => ({ text: each.textContent, y: each.getBoundingClientRect().bottom })));
+    expect(headings.find(({ text }) => text === "Report")?.y).toBeLessThan(viewport.height);
+    const order = ["The path of a message", "Report", "On call", "Dead letters", "Telemetry"];
+    expect(headings.map(({ text }) => text)).toEqual(order);
+    expect(headings.toSorted((a, b) => a.y - b.y)).toEqual(headings);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(viewport.width);
+    await page.close();
+  });
+
   it("can be used without a mouse", async () => {
     const page = await open(desktop);
     /** Presses Tab until the element has focus. */

@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import { hostname } from "node:os";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { reservePort } from "@pulsewire/apache-pulsar";
@@ -13,6 +14,11 @@ import { runQuickstart } from "./run-quickstart.ts";
 import { storeReleasedData } from "./store-released-data.ts";
 
 const polling = { timeout: 60_000, interval: 100 };
+
+/** Reads the file of the repository that a link such as `/source/gateway/src/main.ts.txt` stands for. */
+function readSource(href: string): Promise<string> {
+  return readFile(new URL(href.replace(/^\/source\/(.+)\.txt$/u, "../../../$1"), import.meta.url), "utf8");
+}
 
 /**
  * Defines a sequence of dashboard tests with all apps running against one broker.
@@ -65,6 +71,11 @@ export function describePage(
     const cpu = async (): Promise<string> =>
       (await page.getByRole("img", { name: /^CPU/u }).getAttribute("aria-label")) ?? "";
     const cpuSince = async (): Promise<string> => /since ([\d:]{8})/u.exec(await cpu())?.[1] ?? "";
+
+    it("names Apache Pulsar and the default broker", async () => {
+      expect(await page.title()).toContain("Apache Pulsar");
+      expect(await page.getByRole("banner").textContent()).toMatch(/Apache Pulsar for TypeScript.*embedded broker/su);
+    });
 
     it("shows the data that a released version stored", async () => {
       await page.locator("#host").selectOption("old-host");
@@ -177,6 +188,34 @@ export function describePage(
       await page.getByText("Live", { exact: true }).waitFor();
       await report("The broker is back");
       await card("on-call", "The broker is back").getByText("Acknowledge").click();
+    });
+
+    it.each([
+      ["telemetry-agent", "client"],
+      ["alerts-worker", "nestjs"],
+      ["gateway", "express"],
+      ["dashboard", "websocket"],
+    ])("links %s to a file of that app, which imports @pulsewire/%s", async (app, library) => {
+      const step = page.locator("#path li", { has: page.getByRole("link", { name: app }) });
+      expect(await step.locator("code").textContent()).toBe(`@pulsewire/${library}`);
+      const href = (await step.getByRole("link").getAttribute("href")) ?? "";
+      expect(href).toContain(`/${app}/src/`);
+      expect(await readSource(href)).toContain(`from "@pulsewire/${library}"`);
+    });
+
+    it("opens the current source behind each link, and continues after the Back button", async () => {
+      const links = await page.getByRole("link").all();
+      expect(links).toHaveLength(8);
+      for (const link of links) {
+        const href = (await link.getAttribute("href")) ?? "";
+        await link.click();
+        expect(await page.locator("pre").textContent()).toBe(await readSource(href));
+        // A page from the back/forward cache has no load event.
+        await page.evaluate("history.back()");
+        await page.getByText("Live", { exact: true }).waitFor();
+      }
+      await report("The page is back");
+      await card("on-call", "The page is back").getByText("Acknowledge").click();
     });
 
     it("exits on Ctrl-C without losing messages", async () => {
