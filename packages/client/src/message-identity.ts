@@ -1,4 +1,5 @@
 // Decides the id of a message. Users store these ids, so what goes into one must never change.
+
 import {
   classicNameOf,
   DEAD_LETTER_SUFFIX,
@@ -7,6 +8,7 @@ import {
   RETRY_SUFFIX,
   subscriptionInCopyTopic,
 } from "@pulsewire/protocol/internal";
+import { type HiddenReceivedFields, STORED } from "./hidden-options/receiving.ts";
 import type { Message } from "./message.ts";
 import { crypto } from "./util/on-demand.cjs";
 
@@ -18,9 +20,6 @@ export const IDENTITY_PROPERTY = "PULSEWIRE_ID";
 
 /** Describes the first publish of a message that a handler has copied to its retry topic. */
 export const PUBLICATION_PROPERTY = "PULSEWIRE_PUBLISHED";
-
-/** Global, because the application and the client may use different copies of the package. */
-export const STORED: unique symbol = Symbol.for("pulsewire.storedMessage");
 
 const ID_LENGTH = 32;
 const ID = /^[\da-f]{32}$/;
@@ -52,8 +51,8 @@ export function identityOf(message: Message<unknown>): string {
 }
 
 /** Returns the retry topic's copy behind a handler's message, or else the message. */
-export function asStored<T>(message: Message<T>): Message<T> {
-  return (message as { readonly [STORED]?: Message<T> } | undefined)?.[STORED] ?? message;
+export function asStored<T>(message: Message<T> & HiddenReceivedFields<T>): Message<T> {
+  return message?.[STORED] ?? message;
 }
 
 /** Returns the id in the properties of a message in `topic`, unless they were forwarded from another message. */

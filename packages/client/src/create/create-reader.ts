@@ -2,8 +2,9 @@ import { isScalable } from "@pulsewire/protocol/internal";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
-import { PEEKS } from "../consumer/receiving/ignored-delays.ts";
 import { temporarySubscription } from "../consumer/subscription/role-prefix.ts";
+import { PEEKS } from "../hidden-options/receiving.ts";
+import { MEMORY_ACCOUNT } from "../hidden-options/sending.ts";
 import { ConsumerReader } from "../reader/consumer-reader.ts";
 import type { Reader } from "../reader/reader.ts";
 import { readerFactory } from "../reader/reader-factory.ts";
@@ -13,7 +14,6 @@ import { reportSkips } from "../reader/skip-listener.ts";
 import { ScalableReader } from "../scalable/scalable-reader.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import { findPartitions, parseTopic, type TopicPartitions } from "../topics/topic-partitions.ts";
-import { MEMORY_ACCOUNT } from "../util/memory-budget.ts";
 
 /** Creates and connects a reader for one or more topics. Cleans up on failure. */
 export async function createReader<T>(

@@ -1,6 +1,7 @@
 // Checks an HTTP body against a definition, for Express's routes and the NestJS pipe.
+
 import { type DefinitionParts, InvalidValueError } from "@pulsewire/protocol/internal";
-import type { EncodedValue } from "../producer/outgoing-message.ts";
+import type { EncodedValue } from "../hidden-options/sending.ts";
 import { isJsonSchema } from "../schema/is-schema.ts";
 import { encodePublisherInput } from "../schema/publishing/encode-input.ts";
 import type { Schema } from "../schema/schema.ts";

@@ -1,27 +1,6 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import type { WhileDisconnected } from "../hidden-options/sending.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
-
-/**
- * An internal option of `send()`: a {@link WhileDisconnected}. The message then waits outside the queue of a
- * disconnected partition, so a caller that gives up knows that it will never be stored.
- */
-export const WHILE_DISCONNECTED: unique symbol = Symbol.for("pulsewire.whileDisconnected");
-
-/** A partition that has no broker. */
-export interface Disconnection {
-  readonly topic: string;
-  readonly disconnectedMs: number;
-  /** The messages that already wait for it. */
-  readonly waitingMessages: number;
-}
-
-/**
- * Called before a message waits. Throws to reject it at once.
- *
- * @param withdraw rejects the message, unless it has stopped waiting. Must not be called before this returns.
- * @returns a function that is called when the wait ends
- */
-export type WhileDisconnected = (partition: Disconnection, withdraw: (error: unknown) => void) => () => void;
 
 interface Waiting {
   readonly submit: () => void;

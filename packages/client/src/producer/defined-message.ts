@@ -1,6 +1,7 @@
 import { InvalidMessageError } from "../errors.ts";
+import { ENCODED } from "../hidden-options/sending.ts";
 import { groupOrderingKey, isKeyGroup, keyGroupsOn } from "../key-groups.ts";
-import { ENCODED, type EncodedMessage, encodedWith, toSchemaError } from "./outgoing-message.ts";
+import { type EncodedMessage, encodedWith, toSchemaError } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
 /**

@@ -1,10 +1,11 @@
 import { type AnyDefinition, invalidOption, isDefinition, partsOf } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
+import { DEFINITION } from "../hidden-options/sending.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { applyDefinition } from "../schema/definition-schema.ts";
 import { definedRouting, routingConflicts } from "./defined-routing.ts";
 import { keyOrderOptions } from "./key-order.ts";
-import { DEFINITION, type ProducerOptions } from "./producer-options.ts";
+import type { ProducerOptions } from "./producer-options.ts";
 
 const SUBJECT = "producer options";
 

@@ -1,8 +1,9 @@
 import { isNonPersistent } from "@pulsewire/protocol/internal";
+import { DEFINITION, type HiddenProducerOptions, ROUTES_BY_ORDERING_KEY } from "../hidden-options/sending.ts";
 import { groupOfKey, isKeyGroup, keyGroupsOn } from "../key-groups.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import type { MessageBatcher } from "./message-batcher.ts";
-import { definitionOf, type ProducerOptions, ROUTES_BY_ORDERING_KEY } from "./producer-options.ts";
+import type { ProducerOptions } from "./producer-options.ts";
 
 /** Returns undefined for a message that shares no batch. */
 type KeyOf = (message: ProducerMessage<unknown>) => string | undefined;
@@ -14,12 +15,12 @@ type KeyOf = (message: ProducerMessage<unknown>) => string | undefined;
  * @param isAlone keeps a message out of batches
  */
 export function keyOrderOptions<T>(
-  options: ProducerOptions<T>,
+  options: ProducerOptions<T> & HiddenProducerOptions,
   isAlone?: (message: ProducerMessage<unknown>) => boolean,
 ): { readonly batcher?: MessageBatcher<unknown>; readonly batchingType?: undefined } {
   const { topic, batcher, batchingEnabled, messageRoutingMode, schema } = options;
   // KeyBased batching follows the ordering key, so it would batch by group even where that is unsafe.
-  const isGrouped = keyGroupsOn(topic, definitionOf(options)) > 0;
+  const isGrouped = keyGroupsOn(topic, options[DEFINITION]) > 0;
   const batchingType = isGrouped ? undefined : options.batchingType;
   // Round-robin routing would spread one ordering key over all partitions.
   const routing: object = messageRoutingMode === undefined ? { [ROUTES_BY_ORDERING_KEY]: true } : {};
@@ -39,12 +40,12 @@ export function keyOrderOptions<T>(
 }
 
 /** Returns the number of key groups that the producer batches by, or 0. */
-function batchedGroupsOf<T>(options: ProducerOptions<T>): number {
+function batchedGroupsOf<T>(options: ProducerOptions<T> & HiddenProducerOptions): number {
   // Compaction takes an encrypted batch for one message with its first key, and would drop the other keys.
   if (options.encryptionKeys?.length) return 0;
   // The application resumes after the last stored id, so messages must be stored in the order of their ids.
   if (options.initialSequenceId !== undefined) return 0;
-  return keyGroupsOn(options.topic, definitionOf(options));
+  return keyGroupsOn(options.topic, options[DEFINITION]);
 }
 
 function batchByGroup(

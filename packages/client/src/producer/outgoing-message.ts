@@ -3,6 +3,7 @@ import { toInt64 } from "@pulsewire/protocol";
 import { type Clock, reasonOf } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
+import { ENCODED, type EncodedValue, type HiddenMessageFields } from "../hidden-options/sending.ts";
 import { formatIdentity, IDENTITY_PROPERTY, identityOfKey, isIdentity, randomIdentity } from "../message-identity.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { type ValueEncryptionFields, valueEncryptionFields } from "../security/crypto/encrypted-value.ts";
@@ -34,17 +35,7 @@ export type SendReject = (error: unknown, wasSent?: boolean) => void;
 /** The part of a schema that a producer needs. */
 export type ValueEncoder<T> = Pick<Schema<T>, "encode" | "split">;
 
-/** Holds the result for a value that was already encoded with the producer's topic definition. */
-export const ENCODED: unique symbol = Symbol.for("pulsewire.encoded");
-
-export interface EncodedValue<T> {
-  readonly schema: object;
-  readonly value: T;
-  readonly payload: Uint8Array;
-  readonly key: string | undefined;
-}
-
-export type EncodedMessage<T> = ProducerMessage<T> & { readonly [ENCODED]?: EncodedValue<T> | undefined };
+export type EncodedMessage<T> = ProducerMessage<T> & HiddenMessageFields<T>;
 
 /** Returns the message's encoded value, if it still applies. A diagnostics subscriber may have replaced the value. */
 export function encodedWith<T>(schema: object, message: EncodedMessage<T>): EncodedValue<T> | undefined {

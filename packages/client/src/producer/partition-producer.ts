@@ -13,6 +13,7 @@ import type { Connection } from "../connection/connection.ts";
 import type { SessionStateName } from "../core/client-context.ts";
 import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
 import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
+import { type HiddenSendOptions, WHILE_DISCONNECTED } from "../hidden-options/sending.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { registerSchema } from "../schema/register-schema.ts";
 import { requestAfterRejection } from "../schema/request-after-rejection.ts";
@@ -23,7 +24,7 @@ import { MANAGED } from "../topics/layout.ts";
 import { addMigrationHint } from "../topics/migration-hint.ts";
 import { type TransactionWork, workOf } from "../transaction/transaction-work.ts";
 import { hasCode } from "../util/has-code.ts";
-import { ConnectionGate, WHILE_DISCONNECTED, type WhileDisconnected } from "./connection-gate.ts";
+import { ConnectionGate } from "./connection-gate.ts";
 import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
 import { isSendObserved, observeSend, prepareMessage } from "./prepare-send.ts";
 import { SendFrameEncoder } from "./send-frame.ts";
@@ -166,7 +167,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
 
   #send<V>(
     message: ProducerMessage<V>,
-    options: SendOptions | undefined,
+    options: (SendOptions & HiddenSendOptions) | undefined,
     resolve: SendResolve,
     reject: SendReject,
   ): void {
@@ -185,7 +186,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
       this.#pipeline.submit(outgoing);
       return;
     }
-    const onWait: WhileDisconnected | undefined = Reflect.get(options, WHILE_DISCONNECTED);
+    const onWait = options[WHILE_DISCONNECTED];
     if (onWait === undefined || !this.#gate.isClosed) this.submit(outgoing, options);
     else this.#gate.wait(outgoing, onWait, () => this.submit(outgoing, options));
   }

@@ -7,6 +7,15 @@ import {
   MAX_TIMER_MS,
   type Resolved,
 } from "@pulsewire/protocol/internal";
+import {
+  CPP_BATCHING,
+  DEFINITION,
+  type HiddenProducerOptions,
+  MEMORY_ACCOUNT,
+  OPENS_PARTLY,
+  ROUTES_BY_ORDERING_KEY,
+  WINDOW_BYTES,
+} from "../hidden-options/sending.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { readSchemaOption } from "../schema/is-schema.ts";
 import { Schema } from "../schema/schema.ts";
@@ -15,33 +24,11 @@ import { readProducerEncryption } from "../security/crypto/crypto-options.ts";
 import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
 import type { ProducerCryptoFailureAction } from "../security/crypto/message-encryption.ts";
 import { rejectOnScalable } from "../topics/scalable-options.ts";
-import { type MemoryAccount, memoryAccountOf } from "../util/memory-budget.ts";
+import type { MemoryAccount } from "../util/memory-budget.ts";
 import type { MessageBatcher } from "./message-batcher.ts";
 import type { HashingScheme, MessageRouter, MessageRoutingMode } from "./message-routing.ts";
 import type { ProducerInterceptor } from "./producer-interceptor.ts";
 import { INT64_MAX } from "./sequence-ids.ts";
-
-/**
- * The key of an option for the `pulsar-client` drop-in, which batches as the C++ client does. A lone message is sent as
- * a batch of one, and key-based batches leave in the order of their first message.
- */
-export const CPP_BATCHING: unique symbol = Symbol.for("pulsewire.usesCppBatching");
-
-/** An internal option: a message with only an ordering key is routed by that key, which the Java client ignores. */
-export const ROUTES_BY_ORDERING_KEY: unique symbol = Symbol.for("pulsewire.routesByOrderingKey");
-
-/** An internal option: the producer opens even if some partitions have no broker. They connect when they can. */
-export const OPENS_PARTLY: unique symbol = Symbol.for("pulsewire.opensPartly");
-
-/** An internal option. See `PendingQueue.windowBytes`. */
-export const WINDOW_BYTES: unique symbol = Symbol.for("pulsewire.windowBytes");
-
-/** An internal option: the parts of the topic definition that the other options came from. */
-export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinition");
-
-export function definitionOf(options: object): DefinitionParts | undefined {
-  return (options as { readonly [DEFINITION]?: DefinitionParts })[DEFINITION];
-}
 
 /** How a producer shares its topic with others. */
 export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
@@ -245,7 +232,9 @@ const LEVELS: Readonly<Partial<Record<CompressionType, readonly [min: number, ma
  *
  * @throws InvalidConfigurationError listing every invalid option
  */
-export function resolveProducerOptions<T>(options: ProducerOptions<T>): ResolvedProducerOptions<T> {
+export function resolveProducerOptions<T>(
+  options: ProducerOptions<T> & HiddenProducerOptions,
+): ResolvedProducerOptions<T> {
   const reader = new OptionReader("producer options", options);
   const compressionType = reader.oneOf("compressionType", COMPRESSION_TYPES, "NONE");
   const initialSequenceId = reader.value(
@@ -274,12 +263,12 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
       max: MAX_TIMER_MS,
     }),
     hasDefaultDelay: !reader.has("batchingMaxPublishDelayMs"),
-    usesCppBatching: CPP_BATCHING in options,
-    routesByOrderingKey: ROUTES_BY_ORDERING_KEY in options || undefined,
-    windowBytes: (options as { [WINDOW_BYTES]?: number })[WINDOW_BYTES],
-    opensPartly: OPENS_PARTLY in options || undefined,
-    definition: definitionOf(options),
-    memoryAccount: memoryAccountOf(options),
+    usesCppBatching: options[CPP_BATCHING] === true,
+    routesByOrderingKey: options[ROUTES_BY_ORDERING_KEY],
+    windowBytes: options[WINDOW_BYTES],
+    opensPartly: options[OPENS_PARTLY],
+    definition: options[DEFINITION],
+    memoryAccount: options[MEMORY_ACCOUNT],
     maxPendingMessages,
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),
     compressionType,

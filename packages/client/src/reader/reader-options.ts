@@ -2,16 +2,16 @@ import { isFunction, isScalable, type Listener, type Random, type Resolved } fro
 import { type MessageLimits, readMessageLimits } from "../consumer/options/message-limits.ts";
 import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
-import { peeks } from "../consumer/receiving/ignored-delays.ts";
 import { areHashRanges, type StickyHashRange } from "../consumer/subscription/key-shared-policy.ts";
-import { hasGeneratedName } from "../consumer/subscription/role-prefix.ts";
+import { GENERATED_NAME, type HiddenReaderOptions, PEEKS } from "../hidden-options/receiving.ts";
+import { MEMORY_ACCOUNT } from "../hidden-options/sending.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
 import { readCryptoFailureAction, readCryptoKeyReader } from "../security/crypto/crypto-options.ts";
 import type { ConsumerCryptoFailureAction } from "../security/crypto/entry-decryption.ts";
 import { rejectOnScalable } from "../topics/scalable-options.ts";
-import { type MemoryAccount, memoryAccountOf } from "../util/memory-budget.ts";
+import type { MemoryAccount } from "../util/memory-budget.ts";
 import type { Checkpoint } from "./checkpoint.ts";
 import type { ReaderListener } from "./reader-listener.ts";
 import { type ReaderStart, type ReaderStartFunction, type ReaderStartId, readReaderStart } from "./reader-start.ts";
@@ -152,7 +152,10 @@ const RANGES_RULE = "a non-empty array of { start, end } from 0 to 65535 that do
  * @param random generates the default names
  * @throws InvalidConfigurationError listing every invalid option
  */
-export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Random): ResolvedReaderOptions<T> {
+export function resolveReaderOptions<T>(
+  options: ReaderOptions<T> & HiddenReaderOptions,
+  random: Random,
+): ResolvedReaderOptions<T> {
   const read = new OptionReader("reader options", options);
   const isMultiTopic = read.has("topics");
   const resolved: ResolvedReaderOptions<T> = {
@@ -164,9 +167,9 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     readerName: read.text("readerName") ?? randomName(random),
     subscriptionName: readSubscriptionName(read, random),
     hasGeneratedName:
-      hasGeneratedName(options) || !(read.has("subscriptionName") || read.has("subscriptionRolePrefix")),
-    peeks: peeks(options),
-    memoryAccount: memoryAccountOf(options),
+      options?.[GENERATED_NAME] === true || !(read.has("subscriptionName") || read.has("subscriptionRolePrefix")),
+    peeks: options?.[PEEKS],
+    memoryAccount: options?.[MEMORY_ACCOUNT],
     receiverQueueSize: read.integer("receiverQueueSize", { default: 1000, min: 1 }),
     receiverQueueSizeBytes: read.integer("receiverQueueSizeBytes", { default: 64 * 1024 * 1024, min: 1 }),
     autoUpdatePartitions: read.boolean("autoUpdatePartitions", true),

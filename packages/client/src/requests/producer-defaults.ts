@@ -1,4 +1,5 @@
 // The producer options of callers and of the NestJS proxy.
+
 import {
   type AnyDefinition,
   DEFINITION_PARTS,
@@ -6,16 +7,14 @@ import {
   isNonPersistent,
   partsOf,
 } from "@pulsewire/protocol/internal";
+import { type HiddenMessageFields, UNBATCHED } from "../hidden-options/sending.ts";
 import { definedRouting } from "../producer/defined-routing.ts";
 import { applyProducerDefinition } from "../producer/definition-options.ts";
 import { keyOrderOptions } from "../producer/key-order.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import type { ProducerSettings } from "./producers.ts";
 
-/** Marks a message that the default batching keeps out of batches. Other batching ignores it. */
-export const UNBATCHED: unique symbol = Symbol("unbatched");
-
-export type MarkedMessage = ProducerMessage<unknown> & { [UNBATCHED]?: boolean };
+export type MarkedMessage = ProducerMessage<unknown> & HiddenMessageFields<unknown>;
 
 /** Apache Pulsar drops non-persistent entries once a connection has 1000 in flight. */
 const MAX_PENDING_NON_PERSISTENT = 250;

@@ -8,8 +8,9 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import { AlreadyClosedError } from "../errors.ts";
+import { OPENS_PARTLY } from "../hidden-options/sending.ts";
 import type { Producer } from "../producer/producer.ts";
-import { isExclusive, NOT_EXCLUSIVE, OPENS_PARTLY, type ProducerOptions } from "../producer/producer-options.ts";
+import { isExclusive, NOT_EXCLUSIVE, type ProducerOptions } from "../producer/producer-options.ts";
 import { inRootContext } from "../util/root-context.ts";
 
 /** The part of a client that attaches producers and consumers. */

@@ -1,8 +1,8 @@
 // With `storeRequests: false`, a request and its replies use the non-persistent topics of the same names.
 
 import { type AnyDefinition, isNonPersistent, partsOf, withDomain } from "@pulsewire/protocol/internal";
+import { WINDOW_BYTES } from "../hidden-options/sending.ts";
 import type { TopicDeclaration } from "../needs/topic-declaration.ts";
-import { WINDOW_BYTES } from "../producer/producer-options.ts";
 import type { Destination, ProducerSettings } from "./producers.ts";
 
 /** @param topic a full name */

@@ -3,13 +3,6 @@ import { MemoryBufferIsFullError } from "../errors.ts";
 import { HeapGuard } from "./heap-guard.ts";
 import { YOUNG_HEAP_BYTES } from "./v8-heap.ts";
 
-/** As a key in the options of a producer, consumer or reader, names the {@link MemoryAccount} that counts what it holds. */
-export const MEMORY_ACCOUNT: unique symbol = Symbol.for("pulsewire.memoryAccount");
-
-export function memoryAccountOf(options: object | undefined): MemoryAccount | undefined {
-  return (options as { readonly [MEMORY_ACCOUNT]?: MemoryAccount } | undefined)?.[MEMORY_ACCOUNT];
-}
-
 /** The part of the limit that is divided equally among the accounts. */
 const SHARED_PART = 1 / 4;
 /** Reservations stop here, which leaves room for data that arrives unasked. */

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
-import { MEMORY_ACCOUNT, MemoryBudget } from "../../src/util/memory-budget.ts";
+import { MEMORY_ACCOUNT } from "../../src/hidden-options/sending.ts";
+import { MemoryBudget } from "../../src/util/memory-budget.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 

@@ -1,11 +1,12 @@
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { expect, it } from "vitest";
 import { z } from "zod";
+import { UNBATCHED } from "../../src/hidden-options/sending.ts";
 import { groupOrderingKey } from "../../src/key-groups.ts";
 import { withDefinedKey } from "../../src/producer/defined-message.ts";
 import { applyProducerDefinition } from "../../src/producer/definition-options.ts";
 import { resolveProducerOptions } from "../../src/producer/producer-options.ts";
-import { UNBATCHED, withProducerDefaults } from "../../src/requests/producer-defaults.ts";
+import { withProducerDefaults } from "../../src/requests/producer-defaults.ts";
 import { TOPIC } from "../test-kit.ts";
 import { FakeBroker } from "./producer-fixture.ts";
 

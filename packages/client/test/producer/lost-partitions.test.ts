@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { WHILE_DISCONNECTED, type WhileDisconnected } from "../../src/producer/connection-gate.ts";
+import { OPENS_PARTLY, WHILE_DISCONNECTED, type WhileDisconnected } from "../../src/hidden-options/sending.ts";
 import { PartitionedProducer } from "../../src/producer/partitioned-producer.ts";
-import { OPENS_PARTLY, resolveProducerOptions } from "../../src/producer/producer-options.ts";
+import { resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { TopicProducer } from "../../src/producer/topic-producer.ts";
 import { Schema } from "../../src/schema/schema.ts";
 import { brokerError, outcome, TOPIC } from "../test-kit.ts";

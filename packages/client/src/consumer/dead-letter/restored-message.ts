@@ -1,6 +1,7 @@
 import { parentTopicOf } from "@pulsewire/protocol/internal";
+import { STORED } from "../../hidden-options/receiving.ts";
 import type { Message } from "../../message.ts";
-import { PUBLICATION_PROPERTY, STORED, withoutFailureProperties, withoutIdentity } from "../../message-identity.ts";
+import { PUBLICATION_PROPERTY, withoutFailureProperties, withoutIdentity } from "../../message-identity.ts";
 import { ReceivedMessage } from "../receiving/received-message.ts";
 import { DEAD_LETTER_PROPERTIES } from "./dead-letter-message.ts";
 import { type Publication, publicationOf } from "./publication.ts";

@@ -1,5 +1,6 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
 import { domainOf, isSystemTopic, reasonOf, withoutDomain } from "@pulsewire/protocol/internal";
+import type { PatternCompiler } from "../../hidden-options/receiving.ts";
 import { fromJavaPattern } from "./java-pattern.ts";
 import { isPortablePattern } from "./portable-pattern.ts";
 
@@ -11,18 +12,6 @@ const DEFAULT_NAMESPACE = "public/default";
 
 /** The message completes "topicsPattern must be …". */
 export class InvalidPatternError extends Error {}
-
-/** The key of a consumer option that holds a {@link PatternCompiler}. */
-export const PATTERN_COMPILER: unique symbol = Symbol.for("pulsewire.patternCompiler");
-
-/** Replaces `RegExp` for a pattern that is not trusted. Receives valid source, which must match the whole name. */
-export type PatternCompiler = (
-  source: string,
-  flags: string,
-) => Pick<TopicsPattern, "waitForTurn"> & {
-  readonly test: (name: string) => boolean;
-  readonly isSafeForBroker: boolean;
-};
 
 /** Matches topic names within one namespace. */
 export interface TopicsPattern {

@@ -1,7 +1,7 @@
 import { deadLetterTopicOf, parentTopicOf, partitionNameOf, retryTopicOf } from "@pulsewire/protocol/internal";
+import { GENERATED_NAME, type HiddenConsumerOptions } from "../../hidden-options/receiving.ts";
 import { BOTH, type Need, publishedNeed, topicNeed, withSubscription } from "../../needs/needs.ts";
 import { OptionReader } from "../../options/option-reader.ts";
-import { hasGeneratedName } from "../subscription/role-prefix.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
 import { namesOf, readTopicSelection } from "./topic-selection.ts";
 
@@ -11,7 +11,7 @@ import { namesOf, readTopicSelection } from "./topic-selection.ts";
  * @param maxDelayMs the longest delay of a retry, if it is known
  */
 export function consumerNeeds(
-  options: ConsumerOptions<unknown>,
+  options: ConsumerOptions<unknown> & HiddenConsumerOptions,
   deadLetterTopics: readonly string[],
   maxDelayMs?: number,
 ): Need[] {
@@ -20,7 +20,7 @@ export function consumerNeeds(
   const topics = namesOf(selection);
   const isDurable = options.subscriptionMode !== "NonDurable";
   const consumers = [
-    { type: subscriptionType ?? "Exclusive", ...(!hasGeneratedName(options) && { subscription, isDurable }) },
+    { type: subscriptionType ?? "Exclusive", ...(!options[GENERATED_NAME] && { subscription, isDurable }) },
   ];
   // A subscription only gets its properties from the consumer that creates it.
   const isOwnedByConsumer = !isDurable || options.subscriptionProperties !== undefined;

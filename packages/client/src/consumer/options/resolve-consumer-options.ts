@@ -1,21 +1,20 @@
 import { isFunction, isScalable, type Random, type Resolved } from "@pulsewire/protocol/internal";
+import { GENERATED_NAME, type HiddenConsumerOptions, PATTERN_COMPILER, PEEKS } from "../../hidden-options/receiving.ts";
+import { MEMORY_ACCOUNT } from "../../hidden-options/sending.ts";
 import { OptionReader } from "../../options/option-reader.ts";
 import { readSchemaOption } from "../../schema/is-schema.ts";
 import { Schema } from "../../schema/schema.ts";
 import { readDecryption } from "../../security/crypto/crypto-options.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
 import { rejectOnScalable } from "../../topics/scalable-options.ts";
-import { type MemoryAccount, memoryAccountOf } from "../../util/memory-budget.ts";
+import type { MemoryAccount } from "../../util/memory-budget.ts";
 import { DEFAULT_MAX_RECONSUME_TIMES, readDeadLetterPolicy } from "../dead-letter/dead-letter-policy.ts";
 import type { ConsumerInterceptor } from "../interceptors.ts";
-import { PATTERN_COMPILER, type PatternCompiler } from "../multi-topics/topics-pattern.ts";
 import { type ResolvedBatchReceivePolicy, readBatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
-import { peeks } from "../receiving/ignored-delays.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
 import { isServingHandlers } from "../receiving/message-listener.ts";
 import type { PrefetchBudget } from "../receiving/prefetch-budget.ts";
 import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE } from "../subscription/key-shared-policy.ts";
-import { hasGeneratedName } from "../subscription/role-prefix.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./consumer-options.ts";
 import { readMessageLimits } from "./message-limits.ts";
@@ -74,20 +73,22 @@ const NAME_LENGTH = 5;
  * @param random used to generate default names
  * @throws InvalidConfigurationError listing every invalid option
  */
-export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: Random): ResolvedConsumerOptions<T> {
+export function resolveConsumerOptions<T>(
+  options: ConsumerOptions<T> & HiddenConsumerOptions,
+  random: Random,
+): ResolvedConsumerOptions<T> {
   const read = new OptionReader("consumer options", options);
-  const internal = options as { readonly [PATTERN_COMPILER]?: PatternCompiler } | undefined;
-  const selection = skipFailureTopics(readTopicSelection(read, internal?.[PATTERN_COMPILER]), options);
+  const selection = skipFailureTopics(readTopicSelection(read, options?.[PATTERN_COMPILER]), options);
   const retryEnable = read.boolean("retryEnable", false);
   const withDefault = retryEnable ? { maxRedeliverCount: DEFAULT_MAX_RECONSUME_TIMES } : undefined;
   const resolved: ResolvedConsumerOptions<T> = {
     topic: selection.kind === "topic" ? selection.topic : `MultiTopicsConsumer-${randomName(random)}`,
     selection,
     subscription: read.requiredText("subscription"),
-    hasGeneratedName: hasGeneratedName(options),
+    hasGeneratedName: options?.[GENERATED_NAME] === true,
     readsReplies: isServingHandlers(options?.messageListener),
-    peeks: peeks(options),
-    memoryAccount: memoryAccountOf(options),
+    peeks: options?.[PEEKS],
+    memoryAccount: options?.[MEMORY_ACCOUNT],
     subscriptionType: read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, "Exclusive"),
     subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], "Latest"),
     subscriptionMode: read.oneOf("subscriptionMode", ["Durable", "NonDurable"], "Durable"),

@@ -1,8 +1,6 @@
 import { DEAD_LETTER_SUFFIX, parentTopicOf, RETRY_SUFFIX } from "@pulsewire/protocol/internal";
+import { type HiddenConsumerOptions, SKIPS_FAILURE_TOPICS } from "../../hidden-options/receiving.ts";
 import type { TopicSelection } from "./topic-selection.ts";
-
-/** An option that makes a pattern skip retry and dead letter topics. Registered, so that two copies of the package share it. */
-export const SKIPS_FAILURE_TOPICS: unique symbol = Symbol.for("pulsewire.skipsFailureTopics");
 
 /**
  * Applies {@link SKIPS_FAILURE_TOPICS}. Without it, a handler would get the retries of other subscriptions, and two handlers
@@ -10,9 +8,9 @@ export const SKIPS_FAILURE_TOPICS: unique symbol = Symbol.for("pulsewire.skipsFa
  */
 export function skipFailureTopics(
   selection: TopicSelection,
-  options: { readonly topicsPattern?: unknown },
+  options: { readonly topicsPattern?: unknown } & HiddenConsumerOptions,
 ): TopicSelection {
-  if (selection.kind !== "pattern" || !(SKIPS_FAILURE_TOPICS in options)) return selection;
+  if (selection.kind !== "pattern" || !options[SKIPS_FAILURE_TOPICS]) return selection;
   const skipped = [DEAD_LETTER_SUFFIX, RETRY_SUFFIX].filter(
     (suffix) => !String(options.topicsPattern).includes(suffix),
   );

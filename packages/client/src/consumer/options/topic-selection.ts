@@ -1,12 +1,8 @@
 import { fullName } from "@pulsewire/protocol/internal";
+import type { PatternCompiler } from "../../hidden-options/receiving.ts";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import type { OptionReader } from "../../options/option-reader.ts";
-import {
-  InvalidPatternError,
-  type PatternCompiler,
-  parseTopicsPattern,
-  type TopicsPattern,
-} from "../multi-topics/topics-pattern.ts";
+import { InvalidPatternError, parseTopicsPattern, type TopicsPattern } from "../multi-topics/topics-pattern.ts";
 
 /** Whether a pattern matches persistent topics, non-persistent topics or both. */
 export type RegexSubscriptionMode = "PersistentOnly" | "NonPersistentOnly" | "AllTopics";

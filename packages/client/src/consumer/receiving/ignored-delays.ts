@@ -4,16 +4,6 @@ import { isRetryPartition } from "../dead-letter/retry-topics.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 
-/**
- * An option for a reader that is meant to see every stored message, delayed or not. It is a registered symbol because the
- * package may be loaded both as CommonJS and as an ES module.
- */
-export const PEEKS: unique symbol = Symbol.for("pulsewire.peeks");
-
-export function peeks(options: object | undefined): boolean | undefined {
-  return (options as { readonly [PEEKS]?: boolean } | undefined)?.[PEEKS];
-}
-
 /** A broker that delays messages still delivers them early by its tick, and by the difference between the clocks. */
 const TOLERANCE_MS = 5000;
 

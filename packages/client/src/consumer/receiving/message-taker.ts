@@ -1,3 +1,4 @@
+import { type HiddenListenerFields, TAKER } from "../../hidden-options/receiving.ts";
 import type { Message } from "../../message.ts";
 import type { Consumer } from "../consumer.ts";
 import type { Incoming } from "./incoming.ts";
@@ -61,14 +62,11 @@ export interface LeftoverWork {
   stop(): Promise<void>;
 }
 
-/** Global, because NestJS and the client may come from different copies of the package. */
-const TAKER: unique symbol = Symbol.for("pulsewire.messageTaker");
-
 /** Returns a `messageListener` option that selects the taker. */
 export function asListener(taker: MessageTaker): MessageListener<unknown> {
   return Object.assign(() => {}, { [TAKER]: taker });
 }
 
-export function takerOf(listener: object | undefined): MessageTaker | undefined {
-  return (listener as { readonly [TAKER]?: MessageTaker } | undefined)?.[TAKER];
+export function takerOf(listener: (object & HiddenListenerFields<MessageTaker>) | undefined): MessageTaker | undefined {
+  return listener?.[TAKER];
 }

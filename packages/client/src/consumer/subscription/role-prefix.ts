@@ -1,10 +1,5 @@
 import { requiredPrefixOf } from "../../faults/missing-grant.ts";
-
-/**
- * An option that marks a subscription name as made up by Pulsewire, so that it may get the role as a prefix. It is a
- * registered symbol because the package may be loaded both as CommonJS and as an ES module.
- */
-export const GENERATED_NAME: unique symbol = Symbol.for("pulsewire.generatedSubscriptionName");
+import { GENERATED_NAME } from "../../hidden-options/receiving.ts";
 
 /** The consumer options for a non-durable subscription whose name nothing else depends on. */
 export function temporarySubscription(subscription: string): {
@@ -13,10 +8,6 @@ export function temporarySubscription(subscription: string): {
 } {
   const options = { subscription, subscriptionMode: "NonDurable", [GENERATED_NAME]: true } as const;
   return options;
-}
-
-export function hasGeneratedName(options: object | undefined): boolean {
-  return (options as { readonly [GENERATED_NAME]?: boolean } | undefined)?.[GENERATED_NAME] === true;
 }
 
 /** The name of one consumer's subscription on the broker. */

@@ -1,7 +1,7 @@
 import { UNLIMITED_REDELIVERIES } from "../../consumer/dead-letter/dead-letter-policy.ts";
 import type { ConsumerOptions } from "../../consumer/options/consumer-options.ts";
-import { SKIPS_FAILURE_TOPICS } from "../../consumer/options/skip-failure-topics.ts";
 import { asListener, type MessageTaker } from "../../consumer/receiving/message-taker.ts";
+import { SKIPS_FAILURE_TOPICS } from "../../hidden-options/receiving.ts";
 import { activeMessagesOf, type HandlingPlan } from "./handling-plan.ts";
 
 export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): ConsumerOptions<unknown> {

@@ -1,0 +1,71 @@
+// Options and message fields that Pulsewire's own code adds to the public ones when it sends. Symbols keep them out of the
+// public types, and survive a spread. Never change a registered key: another copy or release of a package may set it.
+import type { DefinitionParts } from "@pulsewire/protocol/internal";
+import type { MemoryAccount } from "../util/memory-budget.ts";
+
+export const CPP_BATCHING: unique symbol = Symbol.for("pulsewire.usesCppBatching");
+export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinition");
+export const ENCODED: unique symbol = Symbol.for("pulsewire.encoded");
+export const MEMORY_ACCOUNT: unique symbol = Symbol.for("pulsewire.memoryAccount");
+export const OPENS_PARTLY: unique symbol = Symbol.for("pulsewire.opensPartly");
+export const ROUTES_BY_ORDERING_KEY: unique symbol = Symbol.for("pulsewire.routesByOrderingKey");
+export const UNBATCHED: unique symbol = Symbol("unbatched");
+export const WHILE_DISCONNECTED: unique symbol = Symbol.for("pulsewire.whileDisconnected");
+export const WINDOW_BYTES: unique symbol = Symbol.for("pulsewire.windowBytes");
+
+export interface HiddenProducerOptions {
+  /**
+   * Batches as the C++ client does: a lone message is a batch of one, and key-based batches leave in the order of their
+   * first message. Set by the `pulsar-client` drop-in.
+   */
+  readonly [CPP_BATCHING]?: true;
+  /** The topic definition that the other options came from. Set by `applyProducerDefinition()`. */
+  readonly [DEFINITION]?: DefinitionParts;
+  /** Counts the memory that the producer holds. Set by the gateway. */
+  readonly [MEMORY_ACCOUNT]?: MemoryAccount;
+  /** Opens even if some partitions have no broker. Set by Express, the gateway, callers and NestJS proxies. */
+  readonly [OPENS_PARTLY]?: true;
+  /** Routes a message that has only an ordering key by that key, which Java ignores. Set by `keyOrderOptions()`. */
+  readonly [ROUTES_BY_ORDERING_KEY]?: true;
+  /** Limits the bytes that are written and have no receipt yet. Set by callers and NestJS proxies, for unstored requests. */
+  readonly [WINDOW_BYTES]?: number;
+}
+
+export interface HiddenSendOptions {
+  /**
+   * Makes the message wait outside the queue of a disconnected partition, so a caller that gives up knows that it will
+   * never be stored. Set by Express.
+   */
+  readonly [WHILE_DISCONNECTED]?: WhileDisconnected;
+}
+
+export interface HiddenMessageFields<T> {
+  /** Saves the producer from validating the value again. Set by Express, and by a producer that has a definition. */
+  readonly [ENCODED]?: EncodedValue<T> | undefined;
+  /** Keeps a request out of the default batches. Other batching ignores it. Set by `RequestSender`. */
+  [UNBATCHED]?: boolean;
+}
+
+/** A value that was already encoded with the producer's topic definition. */
+export interface EncodedValue<T> {
+  readonly schema: object;
+  readonly value: T;
+  readonly payload: Uint8Array;
+  readonly key: string | undefined;
+}
+
+/** A partition that has no broker. */
+export interface Disconnection {
+  readonly topic: string;
+  readonly disconnectedMs: number;
+  /** The messages that already wait for it. */
+  readonly waitingMessages: number;
+}
+
+/**
+ * Called before a message waits. Throws to reject it at once.
+ *
+ * @param withdraw rejects the message, unless it has stopped waiting. Must not be called before this returns.
+ * @returns a function that is called when the wait ends
+ */
+export type WhileDisconnected = (partition: Disconnection, withdraw: (error: unknown) => void) => () => void;
