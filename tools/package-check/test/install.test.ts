@@ -67,3 +67,7 @@ it.each(["esm", "cjs"])("packs the licences of the code that the protocol embeds
   const zstd = readFileSync(join(dist, "chunks", "zstd-wasm.js"), "utf8");
   expect(zstd).toMatch(/Contains Zstandard[^*]*MIT License[^*]*BSD License/u);
 });
+
+it("packs no declaration maps, which an editor cannot follow without the sources", () => {
+  expect(files.filter((file) => file.startsWith("@pulsewire") && /\.d\.[cm]?ts\.map$/u.test(file))).toEqual([]);
+});
