@@ -94,7 +94,7 @@ function project(name: string, folder: string, settings: Settings): TestProjectI
     // A hook may download Apache Pulsar, or wait for its turn on a broker.
     hookTimeout: 1_200_000,
     ...settings,
-    setupFiles: ["scripts/test-runner/compile-cache.mjs", settings.setupFiles ?? []].flat().map(fromRoot),
+    setupFiles: ["scripts/test-runner/save-before-kill.mjs", settings.setupFiles ?? []].flat().map(fromRoot),
     globalSetup: [settings.globalSetup ?? []].flat().map((file) => fromRoot(`${folder}/${file}`)),
     exclude: [...configDefaults.exclude, "**/{.pulsewire,dist}/**", ...(settings.exclude ?? [])],
   };

@@ -1,12 +1,16 @@
 // `npm test` runs the build, lint and the files tagged `quick`. The last line of its output is the count.
 //   --gate           runs the local and pulsar tiers
-//   --all            runs all three tiers, and repeats no test
+//   --all            runs all three tiers, repeats no test, and measures coverage
 //   --all-versions   like --all, but runs everything on every version of Apache Pulsar
 //   --all-changes    like --all, but checks every generated definition change instead of a sample
 //   --only a,b       runs the build and these steps or tiers of test-runner/tiers.mjs
+//   --coverage       lists the published functions that no test runs
 //   --strict         fails instead of skipping when a tool is missing; same as PULSEWIRE_STRICT=1
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { recordingEnv } from "./coverage/measure.mjs";
+import { reportCoverage } from "./coverage/report.mjs";
 import { CommandError } from "./lib/command-error.mjs";
 import { remove } from "./lib/files.mjs";
 import { formatSeconds, log, withProgress } from "./lib/progress.mjs";
@@ -15,7 +19,7 @@ import { prepareWorkspace, throwIfInterrupted, turbo } from "./lib/workspace.mjs
 import { repository } from "./pnpm.mjs";
 import { isFailed, MAX_REPEATS, repeatFailures } from "./test-runner/results.mjs";
 import { runVitest } from "./test-runner/run-vitest.mjs";
-import { quickSteps, tiers, versionSteps } from "./test-runner/tiers.mjs";
+import { isCovered, quickSteps, tiers, versionSteps } from "./test-runner/tiers.mjs";
 
 /** @import { TestStep } from "./test-runner/tiers.mjs" */
 
@@ -30,6 +34,7 @@ const chosen = new Map();
 const fileTimes = [];
 /** @type {readonly TestStep[]} */
 let steps = [];
+let isQuick = false;
 
 try {
   const flag = { type: "boolean" };
@@ -39,6 +44,7 @@ try {
       all: flag,
       "all-versions": flag,
       "all-changes": flag,
+      coverage: flag,
       strict: flag,
       only: { type: "string" },
     },
@@ -49,6 +55,7 @@ try {
     flags.all = true;
   }
   steps = chooseSteps(flags);
+  isQuick = steps === quickSteps;
   const isAll = flags.all || flags["all-versions"];
   process.env.PULSEWIRE_FUZZ_SECONDS ??= isAll ? "10" : "2";
   log(`testing on Node ${process.versions.node}`);
@@ -59,7 +66,10 @@ try {
   remove(env.PULSEWIRE_MODULE_CACHE);
   // The first step builds everything, so Vitest need not.
   env.PULSEWIRE_SKIP_BUILD = "1";
+  const coverage = isAll || flags.coverage ? join(repository, ".pulsewire", "coverage") : undefined;
+  if (coverage !== undefined) recordCoverage(coverage);
   await runSteps(env, !isAll);
+  if (coverage !== undefined) log(`\n${await reportCoverage(coverage)}`);
   if (isAll && flags.only === undefined && results.failed.length === 0) {
     for (const [group, isChosen] of chosen) if (!isChosen) results.failed.push(`no step runs the tests of ${group}`);
   }
@@ -84,6 +94,13 @@ function chooseSteps(flags) {
     throw new CommandError(`unknown step "${name}"; --only accepts ${[...known.keys()].join(", ")}`);
   });
   return [...new Set(named)];
+}
+
+/** @type {(folder: string) => void} */
+function recordCoverage(folder) {
+  remove(folder);
+  mkdirSync(folder, { recursive: true });
+  steps = steps.map((step) => (isCovered(step) ? { ...step, env: { ...step.env, ...recordingEnv(folder) } } : step));
 }
 
 /** @type {(env: NodeJS.ProcessEnv, mayRepeat: boolean) => Promise<void>} */
@@ -149,7 +166,7 @@ async function runTests(step, env, mayRepeat) {
 
 function report() {
   const { passed, failed, skipped, repeated } = results;
-  if (steps !== quickSteps) {
+  if (!isQuick) {
     const slowest = fileTimes.sort((a, b) => b.durationMs - a.durationMs).slice(0, 10);
     list(
       "Slowest files",
@@ -162,7 +179,7 @@ function report() {
   list("Passed only when repeated; find the cause of each", repeated);
   list("Failed", failed);
   log(`\nFinished in ${formatSeconds(performance.now())}.`);
-  if (steps === quickSteps) log("`npm test -- --gate` adds the other tests, the docs and Apache Pulsar.");
+  if (isQuick) log("`npm test -- --gate` adds the other tests, the docs and Apache Pulsar.");
   process.exitCode = interruptedCode() ?? (failed.length > 0 ? 1 : 0);
   const others = Object.entries({ skipped, repeated }).filter(([, { length }]) => length > 0);
   const counts = [...Object.entries({ passed, failed }), ...others].map(([name, { length }]) => `${length} ${name}`);
