@@ -27,7 +27,7 @@ const withoutTags = (html) =>
  * @returns {Entry[]}
  */
 export function sectionEntries({ path, url, title }, html, keywords) {
-  const isForUsers = path.startsWith("docs/") && !/architecture|upgrading/u.test(path);
+  const isForUsers = path.startsWith("docs/") && !/architecture|worker-engine|upgrading/u.test(path);
   const weight = path.startsWith("docs/reference/") ? 0.9 : 1;
   return [...html.matchAll(/<h(\d) id="(.*?)".*?>(.*?)<\/h\1>(.*?)(?=<h\d |$)/gsu)]
     .filter(([, , anchor]) => anchor !== "next-steps")
