@@ -20,7 +20,8 @@ const METHOD_KINDS = ["constructor", "method", "get", "set"];
 /** Returns the environment in which Node records into the folder. @type {(folder: string) => Record<string, string>} */
 export function recordingEnv(folder) {
   const preload = `--require ${JSON.stringify(fileURLToPath(new URL("record.cjs", import.meta.url)))}`;
-  return { PULSEWIRE_COVERAGE: folder, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} ${preload}`.trim() };
+  const { NODE_OPTIONS = "" } = process.env;
+  return { PULSEWIRE_COVERAGE: folder, NODE_OPTIONS: `${NODE_OPTIONS} ${preload}`.trim() };
 }
 
 /**

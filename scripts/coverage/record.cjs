@@ -56,7 +56,10 @@ function save() {
   if (lines.length > 0) appendFileSync(join(folder, `${ownFile}.jsonl`), lines.join(""));
 }
 
-if (folder !== undefined) {
+// Recording keeps functions in memory and delays their optimization, which would upset a test of the heap.
+const measuresHeap = process.execArgv.some((flag) => /^--(max-old-space-size|expose-gc)/.test(flag));
+
+if (folder !== undefined && !measuresHeap) {
   session.connect();
   ask("Profiler.enable");
   ask("Profiler.startPreciseCoverage", { callCount: false, detailed: false });
