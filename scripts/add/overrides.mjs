@@ -1,4 +1,6 @@
 // Reads the project's overrides, and writes the one that gives libraries the drop-in instead of the official client.
+// npm has it in `overrides` of package.json, and Yarn in `resolutions`. pnpm before 11 has it in `pnpm.overrides`,
+// unless pnpm-workspace.yaml already has the project's overrides.
 import { join } from "node:path";
 import { CommandError } from "../lib/command-error.mjs";
 import { officialClient } from "./dependencies.mjs";

@@ -1,4 +1,18 @@
-/** Stable codes for the errors thrown by this package. */
+/**
+ * Stable codes for the errors thrown by this package.
+ * - `INVALID_OPTIONS`: options are invalid.
+ * - `ADDRESS_IN_USE`: a port is in use.
+ * - `LISTEN_FAILED`: the host is not a local address, or the port is not permitted.
+ * - `STORAGE_IN_USE`: another broker is using the data directory.
+ * - `STORAGE_CORRUPT`: the data directory has damage other than an incomplete last write.
+ * - `STORAGE_IO`: the data directory cannot be read or written.
+ * - `STORAGE_FULL`: `maxMemoryBytes` is reached.
+ * - `NOT_FOUND`: the topic, subscription, namespace or broker does not exist.
+ * - `ALREADY_EXISTS`: the resource already exists.
+ * - `NOT_ALLOWED`: the operation is not allowed.
+ * - `TIMEOUT`: a `waitFor…` method timed out.
+ * - `ALREADY_CLOSED`: the broker is closed.
+ */
 export type BrokerErrorCode =
   | "ADDRESS_IN_USE"
   | "ALREADY_CLOSED"

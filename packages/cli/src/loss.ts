@@ -1,7 +1,17 @@
 // Adds up and describes amounts of messages, which may be bounds or unknown.
 import { counted } from "./terminal/text.ts";
 
-/** An amount to discard. Brokers count entries, and an entry is a message, a batch or a chunk. */
+/**
+ * An amount to discard. Brokers count entries, and an entry is a message, a batch or a chunk.
+ * - `subscriptions delete`, `clear`, `seek` and `skip` count the discarded part of the backlog, and compacted entries
+ *   that a consumer may not have read. On `__compaction`, they also count the compacted ledger, which Pulsar can drop
+ *   with that cursor.
+ * - `topics delete` counts all stored entries, including acknowledged, compacted and offloaded ones. A scalable topic
+ *   reports only its backlogs.
+ * - `topics migrate` counts compacted and unreplicated entries, and the backlog of subscriptions that `--force` leaves
+ *   behind. These stay readable until the former topic is deleted.
+ * - `policies set` and `remove` count the entries or backlogs that the policy governs, as `atRisk`.
+ */
 export interface Loss {
   readonly count: number;
   readonly unit: "entries" | "messages";

@@ -22,7 +22,11 @@ export function lookupTopicOf({ topic, namespace = "public/default" }: Target): 
 /** `doubtful` means that lookups reach different addresses. One broker can have several, such as one for each listener. */
 export type Comparison = "same" | "different" | "doubtful" | "unknown";
 
-/** Finds out whether two URLs name one cluster. Needs no more than a grant on the topic, and creates nothing. */
+/**
+ * Finds out whether two URLs name one cluster. Needs no more than a grant on the topic, and creates nothing. If one
+ * source of settings names two different clusters, `dead-letters` and `doctor` fail, and a command that asks before
+ * deleting warns first.
+ */
 export async function compareClusters(
   settings: Settings & Readonly<Record<UrlName, string>>,
   topic: string,

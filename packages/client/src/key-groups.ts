@@ -29,7 +29,14 @@ export function groupOfKey(key: string | Uint8Array, count: number): number {
   return murmur3Hash32(typeof key === "string" ? key : Buffer.from(key).toString("base64")) % count;
 }
 
-/** Returns the ordering key of a key's group, or undefined without a key or groups. Do not change its bytes. */
+/**
+ * Returns the ordering key of a key's group, or undefined without a key or groups. Do not change its bytes.
+ *
+ * These messages carry their group, but share no batch with other keys, and so are no faster:
+ * - encrypted messages, because compaction would drop the batch's other keys;
+ * - messages with a `sequenceId` or `initialSequenceId`, because deduplication needs them in order;
+ * - messages from the gateway, and requests with the default batching.
+ */
 export function groupOrderingKey(key: unknown, count: number): Buffer | undefined {
   if (count === 0 || (typeof key !== "string" && !(key instanceof Uint8Array))) return undefined;
   let keys = orderingKeys.get(count);

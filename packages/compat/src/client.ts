@@ -28,6 +28,9 @@ const handles: Handles<Client, ClientState> = new Handles("Client");
 /**
  * A Pulsar client. Creates producers, consumers and readers. Call `close()` when done.
  *
+ * Unlike in the official client, a token function, listener or key reader that fails does not crash the process or hang
+ * a call. An acknowledgement after a close rejects, but causes no unhandled rejection.
+ *
  * @example
  * ```ts
  * import Pulsar from "@pulsewire/pulsar-client";

@@ -55,6 +55,7 @@ export class Consumer {
     return acknowledged(handles.of(this).acknowledge(toAcknowledgeable(message)), ackFailed);
   }
 
+  /** Unlike the official client, accepts the deserialized ids of batched and partitioned messages. */
   acknowledgeId(messageId: MessageId): Promise<null> {
     return acknowledged(handles.of(this).acknowledge(toNativeId(messageId)), ackIdFailed);
   }

@@ -33,6 +33,8 @@ export function readCredentialOptions(config: CredentialOptions, logger: Logger)
 /**
  * Extracts the credentials for a service URL. Like the official client, ignores TLS options for plaintext URLs.
  *
+ * Unlike in the official client, rotated certificates are used without a restart.
+ *
  * @throws Error if `authentication` is invalid
  */
 export function toCredentials(serviceUrl: string, options: CredentialOptions): Credentials {

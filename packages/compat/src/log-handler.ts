@@ -26,6 +26,7 @@ export function createLogger(min: number): Logger {
       if (level < min) return;
       const handler = shared[HANDLER];
       const { code } = fields;
+      // Log entries have no source location, so `file` is `pulsewire` and `line` is 0.
       if (handler !== undefined) handler(level, "pulsewire", 0, withFields(message, fields));
       else if (isWarningCode(code)) warnOnce(silentLogger, code, message);
     };

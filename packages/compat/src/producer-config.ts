@@ -94,6 +94,8 @@ const BATCHING_TYPES = { DefaultBatching: "Default", KeyBasedBatching: "KeyBased
 /**
  * Converts the config to @pulsewire/client options, applying the official client's defaults.
  *
+ * Unlike in the official client, a message of 4 MiB or more is not batched, so its id has batch index -1 instead of 0.
+ *
  * @throws ResultError if the topic is missing, InvalidConfigurationError, TypeError for an unknown schema type
  */
 export function toProducerOptions(config: ProducerConfig): ProducerOptions {

@@ -1,4 +1,5 @@
-// Mirrors the official client's exports.
+// Mirrors the official client's exports. Unlike in that client, `Producer`, `Consumer` and `Reader` exist at runtime,
+// `getProperties()` returns a plain object, and a configuration is not mutated.
 
 export type { Authentication } from "@pulsewire/client";
 export { type AthenzConfig, type AthenzX509Config, AuthenticationAthenz } from "./auth/authentication-athenz.ts";

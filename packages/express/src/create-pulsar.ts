@@ -61,7 +61,8 @@ export interface ExpressPulsarOptions {
   /**
    * Milliseconds to wait for a connection to the cluster before responding with 503. The default is 900, and is
    * extended up to `attachTimeoutMs` while an OAuth 2.0 token loads. A value that you set is never extended. It also
-   * replaces `attachTimeoutMs` as the time that a partition may be without a broker before its keys get a 503.
+   * replaces `attachTimeoutMs` as the time that a partition may be without a broker before its keys get a 503. During a
+   * reconnect, a publish waits only about four seconds for a token.
    */
   readonly connectTimeoutMs?: number | undefined;
   /**
@@ -171,6 +172,10 @@ export interface ExpressPulsar extends AsyncDisposable {
    * closes. A client that you supplied stays open, as do its workers.
    *
    * Connections that other code has upgraded are destroyed at `timeoutMs`, so close them first.
+   *
+   * After a signal, a `node:cluster` worker exits once it has nothing else to do, even if it listens for its primary's
+   * messages. A pull subscription's consumer leaves once its pulled messages are settled, or else when the client
+   * closes.
    *
    * @throws InvalidConfigurationError
    */

@@ -24,6 +24,18 @@ export type ClusterChange = { readonly target: string } & (
 
 /** Something that no change fixes. */
 export interface ClusterProblem {
+  /**
+   * Besides the kinds for policies:
+   * - `tenant`, `namespace`: the tenant does not exist, or `pulsar/system` does not because transactions are off.
+   * - `topic`: the topic is partitioned but its entry has `partitions: 0`, or the reverse; or a listed partition has no
+   *   partitioned topic.
+   * - `partitions`: the topic has too few partitions, or would have more than the broker allows. Growth always needs
+   *   `--add-partitions`, because the command cannot see whether publishers use keys.
+   * - `schema`: the broker would refuse a writer's or a reader's schema, or a writer without one under
+   *   `schemaValidationEnforced`.
+   * - `subscription`: a name must start with the role.
+   * - `topic-policies`: the topic needs `retention` or `keep-idle`, but the broker has topic policies turned off.
+   */
   readonly kind: string;
   readonly target: string;
   /** Names the target, the cause and the remedy. */
@@ -34,7 +46,11 @@ export interface ClusterPlan {
   /** In the order in which they must be made. */
   readonly changes: ClusterChange[];
   readonly problems: ClusterProblem[];
-  /** Possible problems that the lists and the cluster do not prove. */
+  /**
+   * Possible problems that the lists and the cluster do not prove. Examples are a limit that the connected clients have
+   * reached, delayed delivery that is off for a worker's retries, a new schema that existing consumers could not read,
+   * a definition that does not pin another client's schema, and a policy that the role cannot read.
+   */
   readonly warnings?: string[];
 }
 

@@ -12,7 +12,16 @@ import { decodeParams } from "./topic-target.ts";
 const MAX_TARGET_LENGTH = 8192;
 const MAX_HEADER_LENGTH = 500;
 
-/** Handles admin REST, lookup and metrics requests. */
+/**
+ * Handles admin REST, lookup and metrics requests.
+ *
+ * Unset `adminRoles`, topic properties and `inactiveTopicDeleteMode` read as their defaults, whereas Pulsar omits them.
+ * Some requests that Pulsar rejects succeed: a body without a JSON content type, an empty body to unset a namespace
+ * policy, reading the permissions of a missing topic, and deleting a topic's `schemaValidationEnforced`. A partition's
+ * policies read as its topic's.
+ *
+ * Statistics have Pulsar's fields. Rates use short windows, and some fields that clients rarely need are always 0.
+ */
 export class AdminApi {
   readonly #core: BrokerCore;
   readonly #router: Router;

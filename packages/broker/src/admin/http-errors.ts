@@ -39,7 +39,10 @@ const STATUSES: ReadonlyMap<ServerErrorCode, number> = new Map<ServerErrorCode, 
   [ServerError.ProducerFenced, 409],
 ]);
 
-/** Converts a handler's error to a response. Logs unexpected errors. */
+/**
+ * Converts a handler's error to a response. Logs unexpected errors. Errors are always JSON, and most bad requests get a
+ * 4xx status, where Pulsar sometimes returns 500.
+ */
 export function toResponse(error: unknown, logger: Logger, target: string): HttpResponse {
   if (error instanceof ServerFailure) {
     return reasonResponse(error.httpStatus ?? STATUSES.get(error.serverError) ?? 500, error.message);

@@ -140,7 +140,7 @@ export function namespaceDocument(policies: Policies, topicGrants: TopicGrants, 
   };
 }
 
-/** All namespaces have the same bundles. */
+/** All namespaces have the same bundles. There are always four, and they are not split or load-balanced. */
 export function bundlesDocument(): JsonObject {
   return { boundaries: bundleBoundaries(DEFAULT_BUNDLES), numBundles: DEFAULT_BUNDLES };
 }

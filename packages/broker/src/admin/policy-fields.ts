@@ -50,6 +50,7 @@ const SHARED_FIELDS: readonly PolicyField[] = [
   field("autoSubscriptionCreation", "autoSubscriptionCreation", readAutoSubscriptionCreation),
   field("delayedDelivery", "delayedDelivery", readDelayedDelivery),
   field("inactiveTopicPolicies", "inactiveTopicPolicies", readInactiveTopicPolicies),
+  // A topic can have its own subscription expiry, as in Pulsar 4.2.
   count("subscriptionExpirationTime", "subscriptionExpirationTimeMinutes", {
     reason: "Invalid value for subscription expiration time",
   }),

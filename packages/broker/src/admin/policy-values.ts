@@ -82,6 +82,7 @@ export const readAutoSubscriptionCreation: PolicyReader = readObject("autoSubscr
 
 export const readDelayedDelivery: PolicyReader = readObject("delayedDelivery", (input) => {
   input.skipDefaults({ maxDeliveryDelayInMillis: 0 });
+  // The tick time is stored, but does not affect the time of delivery.
   return { active: input.flag("active"), tickTime: input.field("tickTime").integer() ?? 0 };
 });
 

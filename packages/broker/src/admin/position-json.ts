@@ -18,6 +18,7 @@ export function positionFromJson(body: JsonInput): NamedPosition {
   }
   // The path selects the partition, and the size of a batch is stored with it.
   for (const name of ["partitionIndex", "batchSize"]) body.field(name).ifValid((field) => field.integer());
+  // `expireMessages` ignores `excluded`. If that is set, Pulsar expires one more entry.
   body.skipDefaults({ batchIndex: -1, excluded: false });
   const ledgerId = body.field("ledgerId").integer() ?? -1;
   const entryId = body.field("entryId").integer() ?? -1;

@@ -11,7 +11,10 @@ export interface CredentialRefreshOptions {
   readonly onExpired: (reason: string) => void;
 }
 
-/** Challenges the client at the first check after its credential expires, and gives up at the next check. */
+/**
+ * Challenges the client at the first check after its credential expires, and gives up at the next check. When a proxy's
+ * token expires, the broker closes the connection instead of asking for a new token.
+ */
 export class CredentialRefresh {
   readonly #options: CredentialRefreshOptions;
   #expiresAtMs = 0;

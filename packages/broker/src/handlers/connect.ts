@@ -51,7 +51,13 @@ function authenticate(
   }
 }
 
-/** Returns the role that a proxy connects for. @throws ServerFailure AuthorizationError */
+/**
+ * Returns the role that a proxy connects for.
+ *
+ * `original_auth_data` is not checked, as with Pulsar's default `authenticateOriginalAuthData=false`.
+ *
+ * @throws ServerFailure AuthorizationError
+ */
 function readOriginalPrincipal({ core }: Session, body: CommandConnect, role: string): string | undefined {
   const originalPrincipal = body.originalPrincipal?.trim() ? body.originalPrincipal : undefined;
   if (!core.authorization.mayActFor(role, originalPrincipal)) {

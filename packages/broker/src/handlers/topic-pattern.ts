@@ -11,6 +11,9 @@ export type TopicPattern = (topic: string) => boolean;
  * Compiles a topic pattern. Matching ignores the domain and the partition suffix. Returns undefined for an unsupported
  * pattern, which the client then evaluates itself. Apache Pulsar uses RE2 too, but falls back to Java's engine, which
  * can take exponential time.
+ *
+ * Lookarounds, backreferences, `\p{Alpha}`, `&&` and very large repetitions are unsupported, so a client finds new
+ * topics for such a pattern only by polling.
  */
 export function createTopicPattern(text: string): TopicPattern | undefined {
   // In a character class, Java reads `&&` as an intersection, but RE2 does not.

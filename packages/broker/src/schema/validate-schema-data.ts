@@ -9,7 +9,13 @@ import { schemaText } from "./schema-text.ts";
 /** A parser error may quote the whole definition. */
 const MAX_REASON_LENGTH = 300;
 
-/** Validates a definition against its type. @throws ServerFailure IncompatibleSchema, status 422 */
+/**
+ * Validates a definition against its type. An invalid JSON definition always gets an error with the parser's reason,
+ * whereas Pulsar may not respond to the producer. A consumer with an invalid definition is refused even on an unused
+ * topic, where Pulsar usually accepts it.
+ *
+ * @throws ServerFailure IncompatibleSchema, status 422
+ */
 export function validateSchemaData(schema: SchemaInfo): void {
   const { type, schemaData } = schema;
   if (hasAvroDefinition(schema)) validateStruct(schema);

@@ -69,7 +69,10 @@ export class Deduplication {
     this.#keep(metadata.producerName, lastSequenceIdOf(metadata));
   }
 
-  /** Classifies a message and, if it is new, records its sequence id as pushed. */
+  /**
+   * Classifies a message and, if it is new, records its sequence id as pushed. A duplicate gets a receipt without an id
+   * at once. Pulsar often rejects one that arrives before the original is stored, and the client resends it.
+   */
   check(
     producerName: string,
     sequenceId: number | bigint,

@@ -17,6 +17,7 @@ interface Flags {
   readonly all?: boolean;
 }
 
+/** Runs `status`. If it cannot read a topic, it prints the rest and then fails, except with `--watch`. */
 export async function status(context: Context, given: string | undefined, flags: Flags): Promise<void> {
   const { terminal, signal } = context;
   const namespace = given ?? "public/default";

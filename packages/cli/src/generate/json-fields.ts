@@ -190,7 +190,11 @@ function extraOf(
   return { field, candidates, isInEverySample: found.length === sampleCount };
 }
 
-/** Drops the keys that may be data. `@JsonAnyGetter` and `@JsonValue` write the entries of a map as if they were fields. */
+/**
+ * Drops the keys that may be data. `@JsonAnyGetter` and `@JsonValue` write the entries of a map as if they were fields.
+ * A key stays, as an unconfirmed field, if every sample has it or it could be a renamed field of the schema. An object
+ * with dropped keys keeps every key that it does not list.
+ */
 function withoutData(extras: readonly Extra[], unseen: readonly AvroField[], hasOwnFields: boolean): Extra[] {
   const isOnlyMap = !hasOwnFields && unseen.some(({ schema }) => isMap(schema));
   const occasional = extras.filter(({ isInEverySample }) => !isInEverySample);

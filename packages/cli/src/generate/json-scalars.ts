@@ -30,7 +30,10 @@ interface Caveat {
 
 const DAY = String.raw`\d{4}-\d\d-\d\d`;
 const TIME = String.raw`\d\d:\d\d(?::\d\d(?:\.\d+)?)?`;
-/** As seconds, this is the year 5138. As milliseconds, it is 1973. */
+/**
+ * As seconds, this is the year 5138. As milliseconds, it is 1973. Seconds are read as a double, so the last microsecond
+ * of a millisecond can round up to the next one.
+ */
 const UNIT_BOUNDARY = 1e11;
 /** A JavaScript number keeps this many significant digits. */
 const EXACT_DIGITS = 15;

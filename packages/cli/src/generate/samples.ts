@@ -40,7 +40,10 @@ interface Payload {
   readonly isNull: boolean;
 }
 
-/** Reads up to `count` recent messages of a topic. */
+/**
+ * Reads up to `count` recent messages of a topic. It spreads them over the first partitions, and ignores messages
+ * without a schema version if others have one.
+ */
 export async function sampleTopic(
   context: Context,
   partitions: readonly string[],

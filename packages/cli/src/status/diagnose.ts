@@ -7,6 +7,7 @@ import { delayedOf, oldestOf, STATES, type State, stateOf, timeOf } from "./stat
 
 export interface ConsumerStatus {
   readonly name: string;
+  /** Behind a proxy, this may be the proxy's. */
   readonly host: string | null;
   /** Whether it waits to take over a Failover subscription, on every partition. */
   readonly standby: boolean;

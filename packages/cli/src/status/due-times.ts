@@ -6,7 +6,10 @@ import type { Context } from "../context.ts";
 import { cursorStatsOf, entriesAfter } from "../messages/cursor.ts";
 import { type DueTimes, looksStalled } from "./state.ts";
 
-/** Returns the due times of the subscriptions that look stalled, by name. */
+/**
+ * Returns the due times of the subscriptions that look stalled, by name. A delayed message's waiting time counts from
+ * when it is due. A subscription whose messages have different delays can still look `stalled` briefly.
+ */
 export async function readDueTimes(
   { admin, signal }: Context,
   topic: string,

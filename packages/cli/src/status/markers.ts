@@ -10,7 +10,10 @@ import { Cursor, cursorStatsOf, entriesAfter } from "../messages/cursor.ts";
 /** Each entry takes a request, so a larger backlog stays as the broker reports it. */
 const MAX_ENTRIES = 100;
 
-/** Takes the markers out of the small backlogs that have no consumer. */
+/**
+ * Takes the markers out of the small backlogs that have no consumer. So `status` does not count them as dead letters,
+ * and ignores a backlog of only markers. Other commands include them.
+ */
 export async function withoutMarkers(context: Context, topic: string, stats: TopicStats): Promise<TopicStats> {
   const idle = Object.entries(stats.subscriptions).filter(
     ([, { consumers, msgBacklog }]) => consumers.length === 0 && msgBacklog > 0 && msgBacklog <= MAX_ENTRIES,

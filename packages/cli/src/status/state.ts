@@ -95,7 +95,10 @@ export function delayedOf({ msgDelayed }: Partial<SubscriptionStats>): number {
   return msgDelayed ?? 0;
 }
 
-/** Returns the publish time of the oldest unacknowledged message, if the broker knows it. */
+/**
+ * Returns the publish time of the oldest unacknowledged message, if the broker knows it. An age compares that time,
+ * from the producer's or broker's clock, with the local clock.
+ */
 export function oldestOf(stats: SubscriptionStats, nowMs: number): number | undefined {
   if (stats.msgBacklog === 0) return undefined;
   const publishedMs = Number(stats.earliestMsgPublishTimeInBacklog);

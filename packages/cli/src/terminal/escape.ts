@@ -1,7 +1,10 @@
 const CONTROL = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 const SHORT: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
-/** Replaces the characters that control a terminal or reorder text with JSON escapes, so compact JSON stays valid. */
+/**
+ * Replaces the characters that control a terminal or reorder text with JSON escapes, so compact JSON stays valid. An
+ * example is `\u001b`. Only `--raw` into a pipe or file bypasses this.
+ */
 export function escapeControls(text: string): string {
   return text.replace(CONTROL, (each) => SHORT[each] ?? `\\u${each.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

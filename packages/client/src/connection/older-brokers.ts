@@ -29,7 +29,12 @@ const FIELD_VERSIONS: Readonly<Partial<Record<RequestType, Readonly<Record<strin
 // A frame starts with its total size and the size of its command.
 const COMMAND_START = 8;
 
-/** Whether the broker is Pulsar 2.11 or newer. 2.11 has the protocol version of 2.9, but always sets this flag. */
+/**
+ * Whether the broker is Pulsar 2.11 or newer. 2.11 has the protocol version of 2.9, but always sets this flag.
+ *
+ * Some releases announce the same version and flags, so the client cannot tell them apart. Pulsar 2.9 receives the
+ * fields of 2.10 and ignores them.
+ */
 export function hasFeatureFlags({ protocolVersion, features }: Broker): boolean {
   return protocolVersion > 19 || features.supportsTopicWatchers !== undefined;
 }

@@ -95,7 +95,12 @@ export function fromServerError(
   return new Class(explained, { ...context, serverError, serverMessage });
 }
 
-/** Recognises the final errors that Pulsar's proxy may report as ServiceNotReady, which would be retried. */
+/**
+ * Recognises the final errors that Pulsar's proxy may report as ServiceNotReady, which would be retried. The proxy uses
+ * that code for most failed lookups, and its message has the broker's reason. A missing topic rejects at once. A proxy
+ * without apache/pulsar#24181, such as one older than 3.0.12, hides a missing namespace, which is then retried until
+ * `operationTimeoutMs`.
+ */
 function hiddenError(relayed: string | undefined): keyof typeof ServerError | undefined {
   // A broker gives no text when it is asked for the partitions of a missing topic.
   if (relayed === "") return "TopicNotFound";

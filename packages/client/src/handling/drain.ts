@@ -27,7 +27,10 @@ const MANY_WITHHELD = 100;
  */
 const MAX_IDLE_MS = 2000;
 
-/** The longest wait for a broker to show whether it redelivers batches whole. */
+/**
+ * The longest wait for a broker to show whether it redelivers batches whole. If the broker confirms batch index
+ * acknowledgement within this time, the rest of a batch is left to the next instance.
+ */
 const MAX_ASK_MS = 1000;
 
 /**

@@ -16,7 +16,11 @@ const MISSING = /(Namespace|Tenant) (not found|does not exist)/;
 /** The kind of route, `tenant/namespace/topic`, and the rest. */
 const TOPIC_ROUTE = /^\/admin\/v2\/(schemas|persistent|non-persistent)\/([^/]+\/[^/]+\/[^/]+)(.*)$/;
 
-/** Matches a method and a route without its topic. Found by experiment on 4.0.7. */
+/**
+ * Matches a method and a route without its topic. Found by experiment on 4.0.7. For any topic, they are the routes for
+ * schemas, properties, the last message id, the compaction status and deletion. For a non-persistent one, they also
+ * include the partition count, internal stats and permissions.
+ */
 const UNSAFE_ROUTES: readonly RegExp[] = [
   /^\w+ schemas/,
   /^GET non-persistent\/(partitions|internalStats)$/,
@@ -83,7 +87,10 @@ function isMissing({ status, body }: HttpResponse): boolean {
   return status === 404 && MISSING.test(reasonIn(body));
 }
 
-/** Rejects if PARTITIONED_METADATA must not be sent for the topic. The other binary lookups are safe. */
+/**
+ * Rejects if PARTITIONED_METADATA must not be sent for the topic. The other binary lookups are safe. It is unsafe for a
+ * non-persistent topic, if the client or the broker turns automatic creation off.
+ */
 export async function guardPartitionsRequest(
   connection: Connection,
   topic: string,

@@ -1,4 +1,5 @@
-// Random names would add series and span names with every restart, so telemetry groups them under a template.
+// Random names would add series and span names with every restart, so telemetry groups them under a template. Span
+// attributes keep the full name.
 
 const UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 

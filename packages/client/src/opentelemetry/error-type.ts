@@ -3,7 +3,10 @@ import { PulsarError } from "../errors.ts";
 /** The conventions' value for an error without a type. */
 const OTHER = "_OTHER";
 
-/** Returns the `error.type` of any thrown value: a PulsarError's code, or another error's class. */
+/**
+ * Returns the `error.type` of any thrown value: a PulsarError's code, or another error's class. For a value that is not
+ * an error, it is `_OTHER`. NestJS wraps such a value, so there it is `Error`.
+ */
 export function errorType(error: unknown): string {
   if (PulsarError.isPulsarError(error)) return error.code;
   return isError(error) ? classNameOf(error) : OTHER;

@@ -8,7 +8,10 @@ import type { Session } from "../session/session.ts";
 /** The version of a message that has no schema. */
 export const NO_VERSION: Uint8Array = new Uint8Array();
 
-/** Caches the versions of per-message schemas. Each is registered on its first use on a connection. */
+/**
+ * Caches the versions of per-message schemas. Each is registered on its first use on a connection. Each cluster numbers
+ * a topic's schemas itself, so the versions are looked up again after every reconnect.
+ */
 export class MessageSchemas {
   readonly #topic: string;
   readonly #context: ClientContext;

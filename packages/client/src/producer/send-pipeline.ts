@@ -506,7 +506,10 @@ export class SendPipeline {
     else this.#session.reconnect(error, { isStillAttached: true });
   }
 
-  /** Chunks share a sequence id, so on the same connection a late receipt would be counted for a resent chunk. */
+  /**
+   * Chunks share a sequence id, so on the same connection a late receipt would be counted for a resent chunk. A new
+   * connection prevents that, although the producers and consumers that share the connection reconnect too.
+   */
   #replaceConnection(error: PulsarError): void {
     this.#session.connection?.close(new NotConnectedError(error.message, { cause: error }));
   }

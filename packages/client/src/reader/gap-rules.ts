@@ -12,6 +12,13 @@ export function isBeyond(position: Entry, end: Entry): boolean {
 /**
  * Whether there is room for messages between a position and a later entry. An id does not show where its ledger ends, so
  * this is true of every later ledger. If no earlier entry is stored, that is a gap.
+ *
+ * A page that has missed nothing therefore gets a gap in cases such as these:
+ * - It is more than a whole ledger behind.
+ * - A deleted ledger ended with an aborted transaction or a replication marker, or with any transaction while the page
+ *   was behind.
+ * - A quiet partition got a message just as a problem in another partition closed the shared reader.
+ * - It resumes while an open transaction hides all of a partition's messages. They arrive after the commit.
  */
 export function wouldJump(position: MessageId, next: Entry & Partial<Pick<MessageId, "firstChunkMessageId">>): boolean {
   const { ledgerId, entryId, batchIndex, batchSize } = position;

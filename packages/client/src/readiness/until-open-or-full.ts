@@ -5,7 +5,8 @@ import { OTHERS_MS } from "../util/open-some.ts";
 
 /**
  * Waits for a route's producer, but resolves early if the broker reports a full backlog. The producer retries that
- * refusal until its timeout, and continues to do so, because sends may be waiting for it.
+ * refusal until its timeout, and continues to do so, because sends may be waiting for it. So a route check misses a
+ * schema that the broker would refuse once the backlog has shrunk.
  *
  * @param internals those of the client, unless it is from an older release
  * @param topic a full name

@@ -26,7 +26,10 @@ const EXPIRED: Fault = { ...SILENT, reason: `${SILENT.reason}, and the request i
 
 type Reply = Message<unknown>;
 
-/** One call of the handler. A redelivered request has several, and each numbers its replies from 0. */
+/**
+ * One call of the handler. A redelivered request has several, and each numbers its replies from 0. The first may
+ * continue, so after topics have moved, a stream can hold a slot in each instance.
+ */
 class Run {
   next = 0;
   /** How many replies it is known to have sent. */
@@ -56,7 +59,15 @@ interface Receiver {
   readonly hasOneRun: () => boolean;
 }
 
-/** Passes on a request's replies once and in order. A run only adds to them if it has sent the same values so far. */
+/**
+ * Passes on a request's replies once and in order. A run only adds to them if it has sent the same values so far.
+ *
+ * The stream fails with `STREAM_INTERRUPTED` in these cases:
+ * - Its first run has stopped or is silent, and the second run has different values.
+ * - Its run is lost and cannot be repeated, because the request has `atMostOnce`, is not stored, or is a `streamFrom()`
+ *   older than its timeout.
+ * - A reply is missing.
+ */
 export class ReplyStream {
   readonly #receiver: Receiver;
   readonly #runs: Map<string, Run> = new Map();
@@ -181,7 +192,8 @@ export class ReplyStream {
     this.#fault = fault;
     systemClock.clearTimeout(this.#timer);
     if (fault === undefined) return;
-    // An older service's run may only be quiet.
+    // An older service's run may only be quiet. Such a service's first run can also end a quiet call with
+    // `REQUEST_FAILED`.
     const { waitMs } = runs.every((run) => run.sendsStatus || !mayContinue(run)) ? fault : SILENT;
     if (isHopeless) this.#receiver.onInterrupted(fault.reason);
     else this.#timer = systemClock.setTimeout(() => this.#receiver.onInterrupted(fault.reason), waitMs);

@@ -12,8 +12,9 @@ interface Attached {
 }
 
 /**
- * Warns if a non-persistent topic can cost a persistent topic its schemas. Only a non-persistent topic without partitions
- * needs requests: at most two, which are not retried. Never rejects.
+ * Warns if a non-persistent topic can cost a persistent topic its schemas. Only a non-persistent topic without
+ * partitions needs requests: at most two, which are not retried. Never rejects. It cannot see whether the broker
+ * deletes inactive topics.
  */
 export async function warnOfSharedSchemas(client: object, attached: Attached): Promise<void> {
   const internals = internalsOf(client);

@@ -19,7 +19,10 @@ const MAX_CLOSE_MS = 500;
 
 /** Sends answers, heartbeats and cancellations to the services' control topics. */
 export class StreamControl {
-  /** False once the broker has rejected a heartbeat, so that later requests do not promise any. */
+  /**
+   * False once the broker has rejected a heartbeat, so that later requests do not promise any. The caller's running
+   * streams fail then.
+   */
   canSendHeartbeats = true;
   readonly #reports: CallerReports;
   readonly #clock: Clock;

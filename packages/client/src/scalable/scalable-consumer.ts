@@ -20,7 +20,12 @@ import { SegmentSet, type SegmentStart } from "./segment-set.ts";
 
 type Totals = { -readonly [K in keyof ConsumerStatistics as K extends `total${string}` ? K : never]?: number };
 
-/** A multi-topic consumer with at least one scalable topic, whose segments take the place of partitions. */
+/**
+ * A multi-topic consumer with at least one scalable topic, whose segments take the place of partitions.
+ *
+ * After a split or merge, delivery to a stream consumer can pause for two seconds or more, until the broker sees that
+ * the old segment is finished.
+ */
 export class ScalableConsumer<T> extends TopicsConsumer<T> {
   readonly #options: ResolvedConsumerOptions<T>;
   readonly #context: ConsumerContext;

@@ -77,7 +77,8 @@ export function keepingOtherSchema<R>(
       return await declare(probe);
     } catch (refusal) {
       if (!hasCode(refusal, "INCOMPATIBLE_SCHEMA")) throw refusal;
-      // With auto-update off, the refusal names no strategy. Assume BACKWARD, under which `apply` adds no version.
+      // With auto-update off, the refusal names no strategy. Assume BACKWARD, under which `apply` adds no version. The
+      // producer then connects with the warning, even if `plan` reports a problem.
       return declareUnder(strategyOf(refusal.serverMessage ?? "") ?? "BACKWARD", form);
     }
   };

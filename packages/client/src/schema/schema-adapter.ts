@@ -29,7 +29,10 @@ export interface Directions {
 
 export interface Check extends Directions {
   readonly isProducer: boolean;
-  /** Set for a warning: a field that seems to be renamed also counts as a conflict. */
+  /**
+   * Set for a warning: a field that seems to be renamed also counts as a conflict. That is a required field which the
+   * validator lacks, if it has a new one of the same type and no `whenMissing`.
+   */
   readonly findsRenames?: boolean | undefined;
   /** Set if the topic allows no new version, so that no field may be added or removed. */
   readonly needsAllFields?: boolean | undefined;

@@ -10,7 +10,10 @@ type Subscribe<R> = (info: SchemaInfo | undefined) => Promise<R>;
 /** Spreading a schema keeps it, and all copies of the package share it. */
 const ACCEPTS_ANY = Symbol.for("pulsewire.acceptsAnySchema");
 
-/** Marks a schema that registers nothing, and whose consumers can read a topic that gets a schema later. */
+/**
+ * Marks a schema that registers nothing, and whose consumers can read a topic that gets a schema later. Such a consumer
+ * declares `AUTO_CONSUME`, as does a page that reads a definition in `allowTopics`.
+ */
 export function acceptingAnySchema<S extends object>(schema: S): S {
   return { ...schema, [ACCEPTS_ANY]: true };
 }

@@ -88,7 +88,8 @@ export class HeapGuard {
     if (this.#heap.usedBytes() <= maxUsedBytes) return true;
     const startMs = performance.now();
     if (startMs < this.#nextCollectionMs) return false;
-    // Only a collection tells garbage from data, and a server that refuses its callers may never need one by itself.
+    // Only a collection tells garbage from data, and a server that refuses its callers may never need one by itself. It
+    // blocks the event loop, so the pauses keep these collections to about 5% of the time.
     if (!this.#heap.collect() || this.#heap.usedBytes() <= maxUsedBytes) return true;
     this.#nextCollectionMs = endOfPause(startMs);
     return false;

@@ -145,6 +145,10 @@ class Account implements MemoryAccount {
  * Bounds the memory that a server holds for all its callers. Backpressure alone cannot, because permits cannot be taken
  * back and a caller may never read. So at the limit it evicts, of the accounts above their share, the one that has made
  * no progress for the longest time.
+ *
+ * It counts received frames, pending publishes, unsent replies and messages, receiver queues, chunks, the histories of
+ * shared readers and the records of unacknowledged messages, on or off the heap. It does not count the embedded
+ * broker's storage, binary connections and admin responses.
  */
 export class MemoryBudget {
   readonly #limitBytes: number;
@@ -298,7 +302,9 @@ export class MemoryBudget {
 
   /**
    * Returns the size below which all accounts together fit into the shared part. Among thousands of callers, a few
-   * prefetched messages exceed a share, and evicting their slow but harmless caller would free almost nothing.
+   * prefetched messages exceed a share, and evicting their slow but harmless caller would free almost nothing. So those
+   * accounts are never evicted. Any account can exceed its share with a large message, or with messages that it had
+   * already requested.
    */
   #smallAccountBytes(sharedBytes: number): number {
     const totalByBits = new Float64Array(64);

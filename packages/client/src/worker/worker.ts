@@ -83,6 +83,13 @@ export interface Worker extends AsyncDisposable {
    *
    * Called from one of the worker's handlers, it resolves at once, and the worker closes after that handler returns. A
    * handler that awaits `client.close()` cannot have its message acknowledged.
+   *
+   * It usually leaves a message's last attempt to the next instance, because the shutdown itself may be why the handler
+   * fails. With `batch`, the handler is called with the messages collected so far.
+   *
+   * With `ordering: "key"`, a message is only acknowledged once the earlier batches with its key are finished. The
+   * close finishes those batches even with batch index acknowledgement. They may run one after another, which takes
+   * longer.
    */
   close(options?: CloseClientOptions): Promise<void>;
 

@@ -17,7 +17,10 @@ export interface ClosableWorker extends Closable {
   /** How long a handler call is expected to take. */
   readonly callMs: number;
   stopListener(timeoutMs?: number): Promise<void>;
-  /** Whether the worker has closed, and the shutdown is the only reason. */
+  /**
+   * Whether the worker has closed, and the shutdown is the only reason. False if the application has paused or closed
+   * it, or if its own handler began the shutdown.
+   */
   readonly mayHaveStandIn: boolean;
   /** Creates a worker that continues this one's work. Rejects like `subscribe`. */
   createStandIn(signal: AbortSignal): Promise<ClosableWorker>;
@@ -70,7 +73,8 @@ export class WorkersShutdown {
   }
 
   async #close(worker: ClosableWorker): Promise<void> {
-    // No other instance can take over a subscription that ends with its consumer.
+    // No other instance can take over a subscription that ends with its consumer. So a worker with a non-durable
+    // subscription or a non-persistent topic stays until the last request is answered.
     if (!worker.isDurable) return this.#serve(worker, () => true);
     const stopped = this.#stop(worker);
     const hasSlowRequest = this.#watchRequests();
@@ -85,7 +89,11 @@ export class WorkersShutdown {
     await stopped;
   }
 
-  /** Returns a function that says whether a request has stayed unanswered since its previous call. */
+  /**
+   * Returns a function that says whether a request has stayed unanswered since its previous call. A response that has
+   * begun but not ended, such as a stream, counts only in Express, and only once the server has stopped listening,
+   * after `lameDuckMs`.
+   */
   #watchRequests(): () => boolean {
     let previous = new Set<object>();
     return () => {

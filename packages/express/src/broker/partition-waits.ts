@@ -25,7 +25,11 @@ interface Waiter {
   readonly withdraw: (error: unknown) => void;
 }
 
-/** Decides how long a publish waits for a partition that has no broker. A message that gives up was never sent. */
+/**
+ * Decides how long a publish waits for a partition that has no broker. A message that gives up was never sent. It gives
+ * up early if the partition has already been missing for the whole time, if no broker answers, or if the broker refuses
+ * the reconnect.
+ */
 export class PartitionWaits {
   readonly #client: PulsarClient;
   readonly #availability: Availability;

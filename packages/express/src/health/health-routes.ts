@@ -31,6 +31,9 @@ export interface ReadinessOptions {
    * route's subscription. It sends and takes no message.
    *
    * It skips routes that you create after the server became ready, and `request.pulsar`.
+   *
+   * Each probe repeats the failed checks, and waits up to 500 ms for them. If a check takes longer, a later probe
+   * reports its result.
    */
   readonly checkRoutes?: boolean | undefined;
   /** Whether the response names topics. A function decides per request. Default true. */
@@ -61,7 +64,13 @@ export function createLiveness({ client, lifecycle }: HealthSources): RequestHan
   };
 }
 
-/** Responds with 200 unless the server is shutting down, cannot use the cluster or has not passed its checks. */
+/**
+ * Responds with 200 unless the server is shutting down, cannot use the cluster or has not passed its checks.
+ *
+ * After its first request, a publish route detects an outage without further requests. Other routes detect it when a
+ * request fails, and an open stream or WebSocket session waits. Without `checkRoutes`, the first probe does not wait
+ * for the credentials, and an OAuth 2.0 issuer that never answers goes unnoticed.
+ */
 export function createReadiness(options: ReadinessOptions, sources: HealthSources): RequestHandler {
   const read = new OptionReader("readiness options", options);
   const isChoice = (value: unknown): boolean => typeof value === "boolean" || isFunction(value);

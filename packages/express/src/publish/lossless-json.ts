@@ -14,6 +14,8 @@ const MAX_DEPTH = 4;
  * Returns middleware that parses the body from `express.raw({ type: "json" })` or `express.text()` as JSON. Integers
  * that `express.json()` would round become bigints. A syntax error gets a 400 with its line and column. Raw bytes stay
  * available as `request.rawBody`.
+ *
+ * Like a route with a definition, it uses the request's `charset`, unless the body is valid UTF-8.
  */
 export function losslessJson(): RequestHandler {
   return (request, response, next) => {

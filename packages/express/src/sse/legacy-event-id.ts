@@ -4,7 +4,9 @@ import { Positions } from "./positions.ts";
 
 /**
  * Adds the topic to an id that names none, as the first release issued for single-topic streams. A ledger belongs to
- * one partition, so the id is from the topic that has its ledger. Returns the id unchanged if no topic does.
+ * one partition, so the id is from the topic that has its ledger. Returns the id unchanged if no topic does. So with
+ * several topics, the message of an id such as `0.12.0.-1` must still be stored. If the stream cannot resume there, it
+ * reports the gap in a comment line, unless the URL has `?positionEvents=true`.
  */
 export async function upgradeEventId(
   id: string,

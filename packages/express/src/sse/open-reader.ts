@@ -63,7 +63,11 @@ interface Opening extends OpenReaderOptions {
   readonly limits: { readonly maxDecompressedSizeBytes: number; readonly [MEMORY_ACCOUNT]: MemoryAccount };
 }
 
-/** Opens a reader that counts against the process's memory budget, and closes if it is evicted. */
+/**
+ * Opens a reader that counts against the process's memory budget, and closes if it is evicted.
+ *
+ * A stream that starts at the latest message briefly opens a second reader.
+ */
 export async function openReader(start: StreamStart, options: OpenReaderOptions): Promise<OpenedReader> {
   const { client, topics, isShared, logger, log } = options;
   const partitionsByTopic = await findPartitions(options);

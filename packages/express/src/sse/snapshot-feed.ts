@@ -5,7 +5,10 @@ import type { Page, Snapshot, Snapshots } from "./snapshots.ts";
 import type { FeedItem, StreamFeed } from "./stream-feed.ts";
 import type { SwitchingFeed } from "./switching-feed.ts";
 
-/** The pause between the snapshots that bad messages cause. It doubles while they keep coming. */
+/**
+ * The pause between the snapshots that bad messages cause. It doubles while they keep coming. Valid messages keep
+ * arriving meanwhile.
+ */
 const FIRST_PAUSE_MS = 1000;
 const MAX_PAUSE_MS = 30_000;
 

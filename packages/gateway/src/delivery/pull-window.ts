@@ -8,6 +8,7 @@ export class PullWindow implements DeliveryWindow {
     return this.#permits > 0;
   }
 
+  /** Unlike Apache Pulsar, ignores a permit for 0 or fewer messages. */
   permit(messages: number): void {
     if (messages > 0) this.#permits += messages;
   }

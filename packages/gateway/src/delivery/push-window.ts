@@ -8,6 +8,8 @@ const MAX_EXPIRED = 10_000;
  * frees it on ack timeout, so redeliveries cannot block the window permanently.
  *
  * As in Pulsar's WebSocket service, ids are not validated: acknowledging an unknown id frees the oldest slot.
+ *
+ * Brokers send redeliveries first, so a client that never acknowledges receives the same messages repeatedly.
  */
 export class PushWindow implements DeliveryWindow {
   readonly #size: number;

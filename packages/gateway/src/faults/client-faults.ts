@@ -15,7 +15,11 @@ const WRONG_REQUEST: readonly PulsarErrorCode[] = [
 
 const SCHEMA_HINT = " (its schema is that of the topic's definition in allowTopics, or else none)";
 
-/** Prints the errors of one Pulsar client that the operator must fix, and none that a caller has caused. */
+/**
+ * Prints the errors of one Pulsar client that the operator must fix, and none that a caller has caused. TLS errors and
+ * full backlog quotas are always logged. A request for a missing topic is not, nor is a Pulsar error from a callback
+ * that gives the caller a 4xx status.
+ */
 export class ClientFaults {
   readonly #log: OperatorLog;
   readonly #hasOwnCredentials: boolean;

@@ -2,7 +2,11 @@ import type { ValueEncryption } from "@pulsewire/client";
 import type { CompressionType } from "@pulsewire/protocol";
 import { fromBase64, type Publish, type WrappedKeyJson } from "@pulsewire/protocol/websocket";
 
-/** The data key for client-side encryption, wrapped for each recipient. */
+/**
+ * The data key for client-side encryption, wrapped for each recipient.
+ *
+ * Unlike in Apache Pulsar's service, a client-encrypted message can have several recipients.
+ */
 export type WrappedKeys = ValueEncryption["keys"];
 
 const COMPRESSION_TYPES: readonly CompressionType[] = ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"];

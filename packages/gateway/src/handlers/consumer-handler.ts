@@ -51,7 +51,12 @@ export interface ConsumerHandlerOptions {
   readonly faults: ClientFaults;
 }
 
-/** Delivers a subscription's messages and handles the client's commands. */
+/**
+ * Delivers a subscription's messages and handles the client's commands.
+ *
+ * Unlike in Apache Pulsar's service, a partly acknowledged batch is redelivered without the acknowledged messages, and
+ * several sessions can each acknowledge part of it.
+ */
 export class ConsumerHandler implements SessionHandler {
   readonly kind = "consumer";
   readonly #options: ConsumerHandlerOptions;

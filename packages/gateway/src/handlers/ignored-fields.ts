@@ -4,7 +4,10 @@ import { type Logger, nearestName, warnOnce } from "@pulsewire/protocol/internal
 const MAX_FIELDS = 20;
 const MAX_NAME_LENGTH = 60;
 
-/** Returns a function that warns once about each publish field that has no effect. */
+/**
+ * Returns a function that warns once about each publish field that has no effect. Unlike in Apache Pulsar, such a
+ * field, for example `sequenceId`, may have any type.
+ */
 export function ignoredFieldWarner(logger: Logger, topic: string): (name: string, known: readonly string[]) => void {
   const seen = new Set<string>();
   return (given, known) => {

@@ -17,7 +17,13 @@ const STEPS_PER_TURN = 20_000;
 /** All patterns share this queue, so more sessions do not make a turn of the event loop longer. */
 let lastTurn: Promise<void> = Promise.resolve();
 
-/** Returns consumer options for a caller's pattern, which must block neither this process nor the broker. */
+/**
+ * Returns consumer options for a caller's pattern, which must block neither this process nor the broker.
+ *
+ * The limits allow lookaheads, lookbehinds and a list of 400 UUIDs. Up to 32 plain characters in a row are one state of
+ * the automaton, and `[a-z]{1,255}` has about 500. With a very costly pattern, topic names of more than 255 characters
+ * are skipped and logged.
+ */
 export function untrustedPattern(topicsPattern: string): { readonly topicsPattern: string } {
   if (topicsPattern.length > MAX_LENGTH) throw unsupported(`it is longer than ${MAX_LENGTH} characters`);
   if ((topicsPattern.match(/[()[\]\\]/g)?.length ?? 0) > MAX_SYNTAX) {

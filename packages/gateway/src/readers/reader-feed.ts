@@ -46,8 +46,9 @@ const MAX_BACKLOG_MS = 1000;
 /**
  * One reader for the sessions that have caught up with a topic. It goes as fast as its fastest session.
  *
- * A feed only carries an unbroken run of ordinary messages. At anything else, such as a gap, an unreadable entry, chunks,
- * a large message or a refusal, it ends. Its sessions then continue with their own readers, which report or wait as usual.
+ * A feed only carries an unbroken run of ordinary messages. At anything else, such as a gap, an unreadable entry,
+ * chunks, a large message or a refusal, it ends. Its sessions then continue with their own readers, which report or
+ * wait as usual. A payload counts as large above 192 KiB. A session that has read chunks never shares again.
  */
 export class ReaderFeed {
   readonly messages: SharedFeed<SharedMessage>;

@@ -18,7 +18,10 @@ export interface UpgradeRejection {
  */
 export type Refusal = UpgradeRejection;
 
-/** Thrown to reject an upgrade with a specific response. */
+/**
+ * Thrown to reject an upgrade with a specific response. A caller's mistake gets a 4xx status, whereas Apache Pulsar 4.0
+ * responds with 500 to a reader's errors and to some invalid URLs.
+ */
 export class RefusedError extends Error {
   readonly refusal: UpgradeRejection;
 
@@ -28,7 +31,10 @@ export class RefusedError extends Error {
   }
 }
 
-/** Builds the error page. As in Pulsar's WebSocket service, the reason goes in the MESSAGE row. */
+/**
+ * Builds the error page. As in Pulsar's WebSocket service, the reason goes in the MESSAGE row. Unlike there, the page
+ * has no stack trace.
+ */
 export function refusalPage({ status, reason, location }: UpgradeRejection): {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;

@@ -69,6 +69,8 @@ export interface PulsarClientProxyOptions<Topic = string> {
    *
    * `sendTimeoutMs` limits `emit()`, including the time to connect. A message that times out before its producer exists
    * is never published, but one that times out later may be.
+   *
+   * A message whose key comes from its schema is not batched.
    */
   readonly producer?: ProducerSettings | undefined;
   /**

@@ -91,6 +91,8 @@ interface Open {
  * given a `PulsarClient` that is now closed.
  *
  * A value is encoded once the proxy is connected, so don't change it until the call has ended.
+ *
+ * It logs an invalid value only in `emitBatch()`, or in an `emit()` that has no subscriber.
  */
 export class PulsarClientProxy extends ClientProxy {
   readonly #options: ResolvedProxyOptions;
@@ -175,7 +177,10 @@ export class PulsarClientProxy extends ClientProxy {
     return client;
   }
 
-  /** Flushes emitted events, fails pending requests and closes. Idempotent. */
+  /**
+   * Flushes emitted events, fails pending requests and closes. Idempotent. For a call that has not yet connected, it
+   * waits up to the client's `operationTimeoutMs`.
+   */
   async close(): Promise<void> {
     // Lets Nest dispatch anything emitted or sent in this tick.
     await nextTurn();

@@ -18,6 +18,11 @@ type Phase = "pending" | "initializing" | "bootstrapping" | "failed" | "open";
 /**
  * Holds back the handlers of a hybrid application until its start hooks have run. Nest calls the hooks in `app.init()`,
  * which usually follows `startAllMicroservices()`, but which a program need not call at all.
+ *
+ * To avoid a deadlock, handlers start early, with a warning, in two cases:
+ * - The hooks have not begun after 3 seconds, or `onApplicationBootstrap` takes that long.
+ * - A hook sends a message to its own application. That topic's handler starts at once for a request, and after 10
+ *   seconds for an event.
  */
 export class StartGate {
   readonly #consumers: Set<Gated> = new Set();

@@ -1,5 +1,8 @@
 // Says what replaces the contexts of other transports. `PulsarContext` must not gain their methods, because code that
 // serves several transports tells the contexts apart by them.
+//
+// The server can warn about an old context type at start only with `emitDecoratorMetadata` and an import without
+// `type`.
 import { KafkaContext, KafkaRetriableException, NatsContext, RmqContext } from "@nestjs/microservices";
 
 const METHODS: ReadonlyMap<string, string> = new Map([

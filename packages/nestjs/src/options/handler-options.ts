@@ -133,7 +133,8 @@ export interface PulsarHandlerOptions extends PulsarConsumerOptions {
    * Passes events to the handler as an array, with a `PulsarBatchContext`. Raises `concurrency` to at least the batch
    * size. Incompatible with `ordering`.
    *
-   * If a batch fails, or would be dead-lettered, each of its events is handled again alone.
+   * If a batch fails, or would be dead-lettered, each of its events is handled again alone. Each event takes a
+   * `concurrency` slot, so even with a backlog, several partial batches can run at once in place of a full one.
    */
   readonly batch?: BatchOptions | undefined;
   /**
@@ -152,6 +153,10 @@ export interface PulsarHandlerOptions extends PulsarConsumerOptions {
    * service unsubscribes and aborts `context.signal`. Without this option, it does so at once only after `streamFrom()`,
    * because the Observable may be in the middle of a payment. Promises are not affected. For request handlers only.
    * Default false.
+   *
+   * Without this option, a quiet stream that has never had a heartbeat continues until the call's timeout, because its
+   * caller may just lack the grant on the control topic. If another request needs its slot, the service cancels it, and
+   * the caller gets `REQUEST_FAILED`.
    */
   readonly cancelWhenAbandoned?: boolean | undefined;
 }

@@ -10,7 +10,12 @@ export interface AbandonedCall {
   readonly quietMs: number | undefined;
 }
 
-/** Keeps idle feeds from blocking a handler that has the default `concurrency`. */
+/**
+ * Keeps idle feeds from blocking a handler that has the default `concurrency`. A quiet abandoned Observable continues
+ * without its slot. Two rules protect a slow database after `requestFrom()` or `send()`. At most `concurrency` such
+ * Observables run without a slot, and they all keep their slots once the handler has taken over a second for a single
+ * reply.
+ */
 export class InferredFeeds {
   #hasSlowReplies = false;
 

@@ -33,6 +33,8 @@ interface Caller {
  *
  * The probe is a reply with an unknown id. A caller of any release answers that with a cancellation, whose
  * publish time is the reading. A caller that does not answer is presumed gone.
+ *
+ * Without an answer in two seconds, the local clock decides, so an expired request can run if that clock is behind.
  */
 export class RequestDeadlines {
   readonly #control: ControlTopic;

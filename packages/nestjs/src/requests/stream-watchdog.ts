@@ -13,7 +13,10 @@ import type { StreamSlot } from "./stream-slots.ts";
 
 /** Most reply streams end sooner and never need the control topic. */
 const CHECK_INTERVAL_MS = 1000;
-/** The time after the caller's timeout in which an Observable may finish its work on a first reply. */
+/**
+ * The time after the caller's timeout in which an Observable may finish its work on a first reply. After that, the
+ * service unsubscribes if another request needs the room.
+ */
 const FINISH_MS = 60_000;
 
 type Properties = Readonly<Record<string, string>>;

@@ -60,6 +60,7 @@ function copiesAdvice(
   { controller, copies, options: own }: DeclaredHandler,
   registrations: readonly Registration[],
 ): string | undefined {
+  // Nest creates a controller once for each module that lists it, and for each `register()` of a dynamic module.
   if (copies === 1) return undefined;
   // The server's `handlers` option finds a handler by name. It can disable it, or leave one copy with other topics.
   const isOwn = (options: Registration["options"]): boolean =>

@@ -28,8 +28,9 @@ interface StandIn {
 }
 
 /**
- * Answers the requests that a closing application sends to its own handlers. Their consumers have left, and there may be
- * no other instance. So if no reply comes, a stand-in consumer subscribes until those requests have ended.
+ * Answers the requests that a closing application sends to its own handlers. Their consumers have left, and there may
+ * be no other instance. So if no reply comes, a stand-in consumer subscribes until those requests have ended. That
+ * lasts until `drainTimeoutMs`, and the stand-in may handle other messages meanwhile.
  */
 export class OwnRequests {
   /** The application's providers. A request is the application's own if one of them or a handler has sent it. */

@@ -22,6 +22,9 @@ const MARKED = new RegExp(`"${MARK}(-?\\d+)"`, "g");
 /**
  * Parses untrusted JSON without rounding integers. Skips a byte order mark.
  *
+ * It adds about 3 KiB gzipped to a page that has a topic definition but no WebSocket client, in a Vite production
+ * build.
+ *
  * @throws SyntaxError with the line and column but none of the text, or RangeError over a limit
  */
 export function parseJson(text: string, bigints: JsonBigints = "lossy"): unknown {

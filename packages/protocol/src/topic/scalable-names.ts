@@ -3,9 +3,13 @@
 
 /** The characters that need no escaping in a URL path segment, except `;`, which starts a matrix parameter. */
 const TOPIC = /^(?!\.\.?$)(?:[\w!$&'()*+,.:=@~-]|%[\dA-Fa-f]{2})+$/;
+/** The broker misreads these subscription names. With `a/b`, each split also adds a subscription `a`. */
 const BROKEN_SUBSCRIPTION = /^\.\.?$|[/;{}]|%[\dA-Fa-f]{2}/;
 
-/** Returns why a scalable topic must not be created with this local name. Its segments would get another name. */
+/**
+ * Returns why a scalable topic must not be created with this local name. Its segments would get another name. Pulsar
+ * 5.0.1 accepts such a name, but can then neither use nor delete the topic, nor delete its namespace.
+ */
 export function scalableTopicNameProblem(localName: string): string | undefined {
   if (TOPIC.test(localName)) return undefined;
   return "a scalable topic must be named with ASCII letters, digits and the characters - _ . : = ! $ & ' ( ) * + , @ ~";

@@ -12,7 +12,11 @@ type Path = readonly (string | number)[];
 /** Limits the attempts for one value. It may need many, because ArkType reports one field at a time inside a union. */
 const MAX_ROUNDS = 32;
 
-/** The search holds the issues of up to four validations, so it stops once one exceeds this share of the limit. */
+/**
+ * The search holds the issues of up to four validations, so it stops once one exceeds this share of the limit. A heap
+ * of 256 MB then allows about 35,000 missing fields in a flat list, or one on each of 160 levels of nesting. It allows
+ * only about 200 items of a plain union with 20 branches, if each item lacks a field.
+ */
 const LIMIT_SHARE = 1 / 4;
 /** Estimated heap bytes of one step in a path, without the characters of its key. */
 const PATH_STEP_BYTES = 16;

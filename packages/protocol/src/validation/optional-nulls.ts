@@ -89,7 +89,8 @@ export function nullTrial(root: { value: unknown }, refusesNulls?: RefusesNulls)
 /**
  * Reads a value without its suspects, which are the nulls in coerced fields. No issue names such a null if its coercion
  * throws, or fails a refinement of the whole object. So this leaves out all suspects, then puts back those of each
- * field name that the validator accepts, since a field may be nullable too.
+ * field name that the validator accepts, since a field may be nullable too. The search does not cover booleans, and is
+ * unreliable with ArkType.
  *
  * @returns undefined if there are no suspects, or too many
  * @throws what `read` throws if the value stays invalid
@@ -151,7 +152,10 @@ export function isLeftOut(value: unknown): boolean {
   return typeof value === "symbol";
 }
 
-/** Whether an output looks like the result of Number(), Boolean(), String() or new Date() for null or undefined. */
+/**
+ * Whether an output looks like the result of Number(), Boolean(), String() or new Date() for null or undefined. A field
+ * counts as coerced if it also converts a {@link probe}. Finding that out costs at least two more validations.
+ */
 export function looksCoerced(output: unknown): boolean {
   if (typeof output === "string") return /^(?:null|undefined|1970-01-01.*)$/i.test(output);
   return output === false || (output instanceof Date ? +output : output) === 0;

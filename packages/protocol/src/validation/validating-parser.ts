@@ -15,6 +15,11 @@ import { fillMissing, type WhenMissing } from "./when-missing.ts";
 /**
  * Limits the rounds of validating and repairing one value. A round repairs any number of fields, but can expose further
  * issues, such as a date inside a default.
+ *
+ * So it also limits the dates, bigints and nulls in one value if a round finds only one of them:
+ * - with a validator that reports only its first issue, such as Valibot with `abortEarly`;
+ * - in an ArkType union whose branches disagree on a field's type, and have no required field or literal that tells
+ *   them apart.
  */
 const MAX_ROUNDS = 12;
 

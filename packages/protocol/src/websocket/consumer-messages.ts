@@ -49,7 +49,11 @@ export type ConsumerCommand =
   | { readonly kind: "is-end-of-topic" }
   | { readonly kind: "unsubscribe" };
 
-/** A command sent by a reader. Anything except `isEndOfTopic` confirms one message, or `count` of them. */
+/**
+ * A command sent by a reader. Anything except `isEndOfTopic` confirms one message, or `count` of them. A reader may
+ * send `{ type: "confirm", count: N }` only if a report with `start` had `countsConfirms: true`, as those of the
+ * Pulsewire gateway do.
+ */
 export type ReaderCommand =
   | { readonly kind: "confirm"; readonly count?: number | undefined }
   | { readonly kind: "is-end-of-topic" };

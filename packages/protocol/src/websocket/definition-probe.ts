@@ -1,5 +1,9 @@
 // Lets a producer ask whether the service follows its definition's `keyGroups` and `hashingScheme`. A publish has no
 // field for a group, and Pulsar's URL parameter lacks BoostHash.
+//
+// The gateway sets the group from the definition in `allowTopics`. A producer sends the probe first on each connection,
+// and any other reply than KEY_GROUPS_REPLY fails it with `NOT_SUPPORTED`. A `hashingScheme` extends the context:
+// `pulsewire-key-groups-BoostHash`, or `pulsewire-BoostHash` without groups.
 
 /** The `context` of {@link KEY_GROUPS_PROBE}. */
 export const KEY_GROUPS_CONTEXT = "pulsewire-key-groups";

@@ -33,6 +33,9 @@ export const PRODUCER_PARAMETERS = {
 /**
  * Parameters of the consumer endpoints. `ackTimeoutMillis` is 0 or at least 1000; `deadLetterTopic` needs
  * `maxRedeliverCount`; a `receiverQueueSize` of 0 works as a window of one.
+ *
+ * On the Pulsewire gateway, `deadLetterPerTopic=true` with `topicsPattern` overrides `deadLetterTopic` with the
+ * default, `TOPIC-SUBSCRIPTION-DLQ`.
  */
 export const CONSUMER_PARAMETERS = {
   ackTimeoutMillis: { kind: "integer", min: 0, default: 0 },
@@ -58,7 +61,20 @@ export const CONSUMER_PARAMETERS = {
 
 /**
  * Parameters of the reader endpoint. `messageId` is `latest`, `earliest` or the base64 form of an id, which the reader
- * starts after; an empty one means `latest`.
+ * starts after; an empty one means `latest`. Unlike Apache Pulsar, the Pulsewire gateway also delivers with a
+ * `receiverQueueSize` of 0, one message at a time.
+ *
+ * The Pulsewire gateway has further parameters:
+ * - `reportNull=true`, also for consumers: a null value has `"isNull": true`.
+ * - `reportGaps=earliest` or `latest` sends `{ report: { start, moved, gap } }` in order with the messages. Each field
+ *   is optional: `start` has an id for every partition, `moved` replaces some of those ids, and `gap` is a code. The
+ *   parameter's value says where to continue if an id is beyond the end.
+ * - `messageId=earliest&startAfter=ID,ID` resumes each listed partition after its id, and the others at their first
+ *   message. Pass the ids of `start` unchanged and in order, because with `geoReplication` the first one identifies the
+ *   cluster.
+ * - `morePositions=true`, with `reportGaps`, is for ids that do not fit into the URL. The gateway sends
+ *   `{ report: { needsPositions: true } }`, and waits for `{ startAfter: "ID,ID" }` with all ids.
+ * - `reportStart=true`, without `reportGaps`: a reader at `latest` first receives `{ startAfter: [ids] }`.
  */
 export const READER_PARAMETERS = {
   readerName: { kind: "text", allowsBlank: true },

@@ -1,7 +1,11 @@
 // The gateway's additions to the WebSocket API that let both sides replace a dead connection. A client opts in with
 // `SESSION_PARAMETER`. Apache Pulsar ignores the parameters.
 
-/** A random id that stays the same across reconnects. A new connection ends the previous one with that id. */
+/**
+ * A random id that stays the same across reconnects. A new connection ends the previous one with that id. Keep it
+ * secret. It turns on the detection of dead connections. Other clients may stop reading for minutes, so the gateway
+ * pings them only with `pingIntervalMs`.
+ */
 export const SESSION_PARAMETER = "pulsewireSession";
 
 /** How long the client may take to answer a ping. The gateway allows at least {@link DEFAULT_KEEP_ALIVE_MS}. */
@@ -14,7 +18,8 @@ export const PINGS_PER_KEEP_ALIVE = 2;
 
 /**
  * Starts each part of a long message except the last. Browsers hide WebSocket fragments, so a slow download would look
- * like a dead connection.
+ * like a dead connection. With {@link SESSION_PARAMETER}, a long message therefore arrives as text messages of 64 KiB.
+ * The prefix alone is a heartbeat.
  */
 export const PART_PREFIX = "+";
 

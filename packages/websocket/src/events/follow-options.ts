@@ -22,7 +22,17 @@ export interface EventMessage<Value = string> {
 
 /** Takes the place of messages that an event stream cannot deliver. */
 export interface EventGap {
-  /** The reason. A newer server may send other codes. */
+  /**
+   * The reason. A newer server may send other codes.
+   *
+   * `UNKNOWN_POSITION` has these causes, also for a WebSocket reader:
+   * - On a non-persistent topic, the page reconnected, or the server lost its broker.
+   * - The position is beyond the end of a partition, for example because it is from another cluster.
+   * - The topic has another history, as after a restored backup.
+   * - The event id is malformed, or names only other topics.
+   * - A WebSocket reader was disconnected before it learned its start position, or the broker was too slow to confirm a
+   *   position.
+   */
   readonly code: "TOO_LARGE" | "UNREADABLE" | "INVALID_VALUE" | "EXPIRED" | "FELL_BEHIND" | "UNKNOWN_POSITION";
   /** A description for logs. */
   readonly detail: string;

@@ -13,6 +13,9 @@ const MAX_GROWTH = 8;
  * limit in the same way.
  *
  * It measures the link by the replies, because `bufferedAmount` omits the kernel's buffer and browsers have no drain event.
+ *
+ * A fast link raises the limit. After a timeout or an abort, it falls to what the link carries in about a third of
+ * `sendTimeoutMs`. Without a send timeout, a slow link does not lower it.
  */
 export class FlowControl {
   readonly #clock: Clock;

@@ -1,7 +1,10 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/websocket";
 
-/** Reports a dead peer if nothing arrives within the timeout of a ping. Counts pings, because a frozen tab's clock jumps. */
+/**
+ * Reports a dead peer if nothing arrives within the timeout of a ping. Counts pings, because a frozen tab's clock
+ * jumps. A browser may run the timers of a hidden tab only once a minute, so such a tab can take three minutes.
+ */
 export class KeepAlive {
   readonly #clock: Clock;
   readonly #intervalMs: number;

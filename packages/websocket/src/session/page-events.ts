@@ -10,7 +10,10 @@ export function onPageEvent(type: PageEvent, listener: () => void): () => void {
   return () => host.removeEventListener?.(type, listener, options);
 }
 
-/** Calls `listener` just before the page freezes. The page's own listeners run first, because they may still send. */
+/**
+ * Calls `listener` just before the page freezes. The page's own listeners run first, because they may still send.
+ * Chromium freezes a page in the back/forward cache or a background tab. A client in a web worker gets no such notice.
+ */
 export function onFreeze(listener: () => void): () => void {
   return onPageEvent("freeze", () => host.document?.addEventListener("freeze", listener, { once: true }));
 }

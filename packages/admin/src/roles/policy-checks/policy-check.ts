@@ -3,7 +3,22 @@ import type { DeclaredTopic } from "../../declare/declarations.ts";
 import type { ClusterChange } from "../cluster-change.ts";
 import type { ClusterState } from "../cluster-state.ts";
 
-/** The kinds of problem that `--allow` accepts for the policies that refuse something. */
+/**
+ * The kinds of problem that `--allow` accepts for the policies that refuse something. Each problem's text has its cause
+ * and remedy. `apply` leaves out these changes:
+ * - `backlog`: the subscription that would turn the stored messages into a backlog over the quota.
+ * - `retention-quota`: the retention, which must exceed a backlog quota.
+ * - `subscription-permissions`: the subscription, whose name only other roles may use.
+ * - `encryption-required`: the grant of a producer without `encryptionKeys`, as with all replies to requests.
+ * - `schema-validation`: the first schema of a topic that is in use.
+ * - `max-producers`, `max-consumers`, `max-consumers-per-subscription`: new grants, if there is no room for one
+ *   instance of each role.
+ * - `max-subscriptions`: new subscriptions, and readers' grants.
+ * - `max-topics`: the topics for which there is no room.
+ *
+ * `subscription-types` also covers readers, callers and `maxCrashes`, which need Exclusive, as does a broker with
+ * transactions.
+ */
 export const POLICY_PROBLEM_KINDS = [
   "backlog",
   "retention-quota",

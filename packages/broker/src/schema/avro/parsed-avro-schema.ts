@@ -9,7 +9,12 @@ const cache = new Map<string, AvroSchema>();
 
 /**
  * A cached {@link parseAvroSchema}. Many clients send the same schema, and each is compared with the topic's stored
- * versions. @throws AvroSchemaError
+ * versions.
+ *
+ * Unlike Pulsar, it accepts a comment after the definition's end, a size written as `2.0`, and an empty or hexadecimal
+ * string as the default of a `float` or `double`.
+ *
+ * @throws AvroSchemaError
  */
 export function parsedAvroSchema(text: string): AvroSchema {
   const known = cache.get(text);

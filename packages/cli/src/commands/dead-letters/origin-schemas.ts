@@ -7,7 +7,11 @@ import { parentTopicOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../../context.ts";
 import { isPrimitive } from "../../messages/codec.ts";
 
-/** Chooses the schemas under which dead letters return to their origin. */
+/**
+ * Chooses the schemas under which dead letters return to their origin. It looks in the origin's latest 100 versions. If
+ * a schema is not there, JSON or a pair with a JSON half gets the latest version with the same encoding. On a topic
+ * without a schema it gets none, unless the pair has an Avro or Protobuf half.
+ */
 export class OriginSchemas {
   readonly #context: Context;
   readonly #topic: string;

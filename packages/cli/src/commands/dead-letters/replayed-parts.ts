@@ -19,6 +19,8 @@ type Parts = ReadonlyMap<string, ReadonlySet<number>>;
 /**
  * Tracks the replayed messages of batches that are not yet fully acknowledged, in the properties of the subscription.
  * Apache Pulsar 4.0 by default forgets an acknowledgement inside a batch, so the next run would replay them again.
+ *
+ * While the subscription has a consumer, `list` also shows the acknowledged messages of an unfinished batch.
  */
 export class ReplayedParts {
   readonly #context: Context;

@@ -35,7 +35,10 @@ export function isClaimed(topic: string, handler: Subscription, { serviceUrl }: 
   );
 }
 
-/** Claims the retry topics that a consumer names, and tries again while a handler may be why one is busy. */
+/**
+ * Claims the retry topics that a consumer names, and tries again while a handler may be why one is busy. The handlers
+ * of this process leave the topic. One in another process may stay, and the subscribe then fails with `CONSUMER_BUSY`.
+ */
 export async function subscribeWithClaims<C extends Closable>(
   { selection, subscription, subscriptionType }: Subscription & Pick<ResolvedConsumerOptions<unknown>, "selection">,
   context: ClientContext,

@@ -4,7 +4,10 @@ import { fetchLayout } from "../../topics/layout-watch.ts";
 import { parseTopic } from "../../topics/topic-partitions.ts";
 import { hasCode } from "../../util/has-code.ts";
 
-/** Finds out whether retry topics exist, without creating them. An instance lists each namespace at most once. */
+/**
+ * Finds out whether retry topics exist, without creating them. An instance lists each namespace at most once. The
+ * search needs no grant.
+ */
 export class RetryTopicSearch {
   readonly #context: ClientContext;
   readonly #signal: AbortSignal;

@@ -21,7 +21,10 @@ export interface ReceiverState {
 
 type OnOverdue = (message: IncompleteMessage, overdue: Overdue, acknowledged?: EntryPosition) => void;
 
-/** Finds the messages whose next chunk is late, and asks the broker whether it can still arrive. */
+/**
+ * Finds the messages whose next chunk is late, and asks the broker whether it can still arrive. On a quiet topic with
+ * other unacknowledged entries, abandoned chunks can stay until more messages arrive.
+ */
 export class ChunkTimeouts {
   readonly #partition: PartitionContext<unknown>;
   readonly #receiver: ReceiverState;

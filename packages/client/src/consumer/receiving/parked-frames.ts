@@ -16,8 +16,9 @@ export interface ParkedFrame extends MessageFrame {
 /**
  * Frames that wait for a codec, a key, decompression or room in the receiver queue, and those behind them.
  *
- * Permits cannot be taken back when sizes jump. So a worker keeps only the id of a frame beyond its byte limit, and reads
- * the entry again later. A redelivery would count as an attempt, and let later messages overtake it.
+ * Permits cannot be taken back when sizes jump. So a worker keeps only the id of a frame beyond its byte limit, and
+ * reads the entry again later. That applies to entries of 4 KiB or more, and takes two round trips for each. A
+ * redelivery would count as an attempt, and let later messages overtake it.
  */
 export class ParkedFrames extends RingQueue<ParkedFrame> {
   bytes = 0;

@@ -12,7 +12,10 @@ export type QueueLimits = Pick<
 
 /** The settings of a worker's auto-scaled queue. */
 export interface WorkerQueue {
-  /** The queue's share of the worker's `concurrency`. */
+  /**
+   * The queue's share of the worker's `concurrency`. That is divided among its topics and partitions, and its retry
+   * topic gets as many. With `topicsPattern`, each partition has one.
+   */
   readonly slots: number;
   /** See `MessageTaker.growsQueue`. */
   readonly grows: boolean;

@@ -86,7 +86,10 @@ export class RejectedEntries<T> {
     this.#sink.onUnreadable(unreadable, whole?.chunks);
   }
 
-  /** The damage may have happened in transit, until the same bytes have arrived twice. */
+  /**
+   * The damage may have happened in transit, until the same bytes have arrived twice. So a durable consumer first
+   * resubscribes if the checksum or metadata is invalid.
+   */
   #mayBeIntact({ message: { messageId }, buffer, start, end }: MessageFrame): boolean {
     if (!this.#partition.isPersistent || !this.#partition.isDurable) return false;
     const checksum = crc32c(buffer, start, end);

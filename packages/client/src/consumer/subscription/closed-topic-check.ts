@@ -14,7 +14,10 @@ import { type Cursor, TopicView } from "./topic-view.ts";
 
 /** Each later pause is twice as long, so that an idle client falls silent. */
 const FIRST_PAUSE_MS = 5000;
-/** Limits the rate for the whole client, because the broker logs each side subscription. */
+/**
+ * Limits the rate for the whole client, because the broker logs each side subscription. The client checks about one
+ * partition a second.
+ */
 const MS_PER_REQUEST = 300;
 const REQUESTS_PER_VIEW = 3;
 /** A topic with many consumers must not hold up the others. */
@@ -37,7 +40,13 @@ interface QuietConsumer {
   wasUnavailable?: boolean;
 }
 
-/** Finds the consumers of a client that are attached to a closed topic. It checks one topic at a time. */
+/**
+ * Finds the consumers of a client that are attached to a closed topic. It checks one topic at a time.
+ * - A durable consumer that has reconnected to the same cluster is not checked.
+ * - A durable one that starts at `Earliest` and has acknowledged messages is checked once, without a side subscription.
+ * - One on a topic that has never had a message is checked once.
+ * - One on a quiet topic that has had messages is checked until the topic gets a message.
+ */
 export class ClosedTopicCheck {
   readonly #clock: Clock;
   /** Differs for each client, so that instances that start together do not compete for a topic's spare slot. */

@@ -115,8 +115,9 @@ export class HistoryCheck {
   }
 
   /**
-   * Tells copies with higher ids from a trimmed topic. An old first entry alone may come from a slow clock, and a repeat
-   * alone may be a resend, so it takes both.
+   * Tells copies with higher ids from a trimmed topic. An old first entry alone may come from a slow clock, and a
+   * repeat alone may be a resend, so it takes both. That needs more than 10 s of stored messages before the position,
+   * and can fail for late copies if broker timestamps are enabled.
    */
   async #holdsCopies(view: TopicView, { id, metadata }: StoredEntry): Promise<boolean> {
     const { seen } = this;

@@ -12,7 +12,8 @@ export const MAX_EXTRA_FILL_MS = 1000;
 
 /**
  * Collects messages for a batch handler until the batch is full or due. A due batch that could not start yet keeps
- * filling, because `maxWaitMs` allows only a few round trips to a distant broker.
+ * filling, because `maxWaitMs` allows only a few round trips to a distant broker. It stops filling once the running
+ * batches and the next one hold half of `consumer.receiverQueueSizeBytes`.
  */
 export class MessageBatches<Member> {
   readonly #onBatch: (members: [Member, ...Member[]]) => void;

@@ -7,7 +7,11 @@ import { OptionReader } from "../../options/option-reader.ts";
 import { CRASH_TOPIC_PREFIX } from "../../topics/crash-topic-name.ts";
 import type { BatchOptions, HandlingOptions } from "./handling-options.ts";
 
-/** The default of Apache Pulsar's `delayedDeliveryTickTimeMillis`. The broker ignores a delivery delay within it. */
+/**
+ * The default of Apache Pulsar's `delayedDeliveryTickTimeMillis`. The broker ignores a delivery delay within it. A
+ * worker, or the server of NestJS's `PulsarModule`, waits out a retry delay of up to this length before it copies the
+ * message.
+ */
 export const BROKER_TICK_MS = 1000;
 
 /** The configuration of a `Processor`: its topics, and how it handles their messages. */

@@ -28,7 +28,10 @@ export function subscribedStatistics(): Map<object, MessageStatistics> {
   return shared[SUBSCRIBED];
 }
 
-/** Counts a consumer's message outcomes and publishes them to the diagnostics channel. */
+/**
+ * Counts a consumer's message outcomes and publishes them to the diagnostics channel. A message counts as handled when
+ * it is acknowledged, and so does a NestJS request that was answered with an error.
+ */
 export class MessageStatistics {
   readonly topic: string;
   readonly subscription: string;

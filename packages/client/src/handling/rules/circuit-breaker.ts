@@ -148,7 +148,11 @@ export class CircuitBreaker implements Rule {
     return true;
   }
 
-  /** Gives back the attempts that an outage used before the breaker opened, here or in another instance. */
+  /**
+   * Gives back the attempts that an outage used before the breaker opened, here or in another instance. In the
+   * `retryTopic` mode, that corrects the message's count. In the `nack` mode, the broker keeps the count, which cannot
+   * be lowered.
+   */
   #refund(job: Job): void {
     if (job.attempt === 0 || (this.#outage === undefined && this.#refunds.size === 0)) return;
     const id = identityOf(job.received);

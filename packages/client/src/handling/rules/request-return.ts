@@ -15,6 +15,9 @@ const MAX_INTERVAL_MS = 50;
  * slow call. The broker keeps sending them, because a consumer cannot take its permits back. Other messages stay until
  * the consumer closes, since returning one raises its redelivery count. A running consumer does the same with the
  * messages that the plan's `isWanted` rejects.
+ *
+ * A request waits instead if its topic is non-persistent, its subscription is not Shared, or it shares the slow call's
+ * batch.
  */
 export class RequestReturn implements Rule {
   readonly #context: RuleContext;

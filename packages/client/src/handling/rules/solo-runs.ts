@@ -45,7 +45,10 @@ export class SoloRuns {
   #callEnded: Deferred<void> | undefined;
   #wakeTimer: Timer | undefined;
   #overrunEndMs = Number.NEGATIVE_INFINITY;
-  /** The next solo run waits until this time, so that other handlers can catch up after the last one. */
+  /**
+   * The next solo run waits until this time, so that other handlers can catch up after the last one. They get half as
+   * long as they have waited.
+   */
   #catchUpEndMs = Number.NEGATIVE_INFINITY;
 
   private constructor(clock: Clock) {

@@ -1,4 +1,6 @@
-// A request's id is a version 8 UUID whose first 48 bits name its caller, so that replicas can share a reply topic.
+// A request's id is a version 8 UUID whose first 48 bits name its caller, so that replicas can share a reply topic. A
+// caller cancels only the unknown ids that have its own prefix, or it would end another replica's streams. A service
+// uses the same prefix when it asks for the caller's time.
 import { randomUUID } from "node:crypto";
 
 const VERSION_INDEX = 14;

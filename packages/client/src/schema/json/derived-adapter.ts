@@ -14,7 +14,17 @@ import { reconcileTypes } from "./reconcile-types.ts";
 interface Registered {
   readonly avro: AvroSchema;
   readonly shape: Shape;
-  /** Whether the shape was registered, instead of being read from the Avro types. */
+  /**
+   * Whether the shape was registered, instead of being read from the Avro types. If it was not, a producer with the
+   * same validator registers one more version, unless the Avro types show the shape. Until then, three facts are
+   * hidden:
+   * - A default of ArkType or Valibot, of a bigint, or of Zod's `prefault()` and `default().optional()`. Removing the
+   *   field or its default may be refused.
+   * - Whether an optional field may also be null. Giving it a default is accepted, with `PULSEWIRE_SCHEMA_MISMATCH`.
+   * - The type of an untyped part. It may become a transform, a union with `undefined`, an intersection, a recursive
+   *   type or a union of objects (at the top level, or in ArkType), unchecked and with the same warning. Any other type
+   *   is refused.
+   */
   readonly isExact: boolean;
 }
 
@@ -101,7 +111,10 @@ export function withShape(info: SchemaInfo, shape: Shape): SchemaInfo {
   return formatDefinition(avro);
 }
 
-/** Whether a JSON schema, or a JSON half of a pair, has a trait that no validator gives it. */
+/**
+ * Whether a JSON schema, or a JSON half of a pair, has a trait that no validator gives it. A Java class without a
+ * package has no such trait if it has only strings, booleans, longs and doubles.
+ */
 export function isFromOtherClient(info: SchemaInfo): boolean {
   if (info.type === "KEY_VALUE") {
     const { key, value } = unpackKeyValueSchema(info);

@@ -12,7 +12,10 @@ export const NEVER: JsonSchema = { not: {} };
 export const DEFAULT: JsonSchema = { default: true };
 export const FALLBACK: JsonSchema = { ...DEFAULT, [ACCEPTS_NULL]: true };
 
-/** How the types that JSON Schema lacks are stored. Any other, such as the result of a transform, is untyped. */
+/**
+ * How the types that JSON Schema lacks are stored. Any other, such as the result of a transform, is untyped. In Avro,
+ * that is a union of JSON's types, as are an unknown value and some intersections.
+ */
 export const STAND_INS: ReadonlyMap<unknown, JsonSchema> = new Map<unknown, JsonSchema>([
   ["date", { type: "string" }],
   ["bigint", { type: "integer" }],

@@ -31,7 +31,8 @@ export function withValidatorDefaults(translate: () => Translated): AvroDefiniti
 
 /**
  * Replaces random values and the current time with 0 or "". A validator reports only the result of a default such as
- * `() => randomUUID()`, which would register a new version at every start.
+ * `() => randomUUID()`, which would register a new version at every start. The defaults of ArkType and `whenMissing`
+ * get such a placeholder too. The validator still uses the real default.
  */
 function stable(value: unknown, again: unknown): unknown {
   const part = (key: string | number, item: unknown): unknown => stable(item, Object(again)[key]);

@@ -4,7 +4,17 @@ import { PairMap } from "./pair-map.ts";
 import { ANY, type Container, containersIn, distinctScalars, type Field, hasSameFields, type Shape } from "./shape.ts";
 import { shapeOfJsonSchema } from "./shape-of-json-schema.ts";
 
-/** @throws what the validator's library throws, or RangeError if the shape is too large */
+/**
+ * Finds a validator's shape without running the user's code. So these changes are refused even if they would work:
+ * - a new field whose default comes from `z.preprocess()`;
+ * - a change that relies on what a transform returns, because its input and output types are assumed to match;
+ * - a change of type that only a coercion or a fallback absorbs;
+ * - a change between a typed part and an untyped one, such as `z.custom()`, `z.unknown()` or `z.json()`;
+ * - a change between a record and an object;
+ * - splitting an object into a union of objects with one branch for each type of a field, or the reverse.
+ *
+ * @throws what the validator's library throws, or RangeError if the shape is too large
+ */
 export function shapeOfValidator(validator: StandardValidator, whenMissing: WhenMissing | undefined): Shape {
   const output = shapeOfJsonSchema(describeLeniently(validator, "output"));
   const shape = withFilledFields(

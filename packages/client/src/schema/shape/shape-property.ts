@@ -26,7 +26,10 @@ interface Stored {
   ])[];
 }
 
-/** Adds the property to a newly parsed definition, in place, unless its Avro types already show the shape. */
+/**
+ * Adds the property to a newly parsed definition, in place, unless its Avro types already show the shape. The first
+ * record holds it. A definition above 512 KiB gets none, so only its Avro types are compared.
+ */
 export function storeShape(root: AvroSchema, shape: Shape): void {
   if (isSameShape(shape, shapeOfAvro(root))) return;
   const numbers = numberContainers(shape);

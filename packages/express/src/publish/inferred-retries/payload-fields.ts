@@ -64,7 +64,11 @@ export function fieldsOf(payload: Payload, salt: string, body: unknown): string[
   return [EXACT + hash(exact.sort().join()), ...hashes];
 }
 
-/** Whether a message differs from the first only in generated fields: the time, and those that change when it is rebuilt. */
+/**
+ * Whether a message differs from the first only in generated fields: the time, and those that change when it is
+ * rebuilt. Bytes, strings longer than an id, addresses and host names must match. A message with more than about 1000
+ * fields and words always fails this check.
+ */
 export function differsOnlyInGenerated(first: string[], fields: string[], rebuilt: string[]): boolean {
   const stable = fields.filter((field) => field.startsWith(EXACT) || (field !== NOW && rebuilt.includes(field)));
   return stable.length < fields.length && stable.every((field) => first.includes(field));

@@ -26,7 +26,15 @@ const CREDENTIALS = /^(authorization|cookie|(x-)?api-?key)$/;
 
 type Header = readonly [name: string, value: unknown];
 
-/** Hashes of all that could identify a sender. Requests with different hashes may still have the same caller. */
+/**
+ * Hashes of all that could identify a sender. Requests with different hashes may still have the same caller.
+ *
+ * They cover the headers, address, client certificate, `request.user` and `request.auth`, but no request ids or trace
+ * ids. `withoutPath` also leaves out:
+ * - with credentials, the socket's address, `baggage`, `Date`, and common proxy headers, such as `X-Forwarded-For` and
+ *   `Via`;
+ * - without credentials but with `X-Forwarded-For`, the socket's address, which is the proxy's.
+ */
 export interface SenderHashes {
   /** Includes the network path. It is the only hash that release d66ce8c4 writes and reads. */
   readonly withPath: string;

@@ -1,5 +1,6 @@
 // ArkType runs compiled code, which cannot be stopped at a limit. So this walks its type nodes (see arktype-nodes.ts)
-// in advance, to estimate the issues that it would collect.
+// in advance, to estimate the issues that it would collect. A predicate such as `.narrow()` then runs twice for a valid
+// value, and more often for an invalid one.
 import { type ArkNode, branchesOf, fits, hasLiterals, nodeAt, type Structure } from "../arktype-nodes.ts";
 import { type Fields, isContainer } from "../fields.ts";
 import { isStackOverflow } from "../own-exceptions.ts";

@@ -43,7 +43,13 @@ export function issueBytesOf(result: object): number {
 
 let maxHeldBytes: number | undefined;
 
-/** Returns the limit on the bytes of the issues held at once, for a value whose JSON has this length. */
+/**
+ * Returns the limit on the bytes of the issues held at once, for a value whose JSON has this length.
+ *
+ * With a heap of 256 MB, the default allows:
+ * - about 190,000 dates, bigints or nulls to restore in a flat list, or one on each of 250 levels of nesting;
+ * - 1,500 items of a plain union, but not 2,500, if 19 branches each miss five fields of every item.
+ */
 export function heldLimitOf(length: number, maxBytes: number | undefined): number {
   // The memory limit assumes a heap of 256 MB. A smaller one gets a third, because a repair holds two sets of issues.
   maxHeldBytes ??= Math.floor(heapBytes() < 256 * MIB ? heapBytes() / 3 : maxDecodedBytes());

@@ -124,7 +124,8 @@ export class CrashGuard implements Rule, CrashLogMember {
 
   /**
    * Fails a message that has certainly reached `maxCrashes`, with at least one crash in a solo run. Skips one that a
-   * crashed process has already dead-lettered.
+   * crashed process has already dead-lettered. A crash outside a call can raise the count, because a record may still
+   * list the message's batch, but it is no crash in a solo run.
    */
   screen(job: Job): Outcome | undefined {
     const suspect = this.#suspectOf(job);

@@ -72,7 +72,10 @@ export class CrashLog {
     });
   }
 
-  /** Returns the client's log for the topic. The member must {@link leave} it, even if {@link open} fails. */
+  /**
+   * Returns the client's log for the topic. The member must {@link leave} it, even if {@link open} fails. Handlers with
+   * the same namespace and subscription share one log.
+   */
   static join(options: CrashTopicOptions, member: CrashLogMember): CrashLog {
     const logs = byClient.get(options.client) ?? new Map<string, CrashLog>();
     const log = logs.get(options.topic) ?? new CrashLog(options);

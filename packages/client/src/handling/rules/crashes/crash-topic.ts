@@ -68,6 +68,7 @@ export interface CrashTopicListener {
 /**
  * Keeps each process's latest record in a topic. Every instance follows all records with a reader. A Shared
  * subscription retains them: the instance that gets a record acknowledges it only once it is replaced or renewed.
+ * Health checks and OpenTelemetry ignore the topic.
  */
 export class CrashTopic {
   readonly #options: CrashTopicOptions;

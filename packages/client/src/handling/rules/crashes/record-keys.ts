@@ -62,7 +62,10 @@ export class RecordKeys implements CryptoKeyReader {
     this.haveChanged = this.hasNames;
   }
 
-  /** Derives the public keys from the private keys that the handlers have, and returns their names. */
+  /**
+   * Derives the public keys from the private keys that the handlers have, and returns their names. If several handlers
+   * have a key of the same name, the first handler's is used.
+   */
   async load(options: KeyRequestOptions): Promise<string[]> {
     this.haveChanged = false;
     const loading = [...this.#seen].map(async ([name, seen]) => {

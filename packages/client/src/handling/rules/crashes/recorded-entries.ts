@@ -25,7 +25,8 @@ export interface RecordedEntry {
 
 /**
  * Tracks the entries that may have caused a crash. Each stays in the receiver queue until its mark is stored and its
- * earlier crashes are known.
+ * earlier crashes are known. So a record's size grows with `concurrency`, and after a crash, each message that may have
+ * caused it costs one more round trip.
  */
 export class RecordedEntries {
   readonly #context: RuleContext;

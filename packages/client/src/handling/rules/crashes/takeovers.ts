@@ -41,6 +41,16 @@ interface Track {
  * Detects takeovers: runs of entries that the broker may be redelivering because another instance has crashed. The
  * broker does not count such a redelivery, so it must be inferred. A takeover arrives first on a connection, out of
  * order, or else after a pause in which nothing newer arrived.
+ *
+ * Only retries and the entries of a takeover are recorded, so a crash goes uncounted in these cases:
+ * - The instances are busy, and the process is killed within `PAUSE_MS` of the delivery, for example by a fault in
+ *   native code. An uncaught exception or `process.exit()` during a call is delayed by 150 ms, and so is counted.
+ * - The message moves to another instance during its call, as when an instance joins a Failover subscription.
+ * - The producer's clock is ahead of the instance's, so a redelivered message looks newly published.
+ * - The message has a delivery delay, and other delayed messages keep arriving without a pause.
+ *
+ * A busy instance with quick jobs therefore writes almost no records, and nor does the only consumer of its partitions.
+ * Instances that share a quiet topic or run slow jobs write up to two for each message or producer's batch.
  */
 export class Takeovers {
   readonly #context: RuleContext;

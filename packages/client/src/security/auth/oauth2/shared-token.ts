@@ -36,6 +36,9 @@ interface CachedToken {
  *
  * A token stays in use until it expires or is replaced. A refusal only brings its renewal forward, because the fault may
  * be the broker's. Issuers have quotas, so both refused tokens and failed requests make the next request wait longer.
+ *
+ * The backoff lasts up to 30 seconds, or up to 5 minutes if the issuer's `Retry-After` asks for that, or if the broker
+ * refuses new tokens.
  */
 export class SharedToken {
   readonly #fetch: (request: AuthenticationRequest) => Promise<AccessToken>;
