@@ -159,7 +159,11 @@ export interface ExpressPulsar extends AsyncDisposable {
    * Creates a readiness probe, which responds with 200, or 503 with details. Set `checkRoutes` to stop a bad deploy.
    *
    * It fails during a shutdown, while the credentials are refused, and from when a route has found no broker until one
-   * answers. The first probe tries the credentials in the background.
+   * answers. The first probe tries the credentials in the background. Without `checkRoutes`, an OAuth 2.0 issuer that
+   * never answers goes unnoticed.
+   *
+   * After its first request, a publish route detects an outage without further requests. Other routes detect it when a
+   * request fails, and an open stream or WebSocket session waits.
    */
   readiness(options?: ReadinessOptions): RequestHandler;
   /** Sends client and `request.pulsar` errors as JSON with the matching status. Other errors go to `next`. */

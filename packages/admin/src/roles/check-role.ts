@@ -13,7 +13,9 @@ const TIMEOUT_MS = 10_000;
  * Workers, NestJS and callers check their own lists without this. It adds what they cannot know: the grants between a
  * caller and a service, transactions, and the producers and readers that you create later.
  *
- * Resolves within 10 seconds, with a sentence for each item that is missing or could not be checked.
+ * Resolves within 10 seconds, with a sentence for each item that is missing or could not be checked. It looks only at
+ * a topic's first partition. On a scalable topic, it sees only whether the topic exists, and whether the role has any
+ * grant.
  *
  * The service needs this package at run time, so install it without `--dev`. To avoid loading the other services' code,
  * pass a short declaration instead of the cluster file, such as

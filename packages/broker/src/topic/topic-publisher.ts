@@ -136,6 +136,7 @@ export class TopicPublisher {
     return metadata;
   }
 
+  /** Refuses a message in a transaction that is not open. Apache Pulsar stores it. */
   #checkTransaction(txn: TxnId): void {
     if (!this.#core.transactions.isOpen(txn)) {
       throw new ServerFailure(ServerError.NotAllowedError, `Transaction ${formatTxnId(txn)} is not open`);

@@ -87,6 +87,8 @@ export function scaledDecimalText(decimal?: { value: string | Uint8Array; scale:
   return decimal ? decimalText(decimal.value, decimal.scale) : null;
 }`,
   },
+  // ISO 8601 writes 1 BC as the year 0, and PostgreSQL rejects such text for that year and earlier ones. After the year
+  // 275760, this and `timestampText` throw a RangeError.
   dateText: {
     source: `/** Returns a day such as "2000-12-31", or PostgreSQL's "infinity" or "-infinity". */
 export function dateText(days: number | null | undefined): string | null {

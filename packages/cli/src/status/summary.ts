@@ -1,5 +1,4 @@
-// Picks the subscriptions that need a look, adds their dead letters, and puts the worst first. A dead letter topic with
-// a custom name or with consumers is listed as a topic of its own.
+// Picks the subscriptions that need a look, adds their dead letters, and puts the worst first.
 import { CRASH_TOPIC_PREFIX } from "@pulsewire/client/internal";
 import { classicNameOf } from "@pulsewire/protocol/internal";
 import { COMPACTION, mayHoldMessages } from "../holdings.ts";

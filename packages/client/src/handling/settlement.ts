@@ -119,7 +119,8 @@ export class Settlement {
     if (receivedEntryOf(job.received).writer?.isUnavailable !== true) return false;
     const failures = (this.#schemaFailures.get(job) ?? 0) + 1;
     this.#schemaFailures.set(job, failures);
-    // A schema that the broker has lost looks like one that is briefly unavailable, so the wait must end.
+    // A schema that the broker has lost looks like one that is briefly unavailable, so the wait must end. Each
+    // further failed request for the schema counts as an attempt.
     if (failures >= retry.maxAttempts) return false;
     const dueAtMs = this.#services.clock.monotonicNow() + redeliveryDelayMs(retry, failures - 1);
     job.retry = { dueAtMs, via: "process" };

@@ -19,6 +19,7 @@ export class MessagingMetrics {
 
   constructor(meter: Meter, isRecording: () => boolean) {
     const duration = { unit: "s", advice: { explicitBucketBoundaries: BOUNDARIES } };
+    // An aborted send counts as sent if its message stays in the queue.
     this.#sent = meter.createCounter("messaging.client.sent.messages", {
       description: "Number of messages producer attempted to send to the broker.",
       unit: "{message}",

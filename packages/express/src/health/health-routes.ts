@@ -28,7 +28,8 @@ export interface ReadinessOptions {
    * false.
    *
    * A check does what the route's first request would, so it can create the topic, register the schema, or create a pull
-   * route's subscription. It sends and takes no message.
+   * route's subscription. It sends and takes no message. It passes while the topic's backlog is full, and so misses a
+   * schema that the broker would refuse afterwards.
    *
    * It skips routes that you create after the server became ready, and `request.pulsar`.
    *
@@ -64,13 +65,7 @@ export function createLiveness({ client, lifecycle }: HealthSources): RequestHan
   };
 }
 
-/**
- * Responds with 200 unless the server is shutting down, cannot use the cluster or has not passed its checks.
- *
- * After its first request, a publish route detects an outage without further requests. Other routes detect it when a
- * request fails, and an open stream or WebSocket session waits. Without `checkRoutes`, the first probe does not wait
- * for the credentials, and an OAuth 2.0 issuer that never answers goes unnoticed.
- */
+/** Responds with 200 unless the server is shutting down, cannot use the cluster or has not passed its checks. */
 export function createReadiness(options: ReadinessOptions, sources: HealthSources): RequestHandler {
   const read = new OptionReader("readiness options", options);
   const isChoice = (value: unknown): boolean => typeof value === "boolean" || isFunction(value);

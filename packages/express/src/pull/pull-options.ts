@@ -32,7 +32,10 @@ export interface PullOptions<Topic = string> {
   readonly authorize?: ((request: Request, subscription: PullSubscription) => Decision | Promise<Decision>) | undefined;
   /** Milliseconds before an unacknowledged message is redelivered. Default 30 000, minimum 1. */
   readonly ackDeadlineMs?: number | undefined;
-  /** Maximum long-poll time in milliseconds. Default 30 000, minimum 0. */
+  /**
+   * Maximum long-poll time in milliseconds. Default 30 000, minimum 0. A pull has at least `connectTimeoutMs` to
+   * subscribe, even if its `waitMs` is shorter.
+   */
   readonly maxWaitMs?: number | undefined;
   /**
    * Maximum unacknowledged messages per subscription in this process. Further pulls get a 429. Default 1000, minimum 1.

@@ -28,7 +28,10 @@ function timeTurn(): void {
   });
 }
 
-/** Bounds the memory and time that the process spends on compression, which is optional for each message. */
+/**
+ * Bounds the memory and time that the process spends on compression, which is optional for each message. It pauses
+ * beyond `LENGTH_PER_PERIOD`, and while a turn of the event loop takes over `MAX_TURN_MS`.
+ */
 export function shouldCompress(webSocket: WebSocket, { length }: string | Buffer): boolean {
   if (length < MIN_LENGTH || webSocket.extensions === "") return false;
   if (!isTimingTurn) timeTurn();

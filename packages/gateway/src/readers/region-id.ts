@@ -1,7 +1,5 @@
 // Positions from another region can look valid here. Clients pass their start ids back unchanged and in order, so an id
-// in a partition that no topic has can say which region the others are from. That id is in partition 2147483647,
-// identifies the cluster by its URL, and comes first in `start`. A gateway on another cluster reports
-// `UNKNOWN_POSITION` for it, and starts where `reportGaps` says.
+// in a partition that no topic has can say which region the others are from. It identifies the cluster by its URL.
 
 import { createHash } from "node:crypto";
 import { MessageId } from "@pulsewire/client";

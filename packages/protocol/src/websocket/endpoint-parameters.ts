@@ -71,7 +71,8 @@ export const CONSUMER_PARAMETERS = {
  *   parameter's value says where to continue if an id is beyond the end.
  * - `messageId=earliest&startAfter=ID,ID` resumes each listed partition after its id, and the others at their first
  *   message. Pass the ids of `start` unchanged and in order, because with `geoReplication` the first one identifies the
- *   cluster.
+ *   cluster. It is in partition 2147483647. A gateway on another cluster reports `UNKNOWN_POSITION`, and starts where
+ *   `reportGaps` says.
  * - `morePositions=true`, with `reportGaps`, is for ids that do not fit into the URL. The gateway sends
  *   `{ report: { needsPositions: true } }`, and waits for `{ startAfter: "ID,ID" }` with all ids.
  * - `reportStart=true`, without `reportGaps`: a reader at `latest` first receives `{ startAfter: [ids] }`.

@@ -2,9 +2,9 @@
 // `SESSION_PARAMETER`. Apache Pulsar ignores the parameters.
 
 /**
- * A random id that stays the same across reconnects. A new connection ends the previous one with that id. Keep it
- * secret. It turns on the detection of dead connections. Other clients may stop reading for minutes, so the gateway
- * pings them only with `pingIntervalMs`.
+ * A random id that stays the same across reconnects. Keep it secret, because a new connection ends the previous one
+ * with that id. It turns on the detection of dead connections. Clients without it may stop reading for minutes, so the
+ * gateway pings them only with `pingIntervalMs`.
  */
 export const SESSION_PARAMETER = "pulsewireSession";
 

@@ -65,7 +65,11 @@ export interface ClientOptions {
    * that are idle for 5 minutes.
    */
   readonly keepAliveIntervalMs?: number | undefined;
-  /** Reconnect backoff. */
+  /**
+   * Reconnect backoff. In Node, a 404 from the WebSocket service ends the retries, but a 404 from a proxy is retried
+   * until the delays add up to 5 minutes. In a browser, every rejected upgrade except for a refused token is a
+   * `ConnectError`, and is retried.
+   */
   readonly backoff?: Partial<BackoffOptions> | undefined;
   /** A logger, e.g. `console`. Without one, only probable mistakes are reported, as process or console warnings. */
   readonly logger?: Logger | undefined;

@@ -36,12 +36,7 @@ export interface Retry {
   readonly isDenied: boolean;
 }
 
-/**
- * Decides whether and when a session or an event stream connects again.
- *
- * In Node, a 404 from the WebSocket service ends the retries, but a 404 from a proxy is retried until the delays add up
- * to 5 minutes. In a browser, every rejection except a refused token is a `ConnectError`, and is retried.
- */
+/** Decides whether and when a session or an event stream connects again. */
 export class RetryPolicy {
   #options: RetryOptions;
   #backoff: Backoff;

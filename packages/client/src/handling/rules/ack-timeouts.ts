@@ -1,7 +1,12 @@
 import type { Call, Job } from "../jobs/job.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 
-/** Makes the consumer's `ackTimeoutMs` run only while a handler has the message, and not while its job waits. */
+/**
+ * Makes the consumer's `ackTimeoutMs` run only while a handler has the message, and not while its job waits.
+ *
+ * A call's timeout is cancelled when an earlier call for the same message ends, so a message that has timed out once
+ * might not time out again. It is also cancelled when the broker refuses a copy of another message in the same batch.
+ */
 export class AckTimeouts implements Rule {
   readonly #context: RuleContext;
   readonly #timeoutMs: number;

@@ -151,7 +151,8 @@ export class CircuitBreaker implements Rule {
   /**
    * Gives back the attempts that an outage used before the breaker opened, here or in another instance. In the
    * `retryTopic` mode, that corrects the message's count. In the `nack` mode, the broker keeps the count, which cannot
-   * be lowered.
+   * be lowered. So if a failed message went back to the broker before the breaker opened, its attempt can still count
+   * on an instance that did not hold it during the outage.
    */
   #refund(job: Job): void {
     if (job.attempt === 0 || (this.#outage === undefined && this.#refunds.size === 0)) return;
