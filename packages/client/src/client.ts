@@ -3,6 +3,7 @@ import { INTERNALS } from "./client-internals.ts";
 import { type ClientEnvironment, ClientParts } from "./client-parts/client-parts.ts";
 import type { ClientEvents, StatisticsEvent } from "./client-parts/events.ts";
 import type {
+  BatchCompletions,
   CreatedProducer,
   InferValue,
   IntendedWorker,
@@ -133,8 +134,19 @@ export class PulsarClient {
       SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
   ): Promise<NoInfer<Created> & Producer<T>>;
+  // No call needs the next two signatures. Of four, TypeScript 5.9 reports only the last one's error.
+  /** @hidden */
+  createProducer<T = Uint8Array, _Input = never, _Created = unknown, _Name extends string = AnyName>(
+    options: never,
+    call?: CallOptions,
+  ): Promise<Producer<T>>;
+  /** @hidden */
+  createProducer<T = Uint8Array, _Input = never, _Created = unknown, _Name extends string = AnyName>(
+    options: never,
+    call?: CallOptions,
+  ): Promise<Producer<T>>;
   /** The signature that mocks and overrides implement. A call always matches the first. */
-  // Both need the same type parameters, or a mock's parameters would have no types.
+  // All need the same type parameters, or a mock's parameters would have no types.
   createProducer<T = Uint8Array, Input = never, _Created = CreatedProducer<T, Input>, Name extends string = AnyName>(
     options: ProducerOptions<T, TopicOption<Name, T, Input>> &
       SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
@@ -179,6 +191,17 @@ export class PulsarClient {
     options: MultiTopicsConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
     call?: CallOptions,
   ): Promise<MultiTopicsConsumer<T> & Seekable>;
+  // These two only make four signatures, as in `createProducer()`.
+  /** @hidden */
+  subscribe<T = Uint8Array, _Name extends string = AnyName>(
+    options: never,
+    call?: CallOptions,
+  ): Promise<Consumer<T> & Seekable>;
+  /** @hidden */
+  subscribe<T = Uint8Array, _Name extends string = AnyName>(
+    options: never,
+    call?: CallOptions,
+  ): Promise<Consumer<T> & Seekable>;
   subscribe<T = Uint8Array, Name extends string = AnyName>(
     options: ConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
     call?: CallOptions,
@@ -220,7 +243,10 @@ export class PulsarClient {
    * ```
    */
   createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName, _Given = unknown>(
-    options: WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
+    options: (
+      | WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>
+      | BatchCompletions<T, TopicOption<Name, T>>
+    ) & {
       readonly allowNull?: AllowNull | undefined;
     } & InferValue<T>,
     call?: CallOptions,

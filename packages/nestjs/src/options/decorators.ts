@@ -30,10 +30,11 @@ type HasUnknownKey<Options> = keyof Options extends keyof PulsarHandlerOptions ?
 
 /**
  * No call matches this signature. A call with an error gets its result, so the compiler does not also blame the method.
+ * The editor also completes unfinished options from it.
  *
  * @hidden
  */
-export function PulsarEvent(topic: never, options: never, none: never): MethodDecorator;
+export function PulsarEvent(topic: never, options: PulsarHandlerOptions, none: never): MethodDecorator;
 /** Handles a definition's events in batches. The method must accept an array of its values. */
 export function PulsarEvent<Value, Options = unknown, Listed = unknown>(
   topic: TopicDefinition<Value> | readonly (TopicDefinition<Value> & Infer<Listed>)[],

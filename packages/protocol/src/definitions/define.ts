@@ -32,8 +32,23 @@ interface GivenOptions
 }
 
 /**
+ * Infers the `validator` of a call, and adds nothing to its options.
+ *
+ * @inline
+ */
+type InferValidator<Validator> = [Validator] extends [unknown] ? unknown : { readonly validator?: Validator };
+
+/**
+ * Asks a call with a validator for more arguments. The compiler then skips the signature, and does not report its error.
+ *
+ * @inline
+ */
+type SkipIfSet<Validator> = unknown extends Validator ? [] : [Validator] extends [undefined] ? [] : [never, never];
+
+/**
  * Defines a topic with a schema such as Avro or Protobuf.
  *
+ * @typeParam Validator never set it. It lets the compiler skip this signature for a topic of JSON values.
  * @throws TypeError for an invalid option
  *
  * @example
@@ -44,8 +59,9 @@ interface GivenOptions
  * export const notes = defineTopic({ name: "notes", schema: Schema.string });
  * ```
  */
-export function defineTopic<Value, Input = never>(
-  options: SchemaTopicOptions<Value, Input>,
+export function defineTopic<Value, Input = never, Validator = unknown>(
+  options: SchemaTopicOptions<Value, Input> & InferValidator<Validator>,
+  ...none: SkipIfSet<Validator>
 ): TopicDefinition<Value, Value | Input>;
 /**
  * Defines a topic of JSON values. Every service and page imports the definition, and passes it in place of the topic's
