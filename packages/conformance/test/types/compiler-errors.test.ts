@@ -20,7 +20,7 @@ function compile(compiler: string): string[] {
   mkdirSync(parent, { recursive: true });
   const cwd = mkdtempSync(join(parent, "types-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const files = ["mistakes.ts", join(here, "released-programs.test-d.ts")];
+  const files = ["mistakes.ts", join(here, "released-programs.test-d.ts"), join(here, "released-sending.test-d.ts")];
   writeFileSync(join(cwd, "mistakes.ts"), mistakes.replaceAll(DIRECTIVE, ""));
   writeFileSync(join(cwd, "tsconfig.json"), JSON.stringify({ extends: "../../tsconfig.json", files }));
   const tsc = join(compilers.resolve(`${compiler}/package.json`), "../bin/tsc");
