@@ -25,6 +25,6 @@ export function openConnection(connection: PulsarConnection): OpenConnection {
 /** Marks the options of the server and the proxy that `PulsarModule` provides. */
 export const FROM_MODULE: unique symbol = Symbol.for("pulsewire.nestjs.fromModule");
 
-export function isFromModule(options: object): boolean {
-  return FROM_MODULE in options;
+export function isFromModule(options: object & { readonly [FROM_MODULE]?: true }): boolean {
+  return options[FROM_MODULE] === true;
 }

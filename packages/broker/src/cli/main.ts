@@ -1,5 +1,6 @@
 import { createLineLogger, UsageError, waitForSignal } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
+import { HAS_DATA_ID, ON_SCHEMA_REFUSED } from "../options/hidden-options.ts";
 import { banner } from "./banner.ts";
 import { brokerOptionsFromFlags, webSocketOptionsFromFlags } from "./broker-options-from-flags.ts";
 import { type FlagValues, readFlags } from "./flags.ts";
@@ -33,8 +34,6 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   const stop = waitForSignal();
   // Load lazily to keep --help and usage errors fast.
   const { EmbeddedBroker } = await import("../embedded-broker.ts");
-  const { HAS_DATA_ID } = await import("../storage/data-id.ts");
-  const { ON_SCHEMA_REFUSED } = await import("../schema/topic-resets.ts");
   const advise = (topic: string, resetPath: string | undefined): void => {
     // Unlike a plain write, this survives a closed pipe.
     console.log(refusalAdvice(topic, resetPath && `${webServiceUrl}${resetPath}`));

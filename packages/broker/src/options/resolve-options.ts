@@ -1,12 +1,12 @@
 import { isIP } from "node:net";
 import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import { readPolicies } from "../catalog/policies-documents.ts";
-import { ON_SCHEMA_REFUSED, type RefusalListener } from "../schema/topic-resets.ts";
-import { HAS_DATA_ID } from "../storage/data-id.ts";
+import type { RefusalListener } from "../schema/topic-resets.ts";
 import { type Clock, systemClock } from "../util/clock.ts";
 import { warnIgnored } from "../util/warn-ignored.ts";
 import type { BrokerConfig } from "./broker-config.ts";
 import type { BrokerOptions, BrokerWebSocketOptions } from "./broker-options.ts";
+import { HAS_DATA_ID, type HiddenBrokerOptions, ON_SCHEMA_REFUSED } from "./hidden-options.ts";
 import { OptionReader } from "./option-reader.ts";
 import { readAuthentication, readAuthorization } from "./resolve-auth.ts";
 import { resolveConfig } from "./resolve-config.ts";
@@ -30,7 +30,7 @@ const MIN_MEMORY_BYTES = 1024 * 1024;
 const WILDCARDS: ReadonlySet<string> = new Set(["0.0.0.0", "::", "[::]"]);
 
 /** Applies defaults. @throws BrokerError INVALID_OPTIONS listing every invalid option */
-export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
+export function resolveOptions(given: BrokerOptions & HiddenBrokerOptions): ResolvedBrokerOptions {
   const options = new OptionReader("broker options", given);
   const host = readHost(options, "host", "127.0.0.1");
   const dataDir = options.text("dataDir");
@@ -48,8 +48,8 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
     authorization: readAuthorization(options.section("authorization")),
     webSocket: readWebSocket(options.section("webSocket")),
     dataDir,
-    ...(HAS_DATA_ID in Object(given) && { hasDataId: true }),
-    ...(ON_SCHEMA_REFUSED in Object(given) && { onSchemaRefused: Reflect.get(given, ON_SCHEMA_REFUSED) }),
+    ...(given?.[HAS_DATA_ID] && { hasDataId: true }),
+    ...(given?.[ON_SCHEMA_REFUSED] && { onSchemaRefused: given[ON_SCHEMA_REFUSED] }),
     fsync: options.boolean("fsync", true),
     maxMemoryBytes: options.integer("maxMemoryBytes", { default: defaultBytes, min: MIN_MEMORY_BYTES }),
     clock: options.object<Clock>("clock", ["now", "setTimeout", "clearTimeout"]) ?? systemClock,

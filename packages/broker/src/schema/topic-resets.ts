@@ -9,9 +9,6 @@ import type { ProducerRequest, SubscribeRequest } from "../topic/topic.ts";
 import type { Timer } from "../util/clock.ts";
 import { validateSchemaData } from "./validate-schema-data.ts";
 
-/** A broker option that only the command sets. */
-export const ON_SCHEMA_REFUSED: unique symbol = Symbol("pulsewire.onSchemaRefused");
-
 /** A POST to `resetPath` resets the topic. It is undefined if the topic has changed since the client connected. */
 export type RefusalListener = (topic: string, resetPath: string | undefined) => void;
 

@@ -10,9 +10,6 @@ const PATH = "/data-id";
 /** The command runs one broker in its process. */
 let assignedId: number | undefined;
 
-/** A broker option that only the command sets. */
-export const HAS_DATA_ID: unique symbol = Symbol("pulsewire.hasDataId");
-
 /** Does nothing to a storage that has been used. */
 export function assignDataId({ metadata, ledgers }: Storage, nowMs: number): void {
   if (metadata.list(metadataPaths.tenants).length > 0) return;

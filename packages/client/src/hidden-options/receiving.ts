@@ -29,7 +29,7 @@ export interface HiddenReaderOptions {
 export interface HiddenConsumerOptions extends HiddenReaderOptions {
   /** Compiles a `topicsPattern` that is not trusted. Set by the gateway. */
   readonly [PATTERN_COMPILER]?: PatternCompiler;
-  /** Makes a `topicsPattern` skip retry and dead letter topics. Set by workers and NestJS handlers. */
+  /** Makes a `topicsPattern` skip retry and dead letter topics. Set by workers, and by the server of `PulsarModule`. */
   readonly [SKIPS_FAILURE_TOPICS]?: true;
 }
 

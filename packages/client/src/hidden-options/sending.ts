@@ -23,11 +23,11 @@ export interface HiddenProducerOptions {
   readonly [DEFINITION]?: DefinitionParts;
   /** Counts the memory that the producer holds. Set by the gateway. */
   readonly [MEMORY_ACCOUNT]?: MemoryAccount;
-  /** Opens even if some partitions have no broker. Set by Express, the gateway, callers and NestJS proxies. */
+  /** Opens even if some partitions have no broker. Set by Express, the gateway, callers and NestJS. */
   readonly [OPENS_PARTLY]?: true;
   /** Routes a message that has only an ordering key by that key, which Java ignores. Set by `keyOrderOptions()`. */
   readonly [ROUTES_BY_ORDERING_KEY]?: true;
-  /** Limits the bytes that are written and have no receipt yet. Set by callers and NestJS proxies, for unstored requests. */
+  /** Limits the bytes that are written and have no receipt yet. Set by `withPacing()`, for unstored requests and replies. */
   readonly [WINDOW_BYTES]?: number;
 }
 
