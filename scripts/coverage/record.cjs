@@ -2,13 +2,13 @@
 // Vitest's coverage does not. V8 only notes each function's first call, which costs less than counting blocks.
 const { appendFileSync, existsSync, renameSync, writeFileSync } = require("node:fs");
 const { Session } = require("node:inspector");
-const { join } = require("node:path");
+const path = require("node:path");
 const { fileURLToPath, pathToFileURL } = require("node:url");
 const { threadId } = require("node:worker_threads");
 
 const SAVE_INTERVAL_MS = 1000;
 const folder = process.env.PULSEWIRE_COVERAGE;
-const packagesUrl = `${pathToFileURL(join(__dirname, "..", "..", "packages"))}/`;
+const packagesUrl = `${pathToFileURL(path.join(__dirname, "..", "..", "packages")).href}/`;
 const ownFile = `${process.pid}-${threadId}`;
 const session = new Session();
 /** The file that has each script's code, by the script's id. @type {Map<string, string>} */
@@ -32,11 +32,11 @@ function saveTransformed(scripts) {
   ask("Debugger.enable");
   for (const { scriptId, url } of scripts) {
     const { scriptSource } = ask("Debugger.getScriptSource", { scriptId });
-    const file = join(folder, `${url.slice(packagesUrl.length).replaceAll("/", "+")}.${scriptSource.length}.js`);
+    const file = path.join(folder, `${url.slice(packagesUrl.length).replaceAll("/", "+")}.${scriptSource.length}.js`);
     files.set(scriptId, file);
     if (existsSync(file)) continue;
-    writeFileSync(join(folder, ownFile), scriptSource);
-    renameSync(join(folder, ownFile), file);
+    writeFileSync(path.join(folder, ownFile), scriptSource);
+    renameSync(path.join(folder, ownFile), file);
   }
   ask("Debugger.disable");
 }
@@ -49,11 +49,11 @@ function save() {
   const transformed = scripts.filter(({ url, scriptId }) => url.endsWith(".ts") && !files.has(scriptId));
   if (transformed.length > 0) saveTransformed(transformed);
   const lines = scripts.map(({ url, scriptId, functions }) => {
-    const path = fileURLToPath(url);
+    const file = fileURLToPath(url);
     const offsets = functions.filter(({ ranges }) => ranges[0].count > 0).map(({ ranges }) => ranges[0].startOffset);
-    return `${JSON.stringify({ path, code: files.get(scriptId) ?? path, offsets })}\n`;
+    return `${JSON.stringify({ path: file, code: files.get(scriptId) ?? file, offsets })}\n`;
   });
-  if (lines.length > 0) appendFileSync(join(folder, `${ownFile}.jsonl`), lines.join(""));
+  if (lines.length > 0) appendFileSync(path.join(folder, `${ownFile}.jsonl`), lines.join(""));
 }
 
 // Recording keeps functions in memory and delays their optimization, which would upset a test of the heap.
