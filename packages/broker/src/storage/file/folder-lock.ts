@@ -115,14 +115,9 @@ function removeStale(file: string, owner: string | undefined): void {
   } catch {
     return;
   }
-  if (readText(staleFile) !== owner) tryRestore(staleFile, file);
+  const removed = readText(staleFile);
+  if (removed !== undefined && removed !== owner) tryCreate(file, removed);
   fs.unlinkSync(staleFile);
-}
-
-function tryRestore(staleFile: string, file: string): void {
-  try {
-    fs.linkSync(staleFile, file);
-  } catch {}
 }
 
 async function isAlive(owner: string, ownPort: number | undefined): Promise<boolean> {

@@ -2,10 +2,25 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import fs from "node:fs";
 import { join } from "node:path";
-import { beforeEach, describe, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { lockFolder } from "../../../src/storage/file/folder-lock.ts";
 import { createFolder } from "../../fixtures/folder.ts";
 import { open } from "./file-fixture.ts";
+
+/** Lets another process replace a stale lock just before this one removes it. */
+async function loseTakeover(): Promise<void> {
+  const folder = createFolder();
+  const winner = await lockTextOf(process.ppid);
+  fs.writeFileSync(`${folder}/lock`, "");
+  const { renameSync } = fs;
+  const spy = vi.spyOn(fs, "renameSync").mockImplementationOnce((from, to) => {
+    fs.writeFileSync(from, winner);
+    renameSync(from, to);
+  });
+  onTestFinished(() => spy.mockRestore());
+  await expect(lockFolder(folder)).rejects.toThrow(`in use by process ${process.ppid}`);
+  expect([fs.readdirSync(folder), fs.readFileSync(`${folder}/lock`, "latin1")]).toEqual([["lock"], winner]);
+}
 
 describe("data directory lock", () => {
   it("excludes a second storage in the same process until the first closes", async () => {
@@ -40,11 +55,34 @@ describe("data directory lock", () => {
     expect(fs.readdirSync(folder)).toEqual([]);
   });
 
+  it("puts back the lock of a broker that takes over a stale one first", () => loseTakeover());
+
   it("takes over an empty lock file", async () => {
     const folder = createFolder();
     fs.writeFileSync(`${folder}/lock`, "");
     (await lockFolder(folder)).release();
   });
+});
+
+describe("data directory lock without hard links, as on FAT", () => {
+  beforeEach(() => {
+    const spy = vi.spyOn(fs, "linkSync").mockImplementation(() => {
+      throw Object.assign(new Error("operation not permitted"), { code: "EPERM" });
+    });
+    return () => spy.mockRestore();
+  });
+
+  it("locks a free directory, and refuses one that another process owns", async () => {
+    const folder = createFolder();
+    const lock = await lockFolder(folder);
+    expect(Number.parseInt(fs.readFileSync(`${folder}/lock`, "latin1"), 10)).toBe(process.pid);
+    lock.release();
+    expect(fs.readdirSync(folder)).toEqual([]);
+    fs.writeFileSync(`${folder}/lock`, await lockTextOf(process.ppid));
+    await expect(lockFolder(folder)).rejects.toThrow(`in use by process ${process.ppid}`);
+  });
+
+  it("puts back the lock of a broker that takes over a stale one first", () => loseTakeover());
 });
 
 describe("data directory lock without /proc, as on Windows and macOS", () => {
