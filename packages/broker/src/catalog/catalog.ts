@@ -278,7 +278,7 @@ function copySubscriptions(topics: Pick<TopicRegistry, "get">, first: Topic, all
     if (!isDurable) continue;
     for (const partition of all) {
       const topic = topics.get(partition);
-      if (topic?.subscriptions.has(name) === false) topic.createSubscription(name, "earliest", properties);
+      if (topic?.subscriptions.has(name) === false) topic.createSubscription?.(name, "earliest", properties);
     }
   }
 }

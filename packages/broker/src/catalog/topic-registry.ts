@@ -140,7 +140,7 @@ export class TopicRegistry {
     present.delete(true);
     this.#loaded.delete(topic.toString());
     const created = this.#create(topic);
-    for (const [name, { properties }] of kept) created.createSubscription(name, "earliest", properties);
+    for (const [name, { properties }] of kept) created.createSubscription?.(name, "earliest", properties);
   }
 
   async unload(topic: TopicName): Promise<void> {

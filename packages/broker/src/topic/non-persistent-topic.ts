@@ -8,7 +8,7 @@ import { Entry } from "../storage/entry.ts";
 import type { JsonObject, JsonValue } from "../storage/storage.ts";
 import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscription/delivery-totals.ts";
 import { dispatchEntry, NonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
-import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
+import type { AttachedConsumer, StatsOptions } from "../subscription/subscription.ts";
 import { topicFenced, topicInUse } from "./broker-exceptions.ts";
 import { MessageRate } from "./message-rate.ts";
 import { checkPublish, highestSequenceIdOf } from "./publish-check.ts";
@@ -88,17 +88,6 @@ export class NonPersistentTopic implements Topic, ProducerContext {
     }
     this.lastUsedMs = this.core.clock.now();
     return this.schema.track(await this.#subscriptionOf(request.subscription).addConsumer(request), request);
-  }
-
-  createSubscription(
-    name: string,
-    _position: Position | "earliest" | "latest",
-    properties: Readonly<Record<string, string>> = {},
-  ): Subscription {
-    this.checkAcceptsProducers();
-    const subscription = this.#subscriptionOf(name);
-    subscription.setProperties(properties);
-    return subscription;
   }
 
   deleteSubscription(name: string, force: boolean): void {

@@ -184,5 +184,5 @@ function createInitialSubscription({ core, topic, policies }: ProducerContext, n
       "Failed to create the initial subscription: Could not create the initial subscription due to the auto subscription creation is not allowed.",
     );
   }
-  topic.createSubscription(name, "earliest");
+  topic.createSubscription?.(name, "earliest");
 }

@@ -105,8 +105,8 @@ export interface Topic {
   addProducer(request: ProducerRequest): Promise<AttachedProducer>;
   /** @throws ServerFailure ConsumerBusy, ConsumerAssignError, NotAllowedError, SubscriptionNotFound, IncompatibleSchema, ... */
   subscribe(request: SubscribeRequest): Promise<AttachedConsumer>;
-  /** Creates a durable subscription for the admin API or as an initial subscription. @throws ServerFailure */
-  createSubscription(
+  /** Creates a durable subscription without a consumer. Only persistent topics can. @throws ServerFailure */
+  createSubscription?(
     name: string,
     position: Position | "earliest" | "latest",
     properties?: Readonly<Record<string, string>>,
