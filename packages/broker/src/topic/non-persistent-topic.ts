@@ -34,6 +34,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
   policies: Policies;
   lastUsedMs: number;
   readonly #rate: MessageRate;
+  #entriesAdded = 0;
   #isOpen = true;
   #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
@@ -158,7 +159,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
     const cursors: Record<string, JsonValue> = {};
     for (const [name, subscription] of this.subscriptions) cursors[name] = subscription.internalStats();
     return {
-      entriesAddedCounter: this.#rate.messages,
+      entriesAddedCounter: this.#entriesAdded,
       numberOfEntries: 0,
       totalSize: 0,
       currentLedgerEntries: 0,
@@ -177,6 +178,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
       const entry = new Entry(NON_PERSISTENT_POSITION, bytes, undefined, checkPublish(send, bytes, this.policies));
       const numMessages = send.numMessages ?? 1;
       this.#rate.record(numMessages, bytes.length);
+      this.#entriesAdded++;
       producer.rate.record(numMessages, bytes.length);
       connection.send("SEND_RECEIPT", {
         producerId,

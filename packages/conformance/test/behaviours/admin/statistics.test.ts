@@ -4,6 +4,7 @@ import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
+import { receive, sendAll } from "../../../src/suite/receiving.ts";
 import { rest } from "../../../src/suite/rest.ts";
 
 onEachBroker("admin REST: statistics", (behaviour, { adminUrl }) => {
@@ -38,6 +39,69 @@ onEachBroker("admin REST: statistics", (behaviour, { adminUrl }) => {
       const { cursors } = await admin.topics.getInternalStats(topic);
       expect(String(cursors["s"]?.["individuallyDeletedMessages"]).match(/\(/g)).toHaveLength(1050);
     });
+  });
+
+  behaviour(
+    "counts a non-persistent topic's entries, and lists an empty cursor for each subscription",
+    async (test) => {
+      const topic = `non-${test.topic}`;
+      const client = test.connect();
+      const consumer = await client.subscribe({ topic, subscription: "s" });
+      const producer = await client.createProducer({
+        topic,
+        batchingMaxMessages: 3,
+        batchingMaxPublishDelayMs: 60_000,
+      });
+      await sendAll(producer, ["a", "b", "c"]);
+      await receive(consumer, 3);
+      const cursor = {
+        waitingReadOp: false,
+        pendingReadOps: 0,
+        messagesConsumedCounter: 0,
+        cursorLedger: 0,
+        cursorLedgerLastEntry: 0,
+        active: false,
+        numberOfEntriesSinceFirstNotAckedMessage: 0,
+        totalNonContiguousDeletedMessagesRange: 0,
+        subscriptionHavePendingRead: false,
+        subscriptionHavePendingReplayRead: false,
+      };
+      expect(await ask(topic, "/internalStats")).toEqual({
+        entriesAddedCounter: 1,
+        numberOfEntries: 0,
+        totalSize: 0,
+        currentLedgerEntries: 0,
+        currentLedgerSize: 0,
+        waitingCursorsCount: 0,
+        pendingAddEntriesCount: 0,
+        cursors: { s: cursor },
+      });
+    },
+  );
+
+  behaviour("reports the hash ranges that each sticky consumer asked for", async ({ topic, connect }) => {
+    const client = connect();
+    const join = (consumerName: string, ...ranges: { start: number; end: number }[]) =>
+      client.subscribe({
+        topic,
+        subscription: "s",
+        subscriptionType: "Key_Shared",
+        consumerName,
+        keySharedPolicy: { mode: "Sticky", ranges },
+      });
+    await join("outer", { start: 200, end: 299 }, { start: 0, end: 99 });
+    await join("inner", { start: 100, end: 199 });
+    const consumers = [
+      {
+        consumerName: "outer",
+        keyHashRangeArrays: [
+          [0, 99],
+          [200, 299],
+        ],
+      },
+      { consumerName: "inner", keyHashRangeArrays: [[100, 199]] },
+    ];
+    expect(await ask(topic, "/stats")).toMatchObject({ subscriptions: { s: { consumers } } });
   });
 
   behaviour("URL-encodes cursor names as Java does", async ({ topic, connectRaw }) => {
