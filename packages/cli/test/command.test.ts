@@ -6,13 +6,14 @@ import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
 import { expect, it, onTestFinished } from "vitest";
 import { createProgram } from "../src/program.ts";
+import { CLEAN_ENV } from "./environment.ts";
 
 const BIN = fileURLToPath(new URL("../bin/pulsewire.mjs", import.meta.url));
 
 /** @param preload code that runs before the command */
 function run(args: readonly string[], preload = ""): { status: number | null; stdout: string; stderr: string } {
   const flags = ["--import", `data:text/javascript,${encodeURIComponent(preload)}`];
-  return spawnSync(process.execPath, [...flags, BIN, ...args], { encoding: "utf8", env: {} });
+  return spawnSync(process.execPath, [...flags, BIN, ...args], { encoding: "utf8", env: CLEAN_ENV });
 }
 
 it("prints the help without loading the client", () => {

@@ -5,13 +5,14 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
 import { NamedContexts } from "../src/named-contexts.ts";
+import { CLEAN_ENV } from "./environment.ts";
 
 const BIN = fileURLToPath(new URL("../bin/pulsewire.mjs", import.meta.url));
 
 function setUp() {
   const cwd = realpathSync(mkdtempSync(join(tmpdir(), "pulsewire-contexts-")));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const env = { XDG_CONFIG_HOME: cwd };
+  const env = { ...CLEAN_ENV, XDG_CONFIG_HOME: cwd };
   const run = (line: string) =>
     spawnSync(process.execPath, [BIN, "context", ...line.split(" ")], { cwd, env, encoding: "utf8" });
   return { cwd, run, contexts: new NamedContexts(env) };

@@ -4,6 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { CLEAN_ENV } from "./environment.ts";
 
 const BIN = fileURLToPath(new URL("../bin/pulsewire.mjs", import.meta.url));
 const STATS = {
@@ -27,7 +28,7 @@ async function startStatus(topics: readonly string[], flags: readonly string[], 
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const node = ["--import", `data:text/javascript,${encodeURIComponent(preload)}`];
-  const child = spawn(process.execPath, [...node, BIN, "status", "--admin-url", url, ...flags], { env: {} });
+  const child = spawn(process.execPath, [...node, BIN, "status", "--admin-url", url, ...flags], { env: CLEAN_ENV });
   onTestFinished(() => void child.kill("SIGKILL"));
   const output = { stdout: "", stderr: "" };
   for (const name of ["stdout", "stderr"] as const) child[name].on("data", (text) => (output[name] += text));

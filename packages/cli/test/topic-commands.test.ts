@@ -4,7 +4,9 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
+import { POLICIES } from "@pulsewire/admin/internal";
 import { expect, it, onTestFinished } from "vitest";
+import { CLEAN_ENV } from "./environment.ts";
 
 const BIN = fileURLToPath(new URL("../bin/pulsewire.mjs", import.meta.url));
 const PREFIX = "persistent://public/default/";
@@ -23,7 +25,7 @@ async function run(routes: Readonly<Record<string, unknown>>, ...args: readonly 
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return await new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
-    execFile(process.execPath, [BIN, ...args, "--admin-url", url], { env: {} }, (error, stdout, stderr) =>
+    execFile(process.execPath, [BIN, ...args, "--admin-url", url], { env: CLEAN_ENV }, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, stdout, stderr }),
     );
   });
@@ -114,3 +116,18 @@ it("shows a subscription whose messages the role may not read", async () => {
   expect([code, JSON.parse(stdout)]).toMatchObject([0, { msgBacklog: 3, oldestUnacknowledged: null }]);
   expect(stderr).toContain("cannot read the oldest unacknowledged message");
 });
+
+it("lists the policies with their levels and syntax, without asking the broker", async () => {
+  const [json, text] = await Promise.all([run({}, "policies", "list"), run({}, "policies", "list", "--no-json")]);
+  const rows = json.stdout
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  expect(rows.map(({ policy }) => policy)).toEqual(POLICIES.map(({ name }) => name));
+  expect(rows.find(({ policy }) => policy === "retention")).toMatchObject({
+    levels: ["namespace", "topic"],
+    syntax: expect.stringMatching(/time=.*size=/),
+  });
+  expect(text.stdout).toMatch(/^retention: .*(?<!only\))\n {4}.*time=/m);
+  expect(text.stdout).toMatch(/^auto-topic-creation: .* \(namespace only\)$/m);
+}, 30_000);

@@ -24,7 +24,8 @@ let regions: Regions;
 
 function cli(name: Name, ...args: string[]) {
   const env = { PULSAR_SERVICE_URL: regions[name].serviceUrl, PULSAR_ADMIN_URL: regions[name].adminUrl };
-  return promisify(execFile)(process.execPath, [CLI, ...args], { env });
+  const { NODE_OPTIONS, PULSEWIRE_COVERAGE } = process.env;
+  return promisify(execFile)(process.execPath, [CLI, ...args], { env: { ...env, NODE_OPTIONS, PULSEWIRE_COVERAGE } });
 }
 
 function jsonLines(text: string): Record<string, unknown>[] {
