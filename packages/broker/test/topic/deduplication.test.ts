@@ -34,6 +34,22 @@ describe("deduplication", () => {
     expect(topic.ledger.entryCount).toBe(3);
   });
 
+  it("forgets the least recently used producer beyond 10,000", async () => {
+    const topic = deduplicating().open();
+    const send = async (producerName: string, id: number): Promise<boolean> => {
+      const stored = topic.ledger.entryCount;
+      const producer = await topic.addProducer(producerRequest(new FakeConnection(), { producerName }));
+      publish(producer, id);
+      await producer.close();
+      return topic.ledger.entryCount > stored;
+    };
+    for (let index = 0; index < 10_000; index++) await send(`p${index}`, 1);
+    await send("p0", 2);
+    expect(await send("p1", 1)).toBe(false);
+    await send("one more", 1);
+    expect([await send("p0", 2), await send("p2", 1), await send("p1", 1)]).toEqual([false, false, true]);
+  });
+
   it("counts a batch by its highest sequence id", async () => {
     const { connection, producer } = await attach(deduplicating());
     publish(producer, 8, { send: { highestSequenceId: 10, numMessages: 3 }, metadata: { highestSequenceId: 10 } });

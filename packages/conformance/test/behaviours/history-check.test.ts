@@ -2,8 +2,10 @@
 import { PulsarAdmin } from "@pulsewire/admin";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { MessageId, type ReaderStartId } from "@pulsewire/client";
+import { encodeCommand } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import type { BrokerUnderTest, OwnBroker } from "../../src/broker/broker-adapter.ts";
+import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { compact } from "../../src/suite/compact.ts";
@@ -25,6 +27,7 @@ async function stage(context: BehaviourContext<BrokerUnderTest | OwnBroker>) {
   await keepMessages(client, topic);
   return {
     client,
+    proxy,
     changes,
     open: (startMessageId: ReaderStartId) => client.createReader({ topic, startMessageId }),
     /** The same arguments store the same entry, as a resend or a replicator does. */
@@ -172,6 +175,31 @@ onEachBroker("the history of a reader's topic", (behaviour) => {
     await view.refresh();
     expect([changes.length, applied]).toEqual([1, [{ key: "tea", value: null }]]);
   });
+
+  behaviour(
+    "is another for a table view that keeps its entries and tries again if the reload fails",
+    async (context) => {
+      const { topic, admin } = context;
+      const { client, proxy, whileAway } = await stage(context);
+      const producer = await client.createProducer({ topic });
+      await producer.send({ key: "tea", value: Buffer.from("a") });
+      await producer.close();
+      const view = await client.createTableView({ topic });
+      let seeks = 0;
+      proxy.onFrame(({ command }) => {
+        if (command.type !== "SEEK" || ++seeks > 1) return pass;
+        // The broker refuses a seek for an unknown consumer.
+        return { kind: "replace", bytes: [encodeCommand("SEEK", { ...command.body, consumerId: 999 })] };
+      });
+      await whileAway(view, () => admin.topics.delete(topic, { force: true }));
+      await expect(view.refresh()).rejects.toThrow("Consumer not found");
+      expect([...view.keys()]).toEqual(["tea"]);
+      await view.refresh();
+      expect([seeks, view.size]).toEqual([2, 0]);
+    },
+    60_000,
+    ["long"],
+  );
 
   behaviour("continues at the first unread message if its copies have later ids", async (context) => {
     const { open, send, whileAway, trim, changes } = await stage(context);

@@ -96,6 +96,20 @@ onEachBroker("a non-persistent topic", (behaviour) => {
     }
   });
 
+  behaviour("lets only the last consumer unsubscribe, unless it is forced", async ({ connect, newTopic, admin }) => {
+    const topic = nonPersistent(newTopic());
+    const client = connect();
+    const join = (subscription: string) => client.subscribe({ topic, subscription, subscriptionType: "Shared" });
+    const [first, last, forced] = [await join("s"), await join("s"), await join("forced")];
+    const evicted = nextState(await join("forced"), "reconnecting");
+    await expect(first.unsubscribe()).rejects.toThrow("Unconnected or shared consumer attempting to unsubscribe");
+    await first.close();
+    await last.unsubscribe();
+    await expect.poll(() => admin.topics.getSubscriptions(topic), { timeout: 10_000 }).toEqual(["forced"]);
+    await forced.unsubscribe({ force: true });
+    await evicted;
+  });
+
   behaviour("has no last message id and ignores seeks", async ({ connect, newTopic }) => {
     const client = connect();
     const topic = nonPersistent(newTopic());

@@ -271,6 +271,21 @@ onEachBroker(
         });
       });
 
+      behaviour("retries one message, and acknowledges the earlier ones of every segment", async (test) => {
+        const topic = await createScalable(test.admin, test.topic, 2);
+        const client = test.connect();
+        const options = { subscriptionType: "Exclusive", retryEnable: true, ackReceiptEnabled: true } as const;
+        const consumer = await subscribe(client, topic, options);
+        await sendNumbers(await client.createProducer({ topic, batchingEnabled: false }), 0, 16);
+        const messages = await receive(consumer, 16);
+        expect(new Set(messages.map(({ messageId }) => messageId.topic)).size, "segments").toBe(2);
+        await consumer.reconsumeLaterCumulative(messages[14] as Message<Uint8Array>, 0);
+        await consumer.close();
+        const next = await subscribe(client, topic, options);
+        const redelivered = [...(await receive(next, 2)), ...(await receiveRest(next, 500))];
+        expect(sorted(numbersOf(redelivered))).toEqual(sorted(numbersOf(messages.slice(14))));
+      });
+
       for (const subscriptionType of ["Exclusive", "Shared"]) {
         behaviour(
           `commits and aborts transactions on ${subscriptionType}, also across a split`,

@@ -1,9 +1,10 @@
-import { namespacePath } from "@pulsewire/admin";
+import { checkRole, namespacePath } from "@pulsewire/admin";
 import type { Cluster } from "@pulsewire/apache-pulsar";
 import { type PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
 import { describe, expect } from "vitest";
 import { startPulsarProxy } from "../../src/pulsar-proxy/pulsar-proxy.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { createLockedNamespace } from "../../src/suite/locked-namespace.ts";
 import { type ClusterUnderTest, onOwnCluster } from "../../src/suite/on-each-broker.ts";
 import { receive, subscribe } from "../../src/suite/receiving.ts";
 import { createScalable, numbersOf, sendNumbers } from "../../src/suite/scalable-traffic.ts";
@@ -83,6 +84,27 @@ onOwnCluster("scalable topics on a secured cluster", secured, (behaviour) =>
         await roundTrip("after");
       });
     }
+
+    behaviour("checks that a role has a grant on its scalable topics, and that they exist", async (test) => {
+      const { admin } = test;
+      const namespace = await createLockedNamespace(admin);
+      await admin.namespaces.grantPermissionOnNamespace(namespace, "app", ["produce"]);
+      const topic = await createScalable(admin, test.newTopic(namespace));
+      const classic = test.newTopic(namespace);
+      await admin.topics.createNonPartitionedTopic(classic);
+      const check = (role: string, name: string, action: "produce" | "consume" = "produce") =>
+        checkRole(
+          signIn(test, role),
+          { [role]: [{ topic: name.replace("persistent:", "topic:"), actions: [action] }] },
+          role,
+        );
+      expect(await check("app", topic)).toEqual([]);
+      expect(await check("other", topic)).toEqual([expect.stringMatching(`produce.* ${topic}`)]);
+      expect(await check("app", `${topic}-missing`)).toEqual([`the cluster lacks the topic ${topic}-missing`]);
+      // A topic that is not migrated yet shows which grant is missing.
+      expect(await check("app", classic)).toEqual([]);
+      expect(await check("app", classic, "consume")).toEqual([expect.stringMatching(`consume.* ${classic}`)]);
+    });
 
     behaviour("works with a grant on a scalable topic, and names the grant that a role lacks", async (test) => {
       const topic = await createScalable(test.admin, test.topic);

@@ -1,4 +1,5 @@
 // @module-tag long-on-pulsar
+import { randomUUID } from "node:crypto";
 import { expect } from "vitest";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
@@ -16,6 +17,25 @@ onEachBroker("admin REST: topics", (behaviour, { adminUrl }) => {
   behaviour("creates a topic and rejects a duplicate", async ({ topic }) => {
     expect([await status("PUT", topic), await status("PUT", topic)]).toEqual([204, 409]);
   });
+
+  for (const domain of ["persistent", "non-persistent"]) {
+    behaviour(`lists the ${domain} topics of one bundle`, async ({ admin, connect }) => {
+      const namespace = `public/${randomUUID()}`;
+      await admin.namespaces.createNamespace(namespace);
+      const client = connect();
+      const byBundle = new Map<string, string[]>();
+      for (let index = 0; index < 5 || byBundle.size < 2; index++) {
+        const topic = `${domain}://${namespace}/t${index}`;
+        await client.createProducer({ topic });
+        const { body } = await rest(adminUrl, "GET", `/lookup/v2/topic/${topic.replace("://", "/")}/bundle`);
+        byBundle.set(String(body), [...(byBundle.get(String(body)) ?? []), topic]);
+      }
+      for (const [bundle, topics] of byBundle) {
+        const { body } = await rest(adminUrl, "GET", `/admin/v2/${domain}/${namespace}?bundle=${bundle}`);
+        expect((body as string[]).toSorted()).toEqual(topics.toSorted());
+      }
+    });
+  }
 
   behaviour("deletes a topic, then returns 404", async ({ topic }) => {
     await status("PUT", topic);

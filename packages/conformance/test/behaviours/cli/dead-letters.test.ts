@@ -46,6 +46,22 @@ onEachBroker("pulsewire dead-letters", (behaviour) => {
     expect(await backlogOf(context, dlq, "on hold")).toBe(2);
   });
 
+  behaviour("lists dead letters in a table, and shortens long reasons and values", async (context) => {
+    const long = "x".repeat(70);
+    const { dlq } = await deadLetter(context, ["short", long]);
+    const { stdout } = await runCli(context, ["dead-letters", "list", dlq, "--no-json"]);
+    const rows = stdout
+      .trim()
+      .split("\n")
+      .map((line) => line.split(/ {2,}/));
+    const origin = context.topic.replace("persistent://public/default/", "");
+    const start = [expect.stringMatching(/^\d+:\d+/), expect.stringMatching(/\d\d:\d\d:\d\d/), origin];
+    expect(rows.slice(1)).toEqual([
+      [...start, "short", "Bad short", "short"],
+      [...start, long, `Bad ${"x".repeat(55)}…`, `${"x".repeat(39)}…`],
+    ]);
+  });
+
   behaviour("keeps a dead letter whose copy is not confirmed when interrupted", async (context) => {
     const { dlq } = await deadLetter(context, ["a"]);
     const proxy = await context.startProxy();

@@ -30,6 +30,20 @@ onEachBroker("pulsewire perf", (behaviour) => {
     expect(reports.at(-1)?.messages).toBeLessThanOrEqual(50 * (reports.at(-1)?.seconds ?? 0) + 2);
   });
 
+  behaviour("keeps no more sends pending than --max-pending", async (context) => {
+    const proxy = await context.startProxy();
+    const frames: string[] = [];
+    proxy.onFrame(({ type }) => {
+      if (type === "SEND" || type === "SEND_RECEIPT") frames.push(type);
+      return pass;
+    });
+    const flags = ["--count", "20", "--max-pending", "1", "--no-batch"];
+    const urls = ["--service-url", proxy.serviceUrl, "--admin-url", context.broker.adminUrl];
+    const reports = await cliJson(context, "perf", "produce", context.topic, ...flags, ...urls);
+    expect(reports.at(-1)).toMatchObject({ period: "total", messages: 20 });
+    expect(frames).toEqual(Array.from({ length: 20 }, () => ["SEND", "SEND_RECEIPT"]).flat());
+  });
+
   behaviour("says when it creates a subscription, and asks before it discards a backlog", async (context) => {
     const { admin, broker, topic } = context;
     await admin.topics.createPartitionedTopic(topic, 2);
