@@ -6,11 +6,13 @@ import { Payload } from "@nestjs/microservices";
 import { namespacePath } from "@pulsewire/admin";
 import { type Caller, createCaller } from "@pulsewire/client/requests";
 import { PulsarRequest } from "@pulsewire/nestjs";
+import { SubType } from "@pulsewire/protocol";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { defineRequest } from "@pulsewire/protocol/topics";
 import { finalize, interval, type Observable } from "rxjs";
 import { expect } from "vitest";
 import { z } from "zod";
+import { pass } from "../../../src/fault-proxy/frame-hook.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import { connectNestClient, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
@@ -140,6 +142,31 @@ onEachBroker("Replicas that share a reply topic", (behaviour) => {
       const old = await context.connect().subscribe({ topic: replyTopic, subscription: "caller" });
       const replica = startReplica();
       await squares(replica, 0);
+      await old.close();
+      expect((await durable())?.msgBacklog).toBeGreaterThan(0);
+      await expect.poll(async () => (await durable())?.msgBacklog, WAIT).toBe(0);
+    },
+    90_000,
+    ["long"],
+  );
+
+  behaviour(
+    "keep trying to clear the backlog while a caller of an older release stays",
+    async (context) => {
+      const { replyTopic, startReplica, squares, durable } = await startShop(context);
+      const old = await context.connect().subscribe({ topic: replyTopic, subscription: "caller" });
+      const proxy = await context.startProxy();
+      const joins = new Set<number | bigint>();
+      let refusals = 0;
+      proxy.onFrame(({ command }) => {
+        if (command.type === "SUBSCRIBE" && command.body.subType === SubType.Failover)
+          joins.add(command.body.requestId);
+        if (command.type === "ERROR" && joins.has(command.body.requestId)) refusals++;
+        return pass;
+      });
+      await squares(startReplica(context.connect({ serviceUrl: proxy.serviceUrl })), 0);
+      // Each attempt asks twice, so the second attempt has failed by then.
+      await expect.poll(() => refusals, WAIT).toBeGreaterThanOrEqual(4);
       await old.close();
       expect((await durable())?.msgBacklog).toBeGreaterThan(0);
       await expect.poll(async () => (await durable())?.msgBacklog, WAIT).toBe(0);
