@@ -40,7 +40,7 @@ describe("deduplication", () => {
       const stored = topic.ledger.entryCount;
       const producer = await topic.addProducer(producerRequest(new FakeConnection(), { producerName }));
       publish(producer, id);
-      await producer.close();
+      producer.close();
       return topic.ledger.entryCount > stored;
     };
     for (let index = 0; index < 10_000; index++) await send(`p${index}`, 1);
