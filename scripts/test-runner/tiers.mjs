@@ -91,7 +91,7 @@ export const versionSteps = [
 ];
 
 /** The other projects run copies of the packages, or run them in other programs than Node. */
-const coveredProjects = ["unit-*", "embedded", "pulsar", "docs", "apps"];
+const coveredProjects = ["unit-*", "embedded", "pulsar", "docs", "apps", "deploy"];
 
 /** @type {(step: TestStep) => boolean} */
 export const isCovered = ({ projects = [] }) => projects.some((name) => coveredProjects.includes(name));
