@@ -134,17 +134,20 @@ export class PulsarClient {
       SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
   ): Promise<NoInfer<Created> & Producer<T>>;
-  // No call needs the next two signatures. Of four, TypeScript 5.9 reports only the last one's error.
+  // The next two signatures repeat the first. Of four, TypeScript 5.9 reports only the last one's error.
+  // With `options: never`, the client would fit an interface whose method takes any options at all.
   /** @hidden */
-  createProducer<T = Uint8Array, _Input = never, _Created = unknown, _Name extends string = AnyName>(
-    options: never,
+  createProducer<T = Uint8Array, Input = never, Created = CreatedProducer<T, Input>, Name extends string = AnyName>(
+    options: ProducerOptions<T, TopicOption<Name, T, Input>> &
+      SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
-  ): Promise<Producer<T>>;
+  ): Promise<NoInfer<Created> & Producer<T>>;
   /** @hidden */
-  createProducer<T = Uint8Array, _Input = never, _Created = unknown, _Name extends string = AnyName>(
-    options: never,
+  createProducer<T = Uint8Array, Input = never, Created = CreatedProducer<T, Input>, Name extends string = AnyName>(
+    options: ProducerOptions<T, TopicOption<Name, T, Input>> &
+      SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
-  ): Promise<Producer<T>>;
+  ): Promise<NoInfer<Created> & Producer<T>>;
   /** The signature that mocks and overrides implement. A call always matches the first. */
   // All need the same type parameters, or a mock's parameters would have no types.
   createProducer<T = Uint8Array, Input = never, _Created = CreatedProducer<T, Input>, Name extends string = AnyName>(
@@ -193,15 +196,15 @@ export class PulsarClient {
   ): Promise<MultiTopicsConsumer<T> & Seekable>;
   // These two only make four signatures, as in `createProducer()`.
   /** @hidden */
-  subscribe<T = Uint8Array, _Name extends string = AnyName>(
-    options: never,
+  subscribe<T = Uint8Array, Name extends string = AnyName>(
+    options: MultiTopicsConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
     call?: CallOptions,
-  ): Promise<Consumer<T> & Seekable>;
+  ): Promise<MultiTopicsConsumer<T> & Seekable>;
   /** @hidden */
-  subscribe<T = Uint8Array, _Name extends string = AnyName>(
-    options: never,
+  subscribe<T = Uint8Array, Name extends string = AnyName>(
+    options: MultiTopicsConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
     call?: CallOptions,
-  ): Promise<Consumer<T> & Seekable>;
+  ): Promise<MultiTopicsConsumer<T> & Seekable>;
   subscribe<T = Uint8Array, Name extends string = AnyName>(
     options: ConsumerOptions<T, TopicOption<Name, T>> & SchemaOption<T> & InferValue<T>,
     call?: CallOptions,

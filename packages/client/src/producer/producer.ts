@@ -57,23 +57,29 @@ export interface Producer<T> extends AsyncDisposable {
   /** Returns a snapshot of the send counts, queue sizes, rates and latencies. */
   statistics(): ProducerStatistics;
 
-  // No call matches the first two signatures, because of their `this`. The editor completes an unfinished call from the
-  // first. The second makes four: of fewer, TypeScript 5.9 lists every one's error, and starts with a missing `schema`.
-  // Both are generic, because a plain signature would change which calls a union of producers accepts.
+  // The editor completes an unfinished call from the first signature. Calls skip it because of `none`, before its types
+  // can affect their arguments. It is generic, or it would change which calls a union of producers accepts.
+  // The two hidden copies make four to check. Of fewer, TypeScript 5.9 lists every error, first a missing `schema`.
+  // Their defaults differ, because an intersection drops identical signatures.
   /**
    * Publishes a message and resolves with its id once the broker has stored it.
    *
    * @hidden
    */
   send<V = T>(
-    this: never,
     message: ProducerMessage<NoInfer<V>> & { readonly schema?: Schema<V> },
+    options: SendOptions | undefined,
+    none: never,
+  ): Promise<MessageId>;
+  /** Publishes a message with its own schema, which may be of a different type than the producer's. */
+  send<V>(message: ProducerMessage<V> & { readonly schema: Schema<V> }, options?: SendOptions): Promise<MessageId>;
+  /** @hidden */
+  send<V = never>(
+    message: ProducerMessage<V> & { readonly schema: Schema<V> },
     options?: SendOptions,
   ): Promise<MessageId>;
   /** @hidden */
-  send<_V>(this: never, message: never, options?: SendOptions): Promise<MessageId>;
-  /** Publishes a message with its own schema, which may be of a different type than the producer's. */
-  send<V>(message: ProducerMessage<V> & { readonly schema: Schema<V> }, options?: SendOptions): Promise<MessageId>;
+  send<V = T>(message: ProducerMessage<V> & { readonly schema: Schema<V> }, options?: SendOptions): Promise<MessageId>;
   /**
    * Publishes a message and resolves with its id once the broker has stored it. Messages are published in call order.
    * Buffers are copied and can be reused as soon as this returns, unless `copy` is false.
@@ -115,21 +121,29 @@ export interface Producer<T> extends AsyncDisposable {
 
 /** A producer that can also publish a list of messages in one call. `createProducer()` returns one. */
 export interface BulkProducer<T> extends Producer<T> {
-  // The first two signatures serve the editor, like those of `send()`.
+  // The hidden signatures serve the editor, like those of `send()`.
   /**
    * Publishes each message as `send()` does, and resolves with their ids once the broker has stored all of them.
    *
    * @hidden
    */
   sendMany<V = T>(
-    this: never,
     messages: readonly (ProducerMessage<NoInfer<V>> & { readonly schema?: Schema<V> })[],
+    options: SendOptions | undefined,
+    none: never,
+  ): Promise<MessageId[]>;
+  /** Publishes messages that have their own schema, which may be of a different type than the producer's. */
+  sendMany<V>(
+    messages: readonly (ProducerMessage<V> & { readonly schema: Schema<V> })[],
     options?: SendOptions,
   ): Promise<MessageId[]>;
   /** @hidden */
-  sendMany<_V>(this: never, messages: never, options?: SendOptions): Promise<MessageId[]>;
-  /** Publishes messages that have their own schema, which may be of a different type than the producer's. */
-  sendMany<V>(
+  sendMany<V = never>(
+    messages: readonly (ProducerMessage<V> & { readonly schema: Schema<V> })[],
+    options?: SendOptions,
+  ): Promise<MessageId[]>;
+  /** @hidden */
+  sendMany<V = T>(
     messages: readonly (ProducerMessage<V> & { readonly schema: Schema<V> })[],
     options?: SendOptions,
   ): Promise<MessageId[]>;

@@ -49,6 +49,8 @@ it("infers a message's own schema as before", async () => {
   await producer.sendMany([{ schema: Schema.json(), value: 1 }]);
   await producer.sendMany(["a"].map((value) => ({ schema: Schema.string, value })));
   await producer.sendMany([]);
+  await producer.sendMany([1].map((value) => ({ schema: Schema.json(), value })));
+  await producer.send({ schema: Schema.json(), value: [1].map((count) => ({ count })) });
   await created.send({ value: { id: "a", state: "paid" } });
   await created.sendMany(["a"].map((id) => ({ value: { id } })));
   await created.sendMany(["a"].map((id) => ({ value: { id, state: "paid" as const } })));
@@ -140,6 +142,8 @@ it("accepts every form of defineTopic()", () => {
   return [
     <T>(schema: Schema<T>) => defineTopic({ name, schema }),
     <O extends SchemaTopicOptions<string>>(options: O) => [defineTopic(options), defineTopic({ ...options, name })],
+    <O extends SchemaTopicOptions<string>>(options: Readonly<O>) => defineTopic(options),
+    <O extends SchemaTopicOptions<string>>(options: Omit<O, "name">) => defineTopic({ ...options, name, schema }),
     <V extends StandardValidator>(options: JsonTopicOptions<V>) => defineTopic(options),
   ];
 });
@@ -162,6 +166,7 @@ it("accepts every form of followEvents()", async () => {
     <O extends FollowEventsOptions>(options: O) => [followEvents("/", options), followEvents("/", { ...options })],
     <T>(topic: TopicDefinition<T>, onMessage: (message: EventMessage<T>) => void) =>
       followEvents("/", { topic, onMessage }),
+    <T extends string>(topic?: TopicDefinition<T>) => followEvents("/", { topic, onMessage: ({ value }) => value }),
   ];
 });
 
@@ -177,6 +182,8 @@ it("leaves Nest's calls untyped", async () => {
   proxy.send<number>(topic, undefined) satisfies Observable<number>;
   proxy.emitBatch(topic, [value, 1, { other: true }, null, some<unknown>()]);
   some<ClientProxy | PulsarClientProxy>().emit(topic, 1);
+  await some<PulsarFixture | PulsarClientProxy>().emit(topic, 1);
+  expectTypeOf<Parameters<PulsarClientProxy["emit"]>[0]>().toBeUnknown();
   some<ClientProxy | PulsarClientProxy>().send<number>("sum", [1]);
   await fixture.emit(topic, { id: 1, other: true });
   await fixture.emit(some<unknown>(), some<unknown>());
@@ -214,6 +221,14 @@ it("still refuses what was refused", async () => {
   await producer.send<string>({ value: "a" });
   // @ts-expect-error so does a list
   await producer.sendMany<string>([{ value: "a" }]);
+  // @ts-expect-error a callback also checks the value
+  await Promise.resolve({ value: 1 }).then(producer.send.bind(producer));
+  // @ts-expect-error and the values of a list
+  await Promise.resolve([{ value: 1 }]).then(producer.sendMany.bind(producer));
+  // @ts-expect-error the client takes options, not a name
+  client satisfies { subscribe(topic: string): Promise<unknown> };
+  // @ts-expect-error a topic is not a number
+  client satisfies { createProducer(options: { topic: number }): Promise<unknown> };
   // @ts-expect-error the schema may be missing
   await producer.send({ schema: some<Schema<string> | undefined>(), value: "a" });
   // @ts-expect-error the value fits only one of the producers

@@ -32,18 +32,21 @@ interface GivenOptions
 }
 
 /**
- * Infers the `validator` of a call, and adds nothing to its options.
+ * Detects the `validator` of a call, and adds nothing to its options. It infers a member, because the option itself may
+ * have a generic type such as `Options["validator"]`, for which `SkipIfSet` would not resolve.
  *
  * @inline
  */
-type InferValidator<Validator> = [Validator] extends [unknown] ? unknown : { readonly validator?: Validator };
+type InferValidator<Validator> = [Validator] extends [unknown]
+  ? unknown
+  : { readonly validator?: { readonly "~standard"?: Validator; readonly [field: string]: Validator | undefined } };
 
 /**
  * Asks a call with a validator for more arguments. The compiler then skips the signature, and does not report its error.
  *
  * @inline
  */
-type SkipIfSet<Validator> = unknown extends Validator ? [] : [Validator] extends [undefined] ? [] : [never, never];
+type SkipIfSet<Validator> = unknown extends Validator ? [] : [never, never];
 
 /**
  * Defines a topic with a schema such as Avro or Protobuf.

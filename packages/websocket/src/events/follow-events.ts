@@ -14,21 +14,6 @@ import { SNAPSHOT_EVENT } from "./stream-parser.ts";
 const MAX_BACKOFF_MS = 10_000;
 
 /**
- * Infers the value of a call's definition, and adds nothing to its options.
- *
- * @inline
- */
-type InferValue<Value> = [Value] extends [unknown] ? unknown : { readonly topic?: TopicDefinition<Value> };
-
-/**
- * Asks a call with other values for more arguments. The compiler then skips the signature, and does not blame `topic`
- * for a mistake in another option.
- *
- * @inline
- */
-type SkipUnlessText<Value> = unknown extends Value ? [] : [Value] extends [string] ? [] : [never, never];
-
-/**
  * Follows a `pulsar.sse()` route, and resumes after errors and silence. Resolves when the signal aborts or the topic
  * ends. Rejects with a `PulsarError` if the server refuses the stream permanently, or with a callback's error.
  *
@@ -52,17 +37,8 @@ export function followEvents<Value>(
   url: string | URL,
   options: FollowEventsOptions<Value> & { readonly topic: TopicDefinition<Value> },
 ): Promise<void>;
-/**
- * Follows a route without a topic definition. Each value is the event's text.
- *
- * @typeParam Value never set it. It lets the compiler skip this signature for a definition.
- */
-// With only one type parameter, `followEvents<Order>` would also select this signature.
-export function followEvents<Value, _Unused>(
-  url: string | URL,
-  options: FollowEventsOptions & InferValue<Value>,
-  ...none: SkipUnlessText<Value>
-): Promise<void>;
+/** Follows a route without a topic definition. Each value is the event's text. */
+export function followEvents(url: string | URL, options: FollowEventsOptions): Promise<void>;
 export async function followEvents<Value>(url: string | URL, options: FollowEventsOptions<Value>): Promise<void> {
   const address = checkOptions(url, options);
   const { signal, onStateChange } = options;
