@@ -56,6 +56,9 @@ export interface ExpressPulsarOptions {
    * Approximate memory for publish requests in progress, including their parsed bodies. Further requests get a 429, the
    * largest first. Pulls have a separate limit of the same size. Their acknowledgements, and the request bodies of event
    * streams, each have a quarter of it. Default: an eighth of the heap, from 64 to 512 MiB.
+   *
+   * If your own handlers publish, use `errorHandler()` or another error handler. Express's default one responds in a
+   * later phase of the event loop, so the parsed bodies of a whole burst of refused requests can stay in memory until then.
    */
   readonly maxPendingRequestBytes?: number | undefined;
   /**

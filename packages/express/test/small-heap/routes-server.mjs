@@ -34,6 +34,8 @@ app.get("/memory", (_, response) => {
   const { heapUsed, external } = process.memoryUsage();
   response.json(heapUsed + external);
 });
+// Express's default handler defers its response, which on a busy machine keeps every refused body of a burst in memory.
+app.use(pulsar.errorHandler());
 let unfinished = 0;
 app.get("/unfinished", (_, response) => response.json(unfinished - 1));
 const server = app.listen(0, "127.0.0.1", () => process.send(server.address().port));
