@@ -42,3 +42,20 @@ it("keeps other properties, and drops the records of acknowledged batches", asyn
   await parts.record(group, [group[1]]);
   expect(bodies).toEqual([{ team: "shop", "pulsewire.replayed.3:1": "1" }]);
 });
+
+it.each([
+  ["records a replay after a conflict with the broker's own write", "BadVersionException", 1, 2, "recorded"],
+  ["gives up on a conflict that persists", "BadVersionException", 99, 5, "BadVersionException"],
+  ["does not repeat a write that has failed for another reason", "not found", 1, 1, "not found"],
+])("%s", async (_, reason, failures, expectedWrites, expected) => {
+  let writes = 0;
+  const parts = await partsWith({}, async () => {
+    if (++writes <= failures) throw new Error(reason);
+  });
+  const group = batch(1);
+  const result = await parts.record(group, [group[0]]).then(
+    () => "recorded",
+    (error: Error) => error.message,
+  );
+  expect([result, writes]).toEqual([expected, expectedWrites]);
+});

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { type SubscriptionStats, topicPath } from "@pulsewire/admin";
 import { MessageId } from "@pulsewire/client";
 import { reasonOf } from "@pulsewire/protocol/internal";
@@ -13,6 +14,8 @@ const PREFIX = "pulsewire.replayed.";
 const INTERNAL_PREFIX = "#pulsar.internal.";
 /** The properties are one node of the metadata store, and part of the topic's stats. */
 const MAX_LENGTH = 200_000;
+const SAVE_ATTEMPTS = 5;
+const SAVE_PAUSE_MS = 100;
 
 type Parts = ReadonlyMap<string, ReadonlySet<number>>;
 
@@ -101,6 +104,18 @@ export class ReplayedParts {
 
   /** Has no signal, because an interrupted replay must still record what it published. */
   async #save(parts: Parts): Promise<void> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#write(parts);
+      } catch (error) {
+        // Apache Pulsar keeps the properties with the cursor, and fails the request if it is storing the cursor just then.
+        if (attempt === SAVE_ATTEMPTS || !reasonOf(error).includes("BadVersionException")) throw error;
+        await sleep(attempt * SAVE_PAUSE_MS);
+      }
+    }
+  }
+
+  async #write(parts: Parts): Promise<void> {
     const { admin } = this.#context;
     const current = await admin.request<Record<string, string> | undefined>("GET", this.#path);
     const others = Object.entries(current ?? {}).filter(
