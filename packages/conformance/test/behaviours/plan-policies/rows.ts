@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Schema } from "@pulsewire/client";
 import {
+  backlog,
   caller,
   consumer,
   cryptoKeyReader,
@@ -43,7 +44,7 @@ const CHUNKED = {
   chunkMaxMessageSizeBytes: 1000,
   compressionType: "LZ4",
 };
-const large = producer("admin", {}, Buffer.alloc(20_000));
+const large = backlog({}, Buffer.alloc(20_000));
 const kept = entry(({ topic }) => ({ topic, subscriptions: ["archive"] }));
 const retained = (retentionMs: number): Service => entry(({ topic }) => ({ topic, retentionMs }));
 const retain = (site: Site): Promise<void> =>
@@ -142,7 +143,7 @@ export const POLICY_ROWS: readonly Row[] = [
     prepare: async (site, choose) => {
       await retain(site);
       await site.set("backlogQuota", { limitSize: 19_000, policy: "producer_request_hold" });
-      await site.run(producer("admin", { topic: `${site.topic}-partition-1` }, Buffer.alloc(20_000)));
+      await site.run(backlog({ topic: `${site.topic}-partition-1` }, Buffer.alloc(20_000)));
       if (choose(true, false))
         await site.admin.topics.createSubscription(`${site.topic}-partition-0`, "billing", "latest");
       return [consumer("audit")];
@@ -161,14 +162,14 @@ export const POLICY_ROWS: readonly Row[] = [
     },
   },
   { ...ageRow("the retained messages", large), levels: BOTH },
-  ageRow("a message in compressed chunks", producer("admin", CHUNKED, randomBytes(5000))),
+  ageRow("a message in compressed chunks", backlog(CHUNKED, randomBytes(5000))),
   {
     title: "a size quota that a worker's own topics exceed",
     prepare: async (site) => {
       const billing = worker("billing", { maxCrashes: 2 });
       await site.apply([billing]);
       for (const name of ["orders-billing-RETRY", "pulsewire-crashes-billing"]) {
-        await site.run(producer("admin", { topic: `${site.namespace}/${name}` }, Buffer.alloc(20_000)));
+        await site.run(backlog({ topic: `${site.namespace}/${name}` }, Buffer.alloc(20_000)));
       }
       await site.set("backlogQuota", { limitSize: 19_000, policy: "producer_exception" });
       return [billing];

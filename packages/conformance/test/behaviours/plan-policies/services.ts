@@ -28,15 +28,22 @@ export function entry(fields: (site: Site) => object, role = "operator"): Servic
   return { role, list: (site) => fields(site) as RoleDeclaration, start: async () => {} };
 }
 
-export function producer(role: string, options: object = {}, value: unknown = Buffer.from("tea")): Service {
+export function producer(role: string, options: object = {}, value: unknown = Buffer.from("tea")) {
   return {
     role,
-    list: ({ topic }) => producerTopics({ topic, ...options }),
-    start: async (site) => {
+    list: ({ topic }: Site) => producerTopics({ topic, ...options }),
+    start: async (site: Site) => {
       const created = await site.connect(role).createProducer<unknown>({ topic: site.topic, ...options });
       await created.send({ key: "key", value });
+      return created;
     },
   };
+}
+
+/** Leaves a message and no producer, which the broker's periodic quota check would disconnect and then refuse. */
+export function backlog(options: object, value: Buffer): Service {
+  const service = producer("admin", options, value);
+  return { ...service, start: async (site) => (await service.start(site)).close() };
 }
 
 export function consumer(role: string, options: object = {}): Service {
