@@ -87,7 +87,8 @@ export interface BrokerOptions {
    * broker needs to free space on a full disk.
    *
    * After a crash, the next broker takes over the `lock` file. Except on Linux, the lock also holds a port on
-   * 127.0.0.1, which shows that its owner is alive.
+   * 127.0.0.1, which shows that its owner is alive. The lock does not keep out a broker in another container or on
+   * another machine. It can also fail if three or more brokers start at the same moment after a crash.
    */
   readonly dataDir?: string | undefined;
   /**

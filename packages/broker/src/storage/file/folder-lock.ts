@@ -98,7 +98,8 @@ function tryCreate(file: string, text: string): boolean {
 function createWithoutLink(file: string, text: string): boolean {
   try {
     fs.writeFileSync(file, text, { flag: "wx" });
-    return true;
+    // The file was empty for a moment, so another process may have replaced it as stale.
+    return readText(file) === text;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "EEXIST") return false;
     throw error;

@@ -83,6 +83,18 @@ describe("data directory lock without hard links, as on FAT", () => {
   });
 
   it("puts back the lock of a broker that takes over a stale one first", () => loseTakeover());
+
+  it("yields to a broker that found its new lock still empty", async () => {
+    const folder = createFolder();
+    const winner = await lockTextOf(process.ppid);
+    const { writeFileSync } = fs;
+    const spy = vi.spyOn(fs, "writeFileSync").mockImplementation((file, text, options) => {
+      writeFileSync(file, text, options);
+      if (String(file).endsWith("lock")) writeFileSync(file, winner);
+    });
+    onTestFinished(() => spy.mockRestore());
+    await expect(lockFolder(folder)).rejects.toThrow(`in use by process ${process.ppid}`);
+  });
 });
 
 describe("data directory lock without /proc, as on Windows and macOS", () => {
