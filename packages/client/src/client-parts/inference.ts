@@ -51,11 +51,13 @@ export type IntendedWorker<Name, Given, Single, Batch> = Name extends string
       : Single | Batch;
 
 /**
- * Lets the editor complete `batch` from the first signature of `createWorker()`, which takes no batch. No handler fits it.
+ * Lets the editor complete `batch` from the first signature of `createWorker()`, which takes no batch. No call fits it.
  *
  * @inline
  */
 export type BatchCompletions<T, Topic> = WorkerSettings<T, Topic> & {
   readonly batch: BatchOptions;
   readonly handler: never;
+  /** Rules out a handler in a generic wrapper, which TypeScript checks too late. The editor does not offer this key. */
+  readonly [Symbol.species]: never;
 };

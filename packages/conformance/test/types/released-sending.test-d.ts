@@ -215,6 +215,30 @@ it("accepts mocks and overrides of Nest's calls", () => {
   };
 });
 
+it("types a function inside a generic wrapper", async () => {
+  const traced = some<<Args extends unknown[], Result>(run: (...args: Args) => Result) => (...args: Args) => Result>();
+  const each = some<<Item>(run: (item: Item) => void) => (all: readonly Item[]) => void>();
+  const batch = { maxMessages: 10 };
+  await client.createWorker({ topic, subscription, handler: traced((order) => order.id) });
+  await client.createWorker({ topic, subscription, batch, handler: traced((all) => all.map(({ id }) => id)) });
+  await client.createWorker({ topic, subscription, batch: { maxMessages: 10 }, handler: traced((all) => all.length) });
+  await client.createWorker({ topic, subscription, batch, handler: each((order) => order.id) });
+  await client.createWorker({
+    topic: name,
+    schema: Schema.string,
+    subscription,
+    batch,
+    handler: each((text) => text.toUpperCase()),
+  });
+  await client.subscribe({ topic, subscription, messageListener: traced((message) => void message.value?.id) });
+  await client.subscribe({
+    topic: name,
+    schema: Schema.string,
+    subscription,
+    messageListener: traced((message) => void message.value?.toUpperCase()),
+  });
+});
+
 it("still refuses what was refused", async () => {
   const batch = { maxMessages: 1 };
   // @ts-expect-error another type needs its own schema
