@@ -1135,6 +1135,7 @@ interface StatisticsEvent {
 type BatchCompletions<T, Topic> = WorkerSettings<T, Topic> & {
     readonly batch: BatchOptions;
     readonly handler: never;
+    readonly [Symbol.species]: never;
 };
 type CreatedProducer<T, Input> = ([
     Input
