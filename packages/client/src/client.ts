@@ -3,7 +3,6 @@ import { INTERNALS } from "./client-internals.ts";
 import { type ClientEnvironment, ClientParts } from "./client-parts/client-parts.ts";
 import type { ClientEvents, StatisticsEvent } from "./client-parts/events.ts";
 import type {
-  BatchCompletions,
   CreatedProducer,
   InferValue,
   IntendedWorker,
@@ -246,10 +245,7 @@ export class PulsarClient {
    * ```
    */
   createWorker<T = Uint8Array, AllowNull extends boolean = false, Name extends string = AnyName, _Given = unknown>(
-    options: (
-      | WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>>
-      | BatchCompletions<T, TopicOption<Name, T>>
-    ) & {
+    options: WorkerOptions<T, WorkerValue<T, AllowNull>, TopicOption<Name, T>> & {
       readonly allowNull?: AllowNull | undefined;
     } & InferValue<T>,
     call?: CallOptions,

@@ -7,7 +7,6 @@ export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client-pa
 // Public only because a user's declaration file may mention them.
 /** @hidden */
 export type {
-  BatchCompletions,
   CreatedProducer,
   InferValue,
   IntendedWorker,

@@ -239,6 +239,11 @@ it("types a function inside a generic wrapper", async () => {
   });
 });
 
+it("types a handler beside untyped settings", async () => {
+  const batch = { maxMessages: 10 };
+  await client.createWorker({ ...JSON.parse(""), topic: name, subscription, batch, handler: (all) => all.length });
+});
+
 it("still refuses what was refused", async () => {
   const batch = { maxMessages: 1 };
   // @ts-expect-error another type needs its own schema
