@@ -142,8 +142,10 @@ async function follow(context: Context, { topic, only, settings, count, printer 
       try {
         missing = await attach(later);
       } catch (error) {
-        // The readers outlast an outage, and so must the search for partitions.
-        if (exitCodeOf(error) !== EXIT.unreachable) throw error;
+        // The readers outlast an outage or a revoked grant, and so must the search for partitions. They also report
+        // the refusal, so without a reader it ends the command.
+        const code = exitCodeOf(error);
+        if (code !== EXIT.unreachable && (code !== EXIT.denied || followed.size === 0)) throw error;
       }
     }
   };

@@ -1,14 +1,17 @@
 // @module-tag long
 import { once } from "node:events";
-import { Schema } from "@pulsewire/client";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Schema, TokenAuthentication } from "@pulsewire/client";
 import { expect } from "vitest";
+import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import { type CliContext, cliJson, jsonLines, runCli, startCli } from "../../../src/cli/run-cli.ts";
 import { pass } from "../../../src/fault-proxy/frame-hook.ts";
 import { backlogOf } from "../../../src/suite/backlog.ts";
+import type { BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import { compact } from "../../../src/suite/compact.ts";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { keepMessages } from "../../../src/suite/keep-messages.ts";
-import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
+import { onEachBroker, onOwnBroker } from "../../../src/suite/on-each-broker.ts";
 
 /** Publishes each value as one entry, to a topic with the subscription "keeper". Returns the ids. */
 async function fill({ connect, topic }: Pick<CliContext, "connect" | "topic">, ...values: string[]): Promise<string[]> {
@@ -237,4 +240,35 @@ onEachBroker("pulsewire consume", (behaviour) => {
       expect(await backlogOf(context, context.topic, "keeper")).toBe(1);
     },
   );
+});
+
+onOwnBroker("pulsewire read --follow, when its grant is revoked", { authorization: true }, (behaviour) => {
+  /** Starts the command on a topic that lacks something, so that it searches twice a second. */
+  async function followAndRevoke(context: BehaviourContext<OwnBroker>, role: string) {
+    const { admin, broker, namespace, topic } = context;
+    const grant = () => admin.namespaces.grantPermissionOnNamespace(namespace, role, ["consume"]);
+    await grant();
+    const args = ["read", topic, "--follow", "--raw", "-n", "1", "--token", broker.token(role)];
+    const { child, result } = startCli(context, args);
+    expect(String(await once(child.stderr, "data"))).toContain("Waiting for");
+    await admin.namespaces.revokePermissionsOnNamespace(namespace, role);
+    return { result, grant };
+  }
+
+  behaviour("keeps searching for partitions, and continues once the grant is restored", async (context) => {
+    const { admin, broker, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.delete(`${topic}-partition-0`);
+    const { result, grant } = await followAndRevoke(context, "pages");
+    await sleep(2000);
+    await grant();
+    const connect = () => context.connect({ authentication: new TokenAuthentication(broker.token("admin")) });
+    await fill({ connect, topic: `${topic}-partition-0` }, "a");
+    expect(await result).toMatchObject({ code: 0, stdout: "a\n", stderr: expect.stringContaining("is refused") });
+  });
+
+  behaviour("exits if it has no reader that could report the refusal", async (context) => {
+    const { result } = await followAndRevoke(context, "audit");
+    expect(await result).toMatchObject({ code: 5, stderr: expect.stringContaining("grant the role") });
+  });
 });
