@@ -414,12 +414,13 @@ export class Session {
     let delayMs = this.#followsImmediately(redirect) ? 0 : this.#backoff.next(maxDelayMs);
     if (state.kind === "connecting") {
       const { opening } = state;
-      opening.lastError = error;
       const remainingMs = opening.deadline - this.#options.clock.monotonicNow();
       if (remainingMs < initialMs) {
-        this.fail(error);
+        // The deadline cuts the last attempt short, so its timeout would hide the cause.
+        this.fail((error.code === "TIMEOUT" && opening.lastError) || error);
         return;
       }
+      opening.lastError = error;
       // Like the Java client, shorten the delay so that some attempts fall close to the deadline.
       delayMs = Math.min(delayMs, Math.ceil(remainingMs / 2));
     }

@@ -69,6 +69,18 @@ describe("opening", () => {
     expect(last(fixture.connects).signal.aborted).toBe(true);
   });
 
+  it("keeps the last error if the deadline cuts an attempt short", async () => {
+    const fixture = new SessionFixture({ operationTimeoutMs: 1000 });
+    const opened = fixture.session.open();
+    opened.catch(() => {});
+    await reactions();
+    last(fixture.connects).result.reject(new ServiceNotReadyError("starting"));
+    await fixture.clock.advance(999);
+    await fixture.giveConnection();
+    last(fixture.attaches).result.reject(new TimeoutError("timed out after 1 ms"));
+    await expect(opened).rejects.toMatchObject({ code: "SERVICE_NOT_READY" });
+  });
+
   it("times out without any response", async () => {
     const fixture = new SessionFixture({ operationTimeoutMs: 1000 });
     const opened = fixture.session.open();
