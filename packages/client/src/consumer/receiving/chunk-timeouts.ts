@@ -110,9 +110,13 @@ export class ChunkTimeouts {
       const { progress } = message;
       if (!overdue.has(progress)) continue;
       const isFirstCheck = progress.topicEnd === undefined;
-      progress.topicEnd ??= toPosition(answer.lastMessageId);
-      progress.hiddenEntries ??= Math.max(0, otherEntries);
-      if (isAllKnown || entriesPast(progress.topicEnd, toPosition(decoded)) >= progress.hiddenEntries) {
+      if (!hasTopicEnd(progress)) {
+        progress.topicEnd = toPosition(answer.lastMessageId);
+        progress.hiddenEntries = Math.max(0, otherEntries);
+      }
+      const hasReadPast =
+        hasTopicEnd(progress) && entriesPast(progress.topicEnd, toPosition(decoded)) >= progress.hiddenEntries;
+      if (isAllKnown || hasReadPast) {
         this.#onOverdue(message, "abandoned", acknowledged);
       } else if (!isFirstCheck) this.#onOverdue(message, "withheld");
     }
@@ -176,6 +180,11 @@ export class ChunkTimeouts {
       if (compareEntries(message.progress.last, end) < 0) this.#onOverdue(message, "stalled");
     }
   }
+}
+
+/** Apache Pulsar 5 can report a last message before one that it has delivered. Such an answer says nothing of the end. */
+function hasTopicEnd(progress: Progress): progress is Required<Progress> {
+  return progress.topicEnd !== undefined && compareEntries(progress.topicEnd, progress.last) >= 0;
 }
 
 function toPosition({ ledgerId, entryId }: MessageIdData): EntryPosition {
