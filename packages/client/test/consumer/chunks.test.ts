@@ -314,24 +314,21 @@ describe("chunked messages", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  it.each(["Exclusive", "Shared"] as const)(
-    "of %s expire only once the broker reports a last message that is not before them",
-    async (subscriptionType) => {
-      const broker = new FakeConsumerBroker();
-      const consumer = await broker.subscribe({ subscriptionType });
-      const { connection, clock } = broker;
-      consumer.pause();
-      setPositions(broker, -1);
-      connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 4 }));
-      connection.deliver(chunk(5, "u", 0, PARTS), chunk(6, "u", 1, PARTS));
-      await clock.advance(600_000);
-      expect(connection.acked).toEqual([]);
-      setPositions(broker, 6);
-      connection.deliver(single(7, "a"), single(8, "b"));
-      await clock.advance(600_000);
-      expect(connection.acked).toEqual(["1:5", "1:6"]);
-    },
-  );
+  it.each([-1, 7])("do not expire while the broker reports the outdated last entry %i", async (lastEntry) => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe();
+    const { connection, clock } = broker;
+    setPositions(broker, lastEntry);
+    connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 4 }));
+    connection.deliver(chunk(5, "u", 0, PARTS), chunk(6, "u", 1, PARTS), single(20, "a"));
+    await clock.advance(600_000);
+    expect(connection.acked).toEqual([]);
+    setPositions(broker, 20);
+    await clock.advance(600_000);
+    connection.deliver(single(21, "b"), single(22, "c"));
+    await clock.advance(600_000);
+    expect(connection.acked).toEqual(["1:5", "1:6"]);
+  });
 
   it("are released whenever Key_Shared withholds their remaining chunks", async () => {
     const broker = new FakeConsumerBroker();

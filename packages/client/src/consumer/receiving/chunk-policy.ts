@@ -30,6 +30,8 @@ export interface Progress {
   /** Chunk ids that arrived too early and are being redelivered, by message id. */
   readonly early: Map<string, number>;
   isOverdue: boolean;
+  /** Whether the broker has been asked about the message since it became overdue. */
+  isChecked?: boolean;
   /** The visible end of the topic after the message became overdue. */
   topicEnd?: EntryPosition;
   /** An upper bound on the entries behind `topicEnd` that an open transaction hid at that time. */

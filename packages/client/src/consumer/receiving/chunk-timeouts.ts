@@ -104,18 +104,21 @@ export class ChunkTimeouts {
     if (decoded === undefined) return;
     const acknowledged = answer.consumerMarkDeletePosition && toPosition(answer.consumerMarkDeletePosition);
     const otherEntries = stats.msgBacklog - Math.min(heldBefore, this.#heldChunks);
+    const end = toPosition(answer.lastMessageId);
     const isIdle = decoded === decodedBefore;
     const isAllKnown = otherEntries === 0 || (isIdle && otherEntries === this.#releasedAfter(acknowledged));
     for (const message of this.#incomplete.values()) {
       const { progress } = message;
       if (!overdue.has(progress)) continue;
-      const isFirstCheck = progress.topicEnd === undefined;
-      if (!hasTopicEnd(progress)) {
-        progress.topicEnd = toPosition(answer.lastMessageId);
-        progress.hiddenEntries = Math.max(0, otherEntries);
+      const isFirstCheck = !progress.isChecked;
+      progress.isChecked = true;
+      // Apache Pulsar 5 can report a last message before one that it has delivered, and so before the missing chunks.
+      if ([progress.last, toPosition(decodedBefore ?? decoded)].every((read) => compareEntries(end, read) >= 0)) {
+        progress.topicEnd ??= end;
+        progress.hiddenEntries ??= Math.max(0, otherEntries);
       }
-      const hasReadPast =
-        hasTopicEnd(progress) && entriesPast(progress.topicEnd, toPosition(decoded)) >= progress.hiddenEntries;
+      const { topicEnd, hiddenEntries = 0 } = progress;
+      const hasReadPast = topicEnd !== undefined && entriesPast(topicEnd, toPosition(decoded)) >= hiddenEntries;
       if (isAllKnown || hasReadPast) {
         this.#onOverdue(message, "abandoned", acknowledged);
       } else if (!isFirstCheck) this.#onOverdue(message, "withheld");
@@ -180,11 +183,6 @@ export class ChunkTimeouts {
       if (compareEntries(message.progress.last, end) < 0) this.#onOverdue(message, "stalled");
     }
   }
-}
-
-/** Apache Pulsar 5 can report a last message before one that it has delivered. Such an answer says nothing of the end. */
-function hasTopicEnd(progress: Progress): progress is Required<Progress> {
-  return progress.topicEnd !== undefined && compareEntries(progress.topicEnd, progress.last) >= 0;
 }
 
 function toPosition({ ledgerId, entryId }: MessageIdData): EntryPosition {
