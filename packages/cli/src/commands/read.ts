@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { MessageId, Reader, ReaderSettings } from "@pulsewire/client";
-import { Deferred, isNonPersistent, isScalable, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, isNonPersistent, isScalable, reasonOf, untilAborted } from "@pulsewire/protocol/internal";
 import type { Position } from "../arguments.ts";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
@@ -115,7 +115,8 @@ async function follow(context: Context, { topic, only, settings, count, printer 
     if (partitions === undefined) return [topic];
     const receiverQueueSizeBytes = Math.ceil(PREFETCH_BYTES / partitions.length);
     const unfollowed = (): string[] => partitions.filter((partition) => !followed.has(partition));
-    await Promise.all(
+    // A search that ended at its first failure would let the next one open a second reader for a slower partition.
+    const results = await Promise.allSettled(
       unfollowed().map(async (partition) => {
         const reader = await openReader(context, partition, { ...start, receiverQueueSizeBytes });
         if (reader === undefined) return;
@@ -127,6 +128,7 @@ async function follow(context: Context, { topic, only, settings, count, printer 
         );
       }),
     );
+    for (const result of results) if (result.status === "rejected") throw result.reason;
     return unfollowed();
   };
 
@@ -137,15 +139,18 @@ async function follow(context: Context, { topic, only, settings, count, printer 
     // Every message of a partition that appears later is new.
     const later =
       settings.startTimestamp === undefined ? { ...settings, startMessageId: "earliest" as const } : settings;
+    let isDenied = false;
     for (;;) {
       await sleep(missing.length > 0 ? MISSING_POLL_MS : PARTITIONS_POLL_MS, undefined, { signal: watching.signal });
       try {
         missing = await attach(later);
+        isDenied = false;
       } catch (error) {
-        // The readers outlast an outage or a revoked grant, and so must the search for partitions. They also report
-        // the refusal, so without a reader it ends the command.
-        const code = exitCodeOf(error);
-        if (code !== EXIT.unreachable && (code !== EXIT.denied || followed.size === 0)) throw error;
+        // The readers outlast an outage or a revoked grant, and so must the search for partitions.
+        if (exitCodeOf(error) === EXIT.unreachable) continue;
+        if (exitCodeOf(error) !== EXIT.denied || followed.size === 0) throw error;
+        if (!isDenied) terminal.note(`Cannot search for new partitions, and will try again: ${reasonOf(error)}`);
+        isDenied = true;
       }
     }
   };

@@ -264,10 +264,11 @@ onOwnBroker("pulsewire read --follow, when its grant is revoked", { authorizatio
     await grant();
     const connect = () => context.connect({ authentication: new TokenAuthentication(broker.token("admin")) });
     await fill({ connect, topic: `${topic}-partition-0` }, "a");
-    expect(await result).toMatchObject({ code: 0, stdout: "a\n", stderr: expect.stringContaining("is refused") });
+    const { code, stdout, stderr } = await result;
+    expect([code, stdout, stderr.match(/Cannot search for new partitions/gu)?.length]).toEqual([0, "a\n", 1]);
   });
 
-  behaviour("exits if it has no reader that could report the refusal", async (context) => {
+  behaviour("exits if it has no reader yet", async (context) => {
     const { result } = await followAndRevoke(context, "audit");
     expect(await result).toMatchObject({ code: 5, stderr: expect.stringContaining("grant the role") });
   });
