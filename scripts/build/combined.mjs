@@ -4,7 +4,7 @@ import { execFileSync, execSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix, resolve } from "node:path";
 import { copy, remove } from "../lib/files.mjs";
-import { combinedPath, publishedPackages } from "../lib/published-packages.mjs";
+import { combinedPath, copiedPaths, publishedPackages } from "../lib/published-packages.mjs";
 import { repository } from "../pnpm.mjs";
 import { buildTarballs } from "./tarballs.mjs";
 
@@ -41,14 +41,14 @@ function isNeeded({ npm_lifecycle_event: hook, npm_command: command = "", npm_co
 
 /** @param {PublishedPackage} source */
 function build(source) {
-  const { folder, scripts, files, version, type, sideEffects } = source;
+  const { folder, scripts, version, type, sideEffects } = source;
   const target = resolve(combinedPath(source, ""));
   mkdirSync(target, { recursive: true });
   const options = { cwd: folder, stdio: "inherit" };
   if (scripts.generate !== undefined) execSync(scripts.generate, options);
   const args = [resolve("scripts/build/package.mjs"), "--out", join(target, "dist"), "--", ...compilerFlags];
   execFileSync(process.execPath, args, options);
-  for (const file of files) if (file !== "dist") copy(join(folder, file), join(target, file));
+  for (const file of copiedPaths(source)) if (file !== "dist") copy(join(folder, file), join(target, file));
   // The commands read their version from this file, and bundlers read sideEffects from the nearest package.json.
   writeFileSync(join(target, "package.json"), `${JSON.stringify({ version, type, sideEffects })}\n`);
 }

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { create } from "tar";
 import { copy, remove } from "../lib/files.mjs";
-import { publishedPackages } from "../lib/published-packages.mjs";
+import { copiedPaths, publishedPackages } from "../lib/published-packages.mjs";
 import { repository } from "../pnpm.mjs";
 
 /** @import { Build } from "../add/build-record.mjs" */
@@ -67,7 +67,7 @@ function pack(source, built) {
   const staging = mkdtempSync(join(tmpdir(), "pulsewire-tarball-"));
   try {
     const contents = join(staging, "package");
-    for (const file of source.files) copy(join(built, file), join(contents, file));
+    for (const file of copiedPaths(source)) copy(join(built, file), join(contents, file));
     copy(join(source.folder, "README.md"), join(contents, "README.md"));
     copy(join(repository, "LICENSE"), join(contents, "LICENSE"));
     writeFileSync(join(contents, "package.json"), `${JSON.stringify(manifestOf(source), undefined, 2)}\n`);

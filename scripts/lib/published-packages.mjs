@@ -31,6 +31,14 @@ export function publishedPackages() {
 }
 
 /**
+ * Returns the files and folders that a git install copies. It writes no declaration maps, so it needs no exclusions.
+ * @param {PublishedPackage} source
+ */
+export function copiedPaths({ files }) {
+  return files.filter((file) => !file.startsWith("!"));
+}
+
+/**
  * Returns the path of a package's file in the combined package.
  * @param {PublishedPackage} owner
  * @param {string} file
