@@ -3,7 +3,7 @@ import type { MessageId, Reader, ReaderSettings } from "@pulsewire/client";
 import { Deferred, isNonPersistent, isScalable, reasonOf, untilAborted } from "@pulsewire/protocol/internal";
 import type { Position } from "../arguments.ts";
 import type { Context } from "../context.ts";
-import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
+import { CommandError, codeOf, EXIT, exitCodeOf } from "../errors.ts";
 import type { Codec } from "../messages/codec.ts";
 import { createsPartitions } from "../messages/optional-admin.ts";
 import { Printer } from "../messages/printer.ts";
@@ -148,7 +148,7 @@ async function follow(context: Context, { topic, only, settings, count, printer 
       } catch (error) {
         // The readers outlast an outage or a revoked grant, and so must the search for partitions.
         if (exitCodeOf(error) === EXIT.unreachable) continue;
-        if (exitCodeOf(error) !== EXIT.denied || followed.size === 0) throw error;
+        if (codeOf(error) !== "AUTHORIZATION" || followed.size === 0) throw error;
         if (!isDenied) terminal.note(`Cannot search for new partitions, and will try again: ${reasonOf(error)}`);
         isDenied = true;
       }

@@ -242,7 +242,9 @@ onEachBroker("pulsewire consume", (behaviour) => {
   );
 });
 
-onOwnBroker("pulsewire read --follow, when its grant is revoked", { authorization: true }, (behaviour) => {
+const checksTokens = { authorization: true, config: { authenticationRefreshCheckSeconds: 1 } };
+
+onOwnBroker("pulsewire read --follow, when it loses access", checksTokens, (behaviour) => {
   /** Starts the command on a topic that lacks something, so that it searches twice a second. */
   async function followAndRevoke(context: BehaviourContext<OwnBroker>, role: string) {
     const { admin, broker, namespace, topic } = context;
@@ -271,5 +273,13 @@ onOwnBroker("pulsewire read --follow, when its grant is revoked", { authorizatio
   behaviour("exits if it has no reader yet", async (context) => {
     const { result } = await followAndRevoke(context, "audit");
     expect(await result).toMatchObject({ code: 5, stderr: expect.stringContaining("grant the role") });
+  });
+
+  behaviour("exits once its token has expired, because only a restart can replace the token", async (context) => {
+    const { admin, broker, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.delete(`${topic}-partition-0`);
+    const args = ["read", topic, "--follow", "--token", broker.token("admin", { expiresInMs: 10_000 })];
+    expect(await runCli(context, args)).toMatchObject({ code: 5, stderr: expect.stringContaining("Waiting for") });
   });
 });
