@@ -330,6 +330,21 @@ describe("chunked messages", () => {
     expect(connection.acked).toEqual(["1:5", "1:6"]);
   });
 
+  it.each([
+    ["a later entry", 7, 1],
+    ["an outdated entry", -1, 1],
+    ["the last chunk received", 6, 0],
+  ])("restart a stalled Shared subscription unless they end the topic: %s", async (_, lastEntry, redeliveries) => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType: "Shared" });
+    const { connection, clock } = broker;
+    setPositions(broker, lastEntry);
+    connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 3 }));
+    connection.deliver(chunk(5, "u", 0, PARTS), chunk(6, "u", 1, PARTS));
+    await clock.advance(10_000);
+    expect([connection.redeliveries.length, connection.acked]).toEqual([redeliveries, []]);
+  });
+
   it("are released whenever Key_Shared withholds their remaining chunks", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Key_Shared" });

@@ -113,6 +113,7 @@ export class ChunkTimeouts {
       const isFirstCheck = !progress.isChecked;
       progress.isChecked = true;
       // Apache Pulsar 5 can report a last message before one that it has delivered, and so before the missing chunks.
+      // An outdated id that the consumer has not yet passed cannot be detected, and may expire a complete message.
       if ([progress.last, toPosition(decodedBefore ?? decoded)].every((read) => compareEntries(end, read) >= 0)) {
         progress.topicEnd ??= end;
         progress.hiddenEntries ??= Math.max(0, otherEntries);
@@ -180,7 +181,8 @@ export class ChunkTimeouts {
     for (const message of this.#stalledAfter(this.#idlePeriods)) {
       // A `chunksDiscarded` listener may have dropped the later messages.
       if (!this.#incomplete.has(message.uuid)) continue;
-      if (compareEntries(message.progress.last, end) < 0) this.#onOverdue(message, "stalled");
+      // An end before a delivered chunk is outdated, so more chunks may follow it.
+      if (compareEntries(message.progress.last, end) !== 0) this.#onOverdue(message, "stalled");
     }
   }
 }
