@@ -16,8 +16,8 @@ async function startWebProxy(context: BehaviourContext<BrokerUnderTest>): Promis
   return proxy;
 }
 
-/** Cuts the connections repeatedly until `until` resolves, at most 8 times. Returns the number of cuts. */
-async function cutRepeatedly(proxy: FaultProxy, until: Promise<unknown>): Promise<number> {
+/** Cuts the session repeatedly until `until` resolves, at most 8 times. Returns the number of cuts. */
+async function cutRepeatedly(proxy: FaultProxy, session: { state: string }, until: Promise<unknown>): Promise<number> {
   let cuts = 0;
   let isDone = false;
   void until.then(() => {
@@ -25,7 +25,8 @@ async function cutRepeatedly(proxy: FaultProxy, until: Promise<unknown>): Promis
   });
   while (!isDone) {
     await new Promise((resolve) => setTimeout(resolve, 150 + cuts * 10));
-    if (isDone || cuts === 8) continue;
+    // Apache Pulsar can keep the consumer of a connection that is reset during its handshake.
+    if (isDone || cuts === 8 || session.state !== "ready") continue;
     proxy.cutAll({ reset: cuts % 2 === 0 });
     cuts += 1;
   }
@@ -91,7 +92,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
         if (read.length === 5000) return;
       }
     })();
-    expect(await cutRepeatedly(proxy, reading)).toBeGreaterThan(0);
+    expect(await cutRepeatedly(proxy, reader, reading)).toBeGreaterThan(0);
     await reading;
     expect(read).toEqual(numbered(5000));
   });
@@ -111,7 +112,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
         if (missing.size === 0) return;
       }
     })();
-    expect(await cutRepeatedly(proxy, consuming)).toBeGreaterThan(0);
+    expect(await cutRepeatedly(proxy, consumer, consuming)).toBeGreaterThan(0);
     await consuming;
     // Messages acknowledged just before a cut may be redelivered.
     await expect
