@@ -16,9 +16,9 @@ const schema = Schema.string;
 const WAIT = { timeout: 30_000, interval: 10 };
 const backoff = { initialMs: 10, maxMs: 50 };
 
-/** Runs the recipe that pages copied from an earlier guide, with shorter delays. */
+/** Runs a page that reconnects an EventSource itself, with shorter delays. */
 function follow(context: BehaviourContext<BehaviourBroker>, url: string) {
-  const recipe = readFileSync(new URL("./released-follow.txt", import.meta.url), "utf8");
+  const recipe = readFileSync(new URL("./event-source-page.txt", import.meta.url), "utf8");
   const seen = { data: [] as string[], positions: 0, end: undefined as number | undefined };
   let isOver = false;
   runInNewContext(`${recipe}; follow(url, onMessage, onEnd);`, {
@@ -97,7 +97,7 @@ onEachBroker("a WebSocket client behind a reverse proxy", (behaviour) => {
   });
 });
 
-onEachBroker("the released EventSource recipe", (behaviour) => {
+onEachBroker("an EventSource with position events", (behaviour) => {
   behaviour("resumes after a 502, also before its first event, and stops when access is revoked", async (context) => {
     const { admin, connect, topic } = context;
     await admin.topics.createPartitionedTopic(topic, 2);

@@ -7,7 +7,7 @@ import { followerOf } from "./followers.ts";
 import { Gap } from "./gaps.ts";
 import { type MessageEventParts, MessageEvents } from "./message-events.ts";
 import type { StreamStart } from "./open-reader.ts";
-import { PartitionKeys } from "./partition-keys.ts";
+import { Positions } from "./positions.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 import { Snapshot } from "./snapshots.ts";
 import { type FeedItem, HISTORY_CHANGED, type StreamFeed } from "./stream-feed.ts";
@@ -178,7 +178,7 @@ export class EventStream {
   /** Resolves with the position after the gap. */
   async #sendGap(id: string, gap: Gap, item: FeedItem): Promise<string> {
     const { callbacks, topics, start } = this.#parts;
-    const isForeignId = start.kind === "resume" && !PartitionKeys.occurIn(start.id);
+    const isForeignId = start.kind === "resume" && !Positions.isOwnId(start.id);
     if (gap.code === "TOO_LARGE" || gap.code === "UNREADABLE") {
       const what = `${this.#name} skipped a message before the event id ${id}`;
       callbacks.log.skipped(what, gap.detail, { topics, id });

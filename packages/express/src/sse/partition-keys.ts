@@ -16,11 +16,6 @@ export class PartitionKeys {
     this.#hashes = new Map(topics.map((topic) => [topic, hashOf(region + topic)]));
   }
 
-  /** Whether an event id has a key, so that it comes from this package even if it is damaged. */
-  static occurIn(id: string): boolean {
-    return /[\da-f]{10}~/.test(id);
-  }
-
   /** Returns the key for the full name of a partition, segment or non-partitioned topic. */
   of(name: string, index?: number): string {
     const topic = parentTopicOf(name);
@@ -29,7 +24,7 @@ export class PartitionKeys {
     return `${hash}~${index ?? Math.max(partitionOf(name), 0)}`;
   }
 
-  /** Returns the stream's topic with this hash, if any. Legacy ids of single-topic streams have no hash. */
+  /** Returns the stream's topic with this hash, if any. A stored id may have no hash, which fits only a single topic. */
   topicWith(hash: string | undefined): string | undefined {
     return [...this.#hashes].find(([, each]) => (hash === undefined ? this.#hashes.size === 1 : each === hash))?.[0];
   }

@@ -2,7 +2,7 @@ import { isPersistent } from "../broker/topic-name.ts";
 import { CatchUps } from "./catch-ups.ts";
 import type { FeedClient, FeedCursor } from "./feed-cursor.ts";
 import type { StreamStart } from "./open-reader.ts";
-import { PartitionKeys } from "./partition-keys.ts";
+import type { PartitionKeys } from "./partition-keys.ts";
 import { Positions } from "./positions.ts";
 import { SharedStream, type SharedStreamOptions } from "./shared-stream.ts";
 import type { ReaderFeed } from "./stream-feed.ts";
@@ -48,9 +48,9 @@ export class SharedTopic {
     return this.live.ended === undefined;
   }
 
-  /** Returns undefined for an id that only the broker can place: it has times, lacks a topic or has an older format. */
+  /** Returns undefined for an id that only the broker can place: it has times or lacks a topic. */
   positionsOf(id: string): Positions | undefined {
-    if (!this.isPersistent || !PartitionKeys.occurIn(id)) return undefined;
+    if (!this.isPersistent) return undefined;
     const positions = Positions.parse(id, this.#keys);
     return !positions.hasTimes && this.parts.topics.every((topic) => positions.has(topic)) ? positions : undefined;
   }

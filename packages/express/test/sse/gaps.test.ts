@@ -116,6 +116,15 @@ it("explains an unusable id, and never reads another topic that it names", async
   }
 });
 
+it("resumes a stored id without a topic on one topic, and reports a gap on several", async () => {
+  const { url, topic, publish } = await setUp({ from: "earliest" });
+  await publish("a", "b");
+  const id = (await (await EventClient.connect(url)).next())?.id?.replace(/^\w+~/, "");
+  expect(await take(await EventClient.connect(url, id), 1)).toEqual(["b"]);
+  const several = await setUp({ topic: [topic, broker.topic()], from: "earliest" });
+  expect(await take(await EventClient.connect(several.url, id), 2)).toEqual(["UNKNOWN_POSITION", "a"]);
+});
+
 it("keeps characters and line ends intact across the slices of a large event", async () => {
   const { url, publish } = await setUp({ from: "earliest" });
   const value = "€\r\n".repeat(20_000);

@@ -128,7 +128,8 @@ it("uses the start position for an id beyond the end of the topic, as from anoth
   const earliest = await EventClient.connect(url, "0.99999999.5.-1");
   const latest = await EventClient.connect(`${url}/?from=latest`, "0.99999999.5.-1");
   await publish(topic, "new");
-  expect([await earliest.next(), await latest.next()]).toMatchObject([{ data: "old" }, { data: "new" }]);
+  expect(await earliest.take(2)).toMatchObject([{ event: "pulsewire-gap" }, { data: "old" }]);
+  expect(await latest.take(2)).toMatchObject([{ event: "pulsewire-gap" }, { data: "new" }]);
 });
 
 it("ends when the topic is terminated and returns 204 on reconnect", async () => {

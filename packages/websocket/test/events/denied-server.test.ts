@@ -4,12 +4,14 @@ import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { followEvents } from "../../src/events/index.ts";
 
+const START = "retry: 1\nid: 1\nevent: pulsewire-position\ndata: \n\n";
+
 /** Follows a server that gives one response for each step: a 403 with that code, or an event. Ends after the last. */
 async function follow(...steps: ("event" | "AUTHORIZATION" | "FORBIDDEN")[]): Promise<unknown> {
   const closing = new AbortController();
   const server = createServer((_, response) => {
     const code = steps.shift();
-    if (code === "event") response.writeHead(200, { "Content-Type": "text/event-stream" }).end("retry: 1\nid: 1\n\n");
+    if (code === "event") response.writeHead(200, { "Content-Type": "text/event-stream" }).end(START);
     else if (code === undefined) closing.abort();
     else response.writeHead(403, { "Content-Type": "application/problem+json" }).end(JSON.stringify({ code }));
   });
