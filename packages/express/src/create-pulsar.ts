@@ -2,12 +2,14 @@ import { once } from "node:events";
 import { type ClientSettings, type Logger, type Message, PulsarClient } from "@pulsewire/client";
 import { adaptPino, type Infer, internalsOf } from "@pulsewire/client/internal";
 import { maxDecodedBytes } from "@pulsewire/protocol";
-import { type AnyName, safeLogger, silentLogger, type TopicOption } from "@pulsewire/protocol/internal";
+import { safeLogger, silentLogger } from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { ErrorRequestHandler, RequestHandler } from "express";
 import { Availability } from "./broker/availability.ts";
 import { PartitionWaits } from "./broker/partition-waits.ts";
 import { ProducerPools } from "./broker/producer-pools.ts";
 import type { RouteProducerOptions } from "./broker/route-producers.ts";
+import type { RouteTopic } from "./broker/route-topic.ts";
 import { createLiveness, createReadiness, type ReadinessOptions } from "./health/health-routes.ts";
 import { RouteChecks } from "./health/route-checks.ts";
 import { Callbacks } from "./http/callbacks.ts";
@@ -85,23 +87,12 @@ export interface ExpressPulsarOptions {
 }
 
 /**
- * Adds `Options` in a mock, where `Name` has its constraint. In a call, `Name` has its default, and this adds nothing.
- *
- * @inline
- */
-type InMocks<Name, Options> = Name extends string ? Options : unknown;
-
-/**
  * A message of a definition always has a valid value. Without a definition, `Value` is `never`.
  *
  * @inline
  */
-type StreamMessage<Name, Value> = NoInfer<
-  unknown extends Name
-    ? [Value] extends [never]
-      ? Message<Uint8Array>
-      : Message<Value> & { readonly value: Value }
-    : Message<Uint8Array>
+type StreamMessage<Value> = NoInfer<
+  [Value] extends [never] ? Message<Uint8Array> : Message<Value> & { readonly value: Value }
 >;
 
 /**
@@ -113,19 +104,16 @@ type SnapshotValue<Value> = NoInfer<[Value] extends [never] ? unknown : Value>;
 
 /** Creates server-sent event routes. */
 export interface CreateSse {
-  /** Opens one reader per client. @typeParam Name never set it. It lets a mock take plain {@link SseOptions}. */
-  <Value = never, Name extends string = AnyName>(
-    options: SseOptions<TopicOption<Name, Value>, StreamMessage<Name, Value>> & InMocks<Name, SseOptions>,
-  ): RequestHandler;
+  /** Opens one reader per client. */
+  <Value = never>(options: SseOptions<string | TopicDefinition<Value>, StreamMessage<Value>>): RequestHandler;
   /**
    * Shares one reader among caught-up clients and keeps a history for reconnects. Suits many clients on few topics.
    *
    * A client that falls behind has its own reader until it catches up, or permanently if the stream mixes persistent
    * and non-persistent topics.
    */
-  readonly shared: <Value = never, Name extends string = AnyName>(
-    options: SharedSseOptions<TopicOption<Name, Value>, StreamMessage<Name, Value>, SnapshotValue<Value>> &
-      InMocks<Name, SharedSseOptions>,
+  readonly shared: <Value = never>(
+    options: SharedSseOptions<string | TopicDefinition<Value>, StreamMessage<Value>, SnapshotValue<Value>>,
   ) => RequestHandler;
 }
 
@@ -137,12 +125,11 @@ export interface ExpressPulsar extends AsyncDisposable {
   /**
    * Creates a route that publishes the request body.
    *
-   * @typeParam Name never set it, on any method. It lets a mock read `topic` as a string.
    * @typeParam Given never set it. It lets the compiler compare the result of `body` with the definition.
    * @throws InvalidConfigurationError
    */
-  publish<Name extends string = AnyName, Given = unknown>(
-    options: PublishOptions<TopicOption<Name, unknown>, BodyResult<Given>> & Infer<Given>,
+  publish<Given = unknown>(
+    options: PublishOptions<string | TopicDefinition, BodyResult<Given>> & Infer<Given>,
   ): RequestHandler;
   /**
    * Creates a route that streams a topic as server-sent events, resuming from the client's last position. `sse.shared`
@@ -153,7 +140,7 @@ export interface ExpressPulsar extends AsyncDisposable {
    * Creates pull and acknowledge routes for callers that cannot keep a connection open. Mount them with
    * `app.use("/pull", ...)` after `express.json()`. @throws InvalidConfigurationError
    */
-  pull<Name extends string = AnyName>(options: PullOptions<TopicOption<Name, unknown>>): RequestHandler;
+  pull(options: PullOptions<string | TopicDefinition>): RequestHandler;
   /** Creates a gateway for Pulsar's WebSocket API. Call `.attach(server)` on it. @throws InvalidConfigurationError */
   websocket(options?: WebSocketOptions): ExpressGateway;
   /** Creates a liveness probe, which responds with 200 unless the process needs a restart. */
@@ -288,8 +275,8 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     client,
     middleware: () => createMiddleware({ client, availability, producers, pending, log }),
     publish: (given) => createPublishRoute(given, { producers, lifecycle, logger, callbacks, pending, checks }),
-    sse: Object.assign((given: SseOptions) => createSseRoute(resolveSseOptions(given), sse), {
-      shared: (given: SharedSseOptions) => createSseRoute(resolveSharedSseOptions(given), sse),
+    sse: Object.assign((given: SseOptions<RouteTopic, never>) => createSseRoute(resolveSseOptions(given), sse), {
+      shared: (given: SharedSseOptions<RouteTopic, never>) => createSseRoute(resolveSharedSseOptions(given), sse),
     }),
     pull: (given) => createPullRoute(given, pull),
     websocket: (given = {}) =>

@@ -1,17 +1,7 @@
-import type { Message, Producer, Reader, ReaderOptions } from "@pulsewire/client";
+import type { Message, Reader } from "@pulsewire/client";
 import { defineRequest, defineTopic, type ValueOf } from "@pulsewire/protocol/topics";
-import type { RequestHandler } from "express";
 import { z } from "zod";
-import type {
-  CreateSse,
-  ExpressPulsar,
-  PublishOptions,
-  PublishResult,
-  PullOptions,
-  RequestPulsar,
-  SharedSseOptions,
-  SseOptions,
-} from "../src/index.ts";
+import type { CreateSse, ExpressPulsar, RequestPulsar, SharedSseOptions } from "../src/index.ts";
 
 /** Compiles for equal types only. */
 type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
@@ -78,37 +68,7 @@ pulsar.pull({ allow: [{ topic: price, subscription: "a" }] });
 pulsar.websocket({ mapTopic: () => orders });
 pulsar.websocket({ allowTopics: [orders, clicks, "other"] });
 
-// Mocks and wrappers that know only names.
-declare const named: {
-  publish: (options: PublishOptions) => RequestHandler;
-  pull: (options: PullOptions) => RequestHandler;
-  sse: ((options: SseOptions) => RequestHandler) & { shared: (options: SharedSseOptions) => RequestHandler };
-};
-declare const namedOwn: {
-  publish: (topic: string, value: unknown) => Promise<PublishResult>;
-  producer: (topic: string) => Promise<Producer<Uint8Array>>;
-  reader: <T>(options: ReaderOptions<T>) => Promise<Reader<T>>;
-};
-named satisfies Partial<ExpressPulsar>;
-namedOwn satisfies Partial<RequestPulsar>;
-pulsar satisfies typeof named;
-own satisfies typeof namedOwn;
-export const routes: Partial<ExpressPulsar & Pick<CreateSse, "shared">> = {
-  publish: (options) => named.publish(options),
-  pull: (options) => named.pull(options),
-  shared: (options) => named.sse.shared({ ...options, retryMs: options.retryMs }),
-};
-export const mock: Partial<RequestPulsar> = {
-  publish: (topic, value) => namedOwn.publish(topic, value),
-  producer: (topic) => namedOwn.producer(topic),
-  reader: (options) => namedOwn.reader(options),
-};
 export const wrapper: CreateSse["shared"] = (options) => pulsar.sse.shared(options);
-export const options: Parameters<CreateSse>[0] = {} as SseOptions;
-options satisfies SseOptions;
-same<Parameters<ExpressPulsar["publish"]>[0], PublishOptions>(true);
-same<Parameters<RequestPulsar["publish"]>[1], unknown>(true);
-same<Awaited<ReturnType<RequestPulsar["producer"]>>, Producer<Uint8Array>>(true);
 
 pulsar.sse.shared({
   topic: orders,

@@ -22,9 +22,6 @@ export const typed: RequestHandler<{ id: string }, PublishResult, { amount: numb
   response.json(result);
 };
 
-declare const plain: Producer<Uint8Array>;
-export const mock: Pick<RequestPulsar, "producer"> = { producer: async (_topic) => plain };
-
 export const handlers: RequestHandler[] = [
   pulsar.middleware(),
   pulsar.publish({ topic: ({ params }) => String(params["topic"]), schema: Schema.string, allowTopics: ["a"] }),

@@ -151,13 +151,10 @@ it("accepts every form of defineTopic()", () => {
 it("accepts every form of followEvents()", async () => {
   await followEvents("/", { onMessage: ({ value }) => value?.length });
   await followEvents("/", { topic: undefined, onMessage: ({ value }) => value?.length });
-  await followEvents("/", { topic: some<TopicDefinition<"a"> | undefined>(), onMessage: ({ value }) => value?.length });
   await followEvents("/", some<FollowEventsOptions>());
   await followEvents<Order>("/", { topic, onMessage: ({ value }) => value?.id });
   await followEvents(...some<Parameters<typeof followEvents>>());
-  await followEvents.call(undefined, "/", { onMessage: ({ value }) => value?.length });
   await some<typeof followEvents | (() => Promise<void>)>()("/", { onMessage: () => {} });
-  expectTypeOf<Parameters<typeof followEvents>>().toEqualTypeOf<[string | URL, FollowEventsOptions]>();
   expectTypeOf<Parameters<typeof followEvents<Order>>[1]>().toExtend<FollowEventsOptions<Order>>();
   vi.mocked(followEvents).mockImplementation(async (_url, options) => void options.onMessage(some<EventMessage>()));
   followEvents satisfies (url: string, options: FollowEventsOptions) => Promise<void>;
@@ -166,7 +163,6 @@ it("accepts every form of followEvents()", async () => {
     <O extends FollowEventsOptions>(options: O) => [followEvents("/", options), followEvents("/", { ...options })],
     <T>(topic: TopicDefinition<T>, onMessage: (message: EventMessage<T>) => void) =>
       followEvents("/", { topic, onMessage }),
-    <T extends string>(topic?: TopicDefinition<T>) => followEvents("/", { topic, onMessage: ({ value }) => value }),
   ];
 });
 

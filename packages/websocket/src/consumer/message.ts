@@ -22,8 +22,8 @@ export interface Message<T> {
    * @throws SchemaSerializationError if decoding fails. The message can still be acknowledged.
    */
   readonly value: T;
-  /** Whether the value is null, as opposed to empty. Always set: it is optional so that test doubles still compile. */
-  readonly isNull?: boolean;
+  /** Whether the value is null, as opposed to empty. */
+  readonly isNull: boolean;
   /** The raw payload. */
   readonly data: Uint8Array;
   /** The message key, if any. */

@@ -14,6 +14,13 @@ import { SNAPSHOT_EVENT } from "./stream-parser.ts";
 const MAX_BACKOFF_MS = 10_000;
 
 /**
+ * Without a definition, each value is the event's text, so any other type needs `topic`.
+ *
+ * @inline
+ */
+type TopicUnlessText<Value> = { readonly topic: TopicDefinition<Value> } | (string extends Value ? unknown : never);
+
+/**
  * Follows a `pulsar.sse()` route, and resumes after errors and silence. Resolves when the signal aborts or the topic
  * ends. Rejects with a `PulsarError` if the server refuses the stream permanently, or with a callback's error.
  *
@@ -33,13 +40,10 @@ const MAX_BACKOFF_MS = 10_000;
  * }).catch(console.error);
  * ```
  */
-export function followEvents<Value>(
+export async function followEvents<Value = string>(
   url: string | URL,
-  options: FollowEventsOptions<Value> & { readonly topic: TopicDefinition<Value> },
-): Promise<void>;
-/** Follows a route without a topic definition. Each value is the event's text. */
-export function followEvents(url: string | URL, options: FollowEventsOptions): Promise<void>;
-export async function followEvents<Value>(url: string | URL, options: FollowEventsOptions<Value>): Promise<void> {
+  options: FollowEventsOptions<Value> & TopicUnlessText<Value>,
+): Promise<void> {
   const address = checkOptions(url, options);
   const { signal, onStateChange } = options;
   try {

@@ -123,8 +123,6 @@ interface KnownFlaw {
 }
 
 const UNTYPED = "Nest's `emit()` accepts any value, and released programs rely on that.";
-const TEXT_LAST =
-  "The compiler blames `topic` for the last signature, which takes text. Skipping that one breaks generic wrappers.";
 
 /** The mistakes that get no good error, by name. Every other one must get a good error from both compilers. */
 export const knownFlaws: Readonly<Record<string, KnownFlaw>> = {
@@ -165,8 +163,6 @@ export const knownFlaws: Readonly<Record<string, KnownFlaw>> = {
     reason:
       "The options are an intersection, which the compiler prints in full. Interfaces would break released programs.",
   },
-  "a misspelled option of followEvents()": { "5.9": "wrong place", "7": "wrong place", reason: TEXT_LAST },
-  "followEvents() without a listener": { "5.9": "wrong place", "7": "hidden cause", reason: TEXT_LAST },
   "an unknown start of a stream": {
     "5.9": "no error",
     "7": "no error",
