@@ -1,4 +1,4 @@
-// Finds options that another option or the topic makes useless. They only warn, because released programs start with them.
+// Finds options that another option or the topic makes useless. They only warn, because the route still works.
 import type { Logger } from "@pulsewire/client";
 import { isNonPersistent, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
 import { fixedTopicsOf, knownTopics } from "./broker/chosen-topic.ts";

@@ -1,4 +1,4 @@
-// Finds option values that no request can match. They only warn, because released programs start with them.
+// Finds option values that no request can match. They only warn, because the rest of the route still works.
 import { constants } from "node:os";
 import type { Logger } from "@pulsewire/client";
 import { topicNameOf, warnOnce } from "@pulsewire/protocol/internal";

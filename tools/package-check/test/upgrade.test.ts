@@ -1,4 +1,4 @@
-// Upgrades projects that the `add` command of an earlier release has set up.
+// Upgrades projects that the `add` command of the last release has set up.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildRelease } from "@pulsewire/conformance/build-release";
@@ -13,7 +13,7 @@ import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
 import { runOrThrow } from "../src/run-program.ts";
 import { shell } from "../src/shell.ts";
 
-const RELEASE = "d66ce8c4";
+const RELEASE = { version: "0.2.0", commit: "23b139fd" };
 const PACKAGES = "protocol client admin gateway broker cli websocket express nestjs compat".split(" ");
 
 const root = useEmptyFolder();
@@ -28,7 +28,7 @@ let addOlder = "";
 beforeAll(async () => {
   registry = await watchRegistry();
   add = createInstaller(join(root, "installer"), "current");
-  const older = buildRelease(RELEASE, PACKAGES);
+  const older = buildRelease(RELEASE.commit, PACKAGES);
   const program = `
     import { buildTarballs } from "./scripts/build/tarballs.mjs";
     buildTarballs("dist/tarballs", ({ folder }) => folder);`;
@@ -52,7 +52,7 @@ it.each([
   { name: "npm", ci: "npm ci" },
   { name: "pnpm", ci: "pnpm install --frozen-lockfile" },
   { name: "yarn", ci: "yarn --frozen-lockfile" },
-])(`upgrades from ${RELEASE} with $name, and reports both versions`, async ({ name, ci }) => {
+])(`upgrades from ${RELEASE.version} with $name, and reports both versions`, async ({ name, ci }) => {
   const settings = installSettings(registry, root, name === "yarn" ? name : undefined);
   const project = createOutsideFolder({ ...roundTripFiles, "package.json": "{}", "stats.mjs": statsProgram }, root);
   const vendor = join(project, "vendor", "pulsewire");
@@ -60,20 +60,26 @@ it.each([
   const versions = (): Promise<string> => run("node_modules/.bin/pulsewire --version && node stats.mjs");
 
   await run(`${addOlder} client websocket express --replace-pulsar-client --dev cli broker --package-manager ${name}`);
-  expect(await versions()).toBe("0.0.0\nPulsewire-v0.0.0\n");
+  expect(await versions()).toBe(`${RELEASE.version}\nPulsewire-v${RELEASE.version}\n`);
+  const olderFiles = readdirSync(vendor).filter((file) => file.startsWith("pulsewire-client-"));
+  expect(olderFiles).toHaveLength(1);
 
-  expect(await run(add)).toContain(`Upgraded to ${current} from 0.0.0 (commit unknown).\nBefore you deploy, read`);
+  // Until the next release, both builds have one version.
+  const previous = `${RELEASE.version} (commit ${RELEASE.commit}).`;
+  const change =
+    version === RELEASE.version ? `${current} replaces ${previous}` : `Upgraded to ${current} from ${previous}`;
+  expect(await run(add)).toContain(`${change}\nBefore you deploy, read`);
   expect(await versions()).toBe(`${version}\nPulsewire-v${version}\n`);
   expect(readJson(vendor, "version.json")).toEqual({ version, commit });
-  expect(readdirSync(vendor).filter((file) => file.includes("0.0.0"))).toEqual([]);
+  expect(readdirSync(vendor).filter((file) => olderFiles.includes(file))).toEqual([]);
 
   await run(`rm -r node_modules && ${ci}`);
   for (const program of Object.keys(roundTripFiles)) expect(await run(`node ${program}`)).toContain(roundTripOutput);
   expect(await run(add)).toContain(`The project has ${current}.`);
 
-  // The older command knows nothing of the record, and leaves it behind.
+  // Rolls back.
   await run(addOlder);
-  expect(await versions()).toBe("0.0.0\nPulsewire-v0.0.0\n");
-  expect(await run(add)).toContain("from 0.0.0 (commit unknown).");
+  expect(await versions()).toBe(`${RELEASE.version}\nPulsewire-v${RELEASE.version}\n`);
+  expect(await run(add)).toContain(change);
   expect(registry.requestsForUs).toEqual([]);
 });

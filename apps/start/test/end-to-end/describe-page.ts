@@ -77,7 +77,7 @@ export function describePage(
       expect(await page.getByRole("banner").textContent()).toMatch(/Apache Pulsar for TypeScript.*embedded broker/su);
     });
 
-    it("shows the data that a released version stored", async () => {
+    it("shows the data that was stored without topic definitions", async () => {
       await page.locator("#host").selectOption("old-host");
       await page.locator("#host").selectOption(hostname());
       const alert = card("on-call", "The fridge is open");

@@ -296,7 +296,7 @@ it("keeps the same request of two scopes apart", async () => {
   expect(new Set([...store.rows.values()].map(({ fingerprint }) => fingerprint)).size).toBe(2);
 });
 
-it("reads and writes the records of earlier releases", async () => {
+it("reads and writes a key's record with the hash of the payload", async () => {
   const store = tableStore();
   const { send, topic } = await serveOrders({ body: ({ body }) => [body.item] }, { store });
   const fingerprint = createHash("sha256").update('["tea"]').digest("base64url");

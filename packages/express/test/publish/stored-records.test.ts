@@ -49,7 +49,7 @@ const modes: [string, IdempotencyOptions, typeof SCOPED][] = [
   ["match", { scope, match: "request" }, SCOPED],
 ];
 
-it.each(modes)("replays the records of 6a6260e7 and d66ce8c4 with %s", async (_, options, recorded) => {
+it.each(modes)("replays stored records with no sender hash or only one, with %s", async (_, options, recorded) => {
   for (const result of [undefined, { topic, messageId: recorded.hashes }]) {
     const store = tableStore();
     store.rows.set(recorded.request, { fingerprint, result });
@@ -59,7 +59,7 @@ it.each(modes)("replays the records of 6a6260e7 and d66ce8c4 with %s", async (_,
   }
 });
 
-it.each(modes.slice(0, 2))("writes records that d66ce8c4 can read with %s", async (_, options, recorded) => {
+it.each(modes.slice(0, 2))("writes the stored names and hashes with %s", async (_, options, recorded) => {
   const store = tableStore();
   await (await serveOrders(routeFor("1"), { ...options, store })).send();
   expect([...store.rows.keys()]).toEqual([recorded.request, recorded.key]);

@@ -1,5 +1,5 @@
-// FROZEN: this folder infers whether a request is a retry, for routes without `match: "request"`. Released programs and
-// stored records depend on each of its rules. Add no rule here: a route that needs another result sets `match`.
+// Infers whether a request is a retry, for routes without `match: "request"`. Stored records depend on each rule, so add
+// none: a route that needs another result sets `match`.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Request } from "express";
 import { HttpProblem } from "../../http/http-problem.ts";
@@ -40,7 +40,7 @@ export class InferredRetries {
 
   /**
    * @param body from `wholeBodyOf()`
-   * @param keyOf called after the build, because a released `scope` may read what `body` has set on the request
+   * @param keyOf called after the build, because `scope` may read what `body` has set on the request
    */
   async once(
     publication: Publication,
@@ -79,7 +79,7 @@ export class InferredRetries {
 
   /**
    * Returns the fingerprint that this request had the first time. It has its own record, so that the record of the key
-   * keeps the format that stores and older instances know, and so that a retry after a failure keeps its `context.id`.
+   * has one format in every mode, and so that a retry after a failure keeps its `context.id`.
    */
   async #matchRequest(key: Key, attempt: Attempt, payload: Payload): Promise<Match> {
     const { requestHash, sender } = attempt;
@@ -104,7 +104,7 @@ export class InferredRetries {
       return known;
     });
     if (first === undefined) return { fingerprint, onKeyRefused: () => this.#forget(name, topic) };
-    // A record of release 6a6260e7 has no hashes, and matches every sender.
+    // A stored record may have no hashes. It then matches every sender.
     if (first.fingerprint === fingerprint || !first.result?.messageId) return first;
     const hashes = first.result.messageId.split(" ");
     if (hashes.includes(sender.withPath) || hashes.includes(sender.withoutPath)) return first;

@@ -36,7 +36,7 @@ type Header = readonly [name: string, value: unknown];
  * - without credentials but with `X-Forwarded-For`, the socket's address, which is the proxy's.
  */
 export interface SenderHashes {
-  /** Includes the network path. It is the only hash that release d66ce8c4 writes and reads. */
+  /** Includes the network path. Some stored records have only this hash. */
   readonly withPath: string;
   /** Stays the same when a retry passes through another proxy. */
   readonly withoutPath: string;
