@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import type { Schema, SchemaType } from "@pulsewire/client";
 import { isJsonSchema } from "@pulsewire/client/internal";
 import type { Request } from "express";
-import { withUtf8 } from "../http/charset.ts";
+import { declaresJson, withUtf8 } from "../http/charset.ts";
 import { isObject } from "../option-reader.ts";
 import { knownBytes } from "./raw-body.ts";
 import { declaredLength, isEmptyObject } from "./request-body.ts";
@@ -10,7 +10,6 @@ import { declaredLength, isEmptyObject } from "./request-body.ts";
 const JSON_TYPE = "application/json";
 const BINARY_TYPE = "application/octet-stream";
 const PLAIN_JSON = /^application\/json\s*(;|$)/i;
-const ANY_JSON = /^[^;]*[/+]json\s*(;|$)/i;
 
 const SCHEMA_TYPES: Readonly<Partial<Record<SchemaType, string>>> = {
   AVRO: "application/avro",
@@ -46,7 +45,7 @@ export function hasUnnamedFormat(schema: Schema<unknown>): boolean {
 
 function jsonType(request: Request, value: unknown): string {
   const type = request.headers["content-type"] ?? JSON_TYPE;
-  return PLAIN_JSON.test(type) || (ANY_JSON.test(type) && hasWholeBody(request, value)) ? withUtf8(type) : JSON_TYPE;
+  return PLAIN_JSON.test(type) || (declaresJson(request) && hasWholeBody(request, value)) ? withUtf8(type) : JSON_TYPE;
 }
 
 /** A type such as `application/cloudevents+json` still describes a validator's copy of the body, but not a part of it. */
@@ -60,7 +59,7 @@ function hasWholeBody(request: Request, value: unknown): boolean {
 function textType(request: Request, text: string): string | undefined {
   const type = request.headers["content-type"];
   // `express.json({ strict: false })` also gives strings, which are stored without their quotes.
-  if (ANY_JSON.test(type ?? "")) {
+  if (declaresJson(request)) {
     if (isJson(text)) return jsonType(request, text);
   } else if (text === request.body || text === Reflect.get(request, "rawBody") || isBody(request, Buffer.from(text))) {
     return type && withUtf8(type);

@@ -43,8 +43,8 @@ export interface PublishOptions<Topic = string, Body = unknown> {
    * Verifies the raw body, e.g. with {@link hmac}. Any result other than `true` gets a 401. Requires `express.raw()` or
    * `request.rawBody`. A body that was kept as a string works if its bytes can be recovered.
    *
-   * Here and for `body: "raw"`, the route can recover valid UTF-8 from `request.rawBody`. If the request's length is
-   * known, it can also recover Latin-1, and the result of `express.text()`. For a chunked or compressed request, it
+   * Here and for `body: "raw"`, the route can recover only valid UTF-8 from a string: from `request.rawBody`, and
+   * from the result of `express.text()` if the request's length is known. For a chunked or compressed request, it
    * assumes that `request.rawBody` is unchanged. If decoding may have lost bytes, such as a byte order mark, the
    * request fails unless an `hmac()` signature confirms them.
    *

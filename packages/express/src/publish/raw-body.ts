@@ -1,7 +1,8 @@
 import { isAscii, isUtf8 } from "node:buffer";
 import type { Request } from "express";
-import { otherCharset } from "../http/charset.ts";
-import { declaredLength, parsedBody } from "./request-body.ts";
+import { declaresJson, otherCharset } from "../http/charset.ts";
+import { requireUtf8 } from "../http/json-body.ts";
+import { declaredLength, isUnparsed, parsedBody } from "./request-body.ts";
 
 const REMEDY =
   'Mount express.raw({ type: "*/*" }) before any other body parser, or keep the Buffer: ' +
@@ -22,6 +23,13 @@ export function knownBytes(request: Request): Buffer | undefined {
   if (Buffer.isBuffer(kept)) return kept;
   if (Buffer.isBuffer(request.body)) return request.body;
   return kept instanceof Uint8Array ? Buffer.from(kept.buffer, kept.byteOffset, kept.length) : recovered.get(request);
+}
+
+/** @throws HttpProblem if a parser has read a body that is declared as JSON, and {@link requireUtf8} refuses it */
+export function checkJsonBody(request: Request): void {
+  if (!declaresJson(request)) return;
+  const body = knownBytes(request) ?? texts.get(request);
+  if (body !== undefined || !isUnparsed(request)) requireUtf8(request, body ?? request.body);
 }
 
 /**
@@ -45,28 +53,22 @@ export function rawBody(request: Request, isSigned?: (request: Request, bytes: B
     bytesOf(text, request, isKept) ??
     (isSigned && [Buffer.from(text), Buffer.from(`\uFEFF${text}`)].find((each) => isSigned(request, each) === true));
   if (bytes === undefined) {
+    checkJsonBody(request);
     throw new Error(`the raw body was kept as a string, from which its bytes cannot be recovered. ${REMEDY}`);
   }
   recovered.set(request, bytes);
   return bytes;
 }
 
-/** Reverses the decoding of a body. Returns undefined if other bytes could have given the same text. */
+/** Returns a text as UTF-8, or undefined if the body may have had other bytes. */
 function bytesOf(text: string, request: Request, isKept: boolean): Buffer | undefined {
   // Decoders write U+FFFD in place of any invalid bytes.
   if (text.includes("\uFFFD")) return undefined;
-  const charset = otherCharset(request.headers["content-type"]);
+  const bytes = Buffer.from(text);
+  const declaresUtf8 = otherCharset(request.headers["content-type"]) === undefined;
   const length = declaredLength(request);
-  const utf8 = Buffer.from(text);
-  // `buffer.toString(charset)` also decodes UTF-16, which can have the same length as UTF-8 by chance.
-  const isReadAsUtf8 = charset === undefined || (isKept && !/^(utf-?16|ucs-?2)/.test(charset));
-  if (utf8.length === length && (isReadAsUtf8 || isAscii(utf8))) return utf8;
-  const latin1 = /[\u0100-\uFFFF]/.test(text) ? undefined : Buffer.from(text, "latin1");
-  if (length !== undefined) {
-    const mayBeLatin1 = charset === undefined || ["iso-8859-1", "latin1", "windows-1252"].includes(charset);
-    return mayBeLatin1 && latin1?.length === length ? latin1 : undefined;
-  }
+  if (length !== undefined) return bytes.length === length && (declaresUtf8 || isAscii(bytes)) ? bytes : undefined;
   // Only a length would show that `express.text()` dropped a byte order mark, or that UTF-8 was read as Latin-1.
-  const mayBeMisread = latin1 !== undefined && !isAscii(latin1) && isUtf8(latin1);
-  return isKept && charset === undefined && !mayBeMisread ? utf8 : undefined;
+  const mayBeMisread = !isAscii(bytes) && !/[\u0100-\uFFFF]/.test(text) && isUtf8(Buffer.from(text, "latin1"));
+  return isKept && declaresUtf8 && !mayBeMisread ? bytes : undefined;
 }

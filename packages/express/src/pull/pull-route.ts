@@ -11,6 +11,7 @@ import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PendingRequests } from "../http/pending-requests.ts";
 import { whenClosed } from "../http/when-closed.ts";
+import { checkJsonBody } from "../publish/raw-body.ts";
 import { parsedBody } from "../publish/request-body.ts";
 import { pullNeeds } from "../route-topics.ts";
 import { endWithServer } from "../shutdown/end-with-server.ts";
@@ -185,6 +186,7 @@ class PullRoute {
 }
 
 function ackIdsOf(request: Request): readonly string[] {
+  checkJsonBody(request);
   const ackIds: unknown = Reflect.get(Object(parsedBody(request)), "ackIds");
   if (Array.isArray(ackIds) && ackIds.every((ackId) => typeof ackId === "string")) return ackIds;
   throw new HttpProblem(400, "INVALID_BODY", 'The body must be { "ackIds": ["..."] }.');

@@ -5,7 +5,6 @@ import { defineTopic } from "@pulsewire/protocol/topics";
 import type { RequestHandler } from "express";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
-import { losslessJson } from "../../src/index.ts";
 import { EXPRESS_VERSIONS } from "../serve.ts";
 import { deliver, type Route } from "./deliver.ts";
 
@@ -61,17 +60,5 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
   ])("describes the payload of %s", async (_, [parser, sent, body], route, type) => {
     const request = { headers: { "Content-Type": sent }, body };
     expect(await deliver(broker, framework().use(parser), route, request)).toMatchObject({ status: 202, type });
-  });
-
-  const person = '{"name":"Zoë €"}';
-  it.each([
-    ["windows-1252", Buffer.from(person.replace("€", "\x80"), "latin1")],
-    ["utf-16", Buffer.from(`\uFEFF${person}`, "utf16le").swap16()],
-    ["iso-8859-1", Buffer.from(person)],
-  ])("stores raw JSON that is labelled %s as UTF-8", async (charset, body) => {
-    const request = { headers: { "Content-Type": `${JSON_TYPE}; charset=${charset}` }, body };
-    const stored = { payload: Buffer.from(person), type: `${JSON_TYPE}; charset=utf-8` };
-    expect(await deliver(broker, framework().use(raw), { topic }, request)).toMatchObject(stored);
-    expect(await deliver(broker, framework().use(raw, losslessJson()), {}, request)).toMatchObject(stored);
   });
 });

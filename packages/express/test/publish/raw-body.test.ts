@@ -17,6 +17,7 @@ const UTF16 = Buffer.from('["中中中中"]', "utf16le");
 
 interface Sent {
   readonly bytes?: Buffer;
+  readonly type?: string;
   readonly charset?: string;
   readonly secret?: string;
   readonly transfer?: "gzip" | "chunked";
@@ -26,7 +27,10 @@ type Row = [string, RequestHandler | RequestHandler[], Sent];
 
 describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
   const keeping = (convert: (bytes: Buffer) => unknown): RequestHandler =>
-    framework.json({ verify: (request, _response, bytes) => Object.assign(request, { rawBody: convert(bytes) }) });
+    framework.json({
+      type: "*/*",
+      verify: (request, _response, bytes) => Object.assign(request, { rawBody: convert(bytes) }),
+    });
   const asString = keeping(String);
   const asLatin1 = keeping((bytes) => bytes.toString("latin1"));
   const asUtf16 = keeping((bytes) => bytes.toString("utf16le"));
@@ -37,9 +41,15 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
   };
 
   function send(parser: Row[1], sent: Sent): Promise<Delivery> {
-    const { bytes = Buffer.from(JSON_TEXT), charset = "utf-8", secret = "", transfer } = sent;
+    const {
+      bytes = Buffer.from(JSON_TEXT),
+      type = "application/json",
+      charset = "utf-8",
+      secret = "",
+      transfer,
+    } = sent;
     const headers = {
-      "Content-Type": `application/json; charset=${charset}`,
+      "Content-Type": `${type}; charset=${charset}`,
       "Content-Encoding": transfer === "gzip" ? "gzip" : "identity",
       Mac: createHmac("sha256", secret).update(bytes).digest("hex"),
     };
@@ -55,11 +65,10 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
     ["a compressed string", asString, { transfer: "gzip" }],
     ["a chunked string", asString, { transfer: "chunked" }],
     ["a signed string with U+FFFD", asString, { bytes: Buffer.from('["\uFFFD"]'), secret: "right" }],
-    ["a Latin-1 string", asLatin1, {}],
     ["a Uint8Array", keeping((bytes) => new Uint8Array(bytes)), {}],
     ["a string without a parsed body", withoutParser, {}],
     ["text", asText, {}],
-    ["ISO-8859-1 text", asText, { bytes: LATIN1, charset: "ISO-8859-1" }],
+    ["ASCII text in another charset", asText, { bytes: Buffer.from("[]"), charset: "ISO-8859-1" }],
     ["signed text with a byte order mark", asText, { bytes: WITH_MARK, secret: "right" }],
     ["text that losslessJson() has parsed", [asText, losslessJson()], { secret: "right" }],
   ])("recovers the bytes of %s", async (_, parser, sent) => {
@@ -71,10 +80,11 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
     ["invalid UTF-8", asString, { bytes: LATIN1, secret: "right" }],
     ["invalid UTF-8 of the same length", asString, { bytes: Buffer.from('["\xf0\x9f\x98"]', "latin1") }],
     ["JSON that was written again", keeping((bytes) => JSON.stringify(JSON.parse(String(bytes)))), {}],
+    ["a Latin-1 string", asLatin1, {}],
     ["a chunked Latin-1 string", asLatin1, { transfer: "chunked" }],
-    ["a UTF-16 string", asUtf16, { bytes: UTF16, charset: "utf-16le" }],
+    ["a UTF-16 string", asUtf16, { bytes: UTF16, charset: "utf-16le", type: "text/plain" }],
     ["a dropped byte order mark", asText, { bytes: WITH_MARK, transfer: "chunked" }],
-    ["another charset", asText, { bytes: Buffer.of(0x82), charset: "cp437" }],
+    ["another charset", asText, { bytes: Buffer.of(0x82), charset: "cp437", type: "text/plain" }],
   ])("asks for a Buffer after %s", async (_, parser, sent) => {
     expect(await send(parser, sent)).toMatchObject({ status: 500, answer: expect.stringContaining("keep the Buffer") });
   });
