@@ -25,7 +25,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # The long tier builds an older release.
+          # The tests read the last release from git.
           fetch-depth: 0
       # Provides npm. .ci/run installs the versions in scripts/test-runner/node-versions.mjs and tests on those.
       - uses: actions/setup-node@v4

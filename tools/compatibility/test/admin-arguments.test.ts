@@ -1,4 +1,4 @@
-// Release dbb1539d gave these arguments a meaning, so input checks must accept them.
+// Omitted and empty arguments have a meaning in these calls, so input checks must accept them.
 import { PulsarAdmin } from "@pulsewire/admin";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { afterAll, expect, it } from "vitest";

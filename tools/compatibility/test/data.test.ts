@@ -7,6 +7,11 @@ import { HOUR_MS, type OpenBroker, openBroker, TOPICS, text, topic } from "../sr
 import { type RecordedData, readAdmin, readTopics, waitForRecovery } from "../src/read-data.ts";
 import { readRelease, releaseFile, releases } from "../src/releases.ts";
 
+it("has the recording of every release", () => {
+  const builds = ["eaea6ae", "dbb1539d", "190eeeaf", "a38b37f4", "8a042a96", "6a6260e7", "d66ce8c4"];
+  expect(releases).toEqual(expect.arrayContaining([...builds, "0.1.0", "0.2.0"]));
+});
+
 describe.each(releases)("the data directory of release %s", (release) => {
   const recorded = readRelease<RecordedData>(release, "data.json");
   let dataDir: string;

@@ -1,5 +1,5 @@
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { createOutsideFolder } from "./outside-folder.ts";
 import { npm } from "./package-managers.ts";
@@ -36,6 +36,22 @@ function patch(source: string, diff: string): string {
   return patched;
 }
 
+/** Adapts a guide's commands to the test. The ports differ, since other programs may use the default ports. */
+async function adapter(): Promise<{ adapt(text: string): string; PULSAR_SERVICE_URL: string }> {
+  const [apiPort, brokerPort] = await Promise.all([freePort(), freePort()]);
+  const adapt = (text: string): string =>
+    text
+      .replaceAll("3000", String(apiPort))
+      // Without a terminal, curl adds a progress meter, Node before 23 reports tests as TAP, and a plan is JSON.
+      .replaceAll(/^curl /gmu, "$&--silent ")
+      .replace("node --test", "$& --test-reporter=spec")
+      .replaceAll(/^npx pulsewire (plan|apply)/gmu, "$& --no-json")
+      .replaceAll(/^(.*) # exits with (\d+)$/gmu, "code=0; $1 || code=$$?; test $$code = $2")
+      .replaceAll(/^node /gmu, Reflect.get(process.features, "typescript") ? "$&" : "npx -y tsx ")
+      .replace(/^npx pulsewire broker/mu, `$& --port ${brokerPort} --web-service-port 0`);
+  return { adapt, PULSAR_SERVICE_URL: `pulsar://127.0.0.1:${brokerPort}` };
+}
+
 /** Follows a guide from an empty folder: writes its files, runs its commands and checks their output. */
 export class Guide {
   /** The guide, with the test's ports and repository. */
@@ -49,28 +65,33 @@ export class Guide {
   readonly #root: string;
   readonly #read: (document: string) => string;
 
-  /** @param root an empty folder outside the repository */
+  /** Installs the working tree as the guide says. @param root an empty folder outside the repository */
   static async open(document: string, root: string, settings: Settings): Promise<Guide> {
-    // The ports differ from the guide, since other programs may use the default ports.
-    const [apiPort, brokerPort] = await Promise.all([freePort(), freePort()]);
+    const { adapt, PULSAR_SERVICE_URL } = await adapter();
     const url = snapshotWorkingTree(join(root, "repository"));
     const read = (name: string): string =>
-      readFileSync(join(repository, name), "utf8")
-        .replaceAll("3000", String(apiPort))
-        .replaceAll("git+file:///path/to/pulsewire", url)
-        // Without a terminal, curl adds a progress meter, Node before 23 reports tests as TAP, and a plan is JSON.
-        .replaceAll(/^curl /gmu, "$&--silent ")
-        .replace("node --test", "$& --test-reporter=spec")
-        .replaceAll(/^npx pulsewire (plan|apply)/gmu, "$& --no-json")
-        .replaceAll(/^(.*) # exits with (\d+)$/gmu, "code=0; $1 || code=$$?; test $$code = $2")
-        .replaceAll(/^node /gmu, Reflect.get(process.features, "typescript") ? "$&" : "npx -y tsx ")
-        .replace(/^npx pulsewire broker/mu, `$& --port ${brokerPort} --web-service-port 0`);
-    return new Guide(read, document, root, {
-      ...settings,
-      PULSAR_SERVICE_URL: `pulsar://127.0.0.1:${brokerPort}`,
-      npm_config_allow_git: "root",
-      npm_config_cache: createCache(root),
-    });
+      adapt(readFileSync(join(repository, name), "utf8")).replaceAll("git+file:///path/to/pulsewire", url);
+    const install = { npm_config_allow_git: "root", npm_config_cache: createCache(root) };
+    return new Guide(read, document, root, { ...settings, ...install, PULSAR_SERVICE_URL });
+  }
+
+  /**
+   * Leaves out the guide's installs, which take minutes.
+   *
+   * @param pages the folder that has `document`
+   * @param workspace a package of this repository that depends on everything that the guide installs
+   */
+  static async openInstalled(pages: string, document: string, workspace: string): Promise<Guide> {
+    const { adapt, PULSAR_SERVICE_URL } = await adapter();
+    const read = (name: string): string =>
+      adapt(readFileSync(join(pages, name), "utf8"))
+        .replaceAll(/^(?:mkdir|npx -y git\+file:|npm install).*\n/gmu, "")
+        // npx would download a command that it doesn't find.
+        .replaceAll(/\bnpx (?:-y )?/gu, "");
+    const commands = [workspace, repository].map((folder) => join(folder, "node_modules", ".bin"));
+    const PATH = [...commands, process.env["PATH"]].join(delimiter);
+    const root = createOutsideFolder({ "package.json": '{ "type": "module" }' }, join(workspace, ".pulsewire"));
+    return new Guide(read, document, root, { PATH, PULSAR_SERVICE_URL });
   }
 
   private constructor(read: (document: string) => string, document: string, root: string, settings: Settings) {
@@ -114,7 +135,8 @@ export class Guide {
 
   /** Node does not check types. */
   async checkTypes(): Promise<void> {
-    const flags = "--noEmit --allowImportingTsExtensions --strict --module nodenext --types node --skipLibCheck";
+    const flags =
+      "--ignoreConfig --noEmit --allowImportingTsExtensions --strict --module nodenext --types node --skipLibCheck";
     const files = this.files.filter((file) => file.endsWith(".ts"));
     await shell(`node "${join(modules, "typescript", "bin", "tsc")}" ${flags} ${files.join(" ")}`, this.cwd);
   }

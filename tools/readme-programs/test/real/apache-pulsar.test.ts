@@ -8,7 +8,7 @@ import {
   quickStart,
   type SharedPulsar,
 } from "@pulsewire/apache-pulsar";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { deleteTopics, listTopics } from "../../src/delete-topics.ts";
 import {
   type FoundProgram,
@@ -20,7 +20,9 @@ import {
 import { expectSuccess } from "../../src/run-program.ts";
 
 const isExternal = Boolean(process.env["PULSAR_SERVICE_URL"]);
-const all = findPrograms().filter((program) => !(startsItsOwnBroker(program) || needsAnotherService(program)));
+const all = [...findPrograms(), ...inject("releasedPrograms")].filter(
+  (program) => !(startsItsOwnBroker(program) || needsAnotherService(program)),
+);
 
 await runOn(
   chooseVersion(),

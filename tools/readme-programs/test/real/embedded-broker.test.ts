@@ -1,6 +1,7 @@
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { expect, inject, it } from "vitest";
 import {
+  type FoundProgram,
   findPrograms,
   findTutorialFiles,
   needsAnotherService,
@@ -11,6 +12,7 @@ import { type BrokerUrls, expectSuccess } from "../../src/run-program.ts";
 import { parseSteps } from "../../src/steps.ts";
 
 const programs = findPrograms();
+const withReleased = [...programs, ...inject("releasedPrograms")];
 
 it("finds programs in the READMEs and guides", () => {
   const documents = new Set(programs.map(({ document }) => document));
@@ -19,15 +21,18 @@ it("finds programs in the READMEs and guides", () => {
   }
 });
 
-it.each(programs)("$document, line $line, compiles: $title", ({ name }) => {
+it.each(withReleased)("$document, line $line, compiles: $title", ({ name }) => {
   expect(inject("compileErrors")[name]).toBeUndefined();
 });
 
-const runnable = programs.filter((program) => !(needsPulsar5(program) || needsAnotherService(program)));
-it.each(runnable)("$document, line $line, runs on the embedded broker: $title", async (program) => {
-  await using broker = await EmbeddedBroker.start();
-  await expectSuccess(program, urlsOf(broker));
-});
+const isRunnable = (program: FoundProgram): boolean => !(needsPulsar5(program) || needsAnotherService(program));
+it.each(withReleased.filter(isRunnable))(
+  "$document, line $line, runs on the embedded broker: $title",
+  async (program) => {
+    await using broker = await EmbeddedBroker.start();
+    await expectSuccess(program, urlsOf(broker));
+  },
+);
 
 it("runs the README's examples and then the tutorial on one broker", async () => {
   await using broker = await EmbeddedBroker.start();
@@ -47,7 +52,7 @@ it("runs the README's examples and then the tutorial on one broker", async () =>
 // A reader keeps one broker running, so two pages must not give one topic different schemas or partitions.
 it("runs the examples of all pages on one broker", { tags: "long", timeout: 300_000 }, async () => {
   await using broker = await EmbeddedBroker.start();
-  for (const program of runnable) {
+  for (const program of programs.filter(isRunnable)) {
     if (!startsItsOwnBroker(program)) await expectSuccess(program, urlsOf(broker));
   }
 });

@@ -1,0 +1,22 @@
+/** A change that a program of the last release needs, because users gain from the break. */
+export interface DeliberateBreak {
+  /** The bold title of the upgrade step in CHANGELOG.md, without its asterisks. */
+  readonly step: string;
+  /** The release's page, sample or source file with an `@example`, such as `docs/workers.md`. */
+  readonly file: string;
+  /** Text that the file has exactly once. */
+  readonly before: string;
+  /** The same text after the step. */
+  readonly after: string;
+}
+
+/** The tests apply these, and then compile and run the programs. Empty the list at each release. */
+export const deliberateBreaks: readonly DeliberateBreak[] = [];
+
+/** Returns the text of a file after the upgrade step. Throws unless the changelog has that step. */
+export function applyStep(text: string, { step, file, before, after }: DeliberateBreak, changelog: string): string {
+  if (!changelog.includes(`**${step}**`)) throw new Error(`the changelog has no upgrade step "${step}"`);
+  const parts = text.split(before);
+  if (parts.length !== 2) throw new Error(`${file} has this text ${parts.length - 1} times instead of once: ${before}`);
+  return parts.join(after);
+}

@@ -1,0 +1,60 @@
+// Fragments, tables and commands are not compiled, so their names are looked up in the source.
+import { git } from "./release.ts";
+
+const USER_DOCS = [
+  ...["README.md", "docs", ":(glob)packages/*/README.md", ":(glob)apps/**/README.md"],
+  ...[":!docs/contributing", ":!docs/architecture.md", ":!docs/upgrading*", ":!packages/conformance"],
+];
+const SOURCE = ["packages/*/src/*", "scripts/add", ":!packages/conformance", ":!*/gen/*"];
+
+/** A name must stay of each kind that it had, so an option does not live on as a variable. */
+const KINDS = {
+  option: /(?<=readonly )\w+(?=\??:)/gu,
+  flag: /(?<![\w-])--[a-z][\w-]+/gu,
+  "code, command or value": /(?<=")[\w.-]+(?=")/gu,
+  name: /\w+[A-Z_]\w*/gu,
+};
+
+/** Lines of source code, each after its file's path and a NUL. */
+export type Source = string;
+
+/** Returns the packages' code without comments, at a commit or in the working tree. */
+export function readSource(commit?: string): Source {
+  const tree = commit ?? "--untracked";
+  const lines = git("grep", "-zvE", "-e", "^ *(/?[*]|//)", tree, "--", ...SOURCE).toString();
+  return lines.replaceAll(new RegExp(`^${tree}:`, "gmu"), "");
+}
+
+export function readUserDocs(commit: string): string {
+  return git("grep", "-hI", "", commit, "--", ...USER_DOCS).toString();
+}
+
+/** Returns the words in the code blocks and code spans of a page. */
+function namesShown(markdown: string): ReadonlySet<string> {
+  const code = markdown.match(/```.*?```|`[^`\n]+`/gsu)?.join(" ") ?? "";
+  return new Set([/\w+/gu, /[\w-]+/gu, /[\w.-]+/gu].flatMap((word) => code.match(word) ?? []));
+}
+
+/** Returns the names in the source, by kind. Each public entry point is a kind of its own. */
+function namesByKind(source: Source): ReadonlyMap<string, ReadonlySet<string>> {
+  const code = source.replaceAll(/^.*\0/gmu, "");
+  const names = new Map(Object.entries(KINDS).map(([kind, pattern]) => [kind, new Set(code.match(pattern))]));
+  const entryLines = /^(packages\/\w+\/src\/(?!internal)(?:\w+\/)?(?:index|shared-exports)\.ts)\0(.*)/gmu;
+  for (const [, file, line = ""] of source.matchAll(entryLines)) {
+    const kind = `export of ${file}`;
+    const exported = names.get(kind) ?? new Set();
+    for (const name of line.replace(/^export |\btype |\bfrom .*/gu, "").match(/\w+/gu) ?? []) exported.add(name);
+    names.set(kind, exported);
+  }
+  return names;
+}
+
+/** Returns the names that the docs show and the source has lost, unless the changelog shows them. */
+export function findLostNames(docs: string, before: Source, now: Source, changelog: string): readonly string[] {
+  const [shown, announced, current] = [namesShown(docs), namesShown(changelog), namesByKind(now)];
+  return [...namesByKind(before)].flatMap(([kind, names]) =>
+    [...names]
+      .filter((name) => shown.has(name) && !current.get(kind)?.has(name) && !announced.has(name))
+      .map((name) => `${name} (${kind})`),
+  );
+}
