@@ -3,7 +3,7 @@
 // the last to finish wins.
 // `--esm-only` skips CommonJS (for private packages), `--out` sets the target, and arguments after `--` go to tsc.
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -19,7 +19,6 @@ const { values: flags, positionals: compilerFlags } = parseArgs({
   allowPositionals: true,
 });
 const folder = process.cwd();
-const CODEC = "src/gen/pulsar-api.js";
 
 const building = `dist.${process.pid}`;
 const previous = `${building}.former`;
@@ -36,18 +35,11 @@ for (const format of formats) copyUncompiled(format);
 swap();
 
 function compileModules() {
-  if (existsSync(CODEC)) for (const format of formats) compileCodec(format);
   compile("tsconfig.build.json", "esm");
   if (flags["esm-only"]) return;
   // tsc resolves ${configDir} from the file it is given, so the config for CommonJS is written into the package.
   writeFileSync(commonJsConfig, JSON.stringify({ extends: join(repository, "tsconfig.build.cjs.json") }));
   compile(commonJsConfig, "cjs");
-}
-
-/** Needs its own run, because tsc skips JavaScript that has declarations. */
-function compileCodec(format) {
-  const options = ["--module", format === "esm" ? "es2022" : "commonjs", "--outDir", `${building}/${format}/gen`];
-  runCompiler([CODEC, "--ignoreConfig", "--allowJs", "--noCheck", "--noResolve", "--target", "es2022", ...options]);
 }
 
 /** tsc only checks the types and writes the declarations, which are the same for both formats. */
@@ -80,10 +72,7 @@ function renameUnless(reason, from, to) {
 }
 
 function compile(config, format, ...more) {
-  runCompiler(["-p", config, "--outDir", `${building}/${format}`, ...more, ...compilerFlags]);
-}
-
-function runCompiler(options) {
+  const options = ["-p", config, "--outDir", `${building}/${format}`, ...more, ...compilerFlags];
   // Packages are built side by side, and each further checker would repeat much of the first one's work.
   const { status } = spawnSync(process.execPath, [tsc, "--checkers", "1", ...options], {
     stdio: "inherit",

@@ -1,4 +1,4 @@
-import { zlib } from "../on-demand.cjs";
+import { zlib } from "../on-demand.ts";
 import { type CompressionCodec, corruptPayload, wrongSize } from "./codec.ts";
 
 const CORRUPT_DATA = /^Z_(DATA_ERROR|BUF_ERROR|NEED_DICT)$/;

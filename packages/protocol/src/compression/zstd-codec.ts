@@ -1,5 +1,5 @@
 import { ProtocolError } from "../errors.ts";
-import { zlib } from "../on-demand.cjs";
+import { zlib } from "../on-demand.ts";
 import { type CompressionCodec, corruptPayload, wrongSize } from "./codec.ts";
 import { checkZstdFrames, zstdSizeRange } from "./zstd-frames.ts";
 import type { ZstdModule } from "./zstd-wasm.ts";

@@ -1,7 +1,7 @@
 import type { KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
 import { normalizePem } from "../internal/pem.ts";
-import { crypto } from "../on-demand.cjs";
+import { crypto } from "../on-demand.ts";
 import { unwrapByEcies, wrapByEcies } from "./ecies.ts";
 
 /** All Pulsar clients use OAEP with SHA-1 and MGF1-SHA-1. */

@@ -1,6 +1,6 @@
 import type { createPublicKey, KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
-import { crypto } from "../on-demand.cjs";
+import { crypto } from "../on-demand.ts";
 
 const MAC_KEY_BYTES = 16;
 /** HMAC-SHA1. */

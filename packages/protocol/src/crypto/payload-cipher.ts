@@ -1,6 +1,6 @@
 import type { KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
-import { crypto } from "../on-demand.cjs";
+import { crypto } from "../on-demand.ts";
 
 /** Size of generated data keys (AES-256). */
 export const DATA_KEY_BYTES = 32;

@@ -37,7 +37,7 @@ async function expectOnPage(url: string, change: (page: Page) => Promise<unknown
   page.on("pageerror", (error) => errors.push(error));
   await page.goto(url);
   await change(page);
-  await expect.poll(() => page.innerText("body"), polling).toContain(text);
+  await expect.poll(() => page.textContent("body"), polling).toContain(text);
   expect(errors).toEqual([]);
 }
 

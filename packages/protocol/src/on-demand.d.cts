@@ -1,2 +1,0 @@
-export function crypto(): typeof import("node:crypto");
-export function zlib(): typeof import("node:zlib");
