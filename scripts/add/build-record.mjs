@@ -50,7 +50,7 @@ export function describeInstall(previous, build) {
   // Two commits of one version have no known order.
   const change =
     order < 0 ? `Upgraded to ${current} from ${nameOf(previous)}.` : `${current} replaces ${nameOf(previous)}.`;
-  return `${change}\nBefore you deploy, read docs/upgrading.md in Pulsewire's repository.`;
+  return `${change}\nBefore you deploy, read the upgrade steps in CHANGELOG.md in Pulsewire's repository.`;
 }
 
 /** @param {Build} build */

@@ -6,13 +6,6 @@ import { nestPackages } from "./nest-versions.ts";
 import { npm, pnpm } from "./package-managers.ts";
 import { publishedPackages, repository } from "./repository.ts";
 
-declare module "vitest" {
-  interface ProvidedContext {
-    /** Directory outside the workspace where the tarballs are installed. */
-    readonly outside: string;
-  }
-}
-
 /** The oldest supported version. */
 const nest = [...nestPackages("11.2.0"), "@nestjs/platform-fastify@11.2.6", "@nestjs/terminus@11.1.1"];
 /** Type packages that our declarations need and users install themselves. */

@@ -2,6 +2,13 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { inject } from "vitest";
 
+declare module "vitest" {
+  interface ProvidedContext {
+    /** Directory outside the workspace where the tarballs are installed. */
+    readonly outside: string;
+  }
+}
+
 /** File contents by relative path. */
 export type ProgramFiles = Readonly<Record<string, string>>;
 

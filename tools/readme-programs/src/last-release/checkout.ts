@@ -2,9 +2,10 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { LAST_RELEASE } from "@pulsewire/conformance/last-release";
 import { type FoundProgram, repository } from "../find-programs.ts";
 import { applyStep, deliberateBreaks } from "./deliberate-breaks.ts";
-import { git, laterChanges, RELEASE } from "./release.ts";
+import { git, laterChanges } from "./release.ts";
 
 /** Has the release's files, after the upgrade steps. */
 export const releaseFolder: string = join(repository, ".pulsewire", "last-release");
@@ -13,7 +14,7 @@ export function checkOutRelease(): void {
   rmSync(releaseFolder, { recursive: true, force: true });
   mkdirSync(releaseFolder, { recursive: true });
   const paths = ["README.md", "docs", "packages", "apps", "tools/readme-programs", "tsconfig.base.json", ":!*/test/*"];
-  execFileSync("tar", ["-x"], { cwd: releaseFolder, input: git("archive", RELEASE.commit, ...paths) });
+  execFileSync("tar", ["-x"], { cwd: releaseFolder, input: git("archive", LAST_RELEASE.commit, ...paths) });
   for (const each of deliberateBreaks) {
     const file = join(releaseFolder, each.file);
     writeFileSync(file, applyStep(readFileSync(file, "utf8"), each, laterChanges()));
@@ -32,7 +33,7 @@ export async function findReleasedPrograms(current: readonly FoundProgram[]): Pr
     .filter((program) => !covered.has(keyOf(program)))
     .map((program) => ({
       ...program,
-      document: `${RELEASE.version}:${program.document}`,
+      document: `${LAST_RELEASE.version}:${program.document}`,
       name: `released-${program.name}`,
     }));
 }

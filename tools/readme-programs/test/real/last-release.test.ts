@@ -6,10 +6,11 @@ import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
 import { Guide } from "@pulsewire/package-check/guide";
 import { freePort, ShellCommand, shell } from "@pulsewire/package-check/shell";
 import { followEvents } from "@pulsewire/websocket/events";
+import { LAST_RELEASE } from "@pulsewire/conformance/last-release";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { packageFolder } from "../../src/find-programs.ts";
 import { releaseFolder } from "../../src/last-release/checkout.ts";
-import { RELEASE, skipped } from "../../src/last-release/release.ts";
+import { skipped } from "../../src/last-release/release.ts";
 import { buildSamples } from "../../src/last-release/samples.ts";
 
 type Page = Awaited<ReturnType<Awaited<ReturnType<typeof openBrowser>>["newPage"]>>;
@@ -41,7 +42,7 @@ async function expectOnPage(url: string, change: (page: Page) => Promise<unknown
   expect(errors).toEqual([]);
 }
 
-describe.skipIf(skipped !== "")(`the guides of ${RELEASE.version}${skipped}`, () => {
+describe.skipIf(skipped !== "")(`the guides of ${LAST_RELEASE.version}${skipped}`, () => {
   const open = (document: string): Promise<Guide> => Guide.openInstalled(releaseFolder, document, packageFolder);
 
   it("runs the tutorial, and then its shop on a locked-down cluster", async () => {
@@ -100,7 +101,7 @@ describe.skipIf(skipped !== "")(`the guides of ${RELEASE.version}${skipped}`, ()
   });
 });
 
-describe.skipIf(skipped !== "")(`the samples of ${RELEASE.version}${skipped}`, () => {
+describe.skipIf(skipped !== "")(`the samples of ${LAST_RELEASE.version}${skipped}`, () => {
   let apps: string;
 
   beforeAll(async () => {
