@@ -1,4 +1,4 @@
-import { COMPRESSION_TYPES, CompressionRegistry, type CompressionType } from "@pulsewire/protocol";
+import { COMPRESSION_TYPES, type CompressionType, compressionRegistry } from "@pulsewire/protocol";
 import { type Measurement, measure } from "./measure.ts";
 import { type CompressionPeer, compressionPeers } from "./peers/compression.ts";
 import { asFromSocket, records } from "./socket-bytes.ts";
@@ -10,11 +10,10 @@ const TOTAL_BYTES = 1_024_000;
 
 /** Compares compression libraries on JSON records, checking that each can decompress our output. */
 export async function benchCodecs(): Promise<string> {
-  const registry = new CompressionRegistry();
   const peers = compressionPeers();
   const tables: string[] = [];
   for (const type of COMPRESSION_TYPES.filter((each) => each !== "NONE")) {
-    const codec = await registry.load(type);
+    const codec = await compressionRegistry.load(type);
     const own: CompressionPeer = {
       name: "@pulsewire/protocol",
       compress: (input) => codec.compress(input),

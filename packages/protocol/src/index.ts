@@ -40,8 +40,7 @@ export type { FrameDecoderOptions, FrameView } from "./frame/frame-decoder.ts";
 export { DEFAULT_MAX_MESSAGE_SIZE_BYTES, FRAME_OVERHEAD_BYTES } from "./frame/limits.ts";
 export { readPayloadPart, verifyChecksum } from "./frame/payload-part.ts";
 export type { PayloadPart } from "./frame/payload-part.ts";
-export type { Crc32cFunction } from "./checksum/crc32c-wasm.ts";
-export { crc32c, setCrc32c } from "./checksum/crc32c.ts";
+export { crc32c } from "./checksum/crc32c.ts";
 
 // Commands
 export type { Command, CommandBodies, CommandType } from "./command/command.ts";
@@ -72,8 +71,6 @@ export type { Entry } from "./entry/decode-entry.ts";
 export { encodeMessageFrame } from "./entry/message-frame.ts";
 export { encodeSendFrame } from "./entry/send-frame.ts";
 export { decodeBrokerEntryMetadata, encodeBrokerEntryMetadata } from "./metadata/broker-entry-metadata.ts";
-export { decodeMarkerPayload, encodeMarkerPayload } from "./metadata/marker-payload.ts";
-export type { MarkerPayloads } from "./metadata/marker-payload.ts";
 export { decodeMessageMetadata } from "./metadata/message-metadata-decoder.ts";
 export { encodeMessageMetadata, sizeofMessageMetadata } from "./metadata/message-metadata-encoder.ts";
 export { BatchReader } from "./batch/batch-reader.ts";
@@ -90,7 +87,7 @@ export type {
   ChunkPart,
   DiscardedChunks,
 } from "./chunk/chunked-message-assembler.ts";
-export { isMarker, isTransactionMarker, MarkerType } from "./markers/marker-type.ts";
+export { isMarker, MarkerType } from "./markers/marker-type.ts";
 
 // Payloads: compression and encryption
 export {
@@ -100,15 +97,15 @@ export {
 } from "./compression/codec.ts";
 export type { CompressionCodec, CompressionType } from "./compression/codec.ts";
 export { decompressedSizeBound, decompressPayload, isFramedPayload } from "./compression/payload.ts";
-export { CompressionRegistry, compressionRegistry, isBuiltInCodec } from "./compression/registry.ts";
+export { compressionRegistry } from "./compression/registry.ts";
+export type { CompressionRegistry } from "./compression/registry.ts";
+export { isBuiltInCodec } from "./compression/built-in.ts";
+export { DATA_KEY_BYTES, ENCRYPTION_IV_BYTES, ENCRYPTION_TAG_BYTES } from "./crypto/sizes.ts";
 export { readEncryptionPrivateKey, readEncryptionPublicKey, unwrapDataKey, wrapDataKey } from "./crypto/data-key.ts";
 export {
   createDataKey,
   createEncryptionIv,
-  DATA_KEY_BYTES,
   decryptPayload,
-  ENCRYPTION_IV_BYTES,
-  ENCRYPTION_TAG_BYTES,
   encryptPayload,
 } from "./crypto/payload-cipher.ts";
 
@@ -131,7 +128,6 @@ export { schemaInfoFromWire, schemaInfoToWire } from "./schema-info/wire-schema.
 export type {
   AuthData,
   BrokerEntryMetadata,
-  ClusterMessageId,
   CommandAck,
   CommandAckResponse,
   CommandActiveConsumerChange,
@@ -209,13 +205,8 @@ export type {
   KeyLongValue,
   KeySharedMeta,
   KeyValue,
-  MarkersMessageIdData,
   MessageIdData,
   MessageMetadata,
-  ReplicatedSubscriptionsSnapshot,
-  ReplicatedSubscriptionsSnapshotRequest,
-  ReplicatedSubscriptionsSnapshotResponse,
-  ReplicatedSubscriptionsUpdate,
   ScalableAssignedSegment,
   ScalableConsumerAssignment,
   ScalableTopicDAG,

@@ -5,7 +5,6 @@ import { type Crc32cFunction, createCrc32cWasm } from "./crc32c-wasm.ts";
 const WASM_MIN_BYTES = 192;
 
 let long: Crc32cFunction | undefined;
-let custom: Crc32cFunction | undefined;
 
 /**
  * Returns the unsigned CRC-32C (Castagnoli) of `buf[start, end)`, as used in Pulsar frames.
@@ -15,16 +14,7 @@ let custom: Crc32cFunction | undefined;
  * @param previous checksum of the preceding bytes; default 0
  */
 export function crc32c(buf: Uint8Array, start = 0, end: number = buf.length, previous = 0): number {
-  if (custom !== undefined) return custom(buf, start, end, previous);
   if (end - start < WASM_MIN_BYTES) return crc32cByTables(buf, start, end, previous);
   long ??= createCrc32cWasm() ?? crc32cByTables;
   return long(buf, start, end, previous);
-}
-
-/**
- * Replaces the CRC-32C implementation process-wide, e.g. with a native one. Pass `undefined` to restore the default.
- * Like {@link crc32c}, it must be incremental and return an unsigned number.
- */
-export function setCrc32c(implementation: Crc32cFunction | undefined): void {
-  custom = implementation;
 }

@@ -1,4 +1,5 @@
 import { ProtocolError } from "../errors.ts";
+import { builtIn } from "./built-in.ts";
 import type { CompressionCodec, CompressionType } from "./codec.ts";
 import { decompressLz4Block } from "./lz4-block-decoder.ts";
 import { compressLz4Block } from "./lz4-block-encoder.ts";
@@ -26,28 +27,17 @@ const snappyCodec: CompressionCodec = {
   decompress: (input, size) => decompressInWasm("snappy", input, size) ?? decompressSnappy(input, size),
 };
 
-const builtIn = new WeakSet([noneCodec, lz4Codec, zlibCodec, snappyCodec]);
-
-async function loadBuiltInZstd(): Promise<CompressionCodec> {
-  const codec = await loadZstdCodec();
-  builtIn.add(codec);
-  return codec;
-}
-
-/** Whether a codec is one of this package's, which a worker thread can also load. */
-export function isBuiltInCodec(codec: CompressionCodec): boolean {
-  return builtIn.has(codec);
-}
-
 /** Holds the compression codecs. ZSTD loads lazily; the others are available immediately. Any can be replaced. */
 export class CompressionRegistry {
   readonly #ready = new Map<CompressionType, CompressionCodec>([
-    ["NONE", noneCodec],
-    ["LZ4", lz4Codec],
-    ["ZLIB", zlibCodec],
-    ["SNAPPY", snappyCodec],
+    ["NONE", builtIn(noneCodec)],
+    ["LZ4", builtIn(lz4Codec)],
+    ["ZLIB", builtIn(zlibCodec)],
+    ["SNAPPY", builtIn(snappyCodec)],
   ]);
-  readonly #loaders = new Map<CompressionType, () => Promise<CompressionCodec>>([["ZSTD", loadBuiltInZstd]]);
+  readonly #loaders = new Map<CompressionType, () => Promise<CompressionCodec>>([
+    ["ZSTD", () => loadZstdCodec().then(builtIn)],
+  ]);
   readonly #loading = new Map<CompressionType, Promise<CompressionCodec>>();
 
   /** Returns a codec if it is loaded. ZSTD requires {@link CompressionRegistry.load} first. */

@@ -1,13 +1,7 @@
 import type { KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
 import { crypto } from "../on-demand.ts";
-
-/** Size of generated data keys (AES-256). */
-export const DATA_KEY_BYTES = 32;
-/** Size of the initialisation vector, `encryption_param` in the metadata. */
-export const ENCRYPTION_IV_BYTES = 12;
-/** Size of the authentication tag that follows the ciphertext. */
-export const ENCRYPTION_TAG_BYTES = 16;
+import { DATA_KEY_BYTES, ENCRYPTION_IV_BYTES, ENCRYPTION_TAG_BYTES } from "./sizes.ts";
 
 const KEY_SIZES = new Map([
   [16, "aes-128-gcm"],

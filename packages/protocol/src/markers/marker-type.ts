@@ -22,9 +22,3 @@ export type MarkerType = (typeof MarkerType)[keyof typeof MarkerType];
 export function isMarker(metadata: { readonly markerType?: number | undefined }): boolean {
   return metadata.markerType !== undefined;
 }
-
-/** Returns whether an entry is a transaction commit or abort marker. */
-export function isTransactionMarker(metadata: { readonly markerType?: number | undefined }): boolean {
-  const { markerType } = metadata;
-  return markerType !== undefined && markerType >= MarkerType.TXN_COMMITTING && markerType <= MarkerType.TXN_ABORT;
-}

@@ -1,7 +1,7 @@
 // @module-tag quick
 import fc from "fast-check";
-import { afterEach, describe, expect, it } from "vitest";
-import { crc32c, setCrc32c } from "../../src/checksum/crc32c.ts";
+import { describe, expect, it } from "vitest";
+import { crc32c } from "../../src/checksum/crc32c.ts";
 import { crc32cByTables } from "../../src/checksum/crc32c-table.ts";
 import { createCrc32cWasm } from "../../src/checksum/crc32c-wasm.ts";
 import { fuzzBudget } from "../fuzz-budget.ts";
@@ -92,17 +92,5 @@ describe("the WebAssembly module", () => {
     } finally {
       Object.defineProperty(globalThis, "WebAssembly", kept);
     }
-  });
-});
-
-describe("setCrc32c", () => {
-  afterEach(() => setCrc32c(undefined));
-
-  it("replaces and restores the built-in implementation", () => {
-    const bytes = Buffer.from("123456789");
-    setCrc32c((buf, start, end, previous) => buf.length + start + end + previous);
-    expect(crc32c(bytes, 1, 5, 7)).toBe(9 + 1 + 5 + 7);
-    setCrc32c(undefined);
-    expect(crc32c(bytes)).toBe(0xe3069283);
   });
 });
