@@ -6,11 +6,14 @@ import { isStrict } from "@pulsewire/apache-pulsar";
 import { LAST_RELEASE } from "@pulsewire/conformance/last-release";
 import { repository } from "../find-programs.ts";
 
-const hasCommit = spawnSync("git", ["cat-file", "-e", `${LAST_RELEASE.commit}^{commit}`], { cwd: repository }).status === 0;
+const hasCommit =
+  spawnSync("git", ["cat-file", "-e", `${LAST_RELEASE.commit}^{commit}`], { cwd: repository }).status === 0;
 
 /** A title suffix that says why the tests of the release are skipped, or an empty string if they run. */
 export const skipped: string =
-  hasCommit || isStrict() ? "" : ` (skipped: this clone lacks commit ${LAST_RELEASE.commit}; run git fetch --unshallow)`;
+  hasCommit || isStrict()
+    ? ""
+    : ` (skipped: this clone lacks commit ${LAST_RELEASE.commit}; run git fetch --unshallow)`;
 
 export function git(...args: readonly string[]): Buffer {
   return execFileSync("git", args, { cwd: repository, maxBuffer: Number.POSITIVE_INFINITY });

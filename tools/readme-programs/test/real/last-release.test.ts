@@ -2,11 +2,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { EmbeddedBroker } from "@pulsewire/broker";
+import { LAST_RELEASE } from "@pulsewire/conformance/last-release";
 import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
 import { Guide } from "@pulsewire/package-check/guide";
 import { freePort, ShellCommand, shell } from "@pulsewire/package-check/shell";
 import { followEvents } from "@pulsewire/websocket/events";
-import { LAST_RELEASE } from "@pulsewire/conformance/last-release";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { packageFolder } from "../../src/find-programs.ts";
 import { releaseFolder } from "../../src/last-release/checkout.ts";
