@@ -1,4 +1,5 @@
 import type { PulsarClient } from "@pulsewire/client";
+import { PACKAGE_VERSION } from "@pulsewire/client/internal";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Availability } from "../src/broker/availability.ts";
 
@@ -11,6 +12,7 @@ const SILENT_ISSUER = new Error("the issuer has not responded");
 function attach(givenConnectTimeoutMs?: number) {
   const never = (): Promise<never> => new Promise(() => {});
   const internals = {
+    version: PACKAGE_VERSION,
     connections: 0,
     silentIssuer: undefined as Error | undefined,
     shutdown: { closing: new AbortController().signal },

@@ -1,4 +1,4 @@
-import { OptionReader as ClientOptionReader } from "@pulsewire/client/internal";
+import { OptionReader as ClientOptionReader, internalsOf } from "@pulsewire/client/internal";
 import { isRecord, isString, MAX_TIMER_MS, type OptionProblem } from "@pulsewire/protocol/internal";
 import { unknownTransportOption } from "./migration/options.ts";
 import { DEFAULT_NAMESPACE } from "./wire/topic-of-pattern.ts";
@@ -15,8 +15,9 @@ export class OptionReader extends ClientOptionReader {
     return this.integer(name, { default: fallback, min, max: MAX_TIMER_MS });
   }
 
+  /** @throws NotSupportedError for a client of another version */
   client(): void {
-    this.required("client", {}, isRecord, "client options or a PulsarClient");
+    internalsOf(this.required("client", {}, isRecord, "client options or a PulsarClient"));
   }
 
   namespace(): string {

@@ -8,7 +8,7 @@ import { createProxy, createServer, listen } from "./support.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
 
-it("sends a stream to one partition, as callers of older releases require", async (test) => {
+it("sends a stream to one partition, which keeps its replies in order", async (test) => {
   const [topic, replyTopic] = [pulsar.topic(), pulsar.topic()];
   await using admin = new PulsarAdmin({ serviceUrl: pulsar.webServiceUrl });
   await admin.topics.createPartitionedTopic(replyTopic, 3);

@@ -105,7 +105,7 @@ it("tells a stream's service when the client closes", async (test) => {
   expect(await answer()).toEqual({ "pw-request": id });
 });
 
-it("waits for the broker to confirm the acknowledgement of an older caller's request", async (test) => {
+it("waits for the broker to confirm the acknowledgement of a request without pw-accepts-status", async (test) => {
   const [client, topic, handle] = [connect(test), pulsar.topic(), vi.fn()];
   await listen(createServer(test, { client, atMostOnce: true, concurrency: 1 }, topic, (value) => handle(value)));
   pulsar.faults.incoming("ACK", { topic }).refuse("NotAllowedError");

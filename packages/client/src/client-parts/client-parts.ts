@@ -23,6 +23,7 @@ import { silentIssuerOf } from "../security/auth/issuer-waits.ts";
 import { PeriodicCheck } from "../session/periodic-check.ts";
 import { createReconnectLimiter } from "../session/reconnect-limiter.ts";
 import { Transactions } from "../transaction/transactions.ts";
+import { PACKAGE_VERSION } from "../util/client-version.ts";
 import { Limiter } from "../util/limiter.ts";
 import { WorkersShutdown } from "../worker/workers-shutdown.ts";
 import type { ClientEvents } from "./events.ts";
@@ -37,6 +38,7 @@ export interface ClientEnvironment {
 
 /** Creates and connects the parts behind a `PulsarClient`. */
 export class ClientParts implements ClientInternals {
+  readonly version: string = PACKAGE_VERSION;
   readonly clusters: ClusterSwitch;
   readonly context: ConsumerContext;
   readonly emitter: TypedEmitter<ClientEvents>;

@@ -1,5 +1,5 @@
 // Options and message fields that Pulsewire's own code adds to the public ones when it sends. Symbols keep them out of the
-// public types, and survive a spread. Never change a registered key: another copy or release of a package may set it.
+// public types, and survive a spread. The keys are registered, because another copy of a package may set them.
 import type { DefinitionParts } from "@pulsewire/protocol/internal";
 import type { MemoryAccount } from "../util/memory-budget.ts";
 

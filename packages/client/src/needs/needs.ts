@@ -103,7 +103,7 @@ export function withSubscription(
   return { ...need, subscriptions: [isScalable(topic) ? { name, type } : { name, initialPosition }] };
 }
 
-/** Moves the namespaces into the first topic's entry, for the functions that were released as returning only topics. */
+/** Moves the namespaces into the first topic's entry, so that the list also fits `declareTopics()`. */
 export function asTopicList(needs: readonly Need[]): TopicDeclaration[] {
   const namespaces = needs.flatMap((need) => (isTopicNeed(need) ? [] : [need]));
   const topics = needs.filter(isTopicNeed);

@@ -88,7 +88,7 @@ export class ReadinessRegister {
       const isClosed = code === "ALREADY_CLOSED" || !this.#entries.has(check);
       // A caller's attempts take so long that repeating them would keep its process alive during an outage.
       problem = { topic, code, text: `${topic}: ${explainFault(error)}`, isRepeated: isHttp && !isClosed };
-      // A limit of producers may outlast the old instance. Released Express programs still roll out at that limit.
+      // A limit of producers may outlast the old instance. An Express instance is ready anyway, and logs it.
       const isHarmless = HARMLESS.includes(code) && !refusal?.message.includes("max producers");
       if (isHarmless || (isHttp && code === "PRODUCER_BUSY")) pass();
       const what = `${this.#entries.has(check) ? "the instance is not ready: " : ""}cannot use ${name}`;

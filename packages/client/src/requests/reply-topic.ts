@@ -4,7 +4,7 @@ import type { PulsarClient } from "../client.ts";
 import { PulsarError } from "../errors.ts";
 import { hasCode } from "../util/has-code.ts";
 
-/** Not `replies`: older releases use that for a non-durable subscription, which must not have a durable one's name. */
+/** Reply topics store this name, and `pulsewire apply` creates the subscription. */
 export const DEFAULT_REPLY_SUBSCRIPTION = "caller";
 
 /** Where a caller receives its replies. */

@@ -69,7 +69,7 @@ it.each([
   const stored = { ...cursorAt(1, 3), last: MessageId.of({ ledgerId: 1, entryId: 4 }) };
   const getCursors = vi.fn().mockResolvedValue([{ ...emptied, queuedMessages: 0 }]);
   getCursors.mockResolvedValueOnce([{ ...(isEarly ? emptied : stored), queuedMessages: 1 }]);
-  const reader = { on() {}, state: "ready", getCursors };
+  const reader = { on() {}, state: "ready", partitionOf() {}, getCursors };
   const watch = new GapWatch(reader as unknown as CursorReader<unknown>, async () => emptied);
   onTestFinished(() => watch.close());
   watch.onLost = vi.fn();

@@ -8,7 +8,7 @@ import { TestBroker } from "../test-kit.ts";
 import { LayoutConnection } from "./layout-connection.ts";
 import { FIRST, SCALABLE } from "./layouts.ts";
 
-// Release dbb1539d accepted the name, so such a subscription may have a backlog.
+// Such a subscription may already exist, with a backlog.
 it("opens a stream subscription with a slash in its name, and warns", async () => {
   const open = vi.spyOn(SegmentSet.prototype, "open").mockResolvedValue();
   onTestFinished(() => open.mockRestore());

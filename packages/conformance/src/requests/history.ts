@@ -3,7 +3,7 @@ import type { CallPlan, Disruption } from "./scenario.ts";
 /** A caller or an instance of the service. All times are monotonic. */
 export interface Process {
   readonly name: string;
-  /** Whether it runs the older release. */
+  /** Whether it runs the last release. Only shown in a report. */
   readonly isOld: boolean;
   stoppedAtMs?: number;
   crashedAtMs?: number;

@@ -1,3 +1,4 @@
+import { internalsOf } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import { RefusedError } from "../upgrade/refusal.ts";
 import type { Credentials } from "./credentials.ts";
@@ -36,6 +37,8 @@ const LINGER_MS = 10_000;
 
 /** Wraps a single client that the application owns and closes. */
 export function singleClientPool(client: GatewayClient): ClientPool {
+  // Refuses a client of another version before any session needs it.
+  internalsOf(client);
   const lease = { client, release: () => {} };
   return { lease: () => Promise.resolve(lease), close: () => Promise.resolve() };
 }

@@ -47,7 +47,7 @@ export class AtMostOnce {
   readonly #goneAtMs: Map<string, number> = new Map();
   readonly #keepsOrder: boolean;
   /** The reply topics of the callers that cannot be asked, and the ids of their requests. */
-  readonly #olderCallers: Set<string> = new Set();
+  readonly #unconfirmingCallers: Set<string> = new Set();
   readonly #started: Set<string> = new Set();
   #replyOutageAtMs = Number.NEGATIVE_INFINITY;
 
@@ -161,7 +161,7 @@ export class AtMostOnce {
 
   /** Resolves with undefined if the handler may run. */
   async #acknowledge({ attempt }: Delivery, replyTopic: string, id: string): Promise<Outcome | undefined> {
-    if (remember(this.#olderCallers, replyTopic)) this.#services.reports.onCallerCannotConfirm(replyTopic);
+    if (remember(this.#unconfirmingCallers, replyTopic)) this.#services.reports.onCallerCannotConfirm(replyTopic);
     if (attempt.isLost) return ABANDONED;
     const isConfirmed = await attempt.ack().then(
       () => true,

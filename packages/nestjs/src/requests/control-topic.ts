@@ -30,7 +30,7 @@ const RETRY_AFTER_MS = 10_000;
 /** Pulsar reports some policies as temporary errors, such as disabled non-persistent topics. Requests cannot wait for those. */
 const REFUSAL_CHECK_MS = 2000;
 
-/** Reads the `controlTopic` option. Callers of older releases only publish to non-persistent control topics. */
+/** Reads the `controlTopic` option. Callers ignore a persistent one, in which a service could make them store messages. */
 export function readControlTopic(read: OptionReader, subscription: string): string {
   const isValid = (value: unknown): value is string =>
     isString(value) &&

@@ -1,5 +1,5 @@
-// FROZEN: infers whether an abandoned Observable is an idle feed, for handlers with neither `concurrency` nor
-// `cancelWhenAbandoned`. Released programs depend on these rules. Add none: those two options say what a handler needs.
+// Infers whether an abandoned Observable is an idle feed, for handlers with neither `concurrency` nor
+// `cancelWhenAbandoned`. Add no rule: those two options say what a handler needs.
 import { type Slots, STATUS_INTERVAL_MS } from "@pulsewire/client/internal";
 
 /** An Observable whose caller seems to have gone. */

@@ -25,10 +25,7 @@ export interface PulsarFixture {
 
   /**
    * Waits until every message on a topic, including pending retries, is handled or dead-lettered. Meanwhile it skips
-   * the retry delays. Rejects with the remaining backlog after 10 seconds, or if the topic has no subscriptions.
-   *
-   * Without options, it first waits up to 1.2 seconds in real time. That ends for this broker once a wait has needed
-   * longer, or all waits together have taken 2.5 seconds. Set `skipDelays` if a test depends on either timing.
+   * long retry delays. Rejects with the remaining backlog after 10 seconds, or if the topic has no subscriptions.
    *
    * @param subscription defaults to all of the topic's subscriptions
    */
@@ -73,7 +70,8 @@ export function usePulsar(hooks: TestHooks, options: BrokerOptions = {}): Pulsar
     emit: async (pattern, data) => lastValueFrom(pulsar().caller.emit<PulsarReceipt>(pattern, data)),
     send: async <T>(pattern: unknown, data: unknown) =>
       lastValueFrom<T, undefined>(pulsar().caller.send<T>(pattern, data), { defaultValue: undefined }),
-    waitUntilHandled: async (...args) => pulsar().waitUntilHandled(...args),
+    waitUntilHandled: async (pattern, ...rest) =>
+      pulsar().broker.waitUntilHandled(pulsar().caller.topicOf(pattern), ...rest),
     deadLetters: async (pattern, subscription) =>
       pulsar().broker.deadLetters(pulsar().caller.topicOf(pattern), subscription),
   };

@@ -2,7 +2,7 @@ import { Controller, Inject, Injectable, Module } from "@nestjs/common";
 import { Ctx, Payload } from "@nestjs/microservices";
 import { Test } from "@nestjs/testing";
 import type { Producer } from "@pulsewire/client";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import {
   getProducerToken,
   getPulsarClientToken,
@@ -113,46 +113,17 @@ it.for(["nack", "retryTopic", "inline", "pattern"] as const)(
   },
 );
 
-describe("the start of a wait", () => {
-  const fresh = usePulsar({ beforeEach, afterEach });
-
-  async function start(mode: "nack" | "retryTopic" | "inline", minDelayMs = 1000) {
-    const handler = vi.fn<() => Promise<void>>().mockRejectedValue(new Error("the bank is offline"));
-    const server = new PulsarServer({ client: fresh.client, subscription: "billing", retry: { mode, minDelayMs } });
-    server.addHandler("orders", handler, true);
-    await listen(server);
-    return { handler, [Symbol.asyncDispose]: () => server.close() };
-  }
-
-  it.for(["nack", "retryTopic", "inline"] as const)("outlasts a short outage: %s", async (mode) => {
-    await using service = await start(mode);
-    await fresh.emit("orders", 7);
-    setTimeout(() => service.handler.mockResolvedValue(), 700);
-    await fresh.waitUntilHandled("orders");
-    expect(await fresh.deadLetters("orders", "billing")).toEqual([]);
-  });
-
-  it("passes in real time only a few times for messages that fail once", {
-    timeout: 20_000,
-  }, async () => {
-    await using service = await start("inline", 400);
-    service.handler.mockResolvedValue();
-    for (let order = 0; order < 60; order++) {
-      service.handler.mockRejectedValueOnce(new Error("the bank is offline"));
-      await fresh.emit("orders", order);
-      await fresh.waitUntilHandled("orders");
-    }
-    expect(service.handler).toHaveBeenCalledTimes(120);
-  });
-
-  it("passes in real time only once for messages that keep failing", { timeout: 20_000 }, async () => {
-    await using _ = await start("inline");
-    for (let order = 0; order < 20; order++) {
-      await fresh.emit("orders", order);
-      await fresh.waitUntilHandled("orders");
-    }
-    expect(await fresh.deadLetters("orders", "billing")).toHaveLength(20);
-  });
+it.for(["nack", "retryTopic", "inline"] as const)("lets the delays pass with skipDelays: false: %s", async (mode) => {
+  const topic = `outage-${mode}`;
+  const handler = vi.fn<() => Promise<void>>().mockRejectedValue(new Error("the bank is offline"));
+  const server = new PulsarServer({ client: pulsar.client, subscription: "billing", retry: { mode } });
+  await using _ = { [Symbol.asyncDispose]: () => server.close() };
+  server.addHandler(topic, handler, true);
+  await listen(server);
+  await pulsar.emit(topic, 7);
+  setTimeout(() => handler.mockResolvedValue(), 700);
+  await pulsar.waitUntilHandled(topic, "billing", { skipDelays: false });
+  expect(await pulsar.deadLetters(topic, "billing")).toEqual([]);
 });
 
 it("rejects waitUntilHandled without a subscription and leaks no module producers", async () => {

@@ -5,7 +5,7 @@ type Options = Readonly<Record<string, unknown>>;
 
 /**
  * Returns the options of a call, which JavaScript callers may have got wrong. Accepts `timeout` for `timeoutMs`, and a
- * bare duration, signal or transaction. Drops anything else with a warning, because released programs may pass it.
+ * bare duration, signal or transaction. Drops anything else with a warning.
  *
  * @param call names the call in the warning, e.g. `receive()`
  * @param names the options that the call has

@@ -1,9 +1,8 @@
 /** The code, with `|` at the cursor, and a name that the editor must offer there. If it does not, the reason follows. */
 type Completion = readonly [code: string, name: string, knownGap?: string];
 
-const UNTYPED = "As in Nest, this call takes any pattern and any value. Its parameters were released as `unknown`.";
-const NO_BATCH =
-  "The editor completes from the first signature. With a batch in it, released handlers in generic wrappers lose their types.";
+const UNTYPED =
+  "As in Nest, this call takes any pattern and any value. `publishTo()` and `requestFrom()` are the typed calls.";
 
 /** Every place where a user writes a value, and the nested options of the overloaded calls. */
 export const completions: readonly Completion[] = [
@@ -63,13 +62,9 @@ export const completions: readonly Completion[] = [
   [`client.subscribe({ topic: readings, subscription, subscriptionType: "|" })`, "Key_Shared"],
   ["client.createWorker({ topic: readings, | })", "batch"],
   ["client.createWorker({ topic: readings, subscription, retry: { | } })", "maxAttempts"],
-  ["client.createWorker({ topic: readings, subscription, batch: { | } })", "maxMessages", NO_BATCH],
-  [
-    "client.createWorker({ topic: readings, subscription, batch: { | }, handler: (all) => all })",
-    "maxMessages",
-    NO_BATCH,
-  ],
-  ["client.createWorker({ topic: readings, subscription, batch: { maxMessages: 9, | } })", "maxWaitMs", NO_BATCH],
+  ["client.createWorker({ topic: readings, subscription, batch: { | } })", "maxMessages"],
+  ["client.createWorker({ topic: readings, subscription, batch: { | }, handler: (all) => all })", "maxMessages"],
+  ["client.createWorker({ topic: readings, subscription, batch: { maxMessages: 9, | } })", "maxWaitMs"],
   ["client.createWorker({ topic: readings, handler: (reading) => reading.| })", "celsius"],
   [
     "client.createWorker({ topic: readings, batch: { maxMessages: 9 }, handler: (all) => all.| })",

@@ -122,7 +122,7 @@ interface KnownFlaw {
   readonly reason: string;
 }
 
-const UNTYPED = "Nest's `emit()` accepts any value, and released programs rely on that.";
+const UNTYPED = "Nest's `emit()` accepts any value. `publishTo()` is the typed call.";
 
 /** The mistakes that get no good error, by name. Every other one must get a good error from both compilers. */
 export const knownFlaws: Readonly<Record<string, KnownFlaw>> = {
@@ -160,8 +160,7 @@ export const knownFlaws: Readonly<Record<string, KnownFlaw>> = {
   "a worker without a subscription": {
     "5.9": "too long",
     "7": "too long",
-    reason:
-      "The options are an intersection, which the compiler prints in full. Interfaces would break released programs.",
+    reason: "The options are an intersection, which the compiler prints in full.",
   },
   "an unknown start of a stream": {
     "5.9": "no error",

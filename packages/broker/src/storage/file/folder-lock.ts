@@ -17,7 +17,7 @@ const ATTEMPTS = 3;
  * Locks a directory. Takes over a dead process's lock, even if its pid has been reused.
  *
  * The lock file has the owner's pid and start time. Only Linux reports start times, so elsewhere a third line names a
- * port that the owner holds, and that the system frees when the owner dies. Earlier releases there read only the pid.
+ * port that the owner holds, and that the system frees when the owner dies.
  *
  * @throws BrokerError STORAGE_IN_USE with the owner's pid
  */

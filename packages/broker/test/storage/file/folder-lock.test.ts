@@ -113,7 +113,7 @@ describe("data directory lock without /proc, as on Windows and macOS", () => {
     const [source, folder] = [createFolder(), createFolder()];
     const owner = await lockFolder(source);
     const text = fs.readFileSync(`${source}/lock`, "latin1");
-    expect(Number.parseInt(text, 10), "the pid that earlier releases read").toBe(process.pid);
+    expect(Number.parseInt(text, 10)).toBe(process.pid);
     fs.writeFileSync(`${folder}/lock`, text.replace(/^\d+/, String(pid)));
     await expect(lockFolder(folder)).rejects.toThrow(`in use by process ${pid}`);
     owner.release();

@@ -3,7 +3,7 @@ import { takerOf } from "../receiving/message-taker.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
 
-/** Warns of the options that others make useless. Released programs set them, so they cannot be errors. */
+/** Warns of the options that others make useless. */
 export function warnOfIgnoredOptions<T>(options: ResolvedConsumerOptions<T>, logger: Logger): void {
   // A server's caller chose these options, so the operator cannot fix them.
   if (options.memoryAccount !== undefined) return;

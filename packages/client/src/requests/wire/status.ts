@@ -1,5 +1,5 @@
-// A service reports on a run of its handler with status messages on the reply topic. They have no `pw-id`, so that an
-// older caller or service on that topic takes them for neither a reply nor a cancellation.
+// A service reports on a run of its handler with status messages on the reply topic. They have no `pw-id`, so that a
+// caller in another language on that topic does not take them for replies.
 import type { ProducerMessage } from "../../producer-message.ts";
 import { PROPERTIES } from "./properties.ts";
 

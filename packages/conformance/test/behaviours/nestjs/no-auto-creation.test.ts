@@ -70,8 +70,6 @@ onOwnBroker("Nest on a broker that deletes idle topics", { config }, (behaviour)
     await proxy.close();
     await untilIdleTopicsAreDeleted();
     expect(await firstValueFrom(proxy.send(topic, 3))).toBe(9);
-    // Callers of older releases subscribe like this, so a rollback works.
-    await context.connect().subscribe({ topic: replyTopic, subscription: "replies", subscriptionMode: "NonDurable" });
   });
 
   behaviour("lets the broker delete a named reply topic that it creates automatically", async (context) => {

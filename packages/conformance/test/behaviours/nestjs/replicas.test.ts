@@ -136,13 +136,13 @@ onEachBroker("Replicas that share a reply topic", (behaviour) => {
   });
 
   behaviour(
-    "work beside a caller of an older release, and clear the backlog after it",
+    "work beside an exclusive consumer of the subscription, and clear the backlog after it",
     async (context) => {
       const { replyTopic, startReplica, squares, durable } = await startShop(context);
-      const old = await context.connect().subscribe({ topic: replyTopic, subscription: "caller" });
+      const exclusive = await context.connect().subscribe({ topic: replyTopic, subscription: "caller" });
       const replica = startReplica();
       await squares(replica, 0);
-      await old.close();
+      await exclusive.close();
       expect((await durable())?.msgBacklog).toBeGreaterThan(0);
       await expect.poll(async () => (await durable())?.msgBacklog, WAIT).toBe(0);
     },
@@ -151,10 +151,10 @@ onEachBroker("Replicas that share a reply topic", (behaviour) => {
   );
 
   behaviour(
-    "keep trying to clear the backlog while a caller of an older release stays",
+    "keep trying to clear the backlog while an exclusive consumer of the subscription stays",
     async (context) => {
       const { replyTopic, startReplica, squares, durable } = await startShop(context);
-      const old = await context.connect().subscribe({ topic: replyTopic, subscription: "caller" });
+      const exclusive = await context.connect().subscribe({ topic: replyTopic, subscription: "caller" });
       const proxy = await context.startProxy();
       const joins = new Set<number | bigint>();
       let refusals = 0;
@@ -167,7 +167,7 @@ onEachBroker("Replicas that share a reply topic", (behaviour) => {
       await squares(startReplica(context.connect({ serviceUrl: proxy.serviceUrl })), 0);
       // Each attempt asks twice, so the second attempt has failed by then.
       await expect.poll(() => refusals, WAIT).toBeGreaterThanOrEqual(4);
-      await old.close();
+      await exclusive.close();
       expect((await durable())?.msgBacklog).toBeGreaterThan(0);
       await expect.poll(async () => (await durable())?.msgBacklog, WAIT).toBe(0);
     },

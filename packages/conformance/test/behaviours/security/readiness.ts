@@ -82,7 +82,7 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
     await expect
       .poll(() => client.checkReadiness(), WAIT)
       .toEqual({ isReady: false, problems: [problem, ...lacking], clusterError: undefined });
-    expect(await client.checkHealth()).toMatchObject({
+    expect(await client.checkHealth({ countRefusals: true })).toMatchObject({
       isHealthy: false,
       attachments: [{ isHealthy: true }, { isHealthy: false, state: "ready", problem }],
     });
@@ -92,6 +92,6 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
     await admin.topics.grantPermission(deadLetterTopic, "billing", ["produce", "consume"]);
     await expect.poll(values, WAIT).toEqual(["bad", "next"]);
     await expect.poll(() => problemsOf(client), WAIT).toEqual([]);
-    expect((await client.checkHealth()).isHealthy).toBe(true);
+    expect((await client.checkHealth({ countRefusals: true })).isHealthy).toBe(true);
   });
 }

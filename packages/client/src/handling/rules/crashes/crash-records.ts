@@ -42,10 +42,6 @@ export function parseCrashRecord(text: string): CrashRecord | undefined {
   }
 }
 
-export function isNeeded({ marks, writtenAt }: CrashRecord, now: number): boolean {
-  return marks.length > 0 && now - writtenAt <= MAX_AGE_MS;
-}
-
 /** Holds the current record of each process. Applying records out of order or twice gives the same result. */
 export class CrashRecords {
   readonly #byProcess: Map<string, { version: number; writtenAt: number; marks: Set<Mark> }> = new Map();

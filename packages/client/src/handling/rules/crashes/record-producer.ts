@@ -25,8 +25,8 @@ interface RecordProducerOptions {
 }
 
 /**
- * Publishes crash records. It encrypts them only if the broker requires that, because earlier releases read only
- * unencrypted ones.
+ * Publishes crash records. It encrypts them only if the broker requires that, so that a handler without keys can
+ * read them.
  */
 export class RecordProducer {
   readonly #options: RecordProducerOptions;

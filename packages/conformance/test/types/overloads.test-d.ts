@@ -1,4 +1,4 @@
-// Programs that compile with release 8a042a96, and that signatures with better errors could easily break.
+// Valid programs that signatures with better errors could easily break.
 import { applyDecorators } from "@nestjs/common";
 import {
   type BatchOptions,
@@ -121,7 +121,6 @@ it("accepts mocks, wrappers and overrides", () => {
 });
 
 it("keeps the parameter and return types", () => {
-  expectTypeOf<Parameters<PulsarClient["createWorker"]>[0]>().toExtend<BatchWorkerOptions<unknown>>();
   expectTypeOf<Parameters<PulsarClient["subscribe"]>[1]>().toEqualTypeOf<CallOptions | undefined>();
   expectTypeOf<Parameters<PulsarClient["createProducer"] | typeof PulsarEvent>["length"]>().toEqualTypeOf<1 | 2>();
   expectTypeOf<ReturnType<typeof client.subscribe<string>>>().toEqualTypeOf<Promise<Consumer<string> & Seekable>>();

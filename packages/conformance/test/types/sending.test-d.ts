@@ -1,4 +1,4 @@
-// Programs that compile with release 0.1.0, and that the signatures for the editor could easily break.
+// Valid programs that the signatures for the editor could easily break.
 import type { ClientProxy } from "@nestjs/microservices";
 import {
   type BulkProducer,
@@ -38,7 +38,7 @@ const subscription = "billing";
 const created = await client.createProducer({ topic });
 const producer = some<BulkProducer<Order>>();
 
-it("infers a message's own schema as before", async () => {
+it("infers a message's own schema", async () => {
   await producer.send({ schema: Schema.json(), value: { other: 1 } });
   await producer.send({ schema: Schema.string, value: some() });
   await producer.send({ schema: some<Schema<{ is: "a" }>>(), value: { is: "a" } });
@@ -235,12 +235,7 @@ it("types a function inside a generic wrapper", async () => {
   });
 });
 
-it("types a handler beside untyped settings", async () => {
-  const batch = { maxMessages: 10 };
-  await client.createWorker({ ...JSON.parse(""), topic: name, subscription, batch, handler: (all) => all.length });
-});
-
-it("still refuses what was refused", async () => {
+it("refuses wrong values and signatures", async () => {
   const batch = { maxMessages: 1 };
   // @ts-expect-error another type needs its own schema
   await producer.send<string>({ value: "a" });

@@ -1,0 +1,57 @@
+import { Module } from "@nestjs/common";
+import { NestFactory } from "@nestjs/core";
+import { useEmbeddedBroker } from "@pulsewire/broker/testing";
+import { DeadLetterError, PulsarClient } from "@pulsewire/client";
+import { createCaller } from "@pulsewire/client/requests";
+import { createPulsar } from "@pulsewire/express";
+import { PulsarHealthIndicator, PulsarModule } from "@pulsewire/nestjs";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+
+const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
+const logger = { debug() {}, info() {}, warn() {}, error() {} };
+
+interface Service {
+  readonly client: PulsarClient;
+  readonly health: PulsarHealthIndicator;
+}
+
+function checkExpressRoutes({ client }: Service): void {
+  const routes = createPulsar({ client });
+  onTestFinished(() => routes.close());
+  routes.readiness({ checkRoutes: true });
+}
+
+it.each<[string, (service: Service) => unknown, object?]>([
+  ["nothing else", () => {}],
+  ["checkReadiness()", ({ client }) => client.checkReadiness()],
+  ["createCaller()", ({ client }) => createCaller({ client }).close()],
+  ["Express's checkRoutes", checkExpressRoutes],
+  ["isReady()", ({ health }) => health.isReady()],
+  ["a proxy's checkRoutes", () => {}, { proxy: { checkRoutes: ["orders"] } }],
+  ["the module's server", () => {}, { server: { subscription: "s" } }],
+])("counts a refused dead letter only with countRefusals, in a service that uses %s", async (_, use, options) => {
+  const [topic, subscription] = [pulsar.topic(), "billing"];
+  const refused = { topic: `${topic}-${subscription}-DLQ`, times: Number.POSITIVE_INFINITY };
+  pulsar.faults.incoming("PRODUCER", refused).refuse("AuthorizationError");
+  const client = new PulsarClient({ serviceUrl: pulsar.serviceUrl, logger });
+  onTestFinished(() => client.close());
+  @Module({ imports: [PulsarModule.forRoot({ client, ...options })] })
+  class AppModule {}
+  const app = await NestFactory.createApplicationContext(AppModule, { logger: false });
+  onTestFinished(() => app.close());
+  const health = app.get(PulsarHealthIndicator);
+  await use({ client, health });
+
+  const handler = () => Promise.reject(new DeadLetterError("a bad order"));
+  const worker = await client.createWorker({ topic, subscription, ordering: "key", handler });
+  onTestFinished(() => worker.close({ timeoutMs: 1 }).catch(() => {}));
+  await (await client.createProducer({ topic })).send({ key: "ada", value: Buffer.from("1") });
+
+  const counted = async (countRefusals?: boolean) => [
+    !(await client.checkHealth({ countRefusals })).isHealthy,
+    JSON.stringify(await health.isHealthy("pulsar", { countRefusals })).includes("is stuck on a dead letter"),
+  ];
+  await expect.poll(() => counted(true), { timeout: 20_000, interval: 10 }).toEqual([true, true]);
+  expect(await counted()).toEqual([false, false]);
+  expect(await counted(false)).toEqual([false, false]);
+});
