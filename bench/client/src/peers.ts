@@ -103,8 +103,7 @@ export const PEER_NAMES: readonly string[] = Object.keys(recipes);
 export function baselinePeer(checkout: string): Peer {
   const entries = ["client/dist/esm/index.js", "protocol/dist/esm/definitions/index.js"];
   const urls = entries.map((entry) => pathToFileURL(join(checkout, "packages", entry)).href);
-  // The definitions of 0.1.0 have no `hashingScheme`.
-  return toPeer("baseline", [...node("pulsewire"), ...urls], ({ hashingScheme }) => hashingScheme === undefined);
+  return toPeer("baseline", [...node("pulsewire"), ...urls]);
 }
 
 /** Returns this checkout's client on another Node executable. */

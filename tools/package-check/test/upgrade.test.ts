@@ -61,7 +61,7 @@ it.each([
 
   await run(`${addOlder} client websocket express --replace-pulsar-client --dev cli broker --package-manager ${name}`);
   expect(await versions()).toBe(`${RELEASE.version}\nPulsewire-v${RELEASE.version}\n`);
-  const olderFiles = readdirSync(vendor).filter((file) => file.startsWith("pulsewire-client-"));
+  const olderFiles = readdirSync(vendor).filter((file) => file.startsWith("client-"));
   expect(olderFiles).toHaveLength(1);
 
   // Until the next release, both builds have one version.
