@@ -19,9 +19,7 @@ import { CommandError } from "../lib/command-error.mjs";
  */
 export function readManifest(folder, initial = {}) {
   const file = join(folder, "package.json");
-  const bytes = existsSync(file) ? readFileSync(file) : Buffer.from(`${JSON.stringify(initial, undefined, 2)}\n`);
-  if (!isUtf8(bytes) || bytes.includes(0)) throw new CommandError(`${file} is not UTF-8; save it as UTF-8`);
-  const text = bytes.toString();
+  const text = readText(file, `${JSON.stringify(initial, undefined, 2)}\n`);
   const data = parse(file, text.replace(/^\uFEFF/, ""));
   const indent = /^[ \t]+(?=")/m.exec(text)?.[0] ?? "  ";
   const newline = text.includes("\r\n") ? "\r\n" : "\n";
@@ -29,6 +27,14 @@ export function readManifest(folder, initial = {}) {
   const end = text.slice(text.trimEnd().length);
   const print = () => `${start}${JSON.stringify(data, undefined, indent).replaceAll("\n", newline)}${end}`;
   return { folder, file, data, print };
+}
+
+/** Reads a file that `add` may write again, with its byte order mark. npm, pnpm and Yarn read only UTF-8. */
+export function readText(file, ifMissing = "") {
+  if (!existsSync(file)) return ifMissing;
+  const bytes = readFileSync(file);
+  if (!isUtf8(bytes) || bytes.includes(0)) throw new CommandError(`${file} is not UTF-8 text; save it as UTF-8`);
+  return bytes.toString();
 }
 
 /** A package that is needed in several sections goes in the first of them. */

@@ -4,8 +4,9 @@
 import { join } from "node:path";
 import { CommandError } from "../lib/command-error.mjs";
 import { officialClient } from "./dependencies.mjs";
+import { readText } from "./manifest.mjs";
 import { pnpmMajor } from "./package-manager.mjs";
-import { readIfExists, vendorPath } from "./project.mjs";
+import { vendorPath } from "./project.mjs";
 
 /**
  * @import { Tarball } from "../build/tarballs.mjs"
@@ -25,7 +26,7 @@ const yamlOverrides = /^(["']?)overrides\1:.*(\r?\n([ \t#].*)?)*/m;
  */
 export function checkOverrides({ root: { data, file, folder } }, dependencies) {
   const yamlFile = join(folder, "pnpm-workspace.yaml");
-  const yaml = overridesIn(readIfExists(yamlFile)).replace(ownSpec, () => reference);
+  const yaml = overridesIn(readText(yamlFile)).replace(ownSpec, () => reference);
   const json = JSON.stringify(tablesOf(data)).replace(ownSpec, () => reference);
   for (const { key } of dependencies) {
     // "$name" refers to the project's own dependency, and an object overrides only the package's dependencies.
@@ -49,7 +50,7 @@ export async function updateOverride({ root: { data, file, folder }, packageMana
       if (typeof value === "string") table[key] = value.replace(ownSpec, spec);
   }
   const yamlFile = join(folder, "pnpm-workspace.yaml");
-  const original = readIfExists(yamlFile);
+  const original = readText(yamlFile);
   let yaml = original.replace(ownSpec, spec);
 
   const withEntry = (table, value) => {

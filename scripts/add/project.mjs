@@ -112,7 +112,7 @@ function detectPackageManager({ folder, data }) {
   throw new CommandError(`the project uses ${names}; choose npm, pnpm or yarn with --package-manager`);
 }
 
-/** @param {string} file */
+/** Only for finding names and versions, which are ASCII. Other packages' files must not stop `add`. @param {string} file */
 export function readIfExists(file) {
   return existsSync(file) ? readFileSync(file, "utf8") : "";
 }

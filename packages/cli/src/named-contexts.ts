@@ -10,10 +10,10 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
+import { decodeText, reasonOf } from "@pulsewire/protocol/internal";
 import { stringify as formatProperties } from "dot-properties";
 import { readClientConf, type Values } from "./client-conf.ts";
 import { CommandError, codeOf, EXIT } from "./errors.ts";
-import { decodeTextFile } from "./text-file.ts";
 
 const NAME = /^[a-z\d][\w.-]{0,63}$/i;
 const EXTENSION = ".conf";
@@ -39,7 +39,7 @@ export class NamedContexts {
 
   /** Returns the name that {@link select} stored. */
   selected(): string | undefined {
-    return this.#read(SELECTION, (path) => decodeTextFile(readFileSync(path)).trim());
+    return this.#read(SELECTION, (path) => decodeText(readFileSync(path), "it").trim());
   }
 
   select(name: string | undefined): void {
@@ -93,7 +93,7 @@ export class NamedContexts {
     try {
       return read(this.#path(name));
     } catch (error) {
-      throw new CommandError(`cannot read ${this.#path(name)}: ${codeOf(error)}`, EXIT.usage);
+      throw new CommandError(`cannot read ${this.#path(name)}: ${codeOf(error) ?? reasonOf(error)}`, EXIT.usage);
     }
   }
 }

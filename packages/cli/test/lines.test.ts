@@ -33,3 +33,9 @@ it.each([
   expect(lines).toEqual(expected);
   expect(warn).toHaveBeenCalledTimes(warnings);
 });
+
+it("refuses UTF-16 that ends inside a character", async () => {
+  const lines = linesOf([Buffer.from("\ufeffone\n😀", "utf16le").subarray(0, -2)], expect.unreachable);
+  expect(String((await lines.next()).value)).toBe("one");
+  await expect(lines.next()).rejects.toThrow("the input is not UTF-8 text");
+});

@@ -11,7 +11,7 @@ const CLI = fileURLToPath(new URL("../bin/pulsewire.mjs", import.meta.url));
 export const EXPORT = 'export default { api: { topic: "orders", actions: ["produce"] } };';
 
 /** Writes the files to a temporary folder, and returns its path. */
-export function createProject(files: Readonly<Record<string, string>>): string {
+export function createProject(files: Readonly<Record<string, string | Buffer>>): string {
   const folder = mkdtempSync(join(tmpdir(), "Zoë's (project) "));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const [name, text] of Object.entries(files)) {

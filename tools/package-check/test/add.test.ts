@@ -168,13 +168,13 @@ it("does not take a parent folder's packages as proof of the install", async () 
   expect(result).toEqual({ code: 1, output: expect.stringContaining("npm did not install the packages") });
 });
 
-it("refuses a package.json that is not UTF-8, instead of replacing its characters", async () => {
-  const project = create({});
+it.each(["package.json", "pnpm-workspace.yaml"])("refuses a %s that is not UTF-8, and leaves it", async (name) => {
+  const project = create({ "package.json": "{}" });
   const original = Buffer.from('{ "description": "café" }', "latin1");
-  writeFileSync(join(project, "package.json"), original);
+  writeFileSync(join(project, name), original);
   const result = await new ShellCommand(`${add} protocol`, project, settingsFor()).result;
-  expect(result).toEqual({ code: 1, output: expect.stringContaining("is not UTF-8") });
-  expect(readFileSync(join(project, "package.json"))).toEqual(original);
+  expect(result).toEqual({ code: 1, output: expect.stringContaining(`${name} is not UTF-8`) });
+  expect(readFileSync(join(project, name))).toEqual(original);
 });
 
 it.each(["npm", "pnpm", "yarn"])("replaces pulsar-client with %s, also after an upgrade", async (name) => {

@@ -1,5 +1,5 @@
 import { parseDefinitionJson } from "@pulsewire/protocol";
-import { decodeConfigText } from "@pulsewire/protocol/internal";
+import { decodeText } from "@pulsewire/protocol/internal";
 import type { JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
 import type { HttpRequest } from "./http-exchange.ts";
@@ -25,7 +25,7 @@ export class AdminRequest {
 
   /** @throws ServerFailure 400 if the body is neither empty nor JSON */
   get body(): JsonInput {
-    this.#body ??= new JsonInput(parseBody(decodeConfigText(this.http.body)));
+    this.#body ??= new JsonInput(parseBody(this.http.body));
     return this.#body;
   }
 
@@ -60,10 +60,10 @@ export class AdminRequest {
   }
 }
 
-function parseBody(text: string): JsonValue | undefined {
-  if (text.trim() === "") return undefined;
+function parseBody(body: Uint8Array): JsonValue | undefined {
   try {
-    return parseDefinitionJson(text) as JsonValue;
+    const text = decodeText(body, "it");
+    return text.trim() === "" ? undefined : (parseDefinitionJson(text) as JsonValue);
   } catch (error) {
     const problem = error instanceof RangeError ? "exceeds a limit" : "is not JSON";
     throw httpError(400, `The body ${problem}: ${(error as Error).message}`);

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { type Logger, parseIntegerFlag, parseJson, UsageError } from "@pulsewire/protocol/internal";
+import { type Logger, parseIntegerFlag, parseJson, pemText, reasonOf, UsageError } from "@pulsewire/protocol/internal";
 import type { TokenAuthenticationOptions } from "../auth/authentication-options.ts";
 import { DEFAULT_BROKER_CONFIG } from "../options/broker-config.ts";
 import type { BrokerOptions, BrokerTlsOptions } from "../options/broker-options.ts";
@@ -63,9 +63,9 @@ function tlsOptions(flags: FlagValues): BrokerTlsOptions | undefined {
   if (!asksForTls) return undefined;
   if (cert === undefined || key === undefined) throw new UsageError("TLS needs both --tls-cert and --tls-key");
   return {
-    cert: readKey("--tls-cert", cert),
-    key: readKey("--tls-key", key),
-    ca: ca === undefined ? undefined : readKey("--tls-ca", ca),
+    cert: readPem("--tls-cert", cert),
+    key: readPem("--tls-key", key),
+    ca: ca === undefined ? undefined : readPem("--tls-ca", ca),
     requireClientCertificate: flags["tls-require-client-certificate"] === true,
     port: port(flags, "tls-port", DEFAULT_PORTS.tlsPort),
     webServicePort: port(flags, "tls-web-service-port", DEFAULT_PORTS.tlsWebServicePort),
@@ -78,13 +78,17 @@ function tokenOptions(flags: FlagValues): TokenAuthenticationOptions | undefined
   const base64 = /^data:;base64,(.+)$/s.exec(secret ?? "")?.[1];
   return {
     secretKey: base64 ?? (secret === undefined ? undefined : readKey("--token-secret", secret)),
-    publicKey: publicKey === undefined ? undefined : pemOrDer(readKey("--token-public-key", publicKey)),
+    publicKey: publicKey === undefined ? undefined : readKey("--token-public-key", publicKey),
   };
 }
 
-function pemOrDer(content: Buffer): Buffer | string {
-  const text = content.toString();
-  return text.includes("-----BEGIN") ? text : content;
+function readPem(flag: string, source: string): string {
+  const bytes = readKey(flag, source);
+  try {
+    return pemText(bytes, source.startsWith("data:") ? flag : `${flag} ${source}`);
+  } catch (cause) {
+    throw new UsageError(reasonOf(cause), { cause });
+  }
 }
 
 /** Reads a key or certificate from a path, a `file:` or base64 `data:` URL, or `env:NAME`. */

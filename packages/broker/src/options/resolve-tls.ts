@@ -1,5 +1,5 @@
 import { createSecureContext, type SecureContextOptions } from "node:tls";
-import { normalizePem, type Resolved } from "@pulsewire/protocol/internal";
+import { pemText, type Resolved, reasonOf } from "@pulsewire/protocol/internal";
 import type { BrokerTlsOptions, Pem } from "./broker-options.ts";
 import type { OptionReader } from "./option-reader.ts";
 
@@ -14,13 +14,14 @@ export function readTls(tls: OptionReader | undefined): ResolvedTlsOptions | und
   const readPort = (name: string): number => tls.integer(name, { default: 0, min: 0, max: 65_535 });
   const readPem = (name: string): string => {
     if (!tls.has(name)) tls.report(name, "is required");
-    return asText(tls.value(name, "", isPem, "a PEM string or Uint8Array"));
+    const pem = tls.value(name, "", isPem, "a PEM string or Uint8Array");
+    return pem === "" ? "" : asText(tls, name, pem);
   };
   const ca = tls.value("ca", undefined, isPemList, "a PEM string or Uint8Array, or an array of them");
   const resolved: ResolvedTlsOptions = {
     cert: readPem("cert"),
     key: readPem("key"),
-    ca: ca === undefined ? undefined : (isPem(ca) ? [ca] : ca).map(asText),
+    ca: ca === undefined ? undefined : (isPem(ca) ? [ca] : ca).map((pem) => asText(tls, "ca", pem)),
     requireClientCertificate: tls.boolean("requireClientCertificate", false),
     port: readPort("port"),
     webServicePort: readPort("webServicePort"),
@@ -49,8 +50,13 @@ export function loadProblem(options: SecureContextOptions): string | undefined {
   }
 }
 
-function asText(pem: Pem): string {
-  return normalizePem(pem) ?? Buffer.from(pem).toString();
+function asText(tls: OptionReader, name: string, pem: Pem): string {
+  try {
+    return pemText(pem, "the value");
+  } catch (error) {
+    tls.report(name, `must be the contents of a PEM file, not its path (${reasonOf(error)})`);
+    return "";
+  }
 }
 
 /** Checks only for a non-empty string or byte array. */

@@ -42,12 +42,12 @@ it.each([
 });
 
 it("reads certificates and keys from files", () => {
-  const cert = write("cert.pem", "CERT");
-  const key = write("key.pem", "KEY");
+  const cert = write("cert.pem", "-----BEGIN CERTIFICATE-----\n");
+  const key = write("key.pem", "-----BEGIN PRIVATE KEY-----\n");
   const { tls } = optionsOf("--tls-cert", cert, "--tls-key", key, "--tls-require-client-certificate");
   expect(tls).toMatchObject({ port: 6651, webServicePort: 8443, requireClientCertificate: true });
-  expect(String(tls?.cert)).toBe("CERT");
-  expect(String(tls?.key)).toBe("KEY");
+  expect(String(tls?.cert)).toContain("CERTIFICATE");
+  expect(String(tls?.key)).toContain("PRIVATE KEY");
 });
 
 it("reads the token secret from a file or data URL, and enables authorization for --superuser", () => {
@@ -58,11 +58,10 @@ it("reads the token secret from a file or data URL, and enables authorization fo
   expect(options.authorization).toEqual({ superUserRoles: ["a", "b"] });
 });
 
-it("reads a public key as text in PEM form and as bytes in DER form", () => {
-  const pem = write("public.pem", "-----BEGIN PUBLIC KEY-----\n");
-  const der = write("public.der", Buffer.from([0x30, 0x82]));
-  expect(optionsOf("--token-public-key", pem).authentication?.token?.publicKey).toBeTypeOf("string");
-  expect(optionsOf("--token-public-key", `file://${der}`).authentication?.token?.publicKey).toBeInstanceOf(Buffer);
+it("reads a public key as bytes, which may be DER", () => {
+  const der = Buffer.from([0x30, 0x82]);
+  const options = optionsOf("--token-public-key", `file://${write("public.der", der)}`);
+  expect(options.authentication?.token?.publicKey).toEqual(der);
 });
 
 it("parses --set values by type", () => {
@@ -116,12 +115,13 @@ it("reads proxy roles", () => {
 });
 
 it("reads keys from data URLs, encoded file URLs and the environment", () => {
-  vi.stubEnv("BROKER_TEST_CA", "CA");
+  const block = (label: string): string => `-----BEGIN ${label}-----\n`;
+  vi.stubEnv("BROKER_TEST_CA", block("CA"));
   onTestFinished(() => void vi.unstubAllEnvs());
-  const key = pathToFileURL(write("my key.pem", "KEY")).href;
-  const cert = `data:application/x-pem-file;base64,${btoa("CERT")}`;
+  const key = pathToFileURL(write("my key.pem", block("KEY"))).href;
+  const cert = `data:application/x-pem-file;base64,${btoa(block("CERT"))}`;
   const { tls } = optionsOf("--tls-cert", cert, "--tls-key", key, "--tls-ca", "env:BROKER_TEST_CA");
-  expect([tls?.cert, tls?.key, tls?.ca].map(String)).toEqual(["CERT", "KEY", "CA"]);
+  expect([tls?.cert, tls?.key, tls?.ca].map(String)).toEqual(["CERT", "KEY", "CA"].map(block));
 });
 
 it.each(["hunter2", `a/${"b".repeat(41)}=`, "env:hunter2"])("does not print %s, which may be the secret", (secret) => {

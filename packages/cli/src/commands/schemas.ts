@@ -1,5 +1,5 @@
 import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
-import { isScalable, parseAvroSchema, reasonOf } from "@pulsewire/protocol/internal";
+import { decodeText, isScalable, parseAvroSchema, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import type { DiscardFlags } from "../discard.ts";
 import { CommandError, codeOf, EXIT } from "../errors.ts";
@@ -11,9 +11,9 @@ import { requireUsableSchema } from "../messages/schema-check.ts";
 import { schemasOfFile } from "../messages/schema-file.ts";
 import { schemaToJson } from "../messages/schema-json.ts";
 import { oncePerCause } from "../messages/warnings.ts";
+import { readInput } from "../read-input.ts";
 import { unless } from "../requests.ts";
 import { aligned, counted } from "../terminal/text.ts";
-import { decodeTextFile, readInput } from "../text-file.ts";
 import { inspectTopic } from "../topic-stats.ts";
 
 export async function list(context: Context, topic: string): Promise<void> {
@@ -121,7 +121,10 @@ async function readSchemas(
     throw new Error(`--type must be avro, json or a primitive type such as string or int64, got "${given}"`);
   }
   if (file === undefined && process.stdin.isTTY) throw new Error("pass a file with the definition");
-  const text = decodeTextFile(await readInput(file ?? "-", signal));
+  const text = decodeText(
+    await readInput(file ?? "-", signal),
+    file === undefined || file === "-" ? "the input" : file,
+  );
   // Apache Pulsar would report a mistake in a definition as an internal error.
   if (isDefined) {
     parseAvroSchema(text);

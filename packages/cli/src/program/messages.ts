@@ -13,9 +13,9 @@ export function addMessageCommands(program: Command): void {
       "produce invoices --file invoice.pdf",
     ],
     notes: `
-Input is UTF-8, or UTF-16 with a byte order mark. Lines end with LF or CRLF, or
-with CR in text without any LF. Blank lines are skipped. The command says so
-when it creates the topic.
+Input is UTF-8, or UTF-16 with a byte order mark. For other bytes, use --file or
+valueBase64. Lines end with LF or CRLF, or with CR in text without any LF. Blank
+lines are skipped. The command says so when it creates the topic.
 
 It stops at the first bad line, and reports its number and how many messages
 were stored. Only the lines before it are stored. If instead the broker rejects

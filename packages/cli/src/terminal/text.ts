@@ -1,13 +1,12 @@
 import { formatJson } from "@pulsewire/protocol/internal";
+import stringWidth from "fast-string-width";
 import { escapeControls } from "./escape.ts";
 
 export type Row = Readonly<Record<string, unknown>>;
 
-const WIDE = /[\p{sc=Han}\p{sc=Hangul}\p{Emoji_Presentation}\u3000-\u30ff\uff01-\uff60]/gu;
-
 /** Returns the columns that a text takes on a terminal, once it is escaped. */
 export function widthOf(text: string): number {
-  return escapeControls(text).replace(WIDE, "  ").length;
+  return stringWidth(escapeControls(text));
 }
 
 /** Breaks a text into lines of at most this width. */

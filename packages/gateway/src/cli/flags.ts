@@ -1,6 +1,13 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { normalizePem, type ParsedFlags, parseIntegerFlag, reasonOf, UsageError } from "@pulsewire/protocol/internal";
+import {
+  looksLikePem,
+  type ParsedFlags,
+  parseIntegerFlag,
+  pemText,
+  reasonOf,
+  UsageError,
+} from "@pulsewire/protocol/internal";
 
 const FLAGS = {
   "service-url": { type: "string" },
@@ -50,11 +57,19 @@ export function integerFlag(flags: FlagValues, name: TextFlag, min: number, max:
 export function pemFlag(flags: FlagValues, name: TextFlag): string | undefined {
   const value = flags[name];
   if (value === undefined) return undefined;
-  const inline = normalizePem(value);
-  if (inline !== undefined) return inline;
+  const [content, subject] = looksLikePem(value)
+    ? [value, `--${name}`]
+    : [readFlagFile(name, value), `--${name} ${value}`];
   try {
-    const bytes = readFileSync(value.replace(/^file:(?:\/\/)?/, ""));
-    return normalizePem(bytes) ?? bytes.toString();
+    return pemText(content, subject);
+  } catch (cause) {
+    throw new UsageError(reasonOf(cause), { cause });
+  }
+}
+
+function readFlagFile(name: TextFlag, path: string): Buffer {
+  try {
+    return readFileSync(path.replace(/^file:(?:\/\/)?/, ""));
   } catch (cause) {
     // Node's message repeats the value, which may be a key without its PEM header.
     const { code, message } = cause as NodeJS.ErrnoException;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type CryptoKeyReader, FileCryptoKeyReader } from "@pulsewire/client";
 import { readEncryptionPrivateKey, readEncryptionPublicKey } from "@pulsewire/protocol";
-import { normalizePem } from "@pulsewire/protocol/internal";
+import { looksLikePem } from "@pulsewire/protocol/internal";
 
 /** PEM files in command line syntax: `NAME=FILE`, or just `FILE` for the default key. */
 export interface KeyFiles {
@@ -35,8 +35,7 @@ function pathsByName(kind: KeyKind, files: readonly string[]): Record<string, st
   for (const file of files) {
     const [, name = "", path = ""] = /^(?:([^=]+)=)?(?:file:(?:\/\/)?)?(.*)$/s.exec(file) ?? [];
     // The errors below would print the key.
-    if (normalizePem(file) ?? normalizePem(path))
-      throw new Error(`expected the path of a ${kind} key file, got the key itself`);
+    if (looksLikePem(file)) throw new Error(`expected the path of a ${kind} key file, got the key itself`);
     if (paths.has(name)) throw new Error(`${kind} key file "${path}" needs a unique name: use NAME=FILE`);
     checkKeyFile(kind, path);
     paths.set(name, path);

@@ -14,9 +14,10 @@ const key = generateKeyPairSync("ec", { namedCurve: "prime256v1" })
   .privateKey.export({ type: "pkcs8", format: "pem" })
   .toString();
 
-it("reads PEM as secret stores deliver it", () => {
+it("takes PEM in place of a path, and refuses damaged PEM without printing it", () => {
+  expect(pemFlag({ "tls-key": key }, "tls-key")).toBe(key);
   for (const form of [key.replaceAll("\n", "\\n"), btoa(key)])
-    expect(pemFlag({ "tls-key": form }, "tls-key")).toBe(key);
+    expect(() => pemFlag({ "tls-key": form }, "tls-key")).toThrow(/^--tls-key is (damaged|not in) PEM[a-z ;,64]+$/);
 });
 
 it("takes the maximum session age from a flag", () => {

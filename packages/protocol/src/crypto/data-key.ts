@@ -1,6 +1,7 @@
 import type { KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
-import { normalizePem } from "../internal/pem.ts";
+import { pemText } from "../internal/pem.ts";
+import { reasonOf } from "../internal/reason-of.ts";
 import { crypto } from "../on-demand.ts";
 import { unwrapByEcies, wrapByEcies } from "./ecies.ts";
 
@@ -29,12 +30,11 @@ export function readEncryptionPrivateKey(pem: string | Uint8Array): KeyObject {
 }
 
 function readKey(kind: "public" | "private", pem: string | Uint8Array, create: (text: string) => KeyObject): KeyObject {
-  const text = normalizePem(pem) ?? "";
   let key: KeyObject;
   try {
-    key = create(text.replace(PARAMETERS_BLOCK, ""));
+    key = create(pemText(pem, "it").replace(PARAMETERS_BLOCK, ""));
   } catch (cause) {
-    throw new ProtocolError("INVALID_ENCRYPTION", `${kind} key cannot be read as PEM`, { cause });
+    throw new ProtocolError("INVALID_ENCRYPTION", `${kind} key cannot be read as PEM: ${reasonOf(cause)}`, { cause });
   }
   familyOf(key);
   return key;

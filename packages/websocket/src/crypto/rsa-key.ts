@@ -1,4 +1,4 @@
-import { normalizePem } from "@pulsewire/protocol/internal";
+import { pemText } from "@pulsewire/protocol/internal";
 import { fromBase64 } from "@pulsewire/protocol/websocket";
 import { CryptoError } from "../errors.ts";
 
@@ -9,11 +9,11 @@ const VERSION_0 = [0x02, 0x01, 0x00];
 /** The DER of the `rsaEncryption` algorithm identifier. */
 const RSA_ALGORITHM = [0x30, 0x0d, 0x06, 0x09, 0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 0x01, 0x01, 0x01, 0x05, 0x00];
 
-/** Converts a PEM key to the DER that WebCrypto imports: SPKI if public, PKCS#8 if private. @throws CryptoError */
+/** Converts a PEM key to the DER that WebCrypto imports: SPKI if public, PKCS#8 if private. Throws for any other text. */
 export function readRsaKey(pem: string | Uint8Array, kind: "PUBLIC" | "PRIVATE"): Uint8Array {
   const block = new RegExp(`-----BEGIN (RSA )?${kind} KEY-----([^-]+)-----END`);
-  const [, pkcs1, body = "?"] = block.exec(normalizePem(pem) ?? "") ?? [];
-  const der = fromBase64(body.replaceAll("\n", ""));
+  const [, pkcs1, body = "?"] = block.exec(pemText(pem, `the ${kind.toLowerCase()} key`)) ?? [];
+  const der = fromBase64(body.replace(/\s/g, ""));
   if (der === undefined) {
     throw new CryptoError(`the key must be a PEM-encoded RSA ${kind.toLowerCase()} key without a passphrase`);
   }

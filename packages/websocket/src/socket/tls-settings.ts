@@ -1,16 +1,16 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { normalizePem } from "@pulsewire/protocol/internal";
+import { pemText, reasonOf } from "@pulsewire/protocol/internal";
 import type { ClientOptions } from "ws";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { TlsOptions } from "./socket.ts";
 
-const CERTIFICATE = "a PEM certificate (the file's contents, not its path)";
+const CERTIFICATE = "a PEM certificate";
 
 /** Converts the `tls` option for Node. @throws InvalidConfigurationError if no connection could succeed with it */
 export function tlsSettings(tls: TlsOptions): ClientOptions {
   const { passphrase, servername, hostnameVerification = true, allowInsecureConnection = false } = tls;
-  const ca = tls.ca === undefined ? undefined : [tls.ca].flat().map(toPem);
-  const [cert, key] = [tls.cert, tls.key].map((pem) => (pem === undefined ? undefined : toPem(pem)));
+  const ca = tls.ca === undefined ? undefined : [tls.ca].flat().map((pem) => toPem("ca", pem));
+  const [cert, key] = (["cert", "key"] as const).map((name) => tls[name] && toPem(name, tls[name]));
   // Node skips a broken CA, and then blames the server's certificate.
   if (!allowInsecureConnection && ca?.some(isCertificate) === false) throw unusable("ca", CERTIFICATE);
   if (cert !== undefined && key !== undefined) {
@@ -31,8 +31,12 @@ export function tlsSettings(tls: TlsOptions): ClientOptions {
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }
 
-function toPem(value: string | Uint8Array): string {
-  return normalizePem(value) ?? "";
+function toPem(name: string, value: string | Uint8Array): string {
+  try {
+    return pemText(value, "the value");
+  } catch (error) {
+    throw unusable(name, `the contents of a PEM file, not its path (${reasonOf(error)})`);
+  }
 }
 
 function isCertificate(pem: string): boolean {

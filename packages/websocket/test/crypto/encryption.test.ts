@@ -116,12 +116,13 @@ it("rejects a malformed batch", async () => {
 it.each([
   ["PUBLIC", "spki", createPublicKey(keys.publicKey)],
   ["PRIVATE", "pkcs8", createPrivateKey(keys.privateKey)],
-] as const)("reads a %s key as %s or PKCS#1, in the forms that secret stores deliver", (kind, type, key) => {
+] as const)("reads a %s key as %s or PKCS#1, and refuses damaged PEM", (kind, type, key) => {
   for (const given of [type, "pkcs1"] as const) {
     const pem = key.export({ type: given, format: "pem" }).toString();
-    for (const form of [pem.replaceAll("\n", "\\n"), `\uFEFF${pem.replaceAll("\n", "\r\n")}`, btoa(pem)]) {
+    for (const form of [pem, `\uFEFF${pem.replaceAll("\n", "\r\n")}`]) {
       expect(Buffer.from(readRsaKey(form, kind))).toEqual(key.export({ type, format: "der" }));
     }
+    expect(() => readRsaKey(pem.replaceAll("\n", "\\n"), kind)).toThrow("key is damaged PEM");
   }
 });
 

@@ -1,4 +1,4 @@
-import { decodeConfigText } from "@pulsewire/protocol/internal";
+import { decodeText } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../options/option-reader.ts";
 import { nameOf, readSecretFile } from "../../util/secret-file.ts";
 import type { Authentication, AuthenticationRequest } from "./authentication.ts";
@@ -52,7 +52,7 @@ export class TokenAuthentication implements Authentication {
 
 async function currentToken(source: TokenSource, request: AuthenticationRequest): Promise<string> {
   if (typeof source === "function") return await source(request);
-  return typeof source === "string" ? source : decodeConfigText(await readSecretFile(source.file));
+  return typeof source === "string" ? source : decodeText(await readSecretFile(source.file), nameOf(source.file));
 }
 
 function isTokenSource(value: unknown): value is TokenSource {

@@ -1,4 +1,5 @@
-import { readSecretFile } from "../../util/secret-file.ts";
+import { pemText } from "@pulsewire/protocol/internal";
+import { nameOf, readSecretFile } from "../../util/secret-file.ts";
 import type { CryptoKeyReader, EncryptionKeyInfo } from "./crypto-key-reader.ts";
 import { type KeyCollection, KeyFinder } from "./key-collection.ts";
 
@@ -28,7 +29,11 @@ export class FileCryptoKeyReader implements CryptoKeyReader {
 }
 
 async function readKey(path: string | URL | undefined): Promise<EncryptionKeyInfo | undefined> {
-  return path === undefined ? undefined : { key: await readSecretFile(path) };
+  if (path === undefined) return undefined;
+  const key = await readSecretFile(path);
+  // Only this error can name the file.
+  pemText(key, nameOf(path));
+  return { key };
 }
 
 function isPath(value: unknown): value is string | URL {

@@ -50,7 +50,7 @@ describe("FileCryptoKeyReader", () => {
       const path = join(folder, "a.pem");
       const reader = new FileCryptoKeyReader({ publicKeys: { a: path }, defaultPrivateKey: pathToFileURL(path) });
       await expect(reader.getPublicKey("a")).rejects.toMatchObject({ code: "ENOENT" });
-      for (const text of ["one", "two"]) {
+      for (const text of [alice.publicKey, alice.privateKey]) {
         await writeFile(path, text);
         expect(await reader.getPublicKey("a")).toEqual({ key: Buffer.from(text) });
         expect(await reader.getPrivateKey("any")).toEqual({ key: Buffer.from(text) });
@@ -75,7 +75,7 @@ describe("a key", () => {
       rsa.publicKey.export({ type: "spki", format: pem }),
       rsa.privateKey.export({ type: "pkcs8", format: pem }),
     ],
-    ["escaped PEM and base64", JSON.stringify(alice.publicKey), btoa(alice.privateKey)],
+    ["PEM with a byte order mark or CRLF", `\uFEFF${alice.publicKey}`, alice.privateKey.replaceAll("\n", "\r\n")],
     [
       "PKCS#1",
       rsa.publicKey.export({ type: "pkcs1", format: pem }),

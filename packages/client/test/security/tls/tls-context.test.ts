@@ -55,8 +55,7 @@ describe("certificates", () => {
     ["the path of a file", fileURLToPath(pemFile("ca.pem"))],
     ["a file: URL", pemFile("ca.pem")],
     ["a file: URL in a string", pemFile("ca.pem").href],
-    ["text with escaped line breaks", CA.replaceAll("\n", "\\n")],
-    ["base64", btoa(CA)],
+    ["text with a byte order mark, a comment and CRLF", `\uFEFFOur CA\n${CA}`.replaceAll("\n", "\r\n")],
     ["a data: URL", `data:application/x-pem-file;base64,${btoa(CA)}`],
     ["a function", () => CA],
     ["an async function that returns a path", async () => fileURLToPath(pemFile("ca.pem"))],
@@ -83,10 +82,7 @@ describe("certificates", () => {
 
   it("skip a damaged CA in a bundle, with a warning", async () => {
     const ca = `${CA.slice(0, 200)}\n${CA}`;
-    const tls = new TlsContext(
-      { ca, cert: btoa(pem("client.pem")), key: JSON.stringify(pem("client.key")) },
-      { logger },
-    );
+    const tls = new TlsContext({ ca, cert: pem("client.pem"), key: pem("client.key") }, { logger });
     expect(await greet(await listen(), tls)).toBe("hello client");
     expect(warnings).toEqual([expect.stringContaining("PULSEWIRE_INVALID_CA")]);
   });
@@ -135,6 +131,8 @@ describe("certificates", () => {
       /ca: the function must return/,
     ],
     ["a mismatched key", { cert: pem("renewed.pem"), key }, /key does not match the first certificate in cert/],
+    ["escaped line breaks", { ca: CA.replaceAll("\n", "\\n") }, /tls\.ca: the value is damaged PEM; restore its line/],
+    ["base64", { cert: CA, key: btoa(key) }, /key: the value is not in PEM format; decode its base64/],
     ["a truncated CA", { ca: CA.slice(0, 200) }, /tls\.ca contains a truncated or damaged certificate/],
     ["a key as the CA", { ca: key }, /tls\.ca has no CERTIFICATE block/],
     ["an empty source", { ca: "data:," }, /tls\.ca: the data: URL is empty/],

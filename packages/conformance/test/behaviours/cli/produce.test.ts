@@ -58,6 +58,14 @@ onEachBroker("pulsewire produce", (behaviour) => {
     ]);
   });
 
+  behaviour("stops at a line that is not UTF-8, and names it", async (context) => {
+    const input = Buffer.from("one\ncafé\nthree\n", "latin1");
+    expect(await runCli(context, ["produce", context.topic], { input })).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/line 2: the input is not UTF-8 text; .*--file \(1 message stored\)/),
+    });
+  });
+
   behaviour("says that it created the topic, and warns about input that it may misread", async (context) => {
     const input = `# exported\r{"messageId":"1:0:-1","topic":"${context.topic}","value":"a"}\r`;
     const { stdout, stderr } = await runCli(context, ["produce", context.topic], { input });

@@ -47,7 +47,7 @@ onProfile("a WebSocket service with TLS and tokens", "secured", (behaviour) => {
     }
   });
 
-  behaviour("is trusted with a CA as secret stores deliver it, and an unusable option is named", async (context) => {
+  behaviour("is trusted with a CA as Windows saves it, and an unusable option is named", async (context) => {
     const { broker, topic } = context;
     const path = broker.tls?.caFile ?? "";
     const pem = await readFile(path, "utf8");
@@ -57,7 +57,8 @@ onProfile("a WebSocket service with TLS and tokens", "secured", (behaviour) => {
         token: broker.token("admin"),
         tls,
       }).createProducer({ topic });
-    for (const ca of [pem.replaceAll("\n", "\\n"), btoa(pem), ["broken", pem]]) await open({ ca });
+    for (const ca of [pem.replaceAll("\n", "\r\n"), Buffer.from(`\uFEFF${pem}`, "utf16le")]) await open({ ca });
+    await expect(open({ ca: pem.replaceAll("\n", "\\n") })).rejects.toThrow(/tls.ca must be.*restore its line breaks/);
     await expect(open({ ca: path })).rejects.toThrow("tls.ca must be");
     await expect(open({ ca: pem, cert: path, key: path })).rejects.toThrow("tls.cert must be");
     await expect(open({ ca: pem, cert: pem, key: pem })).rejects.toThrow("tls.key must be");

@@ -1,4 +1,4 @@
-import { decodeBase64Text, decodeConfigText, isRecord, parseJson, reasonOf } from "@pulsewire/protocol/internal";
+import { decodeText, isRecord, parseJson, reasonOf } from "@pulsewire/protocol/internal";
 import { nameOf, readSecretFile } from "../../../util/secret-file.ts";
 
 export interface ClientCredentials {
@@ -14,25 +14,25 @@ export interface ClientCredentials {
  * @param source a path, a `file:` or `data:` URL, or the content itself, which may be in base64
  */
 export async function readKeyFile(source: string | URL): Promise<ClientCredentials> {
-  const inline = [String(source), decodeBase64Text(String(source))].find((text) => /^\s*\{\s*["']/.test(text ?? ""));
   let where = "privateKey";
   try {
-    const content = inline ?? decodeConfigText(await readSecretFile(source));
+    const inline = [Buffer.from(String(source)), Buffer.from(String(source), "base64")].find(startsAsObject);
+    const bytes = inline ?? (await readSecretFile(source));
     if (inline === undefined) where += ` (${nameOf(source)})`;
-    const keys = parseJson(content);
+    const keys = parseJson(decodeText(bytes, "the key file"));
     if (!isRecord(keys)) throw new TypeError("the key file must contain a JSON object");
     const [clientId, clientSecret, issuerUrl] = [keys["client_id"], keys["client_secret"], keys["issuer_url"]].map(
       textOf,
     );
-    // Decoding replaces invalid bytes. Guessing their code page could send the issuer a wrong secret.
-    if ([clientId, clientSecret, issuerUrl].some((text) => text?.includes("\uFFFD"))) {
-      throw new TypeError("the key file is not valid UTF-8; save it as UTF-8");
-    }
     if (clientId !== undefined && clientSecret !== undefined) return { clientId, clientSecret, issuerUrl };
     throw new TypeError("the key file must have client_id and client_secret");
   } catch (error) {
     throw new TypeError(`${where}: ${reasonOf(error)}`);
   }
+}
+
+function startsAsObject(bytes: Buffer): boolean {
+  return /^\s*\{\s*["']/.test(bytes.toString());
 }
 
 /** Like the Java and C++ clients, accepts a JSON number where a string is expected. */
