@@ -25,7 +25,7 @@ it.each([
   ["one\rtwo\r\rthree\r", ["one", "two", "", "three"], 1],
   ["one\r", ["one"], 0],
   ["one\rtwo\nthree\rfour", ["one\rtwo", "three\rfour"], 0],
-  ["\0binary\rdata", ["\0binary\rdata"], 0],
+  ["\x01binary\rdata", ["\x01binary\rdata"], 0],
 ])("ends lines at CR only in text without LF: %j", async (text, expected, warnings) => {
   const warn = vi.fn<(cause: string) => void>();
   const lines: string[] = [];
@@ -38,4 +38,16 @@ it("refuses UTF-16 that ends inside a character", async () => {
   const lines = linesOf([Buffer.from("\ufeffone\n😀", "utf16le").subarray(0, -2)], expect.unreachable);
   expect(String((await lines.next()).value)).toBe("one");
   await expect(lines.next()).rejects.toThrow("the input is not UTF-8 text");
+});
+
+it("stops right before a line that is not UTF-8, wherever a chunk ends", async () => {
+  const bytes = Buffer.concat([Buffer.from("é\ntwo\n"), Buffer.from("café\nlast\n", "latin1")]);
+  for (let cut = 1; cut < bytes.length; cut++) {
+    const lines: string[] = [];
+    await expect(async () => {
+      for await (const group of linesOf([bytes.subarray(0, cut), bytes.subarray(cut)], expect.unreachable))
+        lines.push(...group.map(String));
+    }).rejects.toThrow("the input is not UTF-8 text");
+    expect(lines).toEqual(["é", "two"]);
+  }
 });

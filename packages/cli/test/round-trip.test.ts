@@ -3,7 +3,7 @@ import { formatJson } from "@pulsewire/protocol/internal";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Codec, createCodec, RAW } from "../src/messages/codec.ts";
-import { checkText, isBlank, linesOf } from "../src/messages/lines.ts";
+import { isBlank, linesOf } from "../src/messages/lines.ts";
 import { type Outgoing, Parser } from "../src/messages/parser.ts";
 import { Printer } from "../src/messages/printer.ts";
 import { IGNORE } from "../src/messages/warnings.ts";
@@ -102,7 +102,6 @@ async function copy(fields: Partial<Message<Codec>>, codec: Codec, target: Codec
   const messages: Outgoing[] = [];
   for await (const lines of linesOf(output, expect.unreachable)) {
     for (const line of lines.filter((each) => !isBlank(each))) {
-      checkText(line);
       messages.push(isRaw ? parser.fromValue(line) : await parser.fromJson(line));
     }
   }

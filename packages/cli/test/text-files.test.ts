@@ -17,7 +17,7 @@ import { readClientConf } from "../src/client-conf.ts";
 import { create } from "../src/commands/schemas.ts";
 import type { Context } from "../src/context.ts";
 import { sampleFile } from "../src/generate/samples.ts";
-import { checkText, linesOf } from "../src/messages/lines.ts";
+import { linesOf } from "../src/messages/lines.ts";
 import { NamedContexts } from "../src/named-contexts.ts";
 
 const home = mkdtempSync(join(tmpdir(), "pulsewire-text-"));
@@ -64,7 +64,6 @@ async function createdSchema(): Promise<unknown> {
 async function producedLines(): Promise<string> {
   const lines: Buffer[] = [];
   for await (const group of linesOf([readFileSync(file)], expect.unreachable)) lines.push(...group);
-  for (const line of lines) checkText(line);
   return lines.join();
 }
 

@@ -5,7 +5,7 @@ import type { Properties } from "../arguments.ts";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
 import { createCodec, RAW } from "../messages/codec.ts";
-import { CR, checkText, isBlank, linesOf } from "../messages/lines.ts";
+import { CR, isBlank, linesOf } from "../messages/lines.ts";
 import { isPrintedMessage, type Outgoing, Parser, startsAsPrinted } from "../messages/parser.ts";
 import { existingPartitions } from "../messages/receiving.ts";
 import { oncePerCause } from "../messages/warnings.ts";
@@ -82,7 +82,6 @@ export async function produce(context: Context, topic: string, values: readonly 
 
   const parse = (line: Buffer): Outgoing | Promise<Outgoing> => {
     if (payload !== undefined) return parser.fromPayload(payload);
-    if (isLines) checkText(line);
     isJson ??= isPrintedMessage(line);
     if (isJson) return parser.fromJson(line);
     if (context.flags.json === undefined && startsAsPrinted(line)) {
