@@ -1,3 +1,5 @@
+import { heapFlag } from "@pulsewire/protocol/internal";
+
 const MIB = 1024 * 1024;
 /** By default, V8's heap limit includes up to this much for short-lived objects. */
 export const YOUNG_HEAP_BYTES: number = 192 * MIB;
@@ -13,13 +15,11 @@ export interface Heap {
 
 export function v8Heap(): Heap {
   const v8 = process.getBuiltinModule("v8");
-  const flags = [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
   const { resourceLimits: limits } = process.getBuiltinModule("worker_threads");
   let gc: (() => unknown) | undefined;
   return {
     limitBytes: oldGenerationBytes(
       v8.getHeapStatistics().heap_size_limit,
-      flags,
       limits?.maxOldGenerationSizeMb,
       limits?.maxYoungGenerationSizeMb,
     ),
@@ -36,15 +36,11 @@ export function v8Heap(): Heap {
  * V8 reports only the sum of both generations: with a 256 MB heap, up to 304 MiB on Node 20 and 448 MiB on Node 24. The
  * flags say how that sum is divided.
  */
-export function oldGenerationBytes(totalBytes: number, flags: string, workerMib?: number, workerYoungMib = 0): number {
-  const flag = (name: string): number => {
-    const matches = flags.replaceAll("_", "-").matchAll(new RegExp(`-${name}[= ]"?([\\d.]+)`, "g"));
-    return Number([...matches].at(-1)?.[1] ?? 0);
-  };
-  const percent = flag("max-old-space-size-percentage");
-  const given = percent > 0 ? (machineBytes() * percent) / 100 : flag("max-old-space-size") * MIB;
+export function oldGenerationBytes(totalBytes: number, workerMib?: number, workerYoungMib = 0): number {
+  const percent = heapFlag("old.space.size.percentage");
+  const given = percent > 0 ? (machineBytes() * percent) / 100 : heapFlag("old.space.size") * MIB;
   // The young generation has three semi-spaces. V8 may round their size up to a power of two.
-  const youngBytes = (3 * flag("max-semi-space-size") || workerYoungMib) * MIB;
+  const youngBytes = (3 * heapFlag("semi.space.size") || workerYoungMib) * MIB;
   const restBytes = totalBytes - given;
   // A NODE_OPTIONS that was set after the start, as by a .env file, has had no effect on V8's sum.
   if (given > 0 && restBytes > 0 && restBytes <= Math.max(YOUNG_HEAP_BYTES, 2 * youngBytes)) return given;

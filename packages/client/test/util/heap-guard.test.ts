@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { HeapGuard } from "../../src/util/heap-guard.ts";
 import { MemoryBudget } from "../../src/util/memory-budget.ts";
 import { oldGenerationBytes } from "../../src/util/v8-heap.ts";
@@ -80,8 +80,14 @@ describe("the heap guard", () => {
   });
 });
 
+function setFlags(flags: string): void {
+  vi.stubEnv("NODE_OPTIONS", flags);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
 it("believes a flag in a worker thread with a large young generation", () => {
-  expect(oldGenerationBytes(640 * 2 ** 20, "--max-old-space-size=256", 4096, 384) / 2 ** 20).toBe(256);
+  setFlags("--max-old-space-size=256");
+  expect(oldGenerationBytes(640 * 2 ** 20, 4096, 384) / 2 ** 20).toBe(256);
 });
 
 it.each([
@@ -98,5 +104,6 @@ it.each([
   [4288, "--max-old-space-size-percentage=0.01", undefined, 4096],
   [1216, "--max-old-space-size=128", 1024, 1024],
 ])("finds the old generation of a %i MiB heap with flags '%s'", (totalMib, flags, workerMib, expected) => {
-  expect(oldGenerationBytes(totalMib * 2 ** 20, flags, workerMib) / 2 ** 20).toBe(expected);
+  setFlags(flags);
+  expect(oldGenerationBytes(totalMib * 2 ** 20, workerMib) / 2 ** 20).toBe(expected);
 });

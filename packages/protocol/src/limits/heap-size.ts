@@ -8,12 +8,11 @@ interface NodeProcess {
   getBuiltinModule?(name: "worker_threads"): { readonly resourceLimits?: { readonly maxOldGenerationSizeMb?: number } };
 }
 
-type Host = { readonly process?: NodeProcess };
+const host = globalThis as { readonly process?: NodeProcess };
 
 /** Returns the size of both generations of the heap, or Infinity if it is unknown. */
 export function totalHeapBytes(): number {
-  const { process } = globalThis as Host;
-  return process?.getBuiltinModule?.("v8")?.getHeapStatistics?.().heap_size_limit ?? Number.POSITIVE_INFINITY;
+  return host.process?.getBuiltinModule?.("v8")?.getHeapStatistics?.().heap_size_limit ?? Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -21,11 +20,14 @@ export function totalHeapBytes(): number {
  * to 192 MiB for short-lived objects, so it does not show whether a heap is that small.
  */
 export function heapBytes(): number {
-  const totalBytes = totalHeapBytes();
-  if (totalBytes >= (256 + 192) * MIB) return totalBytes;
-  const { process } = globalThis as Host;
   const mib =
-    /.*max.old.space.size.(\d+)/.exec([process?.env["NODE_OPTIONS"], process?.execArgv].join())?.[1] ??
-    process?.getBuiltinModule?.("worker_threads").resourceLimits?.maxOldGenerationSizeMb;
-  return Number(mib) * MIB || totalBytes;
+    totalHeapBytes() < 448 * MIB &&
+    (heapFlag("old.space.size") ||
+      host.process?.getBuiltinModule?.("worker_threads").resourceLimits?.maxOldGenerationSizeMb);
+  return Number(mib) * MIB || totalHeapBytes();
+}
+
+/** Returns the last value of a `--max-…` flag, or NaN. A dot in the name stands for "-" or "_", since Node accepts both. */
+export function heapFlag(name: "old.space.size" | "old.space.size.percentage" | "semi.space.size"): number {
+  return Number(`${host.process?.env["NODE_OPTIONS"]} ${host.process?.execArgv}`.match(`.*${name}\\W+([\\d.]+)`)?.[1]);
 }
