@@ -1,5 +1,3 @@
-import type { TopicDeclaration } from "@pulsewire/client";
-import type { AnyName } from "@pulsewire/protocol/internal";
 import { parseJson, printAs } from "@pulsewire/protocol/internal";
 import { Brokers, Clusters, Lookups } from "./cluster.ts";
 import type { DeclareTopicsOptions, TopicChange } from "./declare/changes.ts";
@@ -97,14 +95,10 @@ export class PulsarAdmin {
    * A `topic://` name means the classic topic of that name until it is migrated. The broker does not show whether a
    * scalable topic's subscriptions would outlast a split. So the call may create them again, which does not move them.
    *
-   * @typeParam Name never set it. It lets a mock or an override read `topic` as a string.
    * @throws InvalidConfigurationError before any change, if a declaration is invalid or `partitions` does not fit the
    * kind of an existing topic
    */
-  async declareTopics<Name extends string = AnyName>(
-    topics: readonly (Name extends string ? TopicDeclaration : Declaration)[],
-    options?: DeclareTopicsOptions,
-  ): Promise<TopicChange[]> {
+  async declareTopics(topics: readonly Declaration[], options?: DeclareTopicsOptions): Promise<TopicChange[]> {
     const call = this.#service.callOptions(options, ["onChange"]);
     return await declareTopics(this, this.#service, topics, call, options?.onChange);
   }

@@ -1,4 +1,4 @@
-import type { BulkProducer, PulsarClient, Reader, ReaderOptions } from "@pulsewire/client";
+import type { Producer, PulsarClient, Reader, ReaderOptions } from "@pulsewire/client";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { MessageOptions, PublishCallOptions, PublishResult } from "./broker/publisher.ts";
 
@@ -24,7 +24,7 @@ export interface RequestPulsar {
    *
    * Unlike a route, the producer does not convert strings and numbers to dates and bigints.
    */
-  producer<Input = Uint8Array>(topic: string | TopicDefinition<unknown, Input>): Promise<BulkProducer<Input>>;
+  producer<Input = Uint8Array>(topic: string | TopicDefinition<unknown, Input>): Promise<Producer<Input>>;
   /** Creates a reader that closes when the response ends. */
   reader<T = Uint8Array>(options: ReaderOptions<T, string | TopicDefinition<T>>): Promise<Reader<T>>;
 }

@@ -1,5 +1,4 @@
 import {
-  type AnyName,
   anySignal,
   type Listener,
   readCallOptions,
@@ -63,11 +62,9 @@ export class WebSocketClient implements AsyncDisposable {
   /**
    * Creates a producer and resolves once the service has registered it. Retries transient errors until the operation
    * timeout. Rejects with a PulsarError, such as InvalidConfigurationError.
-   *
-   * @typeParam Name never set it, on any method. It lets a mock or an override read `topic` as a string.
    */
-  createProducer<T = Uint8Array, Input = never, Name extends string = AnyName>(
-    options: ProducerOptions<T, TopicOption<Name, T, Input>> & { readonly schema?: Schema<T> | undefined },
+  createProducer<T = Uint8Array, Input = never>(
+    options: ProducerOptions<T, TopicOption<T, Input>> & { readonly schema?: Schema<T> | undefined },
     call: CallOptions = {},
   ): Promise<Producer<T | NoInfer<Input>>> {
     return this.#create(call, async (signal) =>
@@ -76,8 +73,8 @@ export class WebSocketClient implements AsyncDisposable {
   }
 
   /** Subscribes to a topic, a list of topics or a pattern. Retries and rejects like `createProducer`. */
-  subscribe<T = Uint8Array, Name extends string = AnyName>(
-    options: ConsumerOptions<T, TopicOption<Name, T>> & { readonly schema?: Schema<T> | undefined },
+  subscribe<T = Uint8Array>(
+    options: ConsumerOptions<T, TopicOption<T>> & { readonly schema?: Schema<T> | undefined },
     call: CallOptions = {},
   ): Promise<Consumer<T>> {
     return this.#create(call, async (signal) =>
@@ -86,8 +83,8 @@ export class WebSocketClient implements AsyncDisposable {
   }
 
   /** Creates a reader. Retries and rejects like `createProducer`. */
-  createReader<T = Uint8Array, Name extends string = AnyName>(
-    options: ReaderOptions<T, TopicOption<Name, T>> & { readonly schema?: Schema<T> | undefined },
+  createReader<T = Uint8Array>(
+    options: ReaderOptions<T, TopicOption<T>> & { readonly schema?: Schema<T> | undefined },
     call: CallOptions = {},
   ): Promise<Reader<T>> {
     return this.#create(call, async (signal) =>

@@ -25,7 +25,7 @@ import {
   TRANSACTION_NEED,
 } from "@pulsewire/client/internal";
 import type { CallerOptions } from "@pulsewire/client/requests";
-import { type AnyName, invalidOption, isText, type TopicOption } from "@pulsewire/protocol/internal";
+import { invalidOption, isText, type TopicOption } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 
 /** @inline */
@@ -40,8 +40,8 @@ type Topic = string | TopicDefinition;
  *
  * @throws InvalidConfigurationError listing every invalid option
  */
-export function workerTopics<T, Name extends string = AnyName>(
-  options: WorkerSettings<T, TopicOption<Name, T>> & { readonly handler?: unknown; readonly batch?: unknown },
+export function workerTopics<T>(
+  options: WorkerSettings<T, TopicOption<T>> & { readonly handler?: unknown; readonly batch?: unknown },
 ): TopicDeclaration[] {
   const complete = { ...options, handler: () => {} };
   return asTopicList(handlingNeeds(planWorker(complete)));

@@ -117,27 +117,14 @@ export type SeekTarget =
       readonly timestamp: number;
     };
 
-/**
- * Returns the seek target for a partition, or undefined to skip it. Called once with the full name of each partition or
- * non-partitioned topic, before any seek starts.
- */
-export type SeekFunction = (topic: string) => SeekTarget | undefined;
-
 /** A {@link SeekTarget}, either end of the topic, or a publish time as a Date or milliseconds since the epoch. */
 export type SeekPosition = SeekTarget | "earliest" | "latest" | Date | number;
 
-/** A position, or a function that chooses one for each partition like a {@link SeekFunction}. */
-export type SeekArgument = SeekPosition | ((topic: string) => SeekPosition | undefined);
-
 /**
- * The `seek` of the consumers and readers that the client creates. It is separate from {@link Consumer}, whose existing
- * implementations expect only a {@link SeekTarget}.
- *
- * Annotate a variable as `Consumer<T> & Seekable` to keep every form of position.
+ * A position, or a function that returns one for a partition, or undefined to skip it. The function is called once with
+ * the full name of each partition or non-partitioned topic, before any seek starts.
  */
-export interface Seekable {
-  seek(position: SeekArgument, call?: CallOptions): Promise<void>;
-}
+export type SeekArgument = SeekPosition | ((topic: string) => SeekPosition | undefined);
 
 /**
  * A message, a message id (including a stored one), or a list of either.
@@ -289,7 +276,7 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
    * `reconsumeLater` and `deadLetter` publish their copy and leave the original. An id that you stored and parsed again
    * is acknowledged as usual.
    */
-  seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void>;
+  seek(target: SeekArgument, call?: CallOptions): Promise<void>;
 
   /**
    * Returns the id of the topic's last message, with entry id -1 if the topic is empty. Rejects with NotSupportedError
@@ -302,9 +289,8 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
 
   /**
    * Asks the broker for its statistics on this consumer, such as the backlog. Returns one item per topic or partition.
-   * Every consumer from `subscribe()` has it. It is optional so that existing test doubles still compile.
    */
-  getBrokerConsumerStats?(call?: CallOptions): Promise<readonly BrokerConsumerStats[]>;
+  getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]>;
 
   /**
    * Deletes the subscription and its backlog, and closes the consumer. Rejects with the broker's error, e.g. if other

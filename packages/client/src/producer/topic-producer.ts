@@ -26,7 +26,7 @@ import { withDefinedKey } from "./defined-message.ts";
 import { type Failure, MessageLists } from "./message-lists.ts";
 import { type SendReject, type SendResolve, withoutEncoded } from "./outgoing-message.ts";
 import { isSendObserved, observeSend } from "./prepare-send.ts";
-import type { BulkProducer, CloseProducerOptions, ProducerEvents, ProducerState } from "./producer.ts";
+import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "./producer.ts";
 import type { ProducerSettings, ResolvedProducerOptions } from "./producer-options.ts";
 import { promiseOf, rejectEarly, type SendResult } from "./send-result.ts";
 import type { SendTarget, TargetSettings } from "./send-target.ts";
@@ -37,7 +37,7 @@ type CreateTarget<T> = (settings: TargetSettings<T>) => SendTarget;
  * The producer that applications get for every kind of topic. It owns the state, the close sequence, the interceptors
  * and the encryption keys, and passes messages to its {@link SendTarget}.
  */
-export class TopicProducer<T> implements BulkProducer<T>, Closable {
+export class TopicProducer<T> implements Producer<T>, Closable {
   static {
     printAs(TopicProducer, "Producer", ["topic", "name", "state", "lastSequenceId"]);
   }

@@ -1,6 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { type Listener, printAs } from "@pulsewire/protocol/internal";
-import type { Consumer, ReceiveOptions, SeekFunction, SeekTarget } from "../consumer/consumer.ts";
+import type { Consumer, ReceiveOptions, SeekArgument } from "../consumer/consumer.ts";
 import { READER_FIELDS } from "../consumer/printed-fields.ts";
 import type { PartitionCursor } from "../consumer/subscription/read-position.ts";
 import { NotSupportedError, type PulsarError } from "../errors.ts";
@@ -87,7 +87,7 @@ export class ConsumerReader<T> implements Reader<T> {
     return this.messages();
   }
 
-  seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void> {
+  seek(target: SeekArgument, call?: CallOptions): Promise<void> {
     return this.#consumer.seek(target, call);
   }
 

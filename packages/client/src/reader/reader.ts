@@ -1,6 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
 import type { Listener } from "@pulsewire/protocol/internal";
-import type { ConsumerEvents, ConsumerState, ReceiveOptions, SeekFunction, SeekTarget } from "../consumer/consumer.ts";
+import type { ConsumerEvents, ConsumerState, ReceiveOptions, SeekArgument } from "../consumer/consumer.ts";
 import type { Message } from "../message.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
@@ -59,7 +59,7 @@ export interface Reader<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
    * and topics, any other id moves only its own, and a function picks a target for each. Rejects like {@link
    * hasMessageAvailable}, or with InvalidConfigurationError or InvalidMessageError for an invalid target.
    */
-  seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void>;
+  seek(target: SeekArgument, call?: CallOptions): Promise<void>;
 
   /**
    * Returns the id of the topic's last message, with entry id -1 if the topic is empty. Rejects with NotSupportedError
@@ -71,12 +71,11 @@ export interface Reader<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]>;
 
   /**
-   * Returns the position in a scalable topic after the last message that was read, for `startCheckpoint`. Every reader
-   * from `createReader()` has it. It is optional so that existing test doubles still compile.
+   * Returns the position in a scalable topic after the last message that was read, for `startCheckpoint`.
    *
    * @throws NotSupportedError unless the reader was created for a `topic://` name
    */
-  checkpoint?(): Checkpoint;
+  checkpoint(): Checkpoint;
 
   /** Closes the reader. Pending reads reject with AlreadyClosedError. Idempotent. */
   close(call?: CallOptions): Promise<void>;

@@ -5,6 +5,7 @@ import {
   partsOf,
   planOf,
   unregisteredSchema,
+  type WithNames,
   withoutDefinitions,
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
@@ -42,7 +43,7 @@ export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
  * @param subject names the options in an error
  * @throws InvalidConfigurationError if the options contradict the definition
  */
-export function applyDefinition<Options>(subject: string, options: Options): Options {
+export function applyDefinition<Options>(subject: string, options: Options): WithNames<Options> {
   return withoutDefinitions(
     options,
     schemaOfDefinition,

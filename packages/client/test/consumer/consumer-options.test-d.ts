@@ -6,7 +6,7 @@ import type {
   Reader,
   ReaderOptions,
   Schema,
-  SeekFunction,
+  SeekArgument,
 } from "../../src/index.ts";
 
 declare const client: PulsarClient;
@@ -65,7 +65,7 @@ export async function resultsHaveTheTypeOfTheSchema(): Promise<void> {
   const bytes: Consumer<Uint8Array> = await client.subscribe({ topic: "t", subscription });
   const either: Consumer<Uint8Array> = await client.subscribe(consumers[0] as ConsumerOptions);
   const reader: Reader<string> = await client.createReader({ topics: ["t"], startMessageId: "latest", schema: text });
-  const seek: SeekFunction = (topic) => (topic === "t" ? { timestamp: 1 } : undefined);
+  const seek: SeekArgument = (topic) => (topic === "t" ? { timestamp: 1 } : undefined);
   await Promise.all([bytes.seek(seek), either.seek(seek), reader.seek(seek)]);
   // @ts-expect-error invalid seek target
   await reader.seek(() => "first");

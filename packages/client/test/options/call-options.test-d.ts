@@ -1,6 +1,5 @@
 import { expectTypeOf, test } from "vitest";
 import type {
-  BulkProducer,
   Consumer,
   MultiTopicsConsumer,
   Producer,
@@ -21,7 +20,7 @@ type Listed = { [Call in keyof typeof CALL_OPTIONS]: (typeof CALL_OPTIONS)[Call]
 test("lists exactly the options that each call declares", () => {
   expectTypeOf<Listed>().toEqualTypeOf<{
     readonly "send()": Names<Producer<string>["send"]>;
-    readonly "sendMany()": Names<BulkProducer<string>["sendMany"]>;
+    readonly "sendMany()": Names<Producer<string>["sendMany"]>;
     readonly "producer.close()": Names<Producer<string>["close"]>;
     readonly "receive()": Names<Consumer<string>["receive"]>;
     readonly "readNext()": Names<Reader<string>["readNext"]>;

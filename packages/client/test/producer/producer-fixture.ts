@@ -1,6 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { PartitionProducer } from "../../src/producer/partition-producer.ts";
-import type { BulkProducer, Producer } from "../../src/producer/producer.ts";
+import type { Producer } from "../../src/producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { TopicProducer } from "../../src/producer/topic-producer.ts";
 import type { ProducerMessage, SendOptions } from "../../src/producer-message.ts";
@@ -20,7 +20,7 @@ export class FakeBroker extends TestBroker<FakeConnection> {
     });
   }
 
-  async create(options: Partial<ProducerOptions<string>> = {}): Promise<BulkProducer<string>> {
+  async create(options: Partial<ProducerOptions<string>> = {}): Promise<Producer<string>> {
     const resolved = resolveProducerOptions({ topic: TOPIC, schema: Schema.string, ...options });
     return TopicProducer.open(resolved, this.context, (settings) => new PartitionProducer(settings, -1));
   }

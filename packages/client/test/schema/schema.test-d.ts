@@ -9,7 +9,6 @@ import {
   type PulsarClient,
   type Reader,
   Schema,
-  type Seekable,
 } from "../../src/index.ts";
 
 declare const client: PulsarClient;
@@ -99,12 +98,12 @@ export async function typesGoFromSendToValue(): Promise<void> {
   const plain = await client.createProducer({ topic: "t" });
   same<(typeof plain)["send"], Producer<Uint8Array>["send"]>(true);
   const consumer = await client.subscribe({ topic: "t", subscription: "s", schema: reading });
-  same<typeof consumer, Consumer<Reading> & Seekable>(true);
+  same<typeof consumer, Consumer<Reading>>(true);
   const message = await consumer.receive();
   same<typeof message, Message<Reading>>(true);
   for await (const { value } of consumer) same<typeof value, Reading | null>(true);
   const reader = await client.createReader({ topic: "t", startMessageId: "earliest", schema: Schema.int64 });
-  same<typeof reader, Reader<bigint> & Seekable>(true);
+  same<typeof reader, Reader<bigint>>(true);
   await client.subscribe({
     topic: "t",
     subscription: "s",
@@ -114,7 +113,7 @@ export async function typesGoFromSendToValue(): Promise<void> {
     },
   });
   const any = await client.subscribe({ topic: "t", subscription: "s", schema: Schema.autoConsume });
-  same<typeof any, Consumer<GenericRecord> & Seekable>(true);
+  same<typeof any, Consumer<GenericRecord>>(true);
 
   const texts = await client.createProducer({ topic: "t", schema: Schema.string });
   same<(typeof texts)["send"], Producer<string>["send"]>(true);

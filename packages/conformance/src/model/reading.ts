@@ -1,12 +1,5 @@
 import { deepEqual, ok } from "node:assert/strict";
-import {
-  type Message,
-  MessageId,
-  type Reader,
-  type Seekable,
-  type TableView,
-  type UnreadableTableMessage,
-} from "@pulsewire/client";
+import { type Message, MessageId, type Reader, type TableView, type UnreadableTableMessage } from "@pulsewire/client";
 import { inStages } from "./calls.ts";
 import { readOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
@@ -139,7 +132,7 @@ export class Reading {
       properties: { queueSize: String(step.queueSize) },
       startMessageIdInclusive: step.isInclusive,
     };
-    const reader: (Reader<unknown> & Seekable) | undefined = await service.attempt(
+    const reader: Reader<unknown> | undefined = await service.attempt(
       "createReader",
       (call) => service.client.createReader(all, call),
       CREATE_TIMEOUTS + 1,
@@ -199,7 +192,7 @@ function chooseStart({ model, program }: Context, { start: kind, index, isInclus
   const now = Date.now();
   const delivered = model.messages.filter((m) => isOnMainTopic(m) && m.id !== undefined);
   const m = delivered[index % delivered.length];
-  const result = (start: Start, options: object, target?: Parameters<Seekable["seek"]>[0]) => ({
+  const result = (start: Start, options: object, target?: Parameters<Reader<unknown>["seek"]>[0]) => ({
     start,
     options,
     target,

@@ -394,7 +394,7 @@ class Runner implements Context {
     if (consumer === undefined) return;
     await Promise.all([
       service.attempt("getLastMessageIds", (call) => consumer.getLastMessageIds(call)),
-      service.attempt("getBrokerConsumerStats", async (call) => await consumer.getBrokerConsumerStats?.(call)),
+      service.attempt("getBrokerConsumerStats", async (call) => await consumer.getBrokerConsumerStats(call)),
       service.attempt("getPartitionsForTopic", (call) => service.client.getPartitionsForTopic(this.topic, call)),
     ]);
   }

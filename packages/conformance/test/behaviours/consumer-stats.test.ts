@@ -21,13 +21,13 @@ onEachBroker("the broker's consumer statistics", (behaviour) => {
     });
     await sendAll(producer, numbered(3));
     await eventually(async () => {
-      const stats = await consumer.getBrokerConsumerStats?.();
+      const stats = await consumer.getBrokerConsumerStats();
       expect(stats?.toSorted((a, b) => a.topic.localeCompare(b.topic))).toMatchObject([
         { topic: `${topic}-partition-0`, consumerName: "c", type: "Shared", msgBacklog: 0, availablePermits: 2 },
         { topic: `${topic}-partition-1`, msgBacklog: 1, unackedMessages: 3, availablePermits: -1 },
       ]);
     });
     await consumer.close();
-    await expect(consumer.getBrokerConsumerStats?.()).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
+    await expect(consumer.getBrokerConsumerStats()).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   });
 });

@@ -20,7 +20,7 @@ async function newTopic(context: BehaviourContext<BehaviourBroker>, deduplicatio
 }
 
 function expectBacklog(consumer: Consumer<Uint8Array>, msgBacklog: number): Promise<void> {
-  return eventually(async () => expect(await consumer.getBrokerConsumerStats?.()).toMatchObject([{ msgBacklog }]));
+  return eventually(async () => expect(await consumer.getBrokerConsumerStats()).toMatchObject([{ msgBacklog }]));
 }
 
 /** Metadata of one chunk of a two-byte message from an old backlog. */

@@ -114,7 +114,7 @@ onEachBroker("a retry topic that a handler's options no longer name", (behaviour
       const waiting = 3 - handler.mock.calls.length;
       for (const message of await receive(own, waiting)) await own.acknowledge(message);
       await eventually(async () => {
-        const stats = await own.getBrokerConsumerStats?.();
+        const stats = await own.getBrokerConsumerStats();
         expect(stats?.filter(({ msgBacklog }) => msgBacklog > 0)).toEqual([]);
       });
       expect(handler).toHaveBeenCalledTimes(3 - waiting);

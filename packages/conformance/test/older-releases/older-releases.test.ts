@@ -43,7 +43,7 @@ const FLOWS: Record<string, (client: PulsarClient, topic: string, release: Relea
       const again = await receive(consumer, 1);
       expect(texts(again)).toEqual(["a"]);
       await consumer.acknowledge(again);
-      expect(await consumer.getBrokerConsumerStats?.()).toHaveLength(1);
+      expect(await consumer.getBrokerConsumerStats()).toHaveLength(1);
       await consumer.unsubscribe();
     }
   },

@@ -25,5 +25,5 @@ it("does not apply one cluster's acknowledgements to another", async () => {
   expect(messages[1]?.messageId.equals(late.messageId)).toBe(true);
   await consumer.acknowledge(late);
   await consumer.acknowledgeCumulative(late);
-  expect(await consumer.getBrokerConsumerStats?.()).toMatchObject([{ msgBacklog: 2 }]);
+  expect(await consumer.getBrokerConsumerStats()).toMatchObject([{ msgBacklog: 2 }]);
 });

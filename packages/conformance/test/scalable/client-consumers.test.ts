@@ -102,7 +102,7 @@ onEachBroker(
           await first.acknowledge(held);
           await eventually(async () => {
             for (const consumer of [first, second]) {
-              expect(await consumer.getBrokerConsumerStats?.()).toMatchObject([{ type: "Key_Shared" }]);
+              expect(await consumer.getBrokerConsumerStats()).toMatchObject([{ type: "Key_Shared" }]);
             }
           });
           await sendNumbers(producer, 16, 336);

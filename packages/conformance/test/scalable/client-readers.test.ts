@@ -25,7 +25,7 @@ onEachBroker(
         for (const count of [0, 7, 33, 15, 45, 20]) {
           seen.push(...numbersOf(await read(reader, count)));
           await reader.close();
-          const startCheckpoint = JSON.parse(JSON.stringify(reader.checkpoint?.())) as Checkpoint;
+          const startCheckpoint = JSON.parse(JSON.stringify(reader.checkpoint())) as Checkpoint;
           reader = await client.createReader({ topic, startCheckpoint });
         }
         expect(byKey(seen)).toEqual(byKey(range(0, 120)));
@@ -51,7 +51,7 @@ onEachBroker(
         await admin.scalableTopics.splitSegment(topic, 0);
         const startTimestamp = Date.now();
         const latest = await client.createReader({ topic, startMessageId: "latest" });
-        const starts = [latest.checkpoint?.(), (await client.createReader({ topic, startTimestamp })).checkpoint?.()];
+        const starts = [latest.checkpoint(), (await client.createReader({ topic, startTimestamp })).checkpoint()];
         await sendNumbers(producer, 20, 40);
         await admin.scalableTopics.splitSegment(topic, 1);
         await sendNumbers(producer, 40, 60);

@@ -11,7 +11,6 @@ import {
   type ProducerOptions,
   PulsarClient,
   Schema,
-  type Seekable,
   type Worker,
   type WorkerOptions,
 } from "@pulsewire/client";
@@ -91,8 +90,6 @@ it("accepts generic options", () => [
 
 it("accepts mocks, wrappers and overrides", () => {
   const real = some<PulsarClient>();
-  client.createWorker = (options, call) => real.createWorker(options, { signal: call?.signal });
-  client.createWorker = (...args) => real.createWorker(...args);
   client.createWorker = async (...args) => some<(options: object, call?: CallOptions) => Worker>()(...args);
   client.createWorker = async () => some<Worker>();
   client.createWorker = async (...args) => some<(args: [object, (CallOptions | undefined)?]) => Worker>()(args);
@@ -102,7 +99,6 @@ it("accepts mocks, wrappers and overrides", () => {
   client.createProducer = (options, ...rest) => real.createProducer(options, ...rest);
   client.subscribe = ({ consumerName: _, ...rest }) => real.subscribe(rest) as never;
   pulsar.publish = ({ verify: _, ...rest }) => some<ExpressPulsar>().publish(rest);
-  client.createProducer = async () => some<Producer<string>>();
   client.subscribe = (...args) => real.subscribe(...args) as never;
   client.subscribe = (options, call) => real.subscribe(options, call) as never;
   pulsar.publish = (options) => some<ExpressPulsar>().publish({ ...options, status: 200 });
@@ -123,7 +119,7 @@ it("accepts mocks, wrappers and overrides", () => {
 it("keeps the parameter and return types", () => {
   expectTypeOf<Parameters<PulsarClient["subscribe"]>[1]>().toEqualTypeOf<CallOptions | undefined>();
   expectTypeOf<Parameters<PulsarClient["createProducer"] | typeof PulsarEvent>["length"]>().toEqualTypeOf<1 | 2>();
-  expectTypeOf<ReturnType<typeof client.subscribe<string>>>().toEqualTypeOf<Promise<Consumer<string> & Seekable>>();
+  expectTypeOf<ReturnType<typeof client.subscribe<string>>>().toEqualTypeOf<Promise<Consumer<string>>>();
   expectTypeOf<ReturnType<typeof client.createProducer<string>>>().toEqualTypeOf<Promise<Producer<string>>>();
   expectTypeOf<ReturnType<typeof PulsarEvent | typeof PulsarRequest>>().toEqualTypeOf<MethodDecorator>();
   expectTypeOf(PulsarEvent(flag ? topic : "orders")).toEqualTypeOf<MethodDecorator>();

@@ -1,7 +1,6 @@
 // Valid programs that the signatures for the editor could easily break.
 import type { ClientProxy } from "@nestjs/microservices";
 import {
-  type BulkProducer,
   type MessageId,
   type Producer,
   type ProducerMessage,
@@ -36,7 +35,7 @@ const value = some<Order>();
 const name = "orders";
 const subscription = "billing";
 const created = await client.createProducer({ topic });
-const producer = some<BulkProducer<Order>>();
+const producer = some<Producer<Order>>();
 
 it("infers a message's own schema", async () => {
   await producer.send({ schema: Schema.json(), value: { other: 1 } });
@@ -59,7 +58,7 @@ it("infers a message's own schema", async () => {
 it("accepts unions of producers", async () => {
   await some<Producer<Order> | Producer<string>>().send({ schema: Schema.bytes, value: new Uint8Array() });
   await some<Producer<Order> | Producer<Order | string>>().send({ value });
-  await some<BulkProducer<Order> | BulkProducer<Order | string>>().sendMany([{ value }]);
+  await some<Producer<Order> | Producer<Order | string>>().sendMany([{ value }]);
   await some<Producer<Order> | typeof created>().send({ value });
   await some<Producer<Order> | PageProducer<Order>>().send({ value });
   await some<Producer<Order> | { send(message: { value: Order }): Promise<void> }>().send({ value });
@@ -76,7 +75,7 @@ it("accepts generic wrappers of a producer", () => {
   producer satisfies { send(message: { value: Order }): Promise<unknown> };
   return [
     <T>(to: Producer<T>, value: T) => to.send({ value }),
-    <T>(to: BulkProducer<T>, values: T[]) => to.sendMany(values.map((value) => ({ value }))),
+    <T>(to: Producer<T>, values: T[]) => to.sendMany(values.map((value) => ({ value }))),
     <P extends Producer<Order>>(to: P) => to.send({ value }),
     <M extends ProducerMessage<Order>>(message: M) => producer.send(message),
     <V>(schema: Schema<V>, value: V) => producer.send({ schema, value }),
@@ -86,7 +85,7 @@ it("accepts generic wrappers of a producer", () => {
 });
 
 it("accepts mocks of a producer, and its methods as values", async () => {
-  type Sending = Pick<BulkProducer<Order>, "send" | "sendMany">;
+  type Sending = Pick<Producer<Order>, "send" | "sendMany">;
   const id = some<MessageId>();
   ({ send: vi.fn(), sendMany: vi.fn().mockResolvedValue([]) }) satisfies Sending;
   ({ send: async () => id, sendMany: async (all: readonly unknown[]) => all.map(() => id) }) satisfies Sending;
@@ -115,7 +114,7 @@ it("keeps `this` and the options in a client's mocks", () => {
   client.subscribe = function (options) {
     return [options.subscription.length, this.state] as never;
   };
-  client.createWorker = ({ topic, subscription, batch }) => [topic?.length, subscription.length, batch] as never;
+  client.createWorker = ({ topic, subscription, batch }) => [topic, subscription.length, batch] as never;
   void class extends PulsarClient {
     override subscribe(_options: { subscription: string }) {
       return some<never>();

@@ -1,5 +1,5 @@
 import { type PulsarAdmin, workerTopics } from "@pulsewire/admin";
-import { type Producer, type ProducerOptions, PulsarClient, Schema } from "@pulsewire/client";
+import { type Producer, type PulsarClient, Schema } from "@pulsewire/client";
 import {
   defineRequest,
   defineTopic,
@@ -9,7 +9,7 @@ import {
   type ValueOf,
 } from "@pulsewire/protocol/topics";
 import type { Producer as PageProducer, PulsarWebSocketClient } from "@pulsewire/websocket";
-import { expectTypeOf, it, vi } from "vitest";
+import { expectTypeOf, it } from "vitest";
 import { z } from "zod";
 
 const validator = z.object({ at: z.date(), cents: z.number().default(1) });
@@ -67,24 +67,4 @@ it("refuses what does not fit the definition", async () => {
   defineTopic({ name: "orders", validator, key: (order) => order.customer });
   // @ts-expect-error the validator rejects its own output
   defineTopic({ name: "lengths", validator: z.string().transform((text) => text.length) });
-});
-
-it("keeps topic a string in mocks and overrides", () => {
-  const names: (string | undefined)[] = [];
-  const fail = (name: string | undefined): Promise<never> => Promise.reject(new Error(name));
-  void ({
-    createProducer: (options) => fail(options.topic),
-    subscribe: (options) => fail(options.topic),
-    createWorker: (options) => fail(options.topics?.[0]),
-    createReader: (options) => client.createReader(options),
-  } satisfies Partial<PulsarClient>);
-  void ({ createProducer: (options) => fail(options.topic) } satisfies Partial<PulsarWebSocketClient>);
-  void ({ declareTopics: (topics) => fail(topics[0]?.topic) } satisfies Partial<PulsarAdmin>);
-  vi.spyOn(client, "createProducer").mockImplementation((options) => fail(options.topic));
-  void class extends PulsarClient {
-    override createProducer<T>(options: ProducerOptions<T>): Promise<Producer<T>> {
-      names.push(options.topic);
-      return super.createProducer(options);
-    }
-  };
 });

@@ -1,5 +1,4 @@
 import {
-  type BulkProducer,
   type MessageId,
   type Producer,
   type ProducerMessage,
@@ -93,12 +92,11 @@ function holdsCallersData({ value, key, orderingKey }: ProducerMessage<unknown>)
 }
 
 async function sendAll(
-  producer: Producer<unknown> & Partial<BulkProducer<unknown>>,
+  producer: Producer<unknown>,
   messages: readonly ProducerMessage<unknown>[],
   options: SendOptions | undefined,
 ): Promise<readonly PromiseSettledResult<MessageId>[]> {
-  // The application's own client may create producers that only implement `Producer`.
-  if (producer.sendMany === undefined || messages.some(holdsCallersData)) {
+  if (messages.some(holdsCallersData)) {
     return Promise.allSettled(messages.map(async (message) => producer.send(message, options)));
   }
   try {

@@ -1,4 +1,10 @@
-import { type KeyedEncode, partsOf, probeContextOf, type Resolved } from "@pulsewire/protocol/internal";
+import {
+  type AnyDefinition,
+  type KeyedEncode,
+  partsOf,
+  probeContextOf,
+  type Resolved,
+} from "@pulsewire/protocol/internal";
 import { formatEndpointPath } from "@pulsewire/protocol/websocket";
 import { applyDefinition } from "../options/definition.ts";
 import { OptionReader } from "../options/option-reader.ts";
@@ -76,7 +82,9 @@ export interface ResolvedProducerOptions<T>
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
-export function resolveProducerOptions<T>(given: ProducerOptions<T>): ResolvedProducerOptions<T> {
+export function resolveProducerOptions<T>(
+  given: ProducerOptions<T, string | AnyDefinition>,
+): ResolvedProducerOptions<T> {
   const options = new OptionReader("producer options", applyDefinition(given));
   const { encodeWithKey, keyGroups, hashingScheme } = partsOf(given?.topic) ?? {};
   const resolved: ResolvedProducerOptions<T> = {

@@ -23,7 +23,7 @@ export const completions: readonly Completion[] = [
   ["bookingProducer.send({ value: { | } })", "guests"],
   ["bookingProducer.sendMany([{ value: { | } }])", "guests"],
   ["plainProducer.send({ value: { | } })", "celsius"],
-  ["bulkProducer.sendMany([{ value: { | } }])", "celsius"],
+  ["plainProducer.sendMany([{ value: { | } }])", "celsius"],
   ["browserProducer.send({ value: { | } })", "celsius"],
   ["browserBookings.send({ value: { | } })", "guests"],
   ["readings.stringify({ | })", "celsius"],

@@ -3,7 +3,7 @@ export const setup = `
 import { Payload } from "@nestjs/microservices";
 import { EmbeddedBroker, ManualClock } from "@pulsewire/broker";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
-import { type BulkProducer, type Producer, PulsarClient, RetryLaterError, Schema } from "@pulsewire/client";
+import { type Producer, PulsarClient, RetryLaterError, Schema } from "@pulsewire/client";
 import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar, hmac } from "@pulsewire/express";
 import { type PulsarClientProxy, PulsarEvent, PulsarModule, PulsarRecord, PulsarRequest } from "@pulsewire/nestjs";
@@ -31,7 +31,6 @@ const bookingProducer = await client.createProducer({ topic: bookings });
 const textProducer = await client.createProducer({ topic: "mails", schema: Schema.string });
 const byteProducer = await client.createProducer({ topic: "files" });
 declare const plainProducer: Producer<Reading>;
-declare const bulkProducer: BulkProducer<Reading>;
 const consumer = await client.subscribe({ topic: readings, subscription });
 const message = await consumer.receive();
 const worker = await client.createWorker({ topic: readings, subscription, handler: () => {} });

@@ -1,10 +1,8 @@
 // Fragments, tables and commands are not compiled, so their names are looked up in the source.
 import { git } from "./release.ts";
 
-const USER_DOCS = [
-  ...["README.md", "docs", ":(glob)packages/*/README.md", ":(glob)apps/**/README.md"],
-  ...[":!docs/contributing", ":!docs/architecture.md", ":!docs/upgrading*", ":!packages/conformance"],
-];
+const DOCS = ["README.md", "docs", ":(glob)packages/*/README.md", ":(glob)apps/**/README.md"];
+const NOT_FOR_USERS = [":!docs/contributing", ":!docs/architecture.md", ":!docs/upgrading*", ":!packages/conformance"];
 const SOURCE = ["packages/*/src/*", "scripts/add", ":!packages/conformance", ":!*/gen/*"];
 
 /** A name must stay of each kind that it had, so an option does not live on as a variable. */
@@ -26,7 +24,7 @@ export function readSource(commit?: string): Source {
 }
 
 export function readUserDocs(commit: string): string {
-  return git("grep", "-hI", "", commit, "--", ...USER_DOCS).toString();
+  return git("grep", "-hI", "", commit, "--", ...DOCS, ...NOT_FOR_USERS).toString();
 }
 
 /** Returns the words in the code blocks and code spans of a page. */

@@ -1,4 +1,4 @@
-import type { AnyName, TopicOption } from "@pulsewire/protocol/internal";
+import type { TopicOption } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../../options/call-options.ts";
 import type { Consumer } from "../consumer.ts";
 
@@ -14,11 +14,11 @@ export interface MultiTopicsConsumer<T> extends Consumer<T> {
    * Subscribes to all partitions of another topic with the consumer's options. Does nothing if the topic is already
    * consumed, and retries a failed one. Rejects like `client.subscribe`, without affecting the other topics.
    */
-  addTopic<Name extends string = AnyName>(topic: TopicOption<Name, T>, call?: CallOptions): Promise<void>;
+  addTopic(topic: TopicOption<T>, call?: CallOptions): Promise<void>;
 
   /**
    * Flushes a topic's acknowledgements and stops consuming it. Prefetched and unacknowledged messages stay on the
    * subscription, and this consumer can no longer acknowledge them. Does nothing if the topic is not consumed.
    */
-  removeTopic<Name extends string = AnyName>(topic: TopicOption<Name, T>, options?: RemoveTopicOptions): Promise<void>;
+  removeTopic(topic: TopicOption<T>, options?: RemoveTopicOptions): Promise<void>;
 }

@@ -20,7 +20,7 @@ describe("pattern consumer", () => {
     const consumer = await new PatternFixture().pattern({ topicsPattern: "nothing-.*" });
     const call = { signal: AbortSignal.abort("stop") };
     await expect(consumer.getLastMessageIds(call)).rejects.toBe("stop");
-    await expect(consumer.getBrokerConsumerStats?.(call)).rejects.toBe("stop");
+    await expect(consumer.getBrokerConsumerStats(call)).rejects.toBe("stop");
   });
 
   it("subscribes to matching topics and partitions without creating any", async () => {

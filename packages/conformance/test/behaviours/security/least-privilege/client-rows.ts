@@ -42,7 +42,7 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
           const consumer = await scene.connect().subscribe({ topic, subscription });
           await scene.publish(topic, "tea");
           await consumer.receive();
-          await consumer.getBrokerConsumerStats?.();
+          await consumer.getBrokerConsumerStats();
           await consumer.seek("earliest");
           await acknowledgeOne(consumer);
         },
