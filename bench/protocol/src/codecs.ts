@@ -1,4 +1,5 @@
-import { COMPRESSION_TYPES, type CompressionType, compressionRegistry } from "@pulsewire/protocol";
+import { type CompressionType, compressionRegistry } from "@pulsewire/protocol";
+import { COMPRESSION_TYPES } from "@pulsewire/protocol/internal";
 import { type Measurement, measure } from "./measure.ts";
 import { type CompressionPeer, compressionPeers } from "./peers/compression.ts";
 import { asFromSocket, records } from "./socket-bytes.ts";

@@ -1,8 +1,14 @@
 import { isUtf8 } from "node:buffer";
 import { type CallOptions, InvalidConfigurationError, type Schema, type SchemaInfo } from "@pulsewire/client";
 import { adapterOf, schemaOfDefinition, topicSchemaOfJson } from "@pulsewire/client/internal";
-import { isSchemaType, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { isDefinition, parseLenientJson, partsOf, reasonOf } from "@pulsewire/protocol/internal";
+import {
+  isDefinition,
+  isSchemaType,
+  parseLenientJson,
+  partsOf,
+  reasonOf,
+  unpackKeyValueSchema,
+} from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import type { DeleteOptions } from "./options.ts";
 import { checkInteger, invalidArgument, namespaceSegments, parseAnyTopic, segment } from "./paths.ts";

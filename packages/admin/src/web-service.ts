@@ -9,10 +9,11 @@ import {
   sleep,
   tlsContextOf,
 } from "@pulsewire/client/internal";
-import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
+import { formatServiceUrl } from "@pulsewire/protocol";
 import {
   anySignal,
   formatJson,
+  formatServiceHost,
   isIssuerOutage,
   type Logger,
   parseJson,

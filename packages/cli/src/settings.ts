@@ -8,7 +8,8 @@ import {
   type Socks5ProxyOptions,
   type TlsOptions,
 } from "@pulsewire/client";
-import { formatServiceHost, formatServiceUrl, parseServiceUrl, type ServiceHost } from "@pulsewire/protocol";
+import { formatServiceUrl, parseServiceUrl, type ServiceHost } from "@pulsewire/protocol";
+import { formatServiceHost } from "@pulsewire/protocol/internal";
 import { booleanOf, readClientConf, type Values, withoutBlanks } from "./client-conf.ts";
 import { CommandError, EXIT } from "./errors.ts";
 import { NamedContexts } from "./named-contexts.ts";

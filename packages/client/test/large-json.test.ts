@@ -1,5 +1,5 @@
 // @module-tag long
-import { maxDecodedBytes } from "@pulsewire/protocol";
+import { maxDecodedBytes } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
 import { publicationOf } from "../src/consumer/dead-letter/publication.ts";
 import { parseCrashRecord } from "../src/handling/rules/crashes/crash-records.ts";

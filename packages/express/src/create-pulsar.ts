@@ -1,8 +1,7 @@
 import { once } from "node:events";
 import { type ClientSettings, type Logger, type Message, PulsarClient } from "@pulsewire/client";
 import { adaptPino, type Infer, internalsOf } from "@pulsewire/client/internal";
-import { maxDecodedBytes } from "@pulsewire/protocol";
-import { safeLogger, silentLogger } from "@pulsewire/protocol/internal";
+import { maxDecodedBytes, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { ErrorRequestHandler, RequestHandler } from "express";
 import { Availability } from "./broker/availability.ts";

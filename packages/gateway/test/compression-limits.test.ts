@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import { maxDecodedBytes } from "@pulsewire/protocol";
+import { maxDecodedBytes } from "@pulsewire/protocol/internal";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { WebSocket } from "ws";
 

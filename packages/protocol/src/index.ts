@@ -3,31 +3,19 @@
 // Errors and 64-bit values
 export { ProtocolError } from "./errors.ts";
 export type { ProtocolErrorCode, ProtocolErrorOptions } from "./errors.ts";
-export { compareInt64, INT64_MAX, toBigInt, toInt64 } from "./int64/int64.ts";
+export { compareInt64, toBigInt, toInt64 } from "./int64/int64.ts";
 export type { Int64 } from "./int64/int64.ts";
-
-// Limits on untrusted input
-export { endOfJsonString, parseBoundedJson, parseDefinitionJson } from "./limits/bounded-json.ts";
-export { checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "./limits/decoded-size.ts";
 
 // Names and addresses
 export { NamespaceName } from "./topic/namespace-name.ts";
 export { topicListHash } from "./topic/topic-list-hash.ts";
 export { TopicName } from "./topic/topic-name.ts";
 export type { TopicDomain } from "./topic/topic-name.ts";
-export { formatServiceHost, formatServiceUrl, parseServiceUrl } from "./service-url/service-url.ts";
+export { formatServiceUrl, parseServiceUrl } from "./service-url/service-url.ts";
 export type { ServiceHost, ServiceUrl, ServiceUrlScheme } from "./service-url/service-url.ts";
 export { boostHash } from "./hashing/boost-hash.ts";
 export { javaStringHash } from "./hashing/java-string-hash.ts";
-export { murmur3Hash32, murmur3Unsigned } from "./hashing/murmur3.ts";
-export {
-  STICKY_HASH_RANGE_SIZE,
-  stickyKeyHashConsistent,
-  stickyKeyHashRange,
-  stickyKeyHashSticky,
-  stickyKeyOf,
-} from "./hashing/sticky-key.ts";
-export type { StickyKeySource } from "./hashing/sticky-key.ts";
+export { murmur3Hash32 } from "./hashing/murmur3.ts";
 
 // Message ids and acknowledgements
 export { MessageId } from "./message-id/message-id.ts";
@@ -37,7 +25,6 @@ export { AckSet } from "./ack-set/ack-set.ts";
 // Frames
 export { FrameDecoder } from "./frame/frame-decoder.ts";
 export type { FrameDecoderOptions, FrameView } from "./frame/frame-decoder.ts";
-export { DEFAULT_MAX_MESSAGE_SIZE_BYTES, FRAME_OVERHEAD_BYTES } from "./frame/limits.ts";
 export { readPayloadPart, verifyChecksum } from "./frame/payload-part.ts";
 export type { PayloadPart } from "./frame/payload-part.ts";
 export { crc32c } from "./checksum/crc32c.ts";
@@ -77,30 +64,14 @@ export { BatchReader } from "./batch/batch-reader.ts";
 export { BatchWriter } from "./batch/batch-writer.ts";
 export type { BatchPayload } from "./batch/batch-writer.ts";
 export type { SingleMessageFields } from "./batch/single-message-metadata.ts";
-export { chunkUuid, planChunks } from "./chunk/chunk-plan.ts";
-export type { ChunkBounds } from "./chunk/chunk-plan.ts";
-export { ChunkedMessageAssembler } from "./chunk/chunked-message-assembler.ts";
-export type {
-  ChunkDiscardReason,
-  ChunkedMessageAssemblerOptions,
-  ChunkOutcome,
-  ChunkPart,
-  DiscardedChunks,
-} from "./chunk/chunked-message-assembler.ts";
 export { isMarker, MarkerType } from "./markers/marker-type.ts";
 
 // Payloads: compression and encryption
-export {
-  COMPRESSION_TYPES,
-  compressionTypeFromWire,
-  compressionTypeToWire,
-} from "./compression/codec.ts";
+export { compressionTypeFromWire, compressionTypeToWire } from "./compression/codec.ts";
 export type { CompressionCodec, CompressionType } from "./compression/codec.ts";
 export { decompressedSizeBound, decompressPayload, isFramedPayload } from "./compression/payload.ts";
 export { compressionRegistry } from "./compression/registry.ts";
 export type { CompressionRegistry } from "./compression/registry.ts";
-export { isBuiltInCodec } from "./compression/built-in.ts";
-export { DATA_KEY_BYTES, ENCRYPTION_IV_BYTES, ENCRYPTION_TAG_BYTES } from "./crypto/sizes.ts";
 export { readEncryptionPrivateKey, readEncryptionPublicKey, unwrapDataKey, wrapDataKey } from "./crypto/data-key.ts";
 export {
   createDataKey,
@@ -110,16 +81,9 @@ export {
 } from "./crypto/payload-cipher.ts";
 
 // Schemas
-export {
-  packKeyValue,
-  packKeyValueSchema,
-  unpackKeyValue,
-  unpackKeyValueSchema,
-} from "./schema-info/key-value-schema.ts";
-export type { KeyValueBytes, KeyValueEncodingType, KeyValueSchema } from "./schema-info/key-value-schema.ts";
+export type { KeyValueBytes, KeyValueEncodingType } from "./schema-info/key-value-schema.ts";
 export type { Schema, SchemaDecoder } from "./schema-info/schema.ts";
 export type { SchemaInfo } from "./schema-info/schema-info.ts";
-export { isSchemaType, SCHEMA_TYPES, schemaTypeFromWire, schemaTypeToWire } from "./schema-info/schema-type.ts";
 export type { SchemaType } from "./schema-info/schema-type.ts";
 export { schemaVersionFromBytes, schemaVersionToBytes } from "./schema-info/schema-version.ts";
 export { schemaInfoFromWire, schemaInfoToWire } from "./schema-info/wire-schema.ts";

@@ -37,7 +37,7 @@ function patch(source: string, diff: string): string {
 }
 
 /** Adapts a guide's commands to the test. The ports differ, since other programs may use the default ports. */
-async function adapter(): Promise<{ adapt(text: string): string; PULSAR_SERVICE_URL: string }> {
+async function adapter(): Promise<{ adapt: (text: string) => string; PULSAR_SERVICE_URL: string }> {
   const [apiPort, brokerPort] = await Promise.all([freePort(), freePort()]);
   const adapt = (text: string): string =>
     text

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildRelease } from "@pulsewire/conformance/build-release";
+import { LAST_RELEASE } from "@pulsewire/conformance/last-release";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { useEmptyFolder } from "../src/combined-package.ts";
 import { installSettings } from "../src/install-settings.ts";
@@ -13,7 +14,6 @@ import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
 import { runOrThrow } from "../src/run-program.ts";
 import { shell } from "../src/shell.ts";
 
-const RELEASE = { version: "0.2.0", commit: "23b139fd" };
 const PACKAGES = "protocol client admin gateway broker cli websocket express nestjs compat".split(" ");
 
 const root = useEmptyFolder();
@@ -28,7 +28,7 @@ let addOlder = "";
 beforeAll(async () => {
   registry = await watchRegistry();
   add = createInstaller(join(root, "installer"), "current");
-  const older = buildRelease(RELEASE.commit, PACKAGES);
+  const older = buildRelease(LAST_RELEASE.commit, PACKAGES);
   const program = `
     import { buildTarballs } from "./scripts/build/tarballs.mjs";
     buildTarballs("dist/tarballs", ({ folder }) => folder);`;
@@ -52,7 +52,7 @@ it.each([
   { name: "npm", ci: "npm ci" },
   { name: "pnpm", ci: "pnpm install --frozen-lockfile" },
   { name: "yarn", ci: "yarn --frozen-lockfile" },
-])(`upgrades from ${RELEASE.version} with $name, and reports both versions`, async ({ name, ci }) => {
+])(`upgrades from ${LAST_RELEASE.version} with $name, and reports both versions`, async ({ name, ci }) => {
   const settings = installSettings(registry, root, name === "yarn" ? name : undefined);
   const project = createOutsideFolder({ ...roundTripFiles, "package.json": "{}", "stats.mjs": statsProgram }, root);
   const vendor = join(project, "vendor", "pulsewire");
@@ -60,14 +60,14 @@ it.each([
   const versions = (): Promise<string> => run("node_modules/.bin/pulsewire --version && node stats.mjs");
 
   await run(`${addOlder} client websocket express --replace-pulsar-client --dev cli broker --package-manager ${name}`);
-  expect(await versions()).toBe(`${RELEASE.version}\nPulsewire-v${RELEASE.version}\n`);
+  expect(await versions()).toBe(`${LAST_RELEASE.version}\nPulsewire-v${LAST_RELEASE.version}\n`);
   const olderFiles = readdirSync(vendor).filter((file) => file.startsWith("client-"));
   expect(olderFiles).toHaveLength(1);
 
   // Until the next release, both builds have one version.
-  const previous = `${RELEASE.version} (commit ${RELEASE.commit}).`;
+  const previous = `${LAST_RELEASE.version} (commit ${LAST_RELEASE.commit}).`;
   const change =
-    version === RELEASE.version ? `${current} replaces ${previous}` : `Upgraded to ${current} from ${previous}`;
+    version === LAST_RELEASE.version ? `${current} replaces ${previous}` : `Upgraded to ${current} from ${previous}`;
   expect(await run(add)).toContain(`${change}\nBefore you deploy, read`);
   expect(await versions()).toBe(`${version}\nPulsewire-v${version}\n`);
   expect(readJson(vendor, "version.json")).toEqual({ version, commit });
@@ -79,7 +79,7 @@ it.each([
 
   // Rolls back.
   await run(addOlder);
-  expect(await versions()).toBe(`${RELEASE.version}\nPulsewire-v${RELEASE.version}\n`);
+  expect(await versions()).toBe(`${LAST_RELEASE.version}\nPulsewire-v${LAST_RELEASE.version}\n`);
   expect(await run(add)).toContain(change);
   expect(registry.requestsForUs).toEqual([]);
 });

@@ -1,5 +1,4 @@
-import { parseDefinitionJson } from "@pulsewire/protocol";
-import { decodeText } from "@pulsewire/protocol/internal";
+import { decodeText, parseDefinitionJson } from "@pulsewire/protocol/internal";
 import type { JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
 import type { HttpRequest } from "./http-exchange.ts";

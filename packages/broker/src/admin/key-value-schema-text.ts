@@ -1,5 +1,5 @@
-import { packKeyValue, parseDefinitionJson, type SchemaInfo, unpackKeyValue } from "@pulsewire/protocol";
-import { unlessThrown } from "@pulsewire/protocol/internal";
+import type { SchemaInfo } from "@pulsewire/protocol";
+import { packKeyValue, parseDefinitionJson, unlessThrown, unpackKeyValue } from "@pulsewire/protocol/internal";
 import { isJsonObject, type JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
 

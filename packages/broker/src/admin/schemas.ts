@@ -1,5 +1,5 @@
-import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
-import { withoutDomain } from "@pulsewire/protocol/internal";
+import { type SchemaInfo, TopicName } from "@pulsewire/protocol";
+import { isSchemaType, withoutDomain } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
 import type { StoredSchema } from "../schema/schema-documents.ts";

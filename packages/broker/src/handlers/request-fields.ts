@@ -1,4 +1,5 @@
-import { type KeyValue, type SchemaInfo, schemaTypeFromWire, type WireSchema } from "@pulsewire/protocol";
+import type { KeyValue, SchemaInfo, WireSchema } from "@pulsewire/protocol";
+import { schemaTypeFromWire } from "@pulsewire/protocol/internal";
 import { unpooledCopy } from "../storage/owned-bytes.ts";
 
 /** Converts key-value pairs to a record. The last duplicate key wins. */

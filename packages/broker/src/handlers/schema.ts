@@ -4,11 +4,11 @@ import {
   type KeyValue,
   type SchemaInfo,
   ServerError,
-  schemaTypeToWire,
   schemaVersionFromBytes,
   schemaVersionToBytes,
   TopicName,
 } from "@pulsewire/protocol";
+import { schemaTypeToWire } from "@pulsewire/protocol/internal";
 import type { StoredSchema } from "../schema/schema-documents.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { checkMayUse } from "./request-checks.ts";

@@ -5,9 +5,9 @@ import {
   type MessageIdData,
   ServerError,
   SubType,
-  schemaTypeToWire,
   TopicName,
 } from "@pulsewire/protocol";
+import { schemaTypeToWire } from "@pulsewire/protocol/internal";
 import { EARLIEST, LATEST } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { AttachedConsumer } from "../subscription/subscription.ts";

@@ -1,6 +1,5 @@
 import {
   BatchReader,
-  checkDecodedSize,
   decodeEntry,
   isMarker,
   MessageId,
@@ -9,7 +8,7 @@ import {
   type TopicName,
   toBigInt,
 } from "@pulsewire/protocol";
-import { asBuffer } from "@pulsewire/protocol/internal";
+import { asBuffer, checkDecodedSize } from "@pulsewire/protocol/internal";
 import { decompressEntry } from "../storage/decompress-entry.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { InspectedMessage } from "./inspected-message.ts";

@@ -1,5 +1,4 @@
-import { parseDefinitionJson } from "@pulsewire/protocol";
-import { isRecord, unlessThrown } from "@pulsewire/protocol/internal";
+import { isRecord, parseDefinitionJson, unlessThrown } from "@pulsewire/protocol/internal";
 
 type Test = (value: unknown) => boolean;
 type Keywords = Readonly<Record<string, Test>>;

@@ -1,5 +1,9 @@
-import { parseDefinitionJson } from "@pulsewire/protocol";
-import { type DescriptorFields, descriptorFieldsOf, StepBudget } from "@pulsewire/protocol/internal";
+import {
+  type DescriptorFields,
+  descriptorFieldsOf,
+  parseDefinitionJson,
+  StepBudget,
+} from "@pulsewire/protocol/internal";
 
 const FILE = 1;
 const FILE_NAME = 1;

@@ -1,4 +1,5 @@
-import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
+import { type SchemaInfo, TopicName } from "@pulsewire/protocol";
+import { isSchemaType } from "@pulsewire/protocol/internal";
 import { readObject } from "../catalog/metadata-paths.ts";
 import type { MetadataStore } from "../storage/storage.ts";
 

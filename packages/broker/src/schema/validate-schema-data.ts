@@ -1,5 +1,5 @@
-import { type SchemaInfo, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { AvroSchemaError, hasAvroDefinition, reasonOf } from "@pulsewire/protocol/internal";
+import type { SchemaInfo } from "@pulsewire/protocol";
+import { AvroSchemaError, hasAvroDefinition, reasonOf, unpackKeyValueSchema } from "@pulsewire/protocol/internal";
 import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import { legacyJsonSchemaId } from "./legacy-json-schema.ts";
 import { protobufRootMessage } from "./protobuf-native.ts";

@@ -6,12 +6,11 @@ import {
   type CommandType,
   decodeCommand,
   encodeCommand,
-  FRAME_OVERHEAD_BYTES,
   FrameDecoder,
   type FrameView,
   ProtocolError,
 } from "@pulsewire/protocol";
-import { clearTimeout, nextTick, reasonOf, setTimeout } from "@pulsewire/protocol/internal";
+import { clearTimeout, FRAME_OVERHEAD_BYTES, nextTick, reasonOf, setTimeout } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { ServerFailure } from "../server-failure.ts";
 import type { Entry } from "../storage/entry.ts";

@@ -2,7 +2,7 @@ import { createServer, IncomingMessage, type Server, type ServerResponse } from 
 import { createServer as createSecureServer } from "node:https";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { MISSING_UPGRADE } from "@pulsewire/protocol/websocket";
+import { MISSING_UPGRADE } from "@pulsewire/protocol/internal";
 import type { AdminApi } from "../admin/admin-api.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { readHttpBody } from "./http-body.ts";

@@ -1,4 +1,5 @@
-import { AckType, INT64_MAX, InitialPosition, ServerError, SubType, TopicName } from "@pulsewire/protocol";
+import { AckType, InitialPosition, ServerError, SubType, TopicName } from "@pulsewire/protocol";
+import { INT64_MAX } from "@pulsewire/protocol/internal";
 import { beforeEach, describe, expect, it } from "vitest";
 import { LATEST } from "../../src/position/position.ts";
 import type { FakeCore } from "../server/fake-core.ts";

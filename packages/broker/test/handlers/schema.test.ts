@@ -1,4 +1,5 @@
-import { ServerError, schemaTypeToWire, TopicName } from "@pulsewire/protocol";
+import { ServerError, TopicName } from "@pulsewire/protocol";
+import { schemaTypeToWire } from "@pulsewire/protocol/internal";
 import { beforeEach, expect, it } from "vitest";
 import type { FakeCore } from "../server/fake-core.ts";
 import { startFixture } from "../server/listener-fixture.ts";

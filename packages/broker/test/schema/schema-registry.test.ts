@@ -1,5 +1,5 @@
-import { packKeyValueSchema, type SchemaInfo, type SchemaType, ServerError } from "@pulsewire/protocol";
-import { ManualClock } from "@pulsewire/protocol/internal";
+import { type SchemaInfo, type SchemaType, ServerError } from "@pulsewire/protocol";
+import { ManualClock, packKeyValueSchema } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { SchemaRegistry } from "../../src/schema/schema-registry.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";

@@ -4,10 +4,11 @@ import { once } from "node:events";
 import net from "node:net";
 import { type HealthReport, PulsarClient } from "@pulsewire/client";
 import { parseSniProxy, parseSocks5Proxy, requiredPrefixOf, temporarySubscription } from "@pulsewire/client/internal";
-import { formatServiceHost, parseServiceUrl, type ServiceHost, TopicName } from "@pulsewire/protocol";
+import { parseServiceUrl, type ServiceHost, TopicName } from "@pulsewire/protocol";
 import {
   anySignal,
   dualStackOptions,
+  formatServiceHost,
   isIssuerOutage,
   isScalable,
   reasonOf,

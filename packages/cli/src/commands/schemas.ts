@@ -1,5 +1,5 @@
-import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
-import { decodeText, isScalable, parseAvroSchema, reasonOf } from "@pulsewire/protocol/internal";
+import { type SchemaInfo, TopicName } from "@pulsewire/protocol";
+import { decodeText, isScalable, isSchemaType, parseAvroSchema, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import type { DiscardFlags } from "../discard.ts";
 import { CommandError, codeOf, EXIT } from "../errors.ts";

@@ -1,7 +1,14 @@
 import { isUtf8 } from "node:buffer";
 import { type GenericRecord, Schema, type SchemaDecoder, type SchemaInfo, type SchemaType } from "@pulsewire/client";
-import { packKeyValue, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { type AvroSchema, formatJson, isRecord, memberText, parseAvroSchema } from "@pulsewire/protocol/internal";
+import {
+  type AvroSchema,
+  formatJson,
+  isRecord,
+  memberText,
+  packKeyValue,
+  parseAvroSchema,
+  unpackKeyValueSchema,
+} from "@pulsewire/protocol/internal";
 import { avroFromJson } from "./avro-json.ts";
 import { fromBase64 } from "./base64.ts";
 import { checkJson } from "./java-json.ts";

@@ -1,6 +1,6 @@
 // Reads schema files: those of `schemas show` and `list`, of `pulsar-admin schemas upload` and `get`, and of the REST API.
-import { isSchemaType, packKeyValue, type SchemaInfo } from "@pulsewire/protocol";
-import { formatJson, isRecord, parseJson } from "@pulsewire/protocol/internal";
+import type { SchemaInfo } from "@pulsewire/protocol";
+import { formatJson, isRecord, isSchemaType, packKeyValue, parseJson } from "@pulsewire/protocol/internal";
 import { formatWithDecimals, parseWithDecimals, splitObjects } from "./json-text.ts";
 import { schemaFromJson } from "./schema-json.ts";
 import type { Warn } from "./warnings.ts";

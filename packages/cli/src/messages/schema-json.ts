@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import { isSchemaType, type SchemaInfo } from "@pulsewire/protocol";
-import { isRecord } from "@pulsewire/protocol/internal";
+import type { SchemaInfo } from "@pulsewire/protocol";
+import { isRecord, isSchemaType } from "@pulsewire/protocol/internal";
 import { textOf } from "../terminal/text.ts";
 import { fromBase64 } from "./base64.ts";
 

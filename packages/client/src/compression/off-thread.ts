@@ -1,5 +1,5 @@
-import { type CompressionCodec, isBuiltInCodec } from "@pulsewire/protocol";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import type { CompressionCodec } from "@pulsewire/protocol";
+import { isBuiltInCodec, untilAborted } from "@pulsewire/protocol/internal";
 import { Limiter } from "../util/limiter.ts";
 import { nextTurn } from "../util/sleep.ts";
 import type { CompressionJob } from "./job.ts";

@@ -1,4 +1,4 @@
-import { formatServiceHost } from "@pulsewire/protocol";
+import { formatServiceHost } from "@pulsewire/protocol/internal";
 
 export interface HostPort {
   readonly host: string;

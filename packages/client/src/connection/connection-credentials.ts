@@ -1,5 +1,5 @@
-import { encodeCommand, type FeatureFlags, formatServiceHost } from "@pulsewire/protocol";
-import { type Timer, withDeadline } from "@pulsewire/protocol/internal";
+import { encodeCommand, type FeatureFlags } from "@pulsewire/protocol";
+import { formatServiceHost, type Timer, withDeadline } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../errors.ts";
 import { reportFailedRenewal } from "../faults/background-faults.ts";
 import type { AuthenticationRequest } from "../security/auth/authentication.ts";

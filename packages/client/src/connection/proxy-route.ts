@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import type { Socket } from "node:net";
-import { formatServiceHost } from "@pulsewire/protocol";
-import { dualStackOptions, reasonOf, untilAborted } from "@pulsewire/protocol/internal";
+import { dualStackOptions, formatServiceHost, reasonOf, untilAborted } from "@pulsewire/protocol/internal";
 import { AuthenticationError } from "../errors.ts";
 import { net, socks } from "../util/on-demand.cjs";
 import type { HostPort } from "./broker-address.ts";

@@ -1,6 +1,6 @@
-import { formatServiceHost, parseServiceUrl, type ServiceUrl, type ServiceUrlScheme } from "@pulsewire/protocol";
+import { parseServiceUrl, type ServiceUrl, type ServiceUrlScheme } from "@pulsewire/protocol";
 import type { Logger } from "@pulsewire/protocol/internal";
-import { reasonOf } from "@pulsewire/protocol/internal";
+import { formatServiceHost, reasonOf } from "@pulsewire/protocol/internal";
 import { InvalidServiceUrlError } from "../errors.ts";
 import type { Authentication } from "../security/auth/authentication.ts";
 import { TlsContext, warnIfInsecure } from "../security/tls/tls-context.ts";

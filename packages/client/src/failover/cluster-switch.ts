@@ -1,4 +1,5 @@
-import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
+import { formatServiceUrl } from "@pulsewire/protocol";
+import { formatServiceHost } from "@pulsewire/protocol/internal";
 import type { BrokerUrls } from "../connection/connection.ts";
 import { type ServiceTarget, toServiceTarget } from "../connection/service-target.ts";
 import { AlreadyClosedError, LookupError, NotConnectedError, NotSupportedError, type PulsarError } from "../errors.ts";

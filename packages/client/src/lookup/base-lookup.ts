@@ -1,5 +1,13 @@
-import { formatServiceHost, TopicName } from "@pulsewire/protocol";
-import { anySignal, Backoff, type Clock, classicNameOf, type Random, withDeadline } from "@pulsewire/protocol/internal";
+import { TopicName } from "@pulsewire/protocol";
+import {
+  anySignal,
+  Backoff,
+  type Clock,
+  classicNameOf,
+  formatServiceHost,
+  type Random,
+  withDeadline,
+} from "@pulsewire/protocol/internal";
 import type { BrokerAddress, HostPort } from "../connection/broker-address.ts";
 import type { ResolvedClientOptions } from "../connection/client-options.ts";
 import {

@@ -1,5 +1,12 @@
-import { formatServiceHost, parseBoundedJson, schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
-import { classicNameOf, isIssuerOutage, restPathOf, withDeadline } from "@pulsewire/protocol/internal";
+import { schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
+import {
+  classicNameOf,
+  formatServiceHost,
+  isIssuerOutage,
+  parseBoundedJson,
+  restPathOf,
+  withDeadline,
+} from "@pulsewire/protocol/internal";
 import type { BrokerAddress } from "../connection/broker-address.ts";
 import { describeTarget } from "../connection/server-errors.ts";
 import {

@@ -1,5 +1,5 @@
 // How a broker's web service redirects and reports errors. Shared by HTTP lookups and the admin client.
-import { parseBoundedJson } from "@pulsewire/protocol";
+import { parseBoundedJson } from "@pulsewire/protocol/internal";
 import { LookupError } from "../errors.ts";
 import type { HttpResponse } from "../security/http-exchange.ts";
 

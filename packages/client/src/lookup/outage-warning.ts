@@ -1,5 +1,4 @@
-import { formatServiceHost } from "@pulsewire/protocol";
-import { type Clock, type Logger, warnOnce } from "@pulsewire/protocol/internal";
+import { type Clock, formatServiceHost, type Logger, warnOnce } from "@pulsewire/protocol/internal";
 import type { HostPort } from "../connection/broker-address.ts";
 import { isUnreachable, reportsOutage } from "../connection/outage.ts";
 import type { PulsarError } from "../errors.ts";

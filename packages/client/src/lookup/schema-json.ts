@@ -1,5 +1,5 @@
-import { isSchemaType, packKeyValue, type SchemaInfo, schemaVersionToBytes } from "@pulsewire/protocol";
-import { memberText, parseJson } from "@pulsewire/protocol/internal";
+import { type SchemaInfo, schemaVersionToBytes } from "@pulsewire/protocol";
+import { isSchemaType, memberText, packKeyValue, parseJson } from "@pulsewire/protocol/internal";
 import { LookupError } from "../errors.ts";
 import type { TopicSchema } from "./lookup-service.ts";
 

@@ -1,5 +1,11 @@
-import { type MessageId, stickyKeyHashSticky, stickyKeyOf } from "@pulsewire/protocol";
-import { anySignal, isNonPersistent, untilAborted } from "@pulsewire/protocol/internal";
+import type { MessageId } from "@pulsewire/protocol";
+import {
+  anySignal,
+  isNonPersistent,
+  stickyKeyHashSticky,
+  stickyKeyOf,
+  untilAborted,
+} from "@pulsewire/protocol/internal";
 import { randomName } from "../consumer/options/resolve-consumer-options.ts";
 import { PartitionConsumer } from "../consumer/partition-consumer.ts";
 import type { PartitionConsumerOptions } from "../consumer/partition-context.ts";

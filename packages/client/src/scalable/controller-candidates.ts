@@ -1,5 +1,5 @@
-import { formatServiceHost, parseServiceUrl, type ServiceUrl } from "@pulsewire/protocol";
-import { unlessThrown } from "@pulsewire/protocol/internal";
+import { parseServiceUrl, type ServiceUrl } from "@pulsewire/protocol";
+import { formatServiceHost, unlessThrown } from "@pulsewire/protocol/internal";
 import { type BrokerAddress, type HostPort, isProxied } from "../connection/broker-address.ts";
 import type { BrokerUrls } from "../connection/connection.ts";
 

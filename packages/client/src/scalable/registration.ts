@@ -1,11 +1,10 @@
 import {
-  formatServiceHost,
   parseServiceUrl,
   type ScalableAssignedSegment,
   type ScalableConsumerAssignment,
   ScalableConsumerType,
 } from "@pulsewire/protocol";
-import { waitFor } from "@pulsewire/protocol/internal";
+import { formatServiceHost, waitFor } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { PulsarError, TimeoutError } from "../errors.ts";

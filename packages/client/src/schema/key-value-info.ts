@@ -1,11 +1,10 @@
+import type { KeyValueEncodingType, SchemaInfo } from "@pulsewire/protocol";
 import {
-  type KeyValueEncodingType,
+  isSameDefinition,
   type KeyValueSchema,
   packKeyValueSchema,
-  type SchemaInfo,
   unpackKeyValueSchema,
-} from "@pulsewire/protocol";
-import { isSameDefinition } from "@pulsewire/protocol/internal";
+} from "@pulsewire/protocol/internal";
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import { bytes } from "./primitive/text-schemas.ts";
 import type { InfoWithFallback } from "./schema-adapter.ts";

@@ -1,12 +1,12 @@
+import type { KeyValueEncodingType, SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import {
-  type KeyValueEncodingType,
+  InvalidValueError,
+  invalidOption,
   packKeyValue,
-  type SchemaDecoder,
-  type SchemaInfo,
   unpackKeyValue,
   unpackKeyValueSchema,
-} from "@pulsewire/protocol";
-import { InvalidValueError, invalidOption, type ValueIssue } from "@pulsewire/protocol/internal";
+  type ValueIssue,
+} from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { expectedSchema, isSchema } from "./is-schema.ts";
 import { halfInfo, keyValueInfo } from "./key-value-info.ts";

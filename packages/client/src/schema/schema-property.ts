@@ -1,4 +1,5 @@
-import { isSchemaType, type MessageMetadata, parseBoundedJson, type SchemaInfo } from "@pulsewire/protocol";
+import type { MessageMetadata, SchemaInfo } from "@pulsewire/protocol";
+import { isSchemaType, parseBoundedJson } from "@pulsewire/protocol/internal";
 import { storedIdentityOf } from "../message-identity.ts";
 
 /** Holds the writer schema of a retry or dead letter whose topic rejects that schema. */

@@ -1,4 +1,5 @@
-import { murmur3Unsigned, type ScalableTopicDAG, type SegmentInfoProto, SegmentState } from "@pulsewire/protocol";
+import { type ScalableTopicDAG, type SegmentInfoProto, SegmentState } from "@pulsewire/protocol";
+import { murmur3Unsigned } from "@pulsewire/protocol/internal";
 import { LookupError } from "../errors.ts";
 
 /** A part of a scalable topic. To the broker it is a topic of its own. */

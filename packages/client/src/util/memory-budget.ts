@@ -1,4 +1,4 @@
-import { maxDecodedBytes } from "@pulsewire/protocol";
+import { maxDecodedBytes } from "@pulsewire/protocol/internal";
 import { MemoryBufferIsFullError } from "../errors.ts";
 import { HeapGuard } from "./heap-guard.ts";
 import { YOUNG_HEAP_BYTES } from "./v8-heap.ts";

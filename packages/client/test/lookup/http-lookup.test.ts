@@ -2,8 +2,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { TLSSocket } from "node:tls";
-import { maxDecodedBytes } from "@pulsewire/protocol";
-import { systemClock } from "@pulsewire/protocol/internal";
+import { maxDecodedBytes, systemClock } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { HttpLookup } from "../../src/lookup/http-lookup.ts";
 import { HttpRequester } from "../../src/lookup/http-requester.ts";

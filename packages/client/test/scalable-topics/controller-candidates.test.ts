@@ -1,4 +1,5 @@
-import { formatServiceHost, parseServiceUrl } from "@pulsewire/protocol";
+import { parseServiceUrl } from "@pulsewire/protocol";
+import { formatServiceHost } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { controllerCandidates } from "../../src/scalable/controller-candidates.ts";
 

@@ -1,5 +1,5 @@
 import type { Producer, StickyHashRange } from "@pulsewire/client";
-import { stickyKeyHashSticky } from "@pulsewire/protocol";
+import { stickyKeyHashSticky } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { keepMessages } from "../../src/suite/keep-messages.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";

@@ -1,6 +1,7 @@
 // The decoders under test, each with a valid input to mutate.
 import { Schema } from "@pulsewire/client";
 import * as protocol from "@pulsewire/protocol";
+import { parseEncryptionKeys } from "@pulsewire/protocol/internal";
 import * as websocket from "@pulsewire/protocol/websocket";
 import protobuf from "protobufjs";
 import descriptors from "protobufjs/ext/descriptor.js";
@@ -170,7 +171,7 @@ export const decoders = {
     ofText(websocket.parseConsumerCommand),
     "none",
   ],
-  "WebSocket keys": [json(keys), (data) => websocket.parseEncryptionKeys(data.toString("base64")), "ProtocolError"],
+  "WebSocket keys": [json(keys), (data) => parseEncryptionKeys(data.toString("base64")), "ProtocolError"],
   "WebSocket batch": [batch.bytes(), (data) => splitBatch(data, 2), "CryptoError"],
   "WebSocket ZLIB": [codecs[0].compress(text), (data) => inflate(data, text.length)],
 };

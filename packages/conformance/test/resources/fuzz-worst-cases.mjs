@@ -1,6 +1,6 @@
 // Inputs that take the most time or memory for their size. Random mutation rarely finds these.
 import { Schema } from "@pulsewire/client";
-import { packKeyValueSchema } from "@pulsewire/protocol";
+import { packKeyValueSchema } from "@pulsewire/protocol/internal";
 import { parseSessionMessage } from "@pulsewire/protocol/websocket";
 import {
   array,

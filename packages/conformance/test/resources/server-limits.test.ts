@@ -11,9 +11,9 @@ import {
   encodeCommand,
   encodeSendFrame,
   type MessageMetadata,
-  packKeyValueSchema,
   type SchemaInfo,
 } from "@pulsewire/protocol";
+import { packKeyValueSchema } from "@pulsewire/protocol/internal";
 import { PulsarWebSocketClient } from "@pulsewire/websocket";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";

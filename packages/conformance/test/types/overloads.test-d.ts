@@ -94,7 +94,7 @@ it("accepts mocks, wrappers and overrides", () => {
   client.createWorker = async () => some<Worker>();
   client.createWorker = async (...args) => some<(args: [object, (CallOptions | undefined)?]) => Worker>()(args);
   client.createProducer = (...args) => real.createProducer(...args);
-  client.createProducer = ({ topic, ...rest }, call) => real.createProducer({ ...rest, topic: `test-${topic}` }, call);
+  client.createProducer = ({ topic, ...rest }, call) => real.createProducer({ ...rest, topic }, call);
   client.createProducer = (options) => real.createProducer({ ...options, topic: "test" });
   client.createProducer = (options, ...rest) => real.createProducer(options, ...rest);
   client.subscribe = ({ consumerName: _, ...rest }) => real.subscribe(rest) as never;

@@ -1,4 +1,4 @@
-import { HEAP_BYTES } from "@pulsewire/protocol";
+import { HEAP_BYTES } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { tooMany } from "./problem-of.ts";
 

@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { Message, MessageId } from "@pulsewire/client";
 import { type MemoryAccount, MemoryBudget, withoutIdentity } from "@pulsewire/client/internal";
-import { HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol";
+import { HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol/internal";
 import type { Response } from "express";
 import { whenClosed } from "../http/when-closed.ts";
 import type { PulledValue } from "./pulled-value.ts";

@@ -1,5 +1,5 @@
 import { type FeedEntry, SharedFeed, type SharedHistory } from "@pulsewire/client/internal";
-import { HEAP_BYTES } from "@pulsewire/protocol";
+import { HEAP_BYTES } from "@pulsewire/protocol/internal";
 import type { Channels } from "./channels.ts";
 import { DroppedChannels } from "./dropped-channels.ts";
 import { type CursorHistory, type FeedClient, FeedCursor } from "./feed-cursor.ts";

@@ -1,6 +1,7 @@
 import type { ValueEncryption } from "@pulsewire/client";
 import type { CompressionType } from "@pulsewire/protocol";
-import { fromBase64, type Publish, type WrappedKeyJson } from "@pulsewire/protocol/websocket";
+import { fromBase64 } from "@pulsewire/protocol/internal";
+import type { Publish, WrappedKeyJson } from "@pulsewire/protocol/websocket";
 
 /**
  * The data key for client-side encryption, wrapped for each recipient.

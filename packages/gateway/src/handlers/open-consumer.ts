@@ -1,12 +1,6 @@
 import type { ConsumerSettings, DeadLetterPolicy, SubscriptionMode, SubscriptionType } from "@pulsewire/client";
-import { isScalable, isSegment } from "@pulsewire/protocol/internal";
-import {
-  type ConsumerParameters,
-  MAX_RECEIVER_QUEUE_SIZE,
-  ProtocolError,
-  parseConsumerParameters,
-  type SessionNames,
-} from "@pulsewire/protocol/websocket";
+import { isScalable, isSegment, MAX_RECEIVER_QUEUE_SIZE, type SessionNames } from "@pulsewire/protocol/internal";
+import { type ConsumerParameters, ProtocolError, parseConsumerParameters } from "@pulsewire/protocol/websocket";
 import { untrustedPattern } from "../patterns/untrusted-pattern.ts";
 import { readingSchemaOf } from "../topics/defined-reading.ts";
 import { RefusedError } from "../upgrade/refusal.ts";

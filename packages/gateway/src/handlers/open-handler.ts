@@ -1,5 +1,6 @@
 import type { CryptoKeyReader, Logger } from "@pulsewire/client";
-import type { SessionNames, WebSocketEndpoint } from "@pulsewire/protocol/websocket";
+import type { SessionNames } from "@pulsewire/protocol/internal";
+import type { WebSocketEndpoint } from "@pulsewire/protocol/websocket";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import type { ClientFaults } from "../faults/client-faults.ts";
 import type { SessionMemory } from "../peer/session-memory.ts";

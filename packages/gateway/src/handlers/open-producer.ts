@@ -1,5 +1,6 @@
 import { MEMORY_ACCOUNT, OPENS_PARTLY, placeholderEncryption } from "@pulsewire/client/internal";
-import { parseEncryptionKeys, parseProducerParameters } from "@pulsewire/protocol/websocket";
+import { parseEncryptionKeys } from "@pulsewire/protocol/internal";
+import { parseProducerParameters } from "@pulsewire/protocol/websocket";
 import { checkDefinedProducer, definedProducerOptions } from "../topics/defined-producer.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
 import { toDataKeys } from "./client-encryption.ts";

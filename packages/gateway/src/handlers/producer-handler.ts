@@ -1,13 +1,8 @@
 import type { Logger, Producer, ProducerMessage, ValueEncryption } from "@pulsewire/client";
 import { groupOrderingKey, keyGroupsOn, type MemoryAccount } from "@pulsewire/client/internal";
 import type { DefinitionParts } from "@pulsewire/protocol/internal";
-import {
-  formatReceipt,
-  formatSendError,
-  KEY_GROUPS_REPLY,
-  type Publish,
-  parsePublish,
-} from "@pulsewire/protocol/websocket";
+import { KEY_GROUPS_REPLY } from "@pulsewire/protocol/internal";
+import { formatReceipt, formatSendError, type Publish, parsePublish } from "@pulsewire/protocol/websocket";
 import type { ClientFaults } from "../faults/client-faults.ts";
 import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";

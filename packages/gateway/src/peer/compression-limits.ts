@@ -1,4 +1,4 @@
-import { maxDecodedBytes } from "@pulsewire/protocol";
+import { maxDecodedBytes } from "@pulsewire/protocol/internal";
 import type { WebSocket } from "ws";
 
 /** Shorter messages are not worth compressing. */

@@ -1,4 +1,4 @@
-import { MAX_AGE_CLOSE_CODE } from "@pulsewire/protocol/websocket";
+import { MAX_AGE_CLOSE_CODE } from "@pulsewire/protocol/internal";
 import type { SessionHandler } from "../handlers/session-handler.ts";
 import type { Peer } from "./peer.ts";
 

@@ -1,4 +1,4 @@
-import { LAST_PART_PREFIX, PART_PREFIX } from "@pulsewire/protocol/websocket";
+import { LAST_PART_PREFIX, PART_PREFIX } from "@pulsewire/protocol/internal";
 
 /** At 3 kB/s, a part still arrives within the default keep-alive time. */
 export const PART_LENGTH: number = 64 * 1024;

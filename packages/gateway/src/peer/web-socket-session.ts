@@ -1,7 +1,6 @@
 import type { Socket } from "node:net";
 import type { Logger } from "@pulsewire/client";
-import { warnOnce } from "@pulsewire/protocol/internal";
-import { PART_PREFIX, PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/websocket";
+import { PART_PREFIX, PINGS_PER_KEEP_ALIVE, warnOnce } from "@pulsewire/protocol/internal";
 import type { WebSocket } from "ws";
 import type { SessionHandler } from "../handlers/session-handler.ts";
 import type { LiveSession } from "../upgrade/live-session.ts";

@@ -1,5 +1,5 @@
+import type { SessionNames } from "@pulsewire/protocol/internal";
 import { parentTopicOf, partitionOf } from "@pulsewire/protocol/internal";
-import type { SessionNames } from "@pulsewire/protocol/websocket";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
 

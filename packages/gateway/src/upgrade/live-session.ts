@@ -1,5 +1,9 @@
-import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
-import { DEFAULT_KEEP_ALIVE_MS, KEEP_ALIVE_PARAMETER, SESSION_PARAMETER } from "@pulsewire/protocol/websocket";
+import {
+  DEFAULT_KEEP_ALIVE_MS,
+  KEEP_ALIVE_PARAMETER,
+  MAX_TIMER_MS,
+  SESSION_PARAMETER,
+} from "@pulsewire/protocol/internal";
 
 /** A session whose client answers pings and reconnects. Other clients may stop reading for minutes. */
 export interface LiveSession {

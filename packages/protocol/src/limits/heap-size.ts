@@ -29,5 +29,6 @@ export function heapBytes(): number {
 
 /** Returns the last value of a `--max-…` flag, or NaN. A dot in the name stands for "-" or "_", since Node accepts both. */
 export function heapFlag(name: "old.space.size" | "old.space.size.percentage" | "semi.space.size"): number {
-  return Number(`${host.process?.env["NODE_OPTIONS"]} ${host.process?.execArgv}`.match(`.*${name}\\W+([\\d.]+)`)?.[1]);
+  const flags = [host.process?.env["NODE_OPTIONS"], host.process?.execArgv].join();
+  return Number(flags.match(`.*${name}\\W+([\\d.]+)`)?.[1]);
 }

@@ -29,12 +29,8 @@ const WIRE_NUMBERS = {
 /** A schema type. `NONE` means raw bytes. */
 export type SchemaType = keyof typeof WIRE_NUMBERS;
 
-const NAMES: ReadonlyMap<number, SchemaType> = new Map(
-  (Object.keys(WIRE_NUMBERS) as SchemaType[]).map((type) => [WIRE_NUMBERS[type], type]),
-);
-
 /** All schema types, by ascending wire number. */
-export const SCHEMA_TYPES: readonly SchemaType[] = [...NAMES.values()];
+export const SCHEMA_TYPES = /* @__PURE__ */ Object.keys(WIRE_NUMBERS) as readonly SchemaType[];
 
 /** Returns the wire value of a schema type. */
 export function schemaTypeToWire(type: SchemaType): number {
@@ -47,7 +43,7 @@ export function schemaTypeToWire(type: SchemaType): number {
  * @throws ProtocolError `INVALID_SCHEMA` if the value is unknown
  */
 export function schemaTypeFromWire(number: number): SchemaType {
-  const type = NAMES.get(number);
+  const type = SCHEMA_TYPES.find((each) => WIRE_NUMBERS[each] === number);
   if (type === undefined) throw new ProtocolError("INVALID_SCHEMA", `unknown schema type ${number}`);
   return type;
 }

@@ -34,8 +34,8 @@ const IPV6 = /^\[([0-9a-f:.]*:[0-9a-f:.]*(?:%[\w.-]+)?)\]$/i;
  */
 export function parseServiceUrl(text: string): ServiceUrl {
   const scheme = schemeOf(text) ?? "";
-  if (!isScheme(scheme)) throw invalid(text, "scheme must be pulsar, pulsar+ssl, http or https");
-  if (text.includes("@")) throw invalid(text, "must not contain credentials; use the authentication option");
+  if (!isScheme(scheme)) throw invalidUrl(text, "scheme must be pulsar, pulsar+ssl, http or https");
+  if (text.includes("@")) throw invalidUrl(text, "must not contain credentials; use the authentication option");
   const hosts = text.split(/[,;]/).map((part) => parseHost(text, part, scheme));
   return { scheme, usesTls: scheme === "pulsar+ssl" || scheme === "https", hosts };
 }
@@ -59,27 +59,27 @@ function isScheme(text: string): text is ServiceUrlScheme {
 }
 
 function parseHost(text: string, part: string, scheme: ServiceUrlScheme): ServiceHost {
-  if ((schemeOf(part) ?? scheme) !== scheme) throw invalid(text, "all hosts must use the same scheme");
+  if ((schemeOf(part) ?? scheme) !== scheme) throw invalidUrl(text, "all hosts must use the same scheme");
   const address = part.trim().replace(SCHEME, "").replace(/\/$/, "");
-  if (/[/?#]/.test(address)) throw invalid(text, "must not have a path or query");
+  if (/[/?#]/.test(address)) throw invalidUrl(text, "must not have a path or query");
   const portAt = address.lastIndexOf(":");
   const hasPort = portAt > address.lastIndexOf("]");
   const name = hasPort ? address.slice(0, portAt) : address;
   const host = IPV6.exec(name)?.[1] ?? (HOST_NAME.test(name) ? name : undefined);
   if (host === undefined) {
     const advice = /^[\da-f]*:[\da-f]*:/i.test(address) ? "; put an IPv6 address in brackets" : "";
-    throw invalid(text, `${JSON.stringify(address)} is not a valid host or host:port${advice}`);
+    throw invalidUrl(text, `${JSON.stringify(address)} is not a valid host or host:port${advice}`);
   }
   return { host, port: hasPort ? parsePort(text, address.slice(portAt + 1)) : DEFAULT_PORTS[scheme] };
 }
 
 function parsePort(text: string, digits: string): number {
   const port = /^\d{1,5}$/.test(digits) ? Number(digits) : 0;
-  if (port < 1 || port > 65535) throw invalid(text, `port must be from 1 to 65535, got ${JSON.stringify(digits)}`);
+  if (port < 1 || port > 65535) throw invalidUrl(text, `port must be from 1 to 65535, got ${JSON.stringify(digits)}`);
   return port;
 }
 
-function invalid(text: string, reason: string): ProtocolError {
+function invalidUrl(text: string, reason: string): ProtocolError {
   // The userinfo and the query may contain credentials.
   const redacted = text
     .replace(/^([\w+]+:\/\/)?.*@/s, "$1***@")

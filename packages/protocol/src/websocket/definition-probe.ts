@@ -1,23 +1,17 @@
 // Lets a producer ask whether the service follows its definition's `keyGroups` and `hashingScheme`. A publish has no
 // field for a group, and Pulsar's URL parameter lacks BoostHash.
 
-/** The `context` of {@link KEY_GROUPS_PROBE}. */
-export const KEY_GROUPS_CONTEXT = "pulsewire-key-groups";
+/** The gateway's reply if its definition of the topic has all that the probe names, with or without `keyGroups`. */
+export const KEY_GROUPS_REPLY = '{"keyGroups":true}';
 
 /**
- * A publish without a payload, which any other service harmlessly rejects.
+ * Returns the `context` of a probe: a publish without a payload, which any other service harmlessly rejects.
  *
  * The gateway sets a message's key group from its definition in `allowTopics`. So a producer with `keyGroups` first
  * sends `{"context":"pulsewire-key-groups"}` on each connection, and fails with `NOT_SUPPORTED` unless the reply is
  * {@link KEY_GROUPS_REPLY}. A `hashingScheme` must match too, and extends the context:
  * `pulsewire-key-groups-BoostHash`, or `pulsewire-BoostHash` without groups.
  */
-export const KEY_GROUPS_PROBE: string = /* @__PURE__ */ JSON.stringify({ context: KEY_GROUPS_CONTEXT });
-
-/** The gateway's reply if its definition of the topic has all that the probe names, with or without `keyGroups`. */
-export const KEY_GROUPS_REPLY = '{"keyGroups":true}';
-
-/** Returns the `context` of a probe for these options. For `keyGroups` alone, it is {@link KEY_GROUPS_CONTEXT}. */
 export function probeContextOf(keyGroups: number | undefined, hashingScheme: string | undefined): string {
   return `pulsewire${keyGroups ? "-key-groups" : ""}${hashingScheme ? `-${hashingScheme}` : ""}`;
 }

@@ -25,3 +25,6 @@ export const PART_PREFIX = "+";
 
 /** Starts the last part, whose base64 text could itself begin with {@link PART_PREFIX}. */
 export const LAST_PART_PREFIX = "=";
+
+/** Larger `receiverQueueSize` values are clamped to this. */
+export const MAX_RECEIVER_QUEUE_SIZE = 1000;

@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { parseTopicSelection } from "../../src/websocket/endpoint-path.ts";
+import { readSendResult } from "../../src/websocket/error-code.ts";
 import {
   CONSUMER_PARAMETERS,
   endpointTopicName,
@@ -22,8 +24,6 @@ import {
   parseReceipt,
   parseSessionMessage,
   parseTimestamp,
-  parseTopicSelection,
-  readSendResult,
   type WebSocketEndpoint,
 } from "../../src/websocket/index.ts";
 

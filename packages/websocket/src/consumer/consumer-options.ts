@@ -1,5 +1,6 @@
 import type { Resolved } from "@pulsewire/protocol/internal";
-import { formatEndpointPath, MAX_RECEIVER_QUEUE_SIZE } from "@pulsewire/protocol/websocket";
+import { MAX_RECEIVER_QUEUE_SIZE } from "@pulsewire/protocol/internal";
+import { formatEndpointPath } from "@pulsewire/protocol/websocket";
 import { OptionReader } from "../options/option-reader.ts";
 import { toQuery } from "../options/query.ts";
 import { parseTopic, readTopic, type Topic } from "../options/topic.ts";

@@ -1,10 +1,12 @@
-import { type PrintedFields, printedValue, readFields, reasonOf, toJsonValue } from "@pulsewire/protocol/internal";
 import {
-  type DeliveryJson,
-  type EncryptionContextJson,
   fromBase64,
-  parseTimestamp,
-} from "@pulsewire/protocol/websocket";
+  type PrintedFields,
+  printedValue,
+  readFields,
+  reasonOf,
+  toJsonValue,
+} from "@pulsewire/protocol/internal";
+import { type DeliveryJson, type EncryptionContextJson, parseTimestamp } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError, SchemaSerializationError } from "../errors.ts";
 import { withBatchIndex } from "../message-id/message-id-text.ts";
 import type { Schema } from "../schema/schema.ts";

@@ -1,6 +1,8 @@
 import {
   Deferred,
+  fromBase64,
   type Listener,
+  MAX_AGE_CLOSE_CODE,
   readCallOptions,
   rejected,
   TypedEmitter,
@@ -8,12 +10,7 @@ import {
   warnOfDeadLetterRetention,
   warnOnce,
 } from "@pulsewire/protocol/internal";
-import {
-  formatConsumerCommand,
-  fromBase64,
-  MAX_AGE_CLOSE_CODE,
-  parseSessionMessage,
-} from "@pulsewire/protocol/websocket";
+import { formatConsumerCommand, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import {
   CryptoError,
   describeTarget,

@@ -1,4 +1,5 @@
-import { type EncryptionContextJson, fromBase64 } from "@pulsewire/protocol/websocket";
+import { fromBase64 } from "@pulsewire/protocol/internal";
+import type { EncryptionContextJson } from "@pulsewire/protocol/websocket";
 import type { DecryptedMessage } from "../consumer/message.ts";
 import { DecompressionError, type MessageDecryptor } from "../consumer/message-decryptor.ts";
 import { CryptoError } from "../errors.ts";

@@ -1,4 +1,4 @@
-import { toBase64 } from "@pulsewire/protocol/websocket";
+import { toBase64 } from "@pulsewire/protocol/internal";
 import { CryptoError } from "../errors.ts";
 import type { EncryptedPayload, MessageEncryptor } from "../producer/message-encryptor.ts";
 import type { PublicKeyReader } from "./crypto-key-reader.ts";

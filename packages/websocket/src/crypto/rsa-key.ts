@@ -1,5 +1,4 @@
-import { pemText } from "@pulsewire/protocol/internal";
-import { fromBase64 } from "@pulsewire/protocol/websocket";
+import { fromBase64, pemText } from "@pulsewire/protocol/internal";
 import { CryptoError } from "../errors.ts";
 
 const SEQUENCE = 0x30;

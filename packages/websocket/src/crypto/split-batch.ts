@@ -1,4 +1,4 @@
-import { checkDecodedSize, HEAP_BYTES } from "@pulsewire/protocol/websocket";
+import { checkDecodedSize, HEAP_BYTES } from "@pulsewire/protocol/internal";
 import type { DecryptedMessage } from "../consumer/message.ts";
 import { CryptoError } from "../errors.ts";
 

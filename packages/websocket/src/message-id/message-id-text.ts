@@ -1,4 +1,4 @@
-import { fromBase64, toBase64 } from "@pulsewire/protocol/websocket";
+import { fromBase64, toBase64 } from "@pulsewire/protocol/internal";
 import { InvalidMessageError } from "../errors.ts";
 
 /** A base64 id from a message or receipt, or a MessageId from `@pulsewire/protocol` or `@pulsewire/client`. */

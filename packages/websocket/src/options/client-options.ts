@@ -1,5 +1,10 @@
-import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
-import { DEFAULT_KEEP_ALIVE_MS } from "@pulsewire/protocol/websocket";
+import {
+  DEFAULT_KEEP_ALIVE_MS,
+  type Logger,
+  type Resolved,
+  safeLogger,
+  silentLogger,
+} from "@pulsewire/protocol/internal";
 import type { TokenSource } from "../session/token.ts";
 import type { SocketPlatform, TlsOptions } from "../socket/socket.ts";
 import { OptionReader } from "./option-reader.ts";

@@ -1,5 +1,5 @@
-import { isRecord, type KeyedEncode, nearestName, reasonOf, showValue } from "@pulsewire/protocol/internal";
-import { type PublishJson, toBase64 } from "@pulsewire/protocol/websocket";
+import { isRecord, type KeyedEncode, nearestName, reasonOf, showValue, toBase64 } from "@pulsewire/protocol/internal";
+import type { PublishJson } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
 import type { EncryptedPayload } from "./message-encryptor.ts";
 import type { ProducerMessage } from "./producer-message.ts";

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
-import { PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/websocket";
+import { PINGS_PER_KEEP_ALIVE } from "@pulsewire/protocol/internal";
 
 /**
  * Reports a dead peer if nothing arrives within the timeout of a ping. Counts pings, because a frozen tab's clock

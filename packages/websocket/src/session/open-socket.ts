@@ -1,5 +1,4 @@
-import { maxDecodedBytes } from "@pulsewire/protocol/internal";
-import { LAST_PART_PREFIX, PART_PREFIX } from "@pulsewire/protocol/websocket";
+import { LAST_PART_PREFIX, maxDecodedBytes, PART_PREFIX } from "@pulsewire/protocol/internal";
 import type { Socket, SocketEvents, SocketPlatform, SocketRequest } from "../socket/socket.ts";
 
 /**

@@ -1,5 +1,4 @@
-import { Backoff, type BackoffOptions } from "@pulsewire/protocol/internal";
-import { MAX_AGE_CLOSE_CODE } from "@pulsewire/protocol/websocket";
+import { Backoff, type BackoffOptions, MAX_AGE_CLOSE_CODE } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../errors.ts";
 import { isRefusal, isServerDenied } from "./token.ts";
 

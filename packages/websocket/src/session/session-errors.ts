@@ -1,4 +1,4 @@
-import { FORBIDDEN_CLOSE_CODE, UNAUTHENTICATED_CLOSE_CODE } from "@pulsewire/protocol/websocket";
+import { FORBIDDEN_CLOSE_CODE, UNAUTHENTICATED_CLOSE_CODE } from "@pulsewire/protocol/internal";
 import {
   AuthenticationError,
   AuthorizationError,

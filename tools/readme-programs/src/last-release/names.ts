@@ -28,9 +28,9 @@ export function readUserDocs(commit: string): string {
 }
 
 /** Returns the words in the code blocks and code spans of a page. */
-function namesShown(markdown: string): ReadonlySet<string> {
+function namesShown(markdown: string, words = [/\w+/gu, /[\w-]+/gu, /[\w.-]+/gu]): ReadonlySet<string> {
   const code = markdown.match(/```.*?```|`[^`\n]+`/gsu)?.join(" ") ?? "";
-  return new Set([/\w+/gu, /[\w-]+/gu, /[\w.-]+/gu].flatMap((word) => code.match(word) ?? []));
+  return new Set(words.flatMap((word) => code.match(word) ?? []));
 }
 
 /** Returns the names in the source, by kind. Each public entry point is a kind of its own. */
@@ -50,9 +50,12 @@ function namesByKind(source: Source): ReadonlyMap<string, ReadonlySet<string>> {
 /** Returns the names that the docs show and the source has lost, unless the changelog shows them. */
 export function findLostNames(docs: string, before: Source, now: Source, changelog: string): readonly string[] {
   const [shown, announced, current] = [namesShown(docs), namesShown(changelog), namesByKind(now)];
+  // A member, as in `MessageId.fromBase64()`, is not the export of that name.
+  const shownAlone = namesShown(docs, [/(?<![\w)\]]\.)\b\w+/gu]);
+  const isShown = (name: string, kind: string): boolean => (kind in KINDS ? shown : shownAlone).has(name);
   return [...namesByKind(before)].flatMap(([kind, names]) =>
     [...names]
-      .filter((name) => shown.has(name) && !current.get(kind)?.has(name) && !announced.has(name))
+      .filter((name) => isShown(name, kind) && !current.get(kind)?.has(name) && !announced.has(name))
       .map((name) => `${name} (${kind})`),
   );
 }

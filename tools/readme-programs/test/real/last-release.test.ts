@@ -70,7 +70,7 @@ describe.skipIf(skipped !== "")(`the guides of ${LAST_RELEASE.version}${skipped}
     expect(await guide.stop()).not.toMatch(/error/iu);
   });
 
-  async function startLiveData(): Promise<{ url: string; change(): Promise<void> }> {
+  async function startLiveData(): Promise<{ url: string; change: () => Promise<void> }> {
     const guide = await open("docs/live-data.md");
     const [setup = "", changes = ""] = guide.text.split("## 5. Try it");
     await guide.follow(setup);

@@ -1,4 +1,5 @@
-import { ServerError, stickyKeyHashSticky } from "@pulsewire/protocol";
+import { ServerError } from "@pulsewire/protocol";
+import { stickyKeyHashSticky } from "@pulsewire/protocol/internal";
 import type { Position } from "../../position/position.ts";
 import { ServerFailure } from "../../server-failure.ts";
 import type { Timer } from "../../util/clock.ts";

@@ -1,4 +1,4 @@
-import { STICKY_HASH_RANGE_SIZE, type StickyKeySource, stickyKeyHashConsistent } from "@pulsewire/protocol";
+import { STICKY_HASH_RANGE_SIZE, type StickyKeySource, stickyKeyHashConsistent } from "@pulsewire/protocol/internal";
 import { hashStickyKey } from "./sticky-key-hash.ts";
 import type { KeyConsumer, StickyKeySelector } from "./sticky-key-selector.ts";
 

@@ -1,4 +1,5 @@
-import { ServerError, STICKY_HASH_RANGE_SIZE, type StickyKeySource, stickyKeyHashRange } from "@pulsewire/protocol";
+import { ServerError } from "@pulsewire/protocol";
+import { STICKY_HASH_RANGE_SIZE, type StickyKeySource, stickyKeyHashRange } from "@pulsewire/protocol/internal";
 import { ServerFailure } from "../../server-failure.ts";
 import { hashStickyKey } from "./sticky-key-hash.ts";
 import type { KeyConsumer, StickyKeySelector } from "./sticky-key-selector.ts";

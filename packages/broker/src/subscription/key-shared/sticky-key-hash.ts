@@ -1,4 +1,4 @@
-import { type StickyKeySource, stickyKeyOf } from "@pulsewire/protocol";
+import { type StickyKeySource, stickyKeyOf } from "@pulsewire/protocol/internal";
 
 /** Hashes a message's sticky key. Avoids copying string keys. */
 export function hashStickyKey(source: StickyKeySource, hash: (key: string | Uint8Array) => number): number {

@@ -1,4 +1,5 @@
-import type { KeySharedMeta, StickyKeySource } from "@pulsewire/protocol";
+import type { KeySharedMeta } from "@pulsewire/protocol";
+import type { StickyKeySource } from "@pulsewire/protocol/internal";
 
 export interface KeyConsumer {
   readonly consumerName: string;

@@ -1,4 +1,5 @@
-import { type IntRange, ServerError, type StickyKeySource, stickyKeyHashSticky } from "@pulsewire/protocol";
+import { type IntRange, ServerError } from "@pulsewire/protocol";
+import { type StickyKeySource, stickyKeyHashSticky } from "@pulsewire/protocol/internal";
 import { ServerFailure } from "../../server-failure.ts";
 import { hashStickyKey } from "./sticky-key-hash.ts";
 import type { KeyConsumer, StickyKeySelector } from "./sticky-key-selector.ts";

@@ -2,8 +2,8 @@
 // could make the broker refuse the origin's other consumers.
 import { Schema } from "@pulsewire/client";
 import { internalsOf, isFromOtherClient, isSameSchema, retry, versionsFrom } from "@pulsewire/client/internal";
-import { type SchemaInfo, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { parentTopicOf } from "@pulsewire/protocol/internal";
+import type { SchemaInfo } from "@pulsewire/protocol";
+import { parentTopicOf, unpackKeyValueSchema } from "@pulsewire/protocol/internal";
 import type { Context } from "../../context.ts";
 import { isPrimitive } from "../../messages/codec.ts";
 

@@ -1,9 +1,10 @@
 // Carries the facts of a message's first publish through the retry topic, where each copy has its own.
-import { MessageId, parseBoundedJson } from "@pulsewire/protocol";
+import { MessageId } from "@pulsewire/protocol";
 import {
   DEAD_LETTER_SUFFIX,
   isScalable,
   parentTopicOf,
+  parseBoundedJson,
   partitionNameOf,
   partitionOf,
 } from "@pulsewire/protocol/internal";

@@ -1,13 +1,10 @@
+import { type CommandMessage, MessageId, type MessageMetadata, ProtocolError } from "@pulsewire/protocol";
 import {
   type ChunkDiscardReason,
   ChunkedMessageAssembler,
-  type CommandMessage,
   type DiscardedChunks,
-  MessageId,
-  type MessageMetadata,
   maxDecodedBytes,
-  ProtocolError,
-} from "@pulsewire/protocol";
+} from "@pulsewire/protocol/internal";
 import type { Discard, DiscardReason } from "../acknowledgement/discard.ts";
 import type { NegativeAcks } from "../acknowledgement/negative-acks.ts";
 import type { ChunksDiscarded } from "../consumer.ts";

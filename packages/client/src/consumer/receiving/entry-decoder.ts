@@ -3,18 +3,15 @@ import {
   BatchReader,
   type CommandMessage,
   type CompressionCodec,
-  checkDecodedSize,
   compressionRegistry,
   compressionTypeFromWire,
   decodeEntry,
   decompressPayload,
   type Entry,
-  HEAP_BYTES,
   type MessageId,
   type MessageMetadata,
-  maxDecodedBytes,
 } from "@pulsewire/protocol";
-import { asBuffer } from "@pulsewire/protocol/internal";
+import { asBuffer, checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol/internal";
 import { expectedSizeOf } from "../../compression/expected-size.ts";
 import { largePayloads } from "../../compression/off-thread.ts";
 import { ResumableDecompression } from "../../compression/resumable-decompression.ts";

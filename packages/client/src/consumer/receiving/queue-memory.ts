@@ -1,5 +1,5 @@
-import { HEAP_BYTES } from "@pulsewire/protocol";
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { HEAP_BYTES } from "@pulsewire/protocol/internal";
 import type { MemoryAccount } from "../../util/memory-budget.ts";
 import { nextTurn } from "../../util/sleep.ts";
 import type { MessageFrame } from "./entry-decoder.ts";

@@ -1,5 +1,5 @@
-import { type SchemaDecoder, type SchemaInfo, type SchemaType, unpackKeyValueSchema } from "@pulsewire/protocol";
-import { parseJson, parseLenientJson } from "@pulsewire/protocol/internal";
+import type { SchemaDecoder, SchemaInfo, SchemaType } from "@pulsewire/protocol";
+import { parseJson, parseLenientJson, unpackKeyValueSchema } from "@pulsewire/protocol/internal";
 import { NotSupportedError } from "../../errors.ts";
 import { avroDecoder } from "../avro/avro-schema.ts";
 import { keyValueDecoder } from "../key-value-schema.ts";

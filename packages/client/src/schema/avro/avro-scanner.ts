@@ -1,5 +1,5 @@
-import { checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol";
 import type { AvroSchema } from "@pulsewire/protocol/internal";
+import { checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol/internal";
 import { conversionOf } from "./avro-logical-types.ts";
 import { hasPlainFields } from "./avro-type.ts";
 import { isWrapped } from "./avro-values.ts";

@@ -1,4 +1,5 @@
-import { checkDecodedSize, type SchemaDecoder, type SchemaInfo } from "@pulsewire/protocol";
+import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
+import { checkDecodedSize } from "@pulsewire/protocol/internal";
 import type { Schema } from "../schema.ts";
 import { primitiveInfo, shown } from "./primitive-schema.ts";
 

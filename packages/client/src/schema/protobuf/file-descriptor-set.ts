@@ -1,5 +1,5 @@
-import { parseDefinitionJson, type SchemaInfo } from "@pulsewire/protocol";
-import { asBuffer, type DescriptorFields, descriptorFieldsOf } from "@pulsewire/protocol/internal";
+import type { SchemaInfo } from "@pulsewire/protocol";
+import { asBuffer, type DescriptorFields, descriptorFieldsOf, parseDefinitionJson } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { ProtobufNativeOptions } from "./protobuf-schema.ts";

@@ -1,4 +1,4 @@
-import { checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol";
+import { checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol/internal";
 import type { Field, Reader, Type } from "protobufjs";
 
 const LENGTH_DELIMITED = 2;

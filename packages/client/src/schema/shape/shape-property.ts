@@ -6,8 +6,7 @@
 // `[presence, ...union]` and the name `*` stands for the items of an array or a map. `checksum` covers the Avro
 // definition, so that the shape of an edited copy is ignored.
 
-import { parseBoundedJson } from "@pulsewire/protocol";
-import { type AvroSchema, avroIdentity } from "@pulsewire/protocol/internal";
+import { type AvroSchema, avroIdentity, parseBoundedJson } from "@pulsewire/protocol/internal";
 import { crypto } from "../../util/on-demand.cjs";
 import { type Container, isSameShape, numberContainers, PRESENCES, SCALARS, type Shape } from "./shape.ts";
 import { branchesOf, shapeOfAvro } from "./shape-of-avro.ts";

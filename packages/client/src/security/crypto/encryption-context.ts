@@ -1,10 +1,5 @@
-import {
-  COMPRESSION_TYPES,
-  type CompressionType,
-  type EncryptionKeys,
-  type MessageMetadata,
-} from "@pulsewire/protocol";
-import { asBuffer } from "@pulsewire/protocol/internal";
+import type { CompressionType, EncryptionKeys, MessageMetadata } from "@pulsewire/protocol";
+import { asBuffer, COMPRESSION_TYPES } from "@pulsewire/protocol/internal";
 
 /** A data key encrypted for one recipient. */
 export interface EncryptedDataKey {

@@ -2,15 +2,13 @@ import type { KeyObject } from "node:crypto";
 import {
   createDataKey,
   createEncryptionIv,
-  ENCRYPTION_IV_BYTES,
-  ENCRYPTION_TAG_BYTES,
   type EncryptionKeys,
   encryptPayload,
   type MessageMetadata,
   readEncryptionPublicKey,
   wrapDataKey,
 } from "@pulsewire/protocol";
-import { reasonOf } from "@pulsewire/protocol/internal";
+import { ENCRYPTION_IV_BYTES, ENCRYPTION_TAG_BYTES, reasonOf } from "@pulsewire/protocol/internal";
 import { CryptoError } from "../../errors.ts";
 import { crypto } from "../../util/on-demand.cjs";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";

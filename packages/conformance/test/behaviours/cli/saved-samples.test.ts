@@ -1,6 +1,6 @@
 // @module-tag long-on-pulsar
 import { Schema } from "@pulsewire/client";
-import { packKeyValue } from "@pulsewire/protocol";
+import { packKeyValue } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { runCli } from "../../../src/cli/run-cli.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";

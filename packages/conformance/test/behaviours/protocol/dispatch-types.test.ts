@@ -1,5 +1,6 @@
 // @module-tag long-on-pulsar
-import { STICKY_HASH_RANGE_SIZE, SubType, stickyKeyHashSticky } from "@pulsewire/protocol";
+import { SubType } from "@pulsewire/protocol";
+import { STICKY_HASH_RANGE_SIZE, stickyKeyHashSticky } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { sticky, subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer, type RawProducer } from "../../../src/raw/raw-producer.ts";

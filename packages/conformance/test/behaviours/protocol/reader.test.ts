@@ -1,6 +1,7 @@
 // @module-tag long-on-pulsar
 import type { PulsarAdmin } from "@pulsewire/admin";
-import { type CommandGetLastMessageIdResponse, INT64_MAX } from "@pulsewire/protocol";
+import type { CommandGetLastMessageIdResponse } from "@pulsewire/protocol";
+import { INT64_MAX } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { errorName } from "../../../src/raw/error-name.ts";
 import { type RawConsumer, subscribe } from "../../../src/raw/raw-consumer.ts";

@@ -1,7 +1,8 @@
 // @module-tag long-on-pulsar
 import { randomBytes } from "node:crypto";
 import { namespacePath } from "@pulsewire/admin";
-import { schemaTypeToWire, serverErrorName, type WireSchema } from "@pulsewire/protocol";
+import { serverErrorName, type WireSchema } from "@pulsewire/protocol";
+import { schemaTypeToWire } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { subscribe, subscribeError } from "../../../src/raw/raw-consumer.ts";
 import { createProducer, producerError } from "../../../src/raw/raw-producer.ts";

@@ -1,6 +1,7 @@
 // @module-tag long-on-pulsar
 import { setTimeout } from "node:timers/promises";
-import { INT64_MAX, SubType } from "@pulsewire/protocol";
+import { SubType } from "@pulsewire/protocol";
+import { INT64_MAX } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { errorName } from "../../../src/raw/error-name.ts";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";

@@ -1,4 +1,4 @@
-import { parseBoundedJson } from "@pulsewire/protocol";
+import { parseBoundedJson } from "@pulsewire/protocol/internal";
 
 /**
  * A process's note that it is working on an entry: `<entry key>|<activity>`. It is withdrawn once the work has ended,
