@@ -9,6 +9,14 @@ import { modules } from "./typed-programs.ts";
 
 type Settings = Readonly<Record<string, string>>;
 
+/** Hides the developer's own cluster from the command line. */
+export const NO_OWN_CLUSTER: Settings = {
+  PULSEWIRE_CONTEXT: "",
+  PULSAR_TOKEN: "",
+  PULSAR_CLIENT_CONF: "",
+  PULSAR_HOME: "",
+};
+
 /** Shares the user's downloads, but keeps the build that npx installs out of their cache. */
 function createCache(root: string): string {
   const downloads = join(npm(["config", "get", "cache", "--loglevel=error"], root).trim(), "_cacache");
@@ -97,7 +105,7 @@ export class Guide {
   private constructor(read: (document: string) => string, document: string, root: string, settings: Settings) {
     this.#read = read;
     this.text = read(document);
-    this.settings = settings;
+    this.settings = { ...NO_OWN_CLUSTER, ...settings };
     this.#root = root;
     this.cwd = createOutsideFolder({}, root);
     onTestFinished(() => {

@@ -7,7 +7,7 @@ import { type FoundProgram, repository } from "../find-programs.ts";
 import { applyStep, deliberateBreaks } from "./deliberate-breaks.ts";
 import { git, laterChanges } from "./release.ts";
 
-/** Has the release's files, after the upgrade steps. */
+/** Contains the release's files, after the upgrade steps. */
 export const releaseFolder: string = join(repository, ".pulsewire", "last-release");
 
 export function checkOutRelease(): void {

@@ -4,7 +4,7 @@ export interface DeliberateBreak {
   readonly step: string;
   /** The release's page, sample or source file with an `@example`, such as `docs/workers.md`. */
   readonly file: string;
-  /** Text that the file has exactly once. */
+  /** The text to replace, wherever the file has it. Leave the steps of the test alone. */
   readonly before: string;
   /** The same text after the step. */
   readonly after: string;
@@ -16,7 +16,6 @@ export const deliberateBreaks: readonly DeliberateBreak[] = [];
 /** Returns the text of a file after the upgrade step. Throws unless the changelog has that step. */
 export function applyStep(text: string, { step, file, before, after }: DeliberateBreak, changelog: string): string {
   if (!changelog.includes(`**${step}**`)) throw new Error(`the changelog has no upgrade step "${step}"`);
-  const parts = text.split(before);
-  if (parts.length !== 2) throw new Error(`${file} has this text ${parts.length - 1} times instead of once: ${before}`);
-  return parts.join(after);
+  if (!text.includes(before)) throw new Error(`${file} does not contain ${before}`);
+  return text.split(before).join(after);
 }

@@ -5,10 +5,11 @@ const DOCS = ["README.md", "docs", ":(glob)packages/*/README.md", ":(glob)apps/*
 const NOT_FOR_USERS = [":!docs/contributing", ":!docs/architecture.md", ":!docs/upgrading*", ":!packages/conformance"];
 const SOURCE = ["packages/*/src/*", "scripts/add", ":!packages/conformance", ":!*/gen/*"];
 
-/** A name must stay of each kind that it had, so an option does not live on as a variable. */
+/** Each kind is checked separately, so that a variable or a hint cannot hide a removed option or flag. */
 const KINDS = {
   option: /(?<=readonly )\w+(?=\??:)/gu,
   flag: /(?<![\w-])--[a-z][\w-]+/gu,
+  "declared flag": /(?<=[oO]ption\(\s*"(?:-\w, )?)--?[\w-]+/gu,
   "code, command or value": /(?<=")[\w.-]+(?=")/gu,
   name: /\w+[A-Z_]\w*/gu,
 };
@@ -47,9 +48,11 @@ function namesByKind(source: Source): ReadonlyMap<string, ReadonlySet<string>> {
   return names;
 }
 
-/** Returns the names that the docs show and the source has lost, unless the changelog shows them. */
+/** Returns the names that the docs show and the source has lost, unless a table in the changelog replaces them. */
 export function findLostNames(docs: string, before: Source, now: Source, changelog: string): readonly string[] {
-  const [shown, announced, current] = [namesShown(docs), namesShown(changelog), namesByKind(now)];
+  const [shown, current] = [namesShown(docs), namesByKind(now)];
+  // Upgrade steps also mention names that remain, so only a row's first cell counts.
+  const announced = namesShown(changelog.match(/^ *\|[^|]*/gmu)?.join() ?? "");
   // A member, as in `MessageId.fromBase64()`, is not the export of that name.
   const shownAlone = namesShown(docs, [/(?<![\w)\]]\.)\b\w+/gu]);
   const isShown = (name: string, kind: string): boolean => (kind in KINDS ? shown : shownAlone).has(name);

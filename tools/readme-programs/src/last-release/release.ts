@@ -9,11 +9,11 @@ import { repository } from "../find-programs.ts";
 const hasCommit =
   spawnSync("git", ["cat-file", "-e", `${LAST_RELEASE.commit}^{commit}`], { cwd: repository }).status === 0;
 
+const problem = `this clone lacks commit ${LAST_RELEASE.commit}; run git fetch --unshallow`;
+if (!hasCommit && isStrict()) throw new Error(problem);
+
 /** A title suffix that says why the tests of the release are skipped, or an empty string if they run. */
-export const skipped: string =
-  hasCommit || isStrict()
-    ? ""
-    : ` (skipped: this clone lacks commit ${LAST_RELEASE.commit}; run git fetch --unshallow)`;
+export const skipped: string = hasCommit ? "" : ` (skipped: ${problem})`;
 
 export function git(...args: readonly string[]): Buffer {
   return execFileSync("git", args, { cwd: repository, maxBuffer: Number.POSITIVE_INFINITY });

@@ -1,10 +1,12 @@
 // The last release's programs of several files, with today's packages. `embedded-broker.test.ts` runs the others.
-import { writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { PulsarAdmin } from "@pulsewire/admin";
 import { EmbeddedBroker } from "@pulsewire/broker";
+import { PulsarClient, Schema } from "@pulsewire/client";
 import { LAST_RELEASE } from "@pulsewire/conformance/last-release";
 import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
-import { Guide } from "@pulsewire/package-check/guide";
+import { Guide, NO_OWN_CLUSTER } from "@pulsewire/package-check/guide";
 import { freePort, ShellCommand, shell } from "@pulsewire/package-check/shell";
 import { followEvents } from "@pulsewire/websocket/events";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -47,7 +49,8 @@ describe.skipIf(skipped !== "")(`the guides of ${LAST_RELEASE.version}${skipped}
 
   it("runs the tutorial, and then its shop on a locked-down cluster", async () => {
     const guide = await open("docs/tutorial.md");
-    await guide.follow(find(/.*(?=## 6\. Change the definition)/su, guide.text));
+    // The texts of errors may change.
+    await guide.follow(find(/.*(?=## 6\. Change the definition)/su, guide.text).replace(/(?<="status":422,).*/u, "…"));
     await guide.checkTypes();
     expect(await guide.stop()).not.toMatch(/error/iu);
     const services = find(/## 3\. Accept orders.*(?=An invalid order)/su, guide.text).replaceAll(
@@ -98,6 +101,49 @@ describe.skipIf(skipped !== "")(`the guides of ${LAST_RELEASE.version}${skipped}
   it(`shows the page of the guide to live data${noBrowser}`, inBrowser, async () => {
     const { url, change } = await startLiveData();
     await expectOnPage(url, change, "Call Grace");
+  });
+});
+
+describe.skipIf(skipped !== "")(`the commands of ${LAST_RELEASE.version}${skipped}`, () => {
+  /** Returns what the commands of a page print. Blocks marked `sh fragment` need the reader's own cluster. */
+  function runPage(page: string, broker: EmbeddedBroker, adapt = (commands: string) => commands): Promise<string> {
+    const blocks = readFileSync(join(releaseFolder, page), "utf8").match(/(?<=^```sh\n).*?(?=^```)/gmsu) ?? [];
+    const commands = adapt(blocks.filter((code) => !code.includes("git+file:")).join(""));
+    const cwd = mkdtempSync(join(packageFolder, ".pulsewire", "commands-"));
+    return shell(`set -e -o pipefail\nnpx() { "$@"; }\n${commands}`, cwd, {
+      ...NO_OWN_CLUSTER,
+      PATH: `${join(packageFolder, "node_modules", ".bin")}:${process.env["PATH"]}`,
+      XDG_CONFIG_HOME: cwd,
+      PULSAR_SERVICE_URL: broker.serviceUrl,
+      PULSAR_ADMIN_URL: broker.webServiceUrl,
+    });
+  }
+
+  it.each([
+    ["packages/cli/README.md", '"value":"hello"'],
+    ["docs/cli.md", '"replayed":1'],
+  ])("runs those in %s", async (page, expected) => {
+    await using broker = await EmbeddedBroker.start();
+    expect(await runPage(page, broker)).toContain(expected);
+  });
+
+  it("runs those in docs/incident.md", async () => {
+    await using broker = await EmbeddedBroker.start();
+    await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl });
+    await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
+    await admin.declareTopics([
+      { topic: "orders", partitions: 3, subscriptions: ["billing"] },
+      ...["mails", "mails-mailer-DLQ"].map((topic) => ({ topic, subscriptions: ["mailer"] })),
+    ]);
+    const properties = { REAL_TOPIC: "persistent://public/default/mails" };
+    const send = async (topic: string) =>
+      (await client.createProducer({ topic, schema: Schema.string, batchingEnabled: false })).sendMany(
+        ["a", "b", "c"].map((value) => ({ value, properties })),
+      );
+    const [oldest] = await send("orders-partition-2");
+    await send("mails-mailer-DLQ");
+    const output = await runPage("docs/incident.md", broker, (text) => text.replace("12:345:2", String(oldest)));
+    expect(output).toMatch(/"deadLetters":3.*"dryRun":true.*"replayed":1.*"replayed":2/su);
   });
 });
 
