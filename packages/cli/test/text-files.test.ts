@@ -117,13 +117,21 @@ describe.each<[string, string, () => unknown, unknown]>([
 ])("%s", (_name, text, read, expected) => {
   const saved = `${text}\n`.replaceAll("\n", "\r\n");
 
-  it.each(Object.entries(READ))("is read in %s", async (_encoding, encode) => {
+  // Only ASCII counts in PEM, so what stands around its blocks may be anything.
+  const isRead = ([encoding]: [string, unknown]): boolean =>
+    encoding in READ || (text.includes("-----BEGIN") && /1252|inside/.test(encoding));
+  const encodings = Object.entries({ ...READ, ...REFUSED });
+
+  it.each(encodings.filter(isRead))("is read in %s", async (_encoding, encode) => {
     writeFileSync(file, encode(saved));
     expect(await read()).toEqual(expected);
   });
 
-  it.each(Object.entries(REFUSED))("is refused in %s, with its name and the remedy", async (_encoding, encode) => {
-    writeFileSync(file, encode(saved));
-    await expect(async () => await read()).rejects.toThrow(/(selected-context|the input).*; save it as UTF-8/);
-  });
+  it.each(encodings.filter((each) => !isRead(each)))(
+    "is refused in %s, with its name and the remedy",
+    async (_encoding, encode) => {
+      writeFileSync(file, encode(saved));
+      await expect(async () => await read()).rejects.toThrow(/(selected-context|the input).*; save it as UTF-8/);
+    },
+  );
 });

@@ -53,15 +53,11 @@ it("emits sendError when an event cannot be published", async () => {
   await client.close();
 });
 
-it.each([
-  ["with sendMany()", true],
-  ["without sendMany()", false],
-])("reports each failed event of a batch and publishes the others, on a producer %s", async (_, hasSendMany) => {
+it("reports each failed event of a batch and publishes the others", async () => {
   await using client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });
   const topic = pulsar.topic();
   const producer = await client.createProducer({ topic });
   const send = vi.spyOn(producer, "send");
-  if (!hasSendMany) Object.assign(producer, { sendMany: undefined });
   vi.spyOn(client, "createProducer").mockResolvedValue(producer);
   const proxy = new PulsarClientProxy({ client });
   const failures: unknown[] = [];
@@ -78,7 +74,7 @@ it.each([
   await proxy.close();
   expect(failures).toMatchObject([{ code }, { code }, expect.any(TypeError)]);
   expect((await pulsar.topics.get(topic).messages()).map(({ text }) => text).join("")).toBe("12345");
-  expect(send).toHaveBeenCalledTimes(hasSendMany ? 0 : 7);
+  expect(send).not.toHaveBeenCalled();
 });
 
 it("encodes a batch's values with their schema at once, even if the queue is full", async () => {

@@ -4,7 +4,7 @@ import { fs } from "./on-demand.cjs";
 // Matches a key or JWT passed as a path by mistake.
 const SECRET_LIKE = /^[\w+/=.\s"'\\-]{60,}$/;
 const PATH = /^\.{0,2}[/\\]|\.\w{1,10}$/;
-const CONTENT = /[\p{Cc}{]|-----|\bdata:|\beyJ[\w-]+\.eyJ/iu;
+const CONTENT = /[\p{Cc}{]|-----|\bdata:|\beyJ[\w-]+\.eyJ|[a-z\d+]{100}/iu;
 
 /**
  * Reads a secret from a path, a `file:` URL or a `data:` URL. The error omits a path that may be the secret itself, and

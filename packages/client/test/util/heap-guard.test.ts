@@ -98,6 +98,7 @@ it.each([
   [280, "", undefined, 252],
   [448, "", 256, 256],
   [640, "--max-old-space-size=256 --max-semi-space-size=100", undefined, 256],
+  [640, "--max-old-space-size=256 --max-semi-space-size=100 --min-semi-space-size=1", undefined, 256],
   // NODE_OPTIONS was set after the start.
   [4288, "--max-old-space-size=128", undefined, 4096],
   [4288, "--max-old-space-size=128 --max-semi-space-size=64", undefined, 4096],

@@ -8,7 +8,7 @@ import { toHttpProblem } from "./problem-of.ts";
 
 /** Also matches the zero bytes of UTF-16, and the escapes of ISO-2022. */
 const NOT_PLAIN_ASCII = /[^\t\n\r -\x7f]/;
-const NEVER_ASCII = /^(utf-?(16|32)|ucs)/;
+const NEVER_ASCII = /^(utf-?(7|16|32)|ucs)/;
 
 /**
  * Checks the encoding of a request's JSON.
@@ -27,8 +27,8 @@ export function requireUtf8(request: Request, body: unknown): void {
 }
 
 function isPlainAscii(body: unknown, charset: string): boolean {
-  if (Buffer.isBuffer(body)) return !NOT_PLAIN_ASCII.test(body.toString());
-  return (
-    !NEVER_ASCII.test(charset) && !NOT_PLAIN_ASCII.test(typeof body === "string" ? body : (toJsonText(body) ?? ""))
+  if (NEVER_ASCII.test(charset)) return false;
+  return !NOT_PLAIN_ASCII.test(
+    typeof body === "string" || Buffer.isBuffer(body) ? String(body) : (toJsonText(body) ?? ""),
   );
 }

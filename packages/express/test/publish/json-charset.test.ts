@@ -23,6 +23,7 @@ const BODIES: [title: string, charset: string, bytes: Buffer, result: string | n
   ["UTF-8 as Latin-1", "ISO-8859-1", Buffer.from(ZOE), 415],
   ["UTF-16", "utf-16", Buffer.from(`\uFEFF${ZOE}`, "utf16le"), 415],
   ["UTF-16 with only ASCII characters", "utf-16le", Buffer.from(ADA, "utf16le"), 415],
+  ["UTF-7", "utf-7", Buffer.from('{"name":"a+b-c"}'), 415],
   ["Latin-1 without a charset", "", Buffer.from(ZOE, "latin1"), 400],
   ["UTF-16 as UTF-8", "utf-8", Buffer.from(`\uFEFF${ZOE}`, "utf16le"), 400],
 ];
@@ -45,7 +46,9 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
     const name = broker.topic();
     const topic = route.topic === undefined ? name : people.named(name);
     const handler: RequestHandler = (request, response, next) => {
-      request.pulsar.publish(topic, request.body).then((result) => response.json(result), next);
+      request.pulsar
+        .publish(topic, Buffer.isBuffer(request.body) ? request.body : { ...request.body })
+        .then((result) => response.json(result), next);
     };
     const last = usesHandler ? [pulsar.middleware(), handler] : pulsar.publish({ ...route, topic });
     const { url } = await serve(framework().use(parsers, last).use(pulsar.errorHandler()));

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { printablePath } from "@pulsewire/client/internal";
 import {
   looksLikePem,
   type ParsedFlags,
@@ -72,7 +73,7 @@ function readFlagFile(name: TextFlag, path: string): Buffer {
     return readFileSync(path.replace(/^file:(?:\/\/)?/, ""));
   } catch (cause) {
     // Node's message repeats the value, which may be a key without its PEM header.
-    const { code, message } = cause as NodeJS.ErrnoException;
-    throw new UsageError(`--${name} cannot be read: ${name === "tls-key" ? code : message}`);
+    const from = name === "tls-key" ? "" : ` from ${printablePath(path)}`;
+    throw new UsageError(`--${name} cannot be read${from}: ${(cause as NodeJS.ErrnoException).code}`);
   }
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { type CryptoKeyReader, FileCryptoKeyReader } from "@pulsewire/client";
+import { printablePath } from "@pulsewire/client/internal";
 import { readEncryptionPrivateKey, readEncryptionPublicKey } from "@pulsewire/protocol";
 import { looksLikePem } from "@pulsewire/protocol/internal";
 
@@ -36,7 +37,8 @@ function pathsByName(kind: KeyKind, files: readonly string[]): Record<string, st
     const [, name = "", path = ""] = /^(?:([^=]+)=)?(?:file:(?:\/\/)?)?(.*)$/s.exec(file) ?? [];
     // The errors below would print the key.
     if (looksLikePem(file)) throw new Error(`expected the path of a ${kind} key file, got the key itself`);
-    if (paths.has(name)) throw new Error(`${kind} key file "${path}" needs a unique name: use NAME=FILE`);
+    if (paths.has(name))
+      throw new Error(`${kind} key file "${printablePath(path)}" needs a unique name: use NAME=FILE`);
     checkKeyFile(kind, path);
     paths.set(name, path);
   }
@@ -46,9 +48,11 @@ function pathsByName(kind: KeyKind, files: readonly string[]): Record<string, st
 function checkKeyFile(kind: KeyKind, path: string): void {
   try {
     KEY_PARSERS[kind](readFileSync(path));
-  } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
+  } catch (error) {
+    // Node's message repeats the path, which may be the key itself.
+    const { syscall, code, message } = error as NodeJS.ErrnoException;
+    const reason = syscall === undefined ? message : code;
     const expected = "an RSA or EC key in PEM, without a passphrase";
-    throw new Error(`${kind} key file "${path}" must hold ${expected}: ${reason}`, { cause });
+    throw new Error(`${kind} key file "${printablePath(path)}" must hold ${expected}: ${reason}`);
   }
 }

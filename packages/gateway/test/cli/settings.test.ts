@@ -75,3 +75,16 @@ it.each(["token:a.b.c", "env:GATEWAY_TOKEN", `data:;base64,${btoa("a.b.c")}`])(
     expect(String(await once(socket, "data"))).toContain("\x05a.b.c");
   },
 );
+
+it.each([
+  ["", "utf8"],
+  ["\n", "utf8"],
+  ["\n\n", "utf8"],
+  ["\uFEFF", "utf16le"],
+] as const)("never prints a key in base64 that starts with %j, in %s", (start, encoding) => {
+  const encoded = Buffer.from(start + key, encoding).toString("base64");
+  for (const flags of [{ "crypto-private-key": [`k=${encoded}`] }, { "tls-cert": encoded, "tls-key": encoded }]) {
+    const load = () => settingsFromFlags({ "service-url": "pulsar://a", ...flags }, silentLogger);
+    expect(load).toThrow(/^.{1,150}$/);
+  }
+});

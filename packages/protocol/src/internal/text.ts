@@ -8,12 +8,16 @@ export interface StrictDecoder {
   decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string;
 }
 
+export function encodingOf(start: Uint8Array): string {
+  return getBOMEncoding(start) ?? "utf-8";
+}
+
 /**
  * @param start at least the first two bytes of the text
  * @param name the subject of an error
  */
 export function strictDecoder(start: Uint8Array, name: string): StrictDecoder {
-  const decoder = new TextDecoder(getBOMEncoding(start) ?? "utf-8", { fatal: true });
+  const decoder = new TextDecoder(encodingOf(start), { fatal: true });
   return {
     encoding: decoder.encoding,
     decode(bytes, options) {

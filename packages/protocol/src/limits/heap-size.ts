@@ -8,11 +8,11 @@ interface NodeProcess {
   getBuiltinModule?(name: "worker_threads"): { readonly resourceLimits?: { readonly maxOldGenerationSizeMb?: number } };
 }
 
-const host = globalThis as { readonly process?: NodeProcess };
+const { process } = globalThis as { readonly process?: NodeProcess };
 
 /** Returns the size of both generations of the heap, or Infinity if it is unknown. */
 export function totalHeapBytes(): number {
-  return host.process?.getBuiltinModule?.("v8")?.getHeapStatistics?.().heap_size_limit ?? Number.POSITIVE_INFINITY;
+  return process?.getBuiltinModule?.("v8")?.getHeapStatistics?.().heap_size_limit ?? Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -23,12 +23,12 @@ export function heapBytes(): number {
   const mib =
     totalHeapBytes() < 448 * MIB &&
     (heapFlag("old.space.size") ||
-      host.process?.getBuiltinModule?.("worker_threads").resourceLimits?.maxOldGenerationSizeMb);
+      process?.getBuiltinModule?.("worker_threads").resourceLimits?.maxOldGenerationSizeMb);
   return Number(mib) * MIB || totalHeapBytes();
 }
 
-/** Returns the last value of a `--max-…` flag, or NaN. A dot in the name stands for "-" or "_", since Node accepts both. */
+/** Returns the last value of a flag for a maximum, or NaN. A dot in the name stands for "-" or "_", as Node accepts both. */
 export function heapFlag(name: "old.space.size" | "old.space.size.percentage" | "semi.space.size"): number {
-  const flags = [host.process?.env["NODE_OPTIONS"], host.process?.execArgv].join();
-  return Number(flags.match(`.*${name}\\W+([\\d.]+)`)?.[1]);
+  const flags = [process?.env["NODE_OPTIONS"], process?.execArgv].join();
+  return Number(flags.match(`.*max.${name}\\W+([\\d.]+)`)?.[1]);
 }
