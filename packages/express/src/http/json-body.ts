@@ -8,7 +8,7 @@ import { toHttpProblem } from "./problem-of.ts";
 
 /** Also matches the zero bytes of UTF-16, and the escapes of ISO-2022. */
 const NOT_PLAIN_ASCII = /[^\t\n\r -\x7f]/;
-const NEVER_ASCII = /^(utf-?(7|16|32)|ucs)/;
+const NEVER_ASCII = /utf-?(7|16|32)|^ucs/;
 
 /**
  * Checks the encoding of a request's JSON.

@@ -51,8 +51,8 @@ function checkKeyFile(kind: KeyKind, path: string): void {
   } catch (error) {
     // Node's message repeats the path, which may be the key itself.
     const { syscall, code, message } = error as NodeJS.ErrnoException;
-    const reason = syscall === undefined ? message : code;
+    if (syscall !== undefined) throw new Error(`${kind} key: ${printablePath(path)} cannot be read: ${code}`);
     const expected = "an RSA or EC key in PEM, without a passphrase";
-    throw new Error(`${kind} key file "${printablePath(path)}" must hold ${expected}: ${reason}`);
+    throw new Error(`${kind} key file "${path}" must hold ${expected}: ${message}`);
   }
 }

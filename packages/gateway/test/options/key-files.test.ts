@@ -28,8 +28,12 @@ it("finds a key by name and falls back to the default key", async () => {
   expect(await reader.getPublicKey("orders", {})).toBeUndefined();
 });
 
+it("names a missing file", () => {
+  const file = join(folder, "missing.pem");
+  expect(() => keyReaderFromFiles({ privateKeys: [file] })).toThrow(`private key: ${file} cannot be read: ENOENT`);
+});
+
 it.each([
-  ["a missing file", join(folder, "missing.pem")],
   ["a public key", write("public.pem", publicKey.export({ type: "spki", format: "pem" }))],
   [
     "a key with a passphrase",

@@ -9,7 +9,7 @@ const SOURCE = ["packages/*/src/*", "scripts/add", ":!packages/conformance", ":!
 const KINDS = {
   option: /(?<=readonly )\w+(?=\??:)/gu,
   flag: /(?<![\w-])--[a-z][\w-]+/gu,
-  "declared flag": /(?<=[oO]ption\(\s*"(?:-\w, )?)--?[\w-]+/gu,
+  "declared flag": /(?<=(?:[oO]ption\(|= \[)\s*"(?:-\w, )?)--?[\w-]+/gu,
   "code, command or value": /(?<=")[\w.-]+(?=")/gu,
   name: /\w+[A-Z_]\w*/gu,
 };
