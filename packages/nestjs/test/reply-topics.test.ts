@@ -46,7 +46,7 @@ it("puts replies in order and drops duplicates", async (test) => {
   const { "pw-id": id = "", "pw-reply-to": replyTopic = "" } = (await service.receive()).properties;
   const producer = await client.createProducer({ topic: replyTopic });
   for (const n of ["3", "1", "1", "0", "0", "2"]) {
-    const properties = { "pw-id": id, "pw-seq": n, ...(n === "3" && { "pw-end": "1" }) };
+    const properties = { "pw-id": id, "pw-run": "a", "pw-seq": n, ...(n === "3" && { "pw-end": "1" }) };
     await producer.send({ value: Buffer.from(n), properties });
   }
   expect(await values).toEqual([0, 1, 2, 3]);
