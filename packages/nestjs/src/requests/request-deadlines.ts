@@ -31,7 +31,7 @@ interface Caller {
  * Decides whether a request has expired, by its caller's clock. The local clock only decides when to read that clock,
  * so requests that arrive in time need no round trip.
  *
- * The probe is a reply with an unknown id. A caller of any release answers that with a cancellation, whose
+ * The probe is a reply with an unknown id. The caller answers that with a cancellation, whose
  * publish time is the reading. A caller that does not answer is presumed gone.
  *
  * Without an answer in two seconds, the local clock decides, so an expired request can run if that clock is behind.
