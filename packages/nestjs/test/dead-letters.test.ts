@@ -124,7 +124,7 @@ it("settles from the handler's outcome when explicit settlement fails", async ()
 
   @Controller()
   class Orders {
-    @PulsarEvent("returns", { retry: { ...shortBackoff, maxAttempts: 2 } })
+    @PulsarEvent("returns", { retry: { ...shortBackoff, mode: "nack", maxAttempts: 2 } })
     async store(@Ctx() context: PulsarContext): Promise<void> {
       calls += 1;
       // Rejects because the retry mode is not retryTopic.

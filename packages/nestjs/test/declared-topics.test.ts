@@ -89,14 +89,14 @@ it("lists a service's topics without creating its providers", async () => {
   const log = vi.fn();
   Logger.overrideLogger({ log, warn: log, error: log });
   onTestFinished(() => Logger.overrideLogger(false));
-  const [latest, earliest] = ["Latest", "Earliest"].map((initialPosition) => [{ name: "s", initialPosition }]);
+  const [latest, earliest] = ["Earliest", "Earliest"].map((initialPosition) => [{ name: "s", initialPosition }]);
   const [consume, both] = [["consume"], ["produce", "consume"]];
   const consumers = [{ type: "Shared", subscription: "s", isDurable: true }];
   const controlTopic = "non-persistent://a/b/s-control";
   expect(await serverTopics(App, { namespace: "a/b", subscription: "s" })).toEqual([
     {
       topic: "persistent://a/b/orders",
-      subscriptions: latest,
+      subscriptions: earliest,
       actions: consume,
       consumers,
       namespaces: [{ namespace: "a/b", actions: consume }],
@@ -105,7 +105,7 @@ it("lists a service's topics without creating its providers", async () => {
     { topic: "persistent://a/b/orders-s-DLQ", subscriptions: earliest, actions: both },
     { topic: "persistent://a/b/prices", subscriptions: [], actions: consume, consumers: [{ type: "Shared" }] },
     { topic: "persistent://a/b/audit-failures", subscriptions: earliest, actions: both },
-    { topic: "persistent://a/b/total", subscriptions: latest, actions: consume, consumers, controlTopic },
+    { topic: "persistent://a/b/total", subscriptions: earliest, actions: consume, consumers, controlTopic },
     { topic: controlTopic, subscriptions: [], partitions: 1, actions: consume, consumers: [{ type: "Exclusive" }] },
   ]);
   new Logger().log("still logging");

@@ -321,6 +321,7 @@ describe("configuration", () => {
     const namespace = "acme/shop";
     expect(await serverTopics(App, { subscription: "s", namespace })).toMatchObject([
       { topic: "persistent://acme/eu/orders" },
+      { topic: "persistent://acme/eu/orders-s-RETRY" },
     ]);
     const declareTopics = { admin: { declareTopics: async () => {} }, topics: [{ topic: orders, partitions: 2 }] };
     expect(clientTopics({ declareTopics })).toEqual([{ topic: "persistent://public/default/orders", partitions: 2 }]);

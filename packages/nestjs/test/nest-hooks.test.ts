@@ -82,7 +82,7 @@ it.each(["throws", "rejects"])("counts an attempt if a hook %s", async (kind) =>
   await app.listen();
   const proxy = new PulsarClientProxy({ client });
   await firstValueFrom(proxy.emitBatch(topic, [1, 2]));
-  await pulsar.topics.get(topic).waitForBacklog("s", 0);
+  await pulsar.broker.waitUntilHandled(topic);
   const deadLetters = await pulsar.topics.get(`${topic}-s-DLQ`).messages();
   expect([calls, deadLetters.map(({ text, properties }) => [text, properties["pw-reason"]])]).toEqual([
     1,

@@ -95,7 +95,7 @@ describe("patterns", () => {
   ] as const)("suggests a RegExp for %s that receives %s", async ([wildcard, expected]) => {
     await serve(["event", wildcard, () => {}]);
     const advice = warnings.find((line) => line.includes("@PulsarEvent(/"));
-    const pattern = new RegExp(/\(\/(.*)\/, /u.exec(advice ?? "")?.[1] ?? "");
+    const pattern = new RegExp(/\(\/(.*)\/\), /u.exec(advice ?? "")?.[1] ?? "");
     const topics = ["a.b-x-DLQ", "a.b-x-RETRY", "reply-1", "a", "a.b", "a.c.b", "ab", "b"];
     const seen: string[] = [];
     await Promise.all(topics.map((topic) => pulsar.emit(topic, 0)));

@@ -68,7 +68,7 @@ it("reports readiness and liveness to @nestjs/terminus", async () => {
   expect(await probe("live")).toEqual([200, "ok", "nothing wrong"]);
 
   // The topic was deleted, so the consumer cannot recover.
-  const deleted = pulsar.broker.faults.incoming("SUBSCRIBE").refuse("TopicNotFound");
+  const deleted = pulsar.broker.faults.incoming("SUBSCRIBE", { topic: "orders" }).refuse("TopicNotFound");
   const failed = new Promise((resolve) => server.on("consumerFailed", resolve));
   refusal.remove();
   await failed;

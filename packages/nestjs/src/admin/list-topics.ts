@@ -51,8 +51,7 @@ export async function moduleTopics(
 
 /**
  * Returns what `new PulsarServer()` with these options needs for an application's handlers.
- * Creates no provider and opens no connection. The server of `PulsarModule` also needs retry topics, so use
- * {@link moduleTopics} for it.
+ * Creates no provider and opens no connection. For the server of `PulsarModule`, use {@link moduleTopics}.
  *
  * @param module the application's root module
  * @throws InvalidConfigurationError listing every invalid option

@@ -13,7 +13,10 @@ const FOR_HANDLERS: Remedies = [
   ["queueOptions", 'remove it: a subscription is durable, and "deadLetter" and "broadcast" cover the other uses'],
   ["consumerTag", 'set "consumer.consumerName"'],
   ["gracefulShutdown gracePeriod", 'a server always waits for its handlers, for up to "drainTimeoutMs"'],
-  ["subscribe", 'for fromBeginning, set subscriptionInitialPosition: "Earliest"'],
+  [
+    "subscribe",
+    'remove it, because a new subscription starts at the earliest message, or set subscriptionInitialPosition: "Latest"',
+  ],
   ["run", 'set "concurrency", "ordering" and "ackMode"'],
   ["consumer", 'for groupId, set "subscription"'],
   ["parser", 'set "schema" to decode something other than JSON'],

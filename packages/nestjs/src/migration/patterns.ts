@@ -8,7 +8,7 @@ export function handlerPatternAdvice(topic: string | RegExp, namespace: string, 
   if (typeof topic !== "string" || !hasWildcard(topic)) return undefined;
   if (!isEvent) return `${LITERAL}; list the topics in an array`;
   const name = topic.replace(`persistent://${namespace}/`, "");
-  return `${LITERAL}; list the topics in an array, or use @PulsarEvent(${regExpOf(name)}, { subscriptionInitialPosition: "Earliest" }), which can take a minute to find a new topic`;
+  return `${LITERAL}; list the topics in an array, or use @PulsarEvent(${regExpOf(name)}), which can take a minute to find a new topic`;
 }
 
 export function senderPatternAdvice(pattern: unknown, topic: string): string | undefined {

@@ -3,8 +3,8 @@ import { type HandlingOptions, readHandlingOptions, readRateLimit } from "@pulse
 import { isRecord, type Resolved } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../option-reader.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
+import type { HandlerDefaults } from "./handler-defaults.ts";
 import type { PulsarConsumerOptions } from "./handler-options.ts";
-import type { ServerDefaults } from "./server-defaults.ts";
 
 export type ResolvedConsumerOptions = HandlingOptions &
   Omit<
@@ -21,7 +21,7 @@ export function resolveConsumerOptions(
   options: PulsarConsumerOptions,
   read: OptionReader,
   namespace: string,
-  defaults: ServerDefaults,
+  defaults: HandlerDefaults,
 ): ResolvedConsumerOptions {
   const { deadLetter, ...handling } = readHandlingOptions(read, options, {
     ...defaults,
