@@ -113,7 +113,7 @@ export function toConsumerOptions(config: ConsumerConfig): ConsumerOptions {
   const settings: ConsumerSettings = {
     subscription,
     subscriptionType,
-    subscriptionInitialPosition: read.choice("subscriptionInitialPosition", POSITIONS),
+    subscriptionInitialPosition: read.choice("subscriptionInitialPosition", POSITIONS) ?? "Latest",
     consumerName: text(config.consumerName),
     ackTimeoutMs: ackTimeoutOf(config),
     negativeAckRedeliveryDelayMs: nAckTimeoutOf(config),

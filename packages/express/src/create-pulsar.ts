@@ -183,7 +183,7 @@ export interface ExpressPulsar extends AsyncDisposable {
 }
 
 /**
- * Sets up Pulsar for an Express application. Connects on first use.
+ * Sets up Pulsar for an Express application. Connects on first use, or when you create a pull route.
  *
  * @throws InvalidConfigurationError
  *

@@ -44,7 +44,7 @@ export function sseNeeds(options: ResolvedSseOptions): TopicDeclaration[] {
 }
 
 export function pullNeeds({ allow }: ResolvedPullOptions): TopicDeclaration[] {
-  return [...allow.values()].map(({ topic, subscription, subscriptionInitialPosition = "Latest" }) =>
+  return [...allow.values()].map(({ topic, subscription, subscriptionInitialPosition }) =>
     withSubscription(
       { ...topicNeed(topic, ["consume"]), consumers: [{ type: "Shared", subscription }] },
       subscription,

@@ -89,7 +89,7 @@ it("lists a service's topics without creating its providers", async () => {
   const log = vi.fn();
   Logger.overrideLogger({ log, warn: log, error: log });
   onTestFinished(() => Logger.overrideLogger(false));
-  const [latest, earliest] = ["Earliest", "Earliest"].map((initialPosition) => [{ name: "s", initialPosition }]);
+  const earliest = [{ name: "s", initialPosition: "Earliest" }];
   const [consume, both] = [["consume"], ["produce", "consume"]];
   const consumers = [{ type: "Shared", subscription: "s", isDurable: true }];
   const controlTopic = "non-persistent://a/b/s-control";

@@ -23,7 +23,7 @@ export async function consume(context: Context, topic: string, flags: Flags): Pr
       topic,
       subscription,
       subscriptionType: flags.type,
-      subscriptionInitialPosition: flags.from,
+      subscriptionInitialPosition: flags.from ?? "Latest",
       schema: WRITER_CODECS,
       receiverQueueSize: Math.min(count, 1000),
       ackReceiptEnabled: true,

@@ -42,7 +42,7 @@ export async function seek(context: Context, topic: string, subscription: string
 /** The admin API lets only a superuser create cursors on sealed segments, but every consumer does so. */
 async function addSealedSegments(context: Context, topic: string, subscription: string): Promise<void> {
   await context.confirmUrl("serviceUrl");
-  const options = { topic, subscription, subscriptionInitialPosition: "Earliest", startPaused: true } as const;
+  const options = { topic, subscription, startPaused: true } as const;
   await (await context.client.subscribe(options, { signal: context.signal })).close();
   context.terminal.note("added the sealed segments by connecting a consumer");
 }

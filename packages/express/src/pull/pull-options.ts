@@ -11,13 +11,13 @@ export interface PullSubscription<Topic = string> {
   /** The topic's name or definition. `authorize` always gets the full name. */
   readonly topic: Topic;
   readonly subscription: string;
-  /** Start position for a new subscription. Default `Latest`. */
+  /** Start position for a new subscription. Default `Earliest`. */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
 }
 
 /** Options for the pull routes. Only `allow` is required. */
 export interface PullOptions<Topic = string> {
-  /** Subscriptions to expose. Names must be unique. */
+  /** Subscriptions to expose. Names must be unique. The route creates them at once, in the background. */
   readonly allow: readonly PullSubscription<Topic>[];
   /**
    * Authorizes a pull, and each subscription whose messages a request acknowledges, nacks or extends. Return `true` to
@@ -75,7 +75,7 @@ function resolveSubscription(given: PullSubscription<RouteTopic>): PullSubscript
   const read = new OptionReader("pull subscription", given);
   const topic = read.required("topic", "", isTopic, "a non-empty string or a topic definition");
   const subscription = read.requiredText("subscription");
-  read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], "Latest");
+  read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], undefined);
   read.finish();
   // Adds no default, because `authorize` receives this object.
   return { ...given, topic: withFullName(topic, (name) => configuredTopic("allow", name)), subscription };

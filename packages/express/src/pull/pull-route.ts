@@ -22,6 +22,7 @@ import { type PullOptions, type ResolvedPullOptions, resolvePullOptions } from "
 import { parametersOf, withParameters } from "./pull-parameters.ts";
 import { PullResponse } from "./pull-response.ts";
 import { PulledSubscription, type PulledSubscriptionParts } from "./pulled-subscription.ts";
+import { SubscriptionCreation } from "./subscription-creation.ts";
 
 export interface PullParts extends Omit<PulledSubscriptionParts, "options"> {
   readonly lifecycle: Lifecycle;
@@ -58,6 +59,7 @@ class PullRoute {
   readonly #pulls: PendingRequests;
   readonly #acknowledgements: PendingRequests;
   readonly #subscriptions: ReadonlyMap<string, PulledSubscription>;
+  readonly #creations: readonly SubscriptionCreation[];
   readonly #leases: Leases = new Leases();
   /** Aborted when the shutdown begins, which completes pulls with an empty result. */
   readonly #ending: AbortController = new AbortController();
@@ -76,6 +78,10 @@ class PullRoute {
       ([name, subscription]) => [name, new PulledSubscription(subscription, { ...parts, options })] as const,
     );
     this.#subscriptions = new Map(subscriptions);
+    const wanted = lifecycle.phase === "open" ? subscriptions : [];
+    this.#creations = wanted.map(
+      ([, { allowed }]) => new SubscriptionCreation(allowed, { ...parts, log: callbacks.log }),
+    );
     const routes = subscriptions.map(([name, subscription]) => {
       const { topic } = subscription.allowed;
       return { name: `the pull route for "${name}" on ${topic}`, topic, open: () => subscription.check() };
@@ -181,7 +187,7 @@ class PullRoute {
 
   async #close(): Promise<void> {
     this.#leases.clear();
-    await Promise.all([...this.#subscriptions.values()].map((subscription) => subscription.close()));
+    await Promise.all([...this.#creations, ...this.#subscriptions.values()].map((each) => each.close()));
   }
 }
 

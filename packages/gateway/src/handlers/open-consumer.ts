@@ -54,7 +54,8 @@ function toSettings(given: ConsumerParameters, names: SessionNames): ConsumerSet
     subscription,
     subscriptionType: given.subscriptionType,
     subscriptionMode: given.subscriptionMode,
-    subscriptionInitialPosition: given.subscriptionInitialPosition,
+    // The default of Pulsar's WebSocket API, which other clients rely on.
+    subscriptionInitialPosition: given.subscriptionInitialPosition ?? "Latest",
     receiverQueueSize: queueSize(given),
     consumerName: given.consumerName,
     priorityLevel: given.priorityLevel,

@@ -1,9 +1,9 @@
 import { BadRequestException } from "@nestjs/common";
+import type { RetryMode } from "@pulsewire/client";
 import { type HandlingOptions, readHandlingOptions, readRateLimit } from "@pulsewire/client/internal";
 import { isRecord, type Resolved } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../option-reader.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
-import type { HandlerDefaults } from "./handler-defaults.ts";
 import type { PulsarConsumerOptions } from "./handler-options.ts";
 
 export type ResolvedConsumerOptions = HandlingOptions &
@@ -21,10 +21,10 @@ export function resolveConsumerOptions(
   options: PulsarConsumerOptions,
   read: OptionReader,
   namespace: string,
-  defaults: HandlerDefaults,
+  retryMode: RetryMode,
 ): ResolvedConsumerOptions {
   const { deadLetter, ...handling } = readHandlingOptions(read, options, {
-    ...defaults,
+    retryMode,
     concurrency: 16,
     nonRetriable: [BadRequestException],
   });

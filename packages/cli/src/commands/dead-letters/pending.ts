@@ -110,7 +110,6 @@ async function attach(
       {
         topic,
         subscription,
-        subscriptionInitialPosition: "Earliest",
         schema: WRITER_CODECS,
         cryptoFailureAction: "CONSUME",
         forceTopicCreation: false,

@@ -15,7 +15,7 @@ export function consumerNeeds(
   deadLetterTopics: readonly string[],
   maxDelayMs?: number,
 ): Need[] {
-  const { subscription, subscriptionType, subscriptionInitialPosition = "Latest", deadLetterPolicy, schema } = options;
+  const { subscription, subscriptionType, subscriptionInitialPosition, deadLetterPolicy, schema } = options;
   const selection = readTopicSelection(new OptionReader("consumer options", options));
   const topics = namesOf(selection);
   const isDurable = options.subscriptionMode !== "NonDurable";

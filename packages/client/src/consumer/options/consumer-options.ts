@@ -62,10 +62,7 @@ export interface PatternConsumerOptions<T = Uint8Array> extends ConsumerSettings
    * `patternAutoDiscoveryPeriodMs`.
    *
    * A topic created after `subscribe()` is read from its first message, regardless of `subscriptionInitialPosition`. A
-   * deleted topic is dropped and not recreated.
-   *
-   * To also read from the start the topics that were created while no consumer was running, set
-   * `subscriptionInitialPosition` to `Earliest`. Your own topics can match even if they start with `__`.
+   * deleted topic is dropped and not recreated. Your own topics can match even if they start with `__`.
    *
    * A string also accepts Java's `\Z`, `\x{…}`, `\p{L}` and all POSIX names. It rejects `a*+`, `(?>…)`, other
    * `(?flags)`, `[a&&b]`, `[a[b]]`, `[[:alpha:]]`, `\h`, `\R`, `\G` and `\p{IsLatin}`.
@@ -92,8 +89,8 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   /** Default `Exclusive`: one consumer at a time. */
   readonly subscriptionType?: SubscriptionType | undefined;
   /**
-   * Default `Latest`. Has no effect on an existing subscription. Topics and partitions that are created after
-   * `subscribe()` start at `Earliest`.
+   * Where a new subscription starts. Default `Earliest`, unlike Java, or `Latest` if it is `NonDurable`. Has no effect on
+   * an existing subscription. Topics and partitions that are created after `subscribe()` start at `Earliest`.
    */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
   /** Default `Durable`: the broker retains unacknowledged messages. `NonDurable` ends with its last consumer. */

@@ -1,4 +1,10 @@
-import { isFunction, isScalable, type Random, type Resolved } from "@pulsewire/protocol/internal";
+import {
+  defaultInitialPosition,
+  isFunction,
+  isScalable,
+  type Random,
+  type Resolved,
+} from "@pulsewire/protocol/internal";
 import { GENERATED_NAME, type HiddenConsumerOptions, PATTERN_COMPILER, PEEKS } from "../../hidden-options/receiving.ts";
 import { MEMORY_ACCOUNT } from "../../hidden-options/sending.ts";
 import { OptionReader } from "../../options/option-reader.ts";
@@ -81,6 +87,8 @@ export function resolveConsumerOptions<T>(
   const selection = skipFailureTopics(readTopicSelection(read, options?.[PATTERN_COMPILER]), options);
   const retryEnable = read.boolean("retryEnable", false);
   const withDefault = retryEnable ? { maxRedeliverCount: DEFAULT_MAX_RECONSUME_TIMES } : undefined;
+  const subscriptionMode = read.oneOf("subscriptionMode", ["Durable", "NonDurable"], "Durable");
+  const position = defaultInitialPosition(subscriptionMode);
   const resolved: ResolvedConsumerOptions<T> = {
     topic: selection.kind === "topic" ? selection.topic : `MultiTopicsConsumer-${randomName(random)}`,
     selection,
@@ -90,8 +98,8 @@ export function resolveConsumerOptions<T>(
     peeks: options?.[PEEKS],
     memoryAccount: options?.[MEMORY_ACCOUNT],
     subscriptionType: read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, "Exclusive"),
-    subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], "Latest"),
-    subscriptionMode: read.oneOf("subscriptionMode", ["Durable", "NonDurable"], "Durable"),
+    subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], position),
+    subscriptionMode,
     consumerName: read.text("consumerName") ?? randomName(random),
     receiverQueueSize: read.integer("receiverQueueSize", { default: 1000, min: selection.kind === "topic" ? 0 : 1 }),
     receiverQueueSizeBytes: read.integer("receiverQueueSizeBytes", { default: DEFAULT_RECEIVER_QUEUE_BYTES, min: 1 }),

@@ -64,7 +64,7 @@ export interface BatchOptions {
 export interface HandlingOptions {
   readonly subscription: string;
   readonly subscriptionType: SubscriptionType;
-  readonly subscriptionInitialPosition: "Latest" | "Earliest";
+  readonly subscriptionInitialPosition: "Latest" | "Earliest" | undefined;
   readonly ordering: "none" | "key" | "topic";
   readonly concurrency: number;
   readonly retry: Resolved<RetryOptions>;
@@ -80,8 +80,7 @@ export interface HandlingOptions {
 export type ErrorClass = abstract new (...args: never[]) => unknown;
 
 /** The defaults that differ between workers and NestJS handlers. */
-export interface HandlingDefaults
-  extends Pick<HandlingOptions, "subscriptionInitialPosition" | "concurrency" | "nonRetriable"> {
+export interface HandlingDefaults extends Pick<HandlingOptions, "concurrency" | "nonRetriable"> {
   /** The default retry mode of shared subscriptions without ordering. */
   readonly retryMode: RetryMode;
 }
@@ -100,14 +99,13 @@ export function readHandlingOptions(
   const ordering = read.oneOf("ordering", ["none", "key", "topic"], "none");
   const subscriptionType = read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, TYPE_BY_ORDERING[ordering]);
   const isUnordered = isShared(subscriptionType) && ordering === "none";
-  const position = defaults.subscriptionInitialPosition;
   read.skip("deadLetter");
   const shareWork = read.boolean("shareWork", false);
   const unorderedMode = shareWork ? "retryTopic" : defaults.retryMode;
   const options: HandlingOptions = {
     subscription: read.requiredText("subscription"),
     subscriptionType,
-    subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], position),
+    subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], undefined),
     ordering,
     concurrency: int32(read, "concurrency", ordering === "topic" ? 1 : defaults.concurrency),
     retry: readRetry(read.nested("retry"), isUnordered ? unorderedMode : "inline"),
