@@ -24,7 +24,7 @@ async function servePull(
 ): Promise<ServedPull> {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, ...others });
-  const allow = [{ topic, subscription: "jobs", subscriptionInitialPosition: "Earliest" }] as const;
+  const allow = [{ topic, subscription: "jobs" }];
   const app = express();
   app.use(express.json(), pulsar.middleware());
   app.use("/pull", pulsar.pull({ allow, ...options }));
@@ -169,7 +169,7 @@ it("reports an acknowledgement as expired if its consumer has failed", async () 
   const { url, topic, pull } = await servePull({}, { serviceUrl: undefined, client });
   await post(`${url}/publish`, ["work"]);
   const ackIds = (await pull()).map(({ ackId }) => ackId);
-  const consumer = await subscribe.mock.results[0]?.value;
+  const consumer = await subscribe.mock.results.at(-1)?.value;
   const failed = new Promise((resolve) => {
     consumer.on("stateChange", ({ state }: { state: string }) => state === "failed" && resolve(state));
   });
