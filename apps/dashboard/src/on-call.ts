@@ -12,7 +12,6 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
     topic: alertsTopic,
     subscription: onCall,
     subscriptionType: "Shared",
-    subscriptionInitialPosition: "Earliest",
     // Limits how many alerts are shown. The rest stay on the broker for other consumers.
     receiverQueueSize: 20,
     negativeAckRedeliveryDelayMs: 1000,

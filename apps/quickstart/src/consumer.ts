@@ -6,7 +6,6 @@ const consumer = await client.subscribe({
   topic: "quickstart",
   subscription: "first-steps",
   subscriptionType: "Shared", // run several instances to share the messages
-  subscriptionInitialPosition: "Earliest",
   schema: Schema.string,
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void client.close()); // ends the loop

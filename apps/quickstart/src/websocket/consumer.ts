@@ -6,7 +6,6 @@ const consumer = await client.subscribe({
   topic: "quickstart-websocket",
   subscription: "first-steps",
   subscriptionType: "Shared",
-  subscriptionInitialPosition: "Earliest",
   schema: Schema.string,
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void client.close()); // ends the loop

@@ -28,13 +28,7 @@ const dropInConsumer = (context: Context) =>
   connectClient(context).subscribe({ ...subscribing(context), batchReceivePolicy });
 const dropInReader = (context: Context) => connectClient(context).createReader(readingAsDropIn(context));
 const webSocketReader = (context: Context) => connectWebSocket(context).createReader(reading(context));
-
-async function webSocketConsumer(context: Context) {
-  const { topic, subscription } = subscribing(context);
-  // Apache Pulsar's WebSocket service has no parameter for the initial position.
-  await (await context.connect().subscribe({ ...subscribing(context), subscription })).close();
-  return connectWebSocket(context).subscribe({ topic, subscription });
-}
+const webSocketConsumer = (context: Context) => connectWebSocket(context).subscribe(subscribing(context));
 
 function source<R extends Closable>(
   open: (context: Context) => Promise<R>,
