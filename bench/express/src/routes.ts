@@ -28,7 +28,7 @@ export async function createApp(route: Route, serviceUrl: string): Promise<Expre
     }
     case "keys":
     case "mixed-keys": {
-      const pulsar = createPulsar({ serviceUrl, producer: route === "keys" ? {} : { batchingType: "Default" } });
+      const pulsar = createPulsar({ serviceUrl, producer: route === "keys" ? {} : { batchingType: "MixedKeys" } });
       let count = 0;
       app.post("/", express.json(), pulsar.publish({ topic: TOPIC, key: () => String(count++ % 1000) }));
       return app;

@@ -13,8 +13,8 @@ const ROUNDS = 5;
 /** Each pair has the same batch limits. The second producer mixes keys. */
 const PRODUCERS = {
   default: [{}, { batchingMaxMessages: 16, batchingMaxPublishDelayMs: 0, batcher: () => "" }],
-  "`batchingEnabled: true`": [{ batchingEnabled: true }, { batchingType: "Default" }],
-  '`batchingType: "KeyBased"`': [{ batchingType: "KeyBased" }, { batchingType: "Default" }],
+  "`batchingEnabled: true`": [{ batchingEnabled: true }, { batchingType: "MixedKeys" }],
+  '`batchingType: "KeyBased"`': [{ batchingType: "KeyBased" }, { batchingType: "MixedKeys" }],
 } as const;
 const KEY_COUNTS = [0, 4, 10_000];
 

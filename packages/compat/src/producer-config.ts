@@ -89,7 +89,7 @@ const ACCESS_MODES = {
   WaitForExclusive: "WaitForExclusive",
   ExclusiveWithFencing: "ExclusiveWithFencing",
 } as const;
-const BATCHING_TYPES = { DefaultBatching: "Default", KeyBasedBatching: "KeyBased" } as const;
+const BATCHING_TYPES = { DefaultBatching: "MixedKeys", KeyBasedBatching: "KeyBased" } as const;
 
 /**
  * Converts the config to @pulsewire/client options, applying the official client's defaults.
@@ -121,7 +121,7 @@ export function toProducerOptions(config: ProducerConfig): ProducerOptions {
     hashingScheme: read.choice("hashingScheme", HASHING_SCHEMES) ?? "BoostHash",
     compressionType: read.choice("compressionType", COMPRESSION_TYPES),
     batchingEnabled: flag(config.batchingEnabled),
-    batchingType: read.choice("batchingType", BATCHING_TYPES),
+    batchingType: read.choice("batchingType", BATCHING_TYPES) ?? "MixedKeys",
     batchingMaxPublishDelayMs: number(config.batchingMaxPublishDelayMs, 1, MAX_INT32) ?? 10,
     batchingMaxMessages: number(config.batchingMaxMessages, 1) ?? 1000,
     batchingMaxBytes: number(config.batchingMaxAllowedSizeInBytes, 1),

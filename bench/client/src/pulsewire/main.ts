@@ -23,7 +23,8 @@ await serveJobs(async (job) => {
     const producer = await client.createProducer({
       ...target,
       batchingEnabled: job.batched,
-      batchingType: job.definition === "mixed" ? "Default" : undefined,
+      // The other clients mix keys, unless the case has a keyed definition.
+      batchingType: job.definition === "keyed" ? undefined : "MixedKeys",
       compressionType: job.compression,
       maxPendingMessages: Math.max(job.openSends, 1000),
       blockIfQueueFull: true,

@@ -8,15 +8,15 @@ export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinitio
 export const ENCODED: unique symbol = Symbol.for("pulsewire.encoded");
 export const MEMORY_ACCOUNT: unique symbol = Symbol.for("pulsewire.memoryAccount");
 export const OPENS_PARTLY: unique symbol = Symbol.for("pulsewire.opensPartly");
-export const ROUTES_BY_ORDERING_KEY: unique symbol = Symbol.for("pulsewire.routesByOrderingKey");
-export const UNBATCHED: unique symbol = Symbol("unbatched");
+export const SPREADS_REQUESTS: unique symbol = Symbol.for("pulsewire.spreadsRequests");
+export const UNBATCHED: unique symbol = Symbol.for("pulsewire.unbatched");
 export const WHILE_DISCONNECTED: unique symbol = Symbol.for("pulsewire.whileDisconnected");
 export const WINDOW_BYTES: unique symbol = Symbol.for("pulsewire.windowBytes");
 
 export interface HiddenProducerOptions {
   /**
-   * Batches as the C++ client does: a lone message is a batch of one, and key-based batches leave in the order of their
-   * first message. Set by the `pulsar-client` drop-in.
+   * Batches as the C++ client does: a lone message is a batch of one, key-based batches leave in the order of their
+   * first message, and an ordering key chooses no partition. Set by the `pulsar-client` drop-in.
    */
   readonly [CPP_BATCHING]?: true;
   /** The topic definition that the other options came from. Set by `applyProducerDefinition()`. */
@@ -25,8 +25,8 @@ export interface HiddenProducerOptions {
   readonly [MEMORY_ACCOUNT]?: MemoryAccount;
   /** Opens even if some partitions have no broker. Set by Express, the gateway, callers and NestJS. */
   readonly [OPENS_PARTLY]?: true;
-  /** Routes a message that has only an ordering key by that key, which Java ignores. Set by `keyOrderOptions()`. */
-  readonly [ROUTES_BY_ORDERING_KEY]?: true;
+  /** Honours {@link UNBATCHED}. Set for callers and the NestJS proxy, unless the application has a batching option. */
+  readonly [SPREADS_REQUESTS]?: true;
   /** Limits the bytes that are written and have no receipt yet. Set by `withPacing()`, for unstored requests and replies. */
   readonly [WINDOW_BYTES]?: number;
 }
@@ -42,7 +42,7 @@ export interface HiddenSendOptions {
 export interface HiddenMessageFields<T> {
   /** Saves the producer from validating the value again. Set by Express, and by a producer that has a definition. */
   readonly [ENCODED]?: EncodedValue<T> | undefined;
-  /** Keeps a request out of the default batches. Other batching ignores it. Set by `RequestSender`. */
+  /** Keeps a request out of batches. Set by `RequestSender`. */
   [UNBATCHED]?: boolean;
 }
 

@@ -2,8 +2,8 @@ import type { Int64 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/protocol/internal";
 import { largePayloads } from "../compression/off-thread.ts";
 import { keyGroupsOn } from "../key-groups.ts";
-import type { TransactionWork } from "../transaction/transaction-work.ts";
 import { BatchContainer } from "./batch-container.ts";
+import { hasSameKeys } from "./key-order.ts";
 import { keySharedKeyOf } from "./message-batcher.ts";
 import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
 import type { ProducerSettings } from "./producer-options.ts";
@@ -41,6 +41,7 @@ const MESSAGES_PER_AGE_CHECK = 32;
 export class Batcher {
   readonly #clock: Clock;
   readonly #isEnabled: boolean;
+  readonly #splitsByKey: boolean;
   readonly #maxMessages: number;
   /** Payload bytes before compression. */
   readonly #maxBytes: number;
@@ -54,7 +55,8 @@ export class Batcher {
   readonly #keyOf: ((message: OutgoingMessage) => string) | undefined;
   #openByKey: Map<string, Batch> = new Map();
   #open: Batch | undefined;
-  #transaction: TransactionWork | undefined;
+  /** The first message of the newest open batch. */
+  #newest: OutgoingMessage | undefined;
   #count = 0;
   #payloadBytes = 0;
   #hasFullBatch = false;
@@ -65,6 +67,7 @@ export class Batcher {
   constructor(options: ProducerSettings, clock: Clock) {
     this.#clock = clock;
     this.#isEnabled = options.batchingEnabled;
+    this.#splitsByKey = options.splitsByKey;
     this.#maxMessages = options.batchingMaxMessages;
     this.#maxBytes = options.batchingMaxBytes;
     const groups = keyGroupsOn(options.topic, options.definition);
@@ -103,6 +106,7 @@ export class Batcher {
   isBatchable(message: OutgoingMessage): boolean {
     return (
       this.#isEnabled &&
+      message.isUnbatched !== true &&
       message.payload.length < this.#plainFromBytes &&
       message.sizeBytes <= this.maxContainerBytes &&
       message.deliverAtTime === undefined &&
@@ -117,9 +121,11 @@ export class Batcher {
    * @param maxBytes lowers the limit on one batch
    */
   accepts(message: OutgoingMessage, sequenceId: Int64, maxBytes: number = this.#maxBytes): boolean {
-    if (this.#count === 0) return true;
+    const newest = this.#newest;
+    if (newest === undefined) return true;
     // An entry belongs to at most one transaction.
-    if (message.transaction !== this.#transaction) return false;
+    if (message.transaction !== newest.transaction) return false;
+    if (this.#splitsByKey && !hasSameKeys(newest, message)) return false;
     if (this.#payloadBytes + message.payload.length > this.#maxTotalBytes) return false;
     const batch = this.#openBatch(this.#keyOf?.(message));
     if (batch === undefined) return true;
@@ -158,6 +164,7 @@ export class Batcher {
   takeAll(byFirstMessage = false): Batch[] {
     if (this.#count === 0) return [];
     this.#count = 0;
+    this.#newest = undefined;
     this.#payloadBytes = 0;
     this.#hasFullBatch = false;
     const open = this.#open;
@@ -205,7 +212,7 @@ export class Batcher {
     };
     if (key === undefined) this.#open = batch;
     else this.#openByKey.set(key, batch);
-    this.#transaction = message.transaction;
+    this.#newest = message;
     return batch;
   }
 }

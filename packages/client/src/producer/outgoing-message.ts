@@ -87,6 +87,8 @@ export class OutgoingMessage {
   declare original?: OriginalEntry;
   /** The range of bucket hashes, on a scalable topic. The first message of a batch holds that of the whole batch. */
   declare entryHashes?: { entryHashMin: number; entryHashMax: number };
+  /** Keeps the message out of batches. */
+  declare isUnbatched?: true;
   /** Set if the caller will not change the payload, or it is a copy. */
   declare ownsPayload?: true;
   /** The payload's size at the call, if it is used without a copy. */

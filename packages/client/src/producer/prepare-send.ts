@@ -1,4 +1,5 @@
 import type { ClientContext } from "../core/client-context.ts";
+import { type HiddenMessageFields, UNBATCHED } from "../hidden-options/sending.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { SCHEMA_PROPERTY } from "../schema/schema-property.ts";
@@ -35,7 +36,7 @@ export function observeSend<V>(
 
 /** Validates and encodes a message with a producer's options. Throws like {@link createOutgoingMessage}. */
 export function prepareMessage<T, V>(
-  message: ProducerMessage<V>,
+  message: ProducerMessage<V> & HiddenMessageFields<V>,
   options: ResolvedProducerOptions<T>,
   context: ClientContext,
 ): OutgoingMessage {
@@ -48,6 +49,7 @@ export function prepareMessage<T, V>(
   setIdentity(outgoing, message, options.topic, context.geoReplication !== undefined);
   const original = options.encryption?.original;
   if (original !== undefined) outgoing.original = original;
+  if (options.spreadsRequests && message[UNBATCHED]) outgoing.isUnbatched = true;
   const batcher = options.batcher as MessageBatcher<unknown> | undefined;
   if (batcher !== undefined) outgoing.batchName = batchNameOf(batcher, message);
   return outgoing;

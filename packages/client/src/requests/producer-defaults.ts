@@ -7,10 +7,9 @@ import {
   isNonPersistent,
   partsOf,
 } from "@pulsewire/protocol/internal";
-import { type HiddenMessageFields, UNBATCHED } from "../hidden-options/sending.ts";
+import { type HiddenMessageFields, SPREADS_REQUESTS } from "../hidden-options/sending.ts";
 import { definedRouting } from "../producer/defined-routing.ts";
 import { applyProducerDefinition } from "../producer/definition-options.ts";
-import { keyOrderOptions } from "../producer/key-order.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import type { ProducerSettings } from "./producers.ts";
 
@@ -18,6 +17,12 @@ export type MarkedMessage = ProducerMessage<unknown> & HiddenMessageFields<unkno
 
 /** Apache Pulsar drops non-persistent entries once a connection has 1000 in flight. */
 const MAX_PENDING_NON_PERSISTENT = 250;
+
+/**
+ * A batch goes to a single consumer, so a large one would keep one instance busy and the others idle. 16 is a handler's
+ * default concurrency.
+ */
+const DEFAULT_BATCHING = { batchingMaxMessages: 16, batchingMaxPublishDelayMs: 0, [SPREADS_REQUESTS]: true } as const;
 
 /** The client refuses a request's parts, and derives a schema for each new copy. */
 const withoutReply: WeakMap<DefinitionParts, DefinitionParts> = new WeakMap();
@@ -40,7 +45,7 @@ export function withProducerDefaults(
   const { batchingEnabled = true, blockIfQueueFull = true } = settings;
   const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption(settings));
   const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
-  return { ...settings, ...defaultBatching(topic, settings), blockIfQueueFull, maxPendingMessages };
+  return { ...settings, ...(!hasBatchOption(settings) && DEFAULT_BATCHING), blockIfQueueFull, maxPendingMessages };
 }
 
 /** Adds a definition's schema and key. */
@@ -48,26 +53,9 @@ function withDefinition(definition: AnyDefinition, settings: ProducerSettings): 
   const parts = partsOf(definition);
   if (parts.reply !== undefined && !withoutReply.has(parts)) withoutReply.set(parts, { ...parts, reply: undefined });
   const topic = { ...definition, [DEFINITION_PARTS]: withoutReply.get(parts) ?? parts };
-  // The default batching also separates keys, and would take the client's batcher for the application's.
-  return {
-    ...applyProducerDefinition({ ...settings, topic }),
-    batcher: settings.batcher,
-    batchingType: settings.batchingType,
-  };
+  return applyProducerDefinition({ ...settings, topic });
 }
 
 function hasBatchOption(settings: ProducerSettings): boolean {
   return Object.entries(settings).some(([name, value]) => name.startsWith("batch") && value !== undefined);
-}
-
-/** Returns the batching and routing options to add to one producer's settings. */
-function defaultBatching(topic: string, settings: ProducerSettings): ProducerSettings {
-  if (hasBatchOption(settings)) return keyOrderOptions({ ...settings, topic });
-  return {
-    // A batch goes to a single consumer, so a large one would keep one instance busy and the others idle. 16 is a
-    // handler's default concurrency.
-    batchingMaxMessages: 16,
-    batchingMaxPublishDelayMs: 0,
-    ...keyOrderOptions({ ...settings, topic }, (message: MarkedMessage) => message[UNBATCHED] === true),
-  };
 }

@@ -1,11 +1,5 @@
 import type { ProducerState, PulsarClient, Schema } from "@pulsewire/client";
-import {
-  applyProducerDefinition,
-  definedRouting,
-  isExclusive,
-  keyOrderOptions,
-  OPENS_PARTLY,
-} from "@pulsewire/client/internal";
+import { applyProducerDefinition, definedRouting, isExclusive, OPENS_PARTLY } from "@pulsewire/client/internal";
 import { partsOf } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { Availability } from "./availability.ts";
@@ -92,11 +86,7 @@ export class ProducerPools {
     const producer = { ...this.#options.producer, ...overrides, [OPENS_PARTLY]: true };
     const create: CreateProducer<unknown> = (options, signal) => {
       const { topic } = options;
-      // The client adds the key order of a definition itself.
-      const added =
-        typeof topic === "string"
-          ? keyOrderOptions({ ...options, topic })
-          : definedRouting(topic.name, partsOf(topic), options);
+      const added = typeof topic === "string" ? undefined : definedRouting(topic.name, partsOf(topic), options);
       return this.#client.createProducer<unknown, unknown>({ ...options, ...added }, { signal });
     };
     const pool = new RouteProducers<unknown>(this.#availability, { ...this.#options, producer }, create);

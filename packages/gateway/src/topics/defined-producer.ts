@@ -1,5 +1,5 @@
 import type { ProducerOptions, Schema } from "@pulsewire/client";
-import { definedRouting, keyOrderOptions, schemaOfDefinition } from "@pulsewire/client/internal";
+import { definedRouting, schemaOfDefinition } from "@pulsewire/client/internal";
 import { type DefinitionParts, partitionOf, probeContextOf } from "@pulsewire/protocol/internal";
 import type { ProducerParameters } from "@pulsewire/protocol/websocket";
 import { RefusedError } from "../upgrade/refusal.ts";
@@ -33,8 +33,8 @@ export function definedProducerOptions(
     schema: forEncodedValues(schemaOfDefinition(definition)),
     // Every page sends a hashingScheme, so it is only a default.
     ...definedRouting(options.topic, definition, options),
-    // A batcher would still mix keys on a non-persistent topic.
-    ...(definition.encodeWithKey === undefined ? keyOrderOptions(options) : { batchingEnabled: false }),
+    // Batches would mix keys on a non-persistent topic.
+    ...(definition.encodeWithKey !== undefined && { batchingEnabled: false }),
   };
 }
 
