@@ -92,6 +92,7 @@ it("uses the official producer defaults for missing or invalid values", () => {
       maxPendingMessagesAcrossPartitions: 50_000,
       hashingScheme: "BoostHash",
       batchingMaxMessages: 1000,
+      batchingType: "MixedKeys",
       batchingMaxPublishDelayMs: 10,
     });
   }

@@ -275,7 +275,7 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
 
 it("refuses options that contradict a definition when the route is created", () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
-  const mixing = pulsarFor({ serviceUrl: broker.serviceUrl, producer: { batchingType: "Default" } });
+  const mixing = pulsarFor({ serviceUrl: broker.serviceUrl, producer: { batchingType: "MixedKeys" } });
   const unkeyed = defineTopic({ name: "unkeyed", validator: Order });
   const request = defineRequest({ name: "price", validator: Order, reply: Order }) as never;
   const text = () => "orders";

@@ -147,10 +147,10 @@ describe("events", () => {
     [{}, 16],
     [{ batchingMaxMessages: 3 }, 3],
   ] as const)("are batched by key with %j", async ([settings, size], test) => {
-    const events = ["b", ...Array<string>(size).fill("a")].map((customer) => ({ ...order, customer }));
+    const events = ["b", ...Array<string>(size + 1).fill("a")].map((customer) => ({ ...order, customer }));
     const proxy = proxyOf(test, { producers: { [orders.name]: settings } });
     const receipts = await lastValueFrom(proxy.emitBatch(orders, events));
-    expect(receipts.map(({ messageId }) => Number(messageId.entry))).toEqual([0, ...Array(size - 1).fill(1), 2]);
+    expect(receipts.map(({ messageId }) => Number(messageId.entry))).toEqual([0, ...Array(size).fill(1), 2]);
   });
 
   it("join a handler's transaction", async (test) => {
@@ -292,7 +292,7 @@ describe("configuration", () => {
     const publish = (options: Partial<PulsarClientProxyOptions>) => proxyOf(test, options).publishTo(orders, order);
     await expect(publish({ namespace: "acme/shop" })).rejects.toThrow(fullName);
     await expect(publish({ producers: { orders: { schema } } })).rejects.toThrow(/schema must be omitted/);
-    await expect(publish({ producer: { batchingType: "Default" } })).rejects.toThrow(/must not mix keys/);
+    await expect(publish({ producer: { batchingType: "MixedKeys" } })).rejects.toThrow(/must not mix keys/);
     await expect(pulsar.emit(echo, order)).rejects.toThrow(/requestFrom\(\)/);
     await expect(pulsar.send(orders, order)).rejects.toThrow(/publishTo\(\)/);
   });

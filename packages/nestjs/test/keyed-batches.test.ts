@@ -63,7 +63,7 @@ it("separates the keys of batched requests", async (test) => {
 });
 
 it("leaves the grouping to the application's batchingType or batcher", async (test) => {
-  for (const producer of [{ batchingType: "Default" }, { batcher: () => "" }] as const) {
+  for (const producer of [{ batchingType: "MixedKeys" }, { batcher: () => "" }] as const) {
     expect(entriesOf(await emitBatch(test, producer, RECORDS))).toEqual(RECORDS.map(() => 0));
   }
 });

@@ -47,7 +47,7 @@ it("accepts the definition's own key and schema, as in a received message that i
 });
 
 it("leaves the key and the batching to the application if the definition has no key", async () => {
-  const { publish } = await create(undefined, { batchingType: "Default" });
+  const { publish } = await create(undefined, { batchingType: "MixedKeys" });
   const entry = await publish({ value: { id: 1 }, key: "mine" });
   expect(entry?.metadata.partitionKey).toBe("mine");
 });

@@ -32,7 +32,7 @@ async function published(
   batchingEnabled: boolean,
 ): Promise<MessageMetadata | SingleMessageMetadata | undefined> {
   const broker = new FakeBroker();
-  const producer = await broker.create({ batchingEnabled });
+  const producer = await broker.create({ batchingEnabled, batchingType: "MixedKeys" });
   if (batchingEnabled) void send(producer, { value: "first" });
   void send(producer, { value: "v", ...message });
   await broker.clock.advance(1);

@@ -13,7 +13,7 @@ describe("producer options", () => {
     expect(resolveProducerOptions({ topic: "t", ...options }).batchingMaxMessages).toBe(expected);
   });
 
-  it("have the Java client's defaults", () => {
+  it("have the Java client's defaults, but keep each key in order, but keep each key in order", () => {
     expect(resolveProducerOptions({ topic: "t" })).toEqual({
       topic: "t",
       name: undefined,
@@ -27,6 +27,9 @@ describe("producer options", () => {
       batchingMaxPublishDelayMs: 1,
       hasDefaultDelay: true,
       usesCppBatching: false,
+      splitsByKey: true,
+      routesByOrderingKey: true,
+      spreadsRequests: false,
       maxPendingMessages: 0,
       blockIfQueueFull: false,
       compressionType: "NONE",

@@ -10,7 +10,7 @@ import { type CloseMethod, CREATE_TIMEOUTS, Service } from "./service.ts";
 import { WorkerApplication } from "./worker-application.ts";
 
 const RESULTS: ProducerSpec = {
-  batching: "Default",
+  batching: "MixedKeys",
   chunking: "off",
   compression: "NONE",
   encryption: "off",

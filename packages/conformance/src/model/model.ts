@@ -573,7 +573,10 @@ export class Model {
     ok(isRouted, `#${m.n} is in the wrong partition for its key`);
     const isMixed = (other: Tracked): boolean =>
       !!other.receipt && isSameEntry(other.receipt.id, id) && other.spec.key !== key;
-    ok(m.producer.batching === "Default" || !this.messages.some(isMixed), `#${m.n} shares its entry with another key`);
+    ok(
+      m.producer.batching === "MixedKeys" || !this.messages.some(isMixed),
+      `#${m.n} shares its entry with another key`,
+    );
   }
 
   /** A request covers an entry or a partition, so its delay counts from the first delivery of any such message. */

@@ -44,7 +44,7 @@ export function reasonsToOvertake(program: Program, model: Model, a: Tracked, b:
     chunksOvertaken,
     redeliveryOvertaken: a.id !== undefined && model.redeliveries.isRequested(a.id, true),
     delayedOvertaken: a.deliverAt !== undefined,
-    mixedKeysInBatch: a.producer.batching === "Default" && !program.segments && !areRoutedTogether,
+    mixedKeysInBatch: a.producer.batching === "MixedKeys" && !program.segments && !areRoutedTogether,
     // It happens when one of several consumers leaves during a read.
     pulsarReordersKey: program.broker === "apache-pulsar" && count > 1 && model.hadFault,
   };

@@ -85,7 +85,7 @@ const message = fc.record({
 });
 
 const producer = fc.record({
-  batching: pick("off", "Default", "KeyBased"),
+  batching: pick("off", "MixedKeys", "KeyBased", "Default"),
   chunking: pick("off", "brokerLimit", "small"),
   compression: pick("NONE", "NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"),
   /** No consumer or reader has the private key for "unreadable". */

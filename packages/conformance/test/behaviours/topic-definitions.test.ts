@@ -118,7 +118,7 @@ onEachBroker("a topic definition", (behaviour) => {
       ["schema", () => client.createProducer({ topic, schema })],
       ["schema", () => client.createWorker({ topic, schema, subscription: "s", handler() {} })],
       ["schema", () => page.createReader({ topic, schema })],
-      ["batchingType", () => client.createProducer({ topic, batchingType: "Default" })],
+      ["batchingType", () => client.createProducer({ topic, batchingType: "MixedKeys" })],
       ["batcher", () => client.createProducer({ topic, batcher: () => "" })],
       ["batchingEnabled", () => page.createProducer({ topic, batchingEnabled: true })],
       ["topics", () => client.subscribe({ topics: [topic, "refunds"], subscription: "s" })],

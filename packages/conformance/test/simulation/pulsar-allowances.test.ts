@@ -49,7 +49,7 @@ class History {
 
 const HISTORIES: { readonly [Name in Allowance]?: [Program, (history: History) => void] } = {
   pulsarRepeatsBatch: [
-    program({ producers: [{ batching: "Default" }], consumer: { type: "Shared" } }, []),
+    program({ producers: [{ batching: "MixedKeys" }], consumer: { type: "Shared" } }, []),
     (history) => history.repeat(() => history.model.redeliveries.request(history.receive(history.send()))),
   ],
   pulsarLosesAcknowledgements: [

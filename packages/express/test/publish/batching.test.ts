@@ -53,7 +53,7 @@ it.each([0, 4])("batches by key, and keeps the order and sequence ids, with %i p
 it.each([
   { name: "by default", entries: 2 },
   { name: "with a schema", route: { schema: Schema.json() }, entries: 2 },
-  { name: "with a batchingType", producer: { batchingType: "Default" as const }, entries: 1 },
+  { name: "with a batchingType", producer: { batchingType: "MixedKeys" as const }, entries: 1 },
   { name: "with a batcher", producer: { batcher: () => "" }, entries: 1 },
 ])("stores two keys of a route in $entries entries $name", async ({ route, producer, entries }) => {
   const topic = broker.topic();

@@ -29,7 +29,7 @@ function restartBehind(earlier: Step[], retryDelayMs: 100 | 70_000 = 100): Deplo
     ...deployment(
       { ordering: "key", type: "Key_Shared", retryMode: "inline", concurrency: 4, retryDelayMs },
       [wait, ...earlier, mixed, { op: "sleep", ms: 20 }, { ...crash, how: "worker" }],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     brokerSettings: { batchIndexAckEnabled: true, transactionCoordinatorEnabled: false },
   };
@@ -84,7 +84,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   "a redelivery succeeds before the retry of the first delivery arrives": {
     program: program(
       {
-        producers: [{ batching: "Default" }],
+        producers: [{ batching: "MixedKeys" }],
         consumer: { type: "Shared", count: 2, queueSize: 1, workMs: 40, ack: "list", onFailure: "retry" },
       },
       [send({ fails: true }, { fails: true }, {}), { op: "sleep", ms: 20 }, { op: "cut", at: "now", index: 0 }],
@@ -126,7 +126,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: deployment(
       { maxAttempts: 1 },
       [{ op: "refuseCopies", count: 1 }, publish(2, (n) => (n === 0 ? { failures: "all" } : { workMs: 900 }))],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /runs #1.*cannot copy #0.*applied #1/s,
   },
@@ -144,7 +144,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
         wait,
         { ...crash, how: "worker" },
       ],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /failed #1.*applied #2.*stops \(worker\).*applied #5.*has stopped.*starts/s,
   },
@@ -165,7 +165,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: deployment(
       { retryMode: "nack", failureThreshold: 2 },
       [publish(8, () => ({ workMs: 900 })), wait, { op: "storeOutage", ms: 45_000 }, join],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /applied #0.*opened its circuit breaker/s,
   },
@@ -187,7 +187,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: deployment(
       { hasAckTimeout: true, retryDelayMs: 70_000 },
       [{ op: "refuseCopies", count: 1 }, publish(2, (n) => (n === 0 ? { failures: 1 } : { workMs: 7000 }))],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /runs #1.*cannot copy #0.*applied #1.*runs #0/s,
   },
@@ -202,7 +202,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
         { op: "sleep", ms: 20 },
         { ...crash, how: "worker" },
       ],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /stops \(worker\).*runs #2.*has stopped.*runs #3 \(a, \d+:\d+:-1\)/s,
   },
@@ -237,7 +237,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
           { ...crash, index: 1 },
           crash,
         ],
-        { batching: "Default" },
+        { batching: "MixedKeys" },
       ),
       brokerSettings: { batchIndexAckEnabled: false, transactionCoordinatorEnabled: true },
     },
@@ -247,13 +247,13 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: deployment(
       { concurrency: 1, retryDelayMs: 1500 },
       [publish(12, (n) => (n === 4 ? { failures: "all" } : { workMs: 500 })), wait, wait, wait, unload, wait, unload],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /failed #4.*step unload.*runs #0.*step unload.*runs #0.*dead letter #4/s,
   },
   "a job runs although it cannot be shared": {
     program: deployment({ shareWork: true }, [{ op: "refuseCopies", count: 2 }, publish(10, () => ({ workMs: 900 }))], {
-      batching: "Default",
+      batching: "MixedKeys",
     }),
     reaches: /cannot copy/,
   },
@@ -285,7 +285,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
     program: deployment(
       { retryMode: "nack", batchSize: 6, failureThreshold: 1, hasTimeout: true, hasAckTimeout: true, concurrency: 4 },
       [slowUpdate],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /closed its circuit breaker.*opened its circuit breaker.*dead letter #0/s,
   },
@@ -314,7 +314,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
         { op: "sleep", ms: 400 },
         { ...crash, how: "worker" },
       ],
-      { batching: "Default" },
+      { batching: "MixedKeys" },
     ),
     reaches: /applied #4.*stops \(worker\).*runs #4/s,
   },
@@ -332,7 +332,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
           longWait,
           { ...crash, how: "client" },
         ],
-        { batching: "Default" },
+        { batching: "MixedKeys" },
       ),
       topics: "list",
     },

@@ -124,7 +124,11 @@ const anyDeployment = fc.record({
   /** Whether an earlier release has created the retry and dead letter topics, with a field that is now gone. */
   hasOldTopics: seldom,
   brokerSettings,
-  producer: fc.record({ batching: pick("off", "Default", "Default", "KeyBased"), chunks: seldom, suppliesIds: seldom }),
+  producer: fc.record({
+    batching: pick("off", "MixedKeys", "Default", "KeyBased"),
+    chunks: seldom,
+    suppliesIds: seldom,
+  }),
   worker: fc.record({
     ordering: pick("none", "none", "key", "topic"),
     type: pick("Shared", "Shared", "Key_Shared", "Failover"),
@@ -181,7 +185,7 @@ function simulatedDeployments(): fc.Arbitrary<Deployment> {
       ...program,
       instances: program.instances.slice(0, 1),
       brokerSettings: { ...program.brokerSettings, batchIndexAckEnabled: false },
-      producer: { ...program.producer, batching: "Default" },
+      producer: { ...program.producer, batching: "MixedKeys" },
       steps: [
         // Waits for a Failover consumer to become active.
         { op: "sleep", ms: 1200 },
@@ -253,7 +257,7 @@ function simulatedDeployments(): fc.Arbitrary<Deployment> {
   const slowBatch = fc.tuple(simulated, fc.array(update, { minLength: 8, maxLength: 12 }), stepsOf(refusal, 1)).map(
     ([program, specs, refusals]): Deployment => ({
       ...program,
-      producer: { ...program.producer, batching: "Default" },
+      producer: { ...program.producer, batching: "MixedKeys" },
       worker: { ...program.worker, ...SHARED_RETRY_TOPIC, shareWork: true },
       steps: [
         ...refusals,
@@ -339,5 +343,5 @@ export function retryDelayMs({ worker }: Deployment, attempt: number): number {
 
 /** The broker routes a batch by its first key, so batches with several keys only keep their order on one instance. */
 export function needsOneInstance({ worker, producer, segments }: Deployment): boolean {
-  return worker.type === "Key_Shared" && producer.batching === "Default" && segments === undefined;
+  return worker.type === "Key_Shared" && producer.batching === "MixedKeys" && segments === undefined;
 }

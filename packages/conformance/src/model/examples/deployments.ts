@@ -17,7 +17,7 @@ import type { Deployment, Step } from "../deployment/program.ts";
 const sleep = (ms: 3 | 20 | 100 | 400): Step => ({ op: "sleep", ms });
 const refuse: Step = { op: "refuseCopies", count: 1 };
 const restart: Step = { ...crash, how: "worker" };
-const batches = { batching: "Default" } as const;
+const batches = { batching: "MixedKeys" } as const;
 const failsOnce = publish(1, () => ({ failures: 1 }));
 const longUpdate = publish(1, () => ({ workMs: 40_000 }));
 /** In a batch, the first update succeeds and the second one fails. */

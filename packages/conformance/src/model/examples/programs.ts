@@ -21,7 +21,7 @@ const loseSchemas: Step = { op: "loseCommand", how: "lost", only: "GET_SCHEMA", 
 /** Stores only the first chunks of a message. */
 const abandonSend: Step[] = [cut("SEND", 2), send({ bytes: 20_000 }), sleep(3), forceClose("producer"), sleep(200)];
 const many = (length: number): object[] => Array.from({ length }, () => ({}));
-const batches = [{ batching: "Default" }] as const;
+const batches = [{ batching: "MixedKeys" }] as const;
 
 /** For each allowance, a program that fails without it. */
 export const PROGRAMS_THAT_NEED: { readonly [Name in Allowance]?: Program } = {
