@@ -44,8 +44,7 @@ export interface ExpressPulsarOptions {
   readonly client?: PulsarClient | undefined;
   /**
    * Producer options for all routes. The client's defaults apply, except `maxPendingMessages` (1000, responds with 429
-   * when exceeded) and `sendTimeoutMs` (10 000, responds with 504). Unless you set `batchingType` or `batcher`, a batch
-   * holds only consecutive messages with the same key.
+   * when exceeded) and `sendTimeoutMs` (10 000, responds with 504).
    */
   readonly producer?: RouteProducerOptions | undefined;
   /**

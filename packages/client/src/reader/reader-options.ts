@@ -91,7 +91,7 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   readonly readCompacted?: boolean | undefined;
   /**
    * Reads only the messages whose key hash is in one of these ranges, which must not overlap. The broker filters whole
-   * batches by their first key, so producers need `batchingType: "KeyBased"` or no batching. Default: all messages.
+   * batches by their first key, so another client's producer needs key-based batching. Default: all messages.
    *
    * The broker hashes the ordering key, or else the key, to a number up to 65535. Ranges include both ends, and
    * messages without a key are spread over them. Non-persistent topics reject this option.

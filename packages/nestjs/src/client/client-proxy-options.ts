@@ -60,9 +60,6 @@ export interface PulsarClientProxyOptions<Topic = string> {
    *
    * This adds no delay, and messages without a key go to each partition in turn.
    *
-   * A batch holds only consecutive messages with the same key, as `ordering: "key"` requires, unless you set
-   * `batchingType` or `batcher`, or the topic is non-persistent.
-   *
    * Any batching option restores the client's sizes and delay, here also for requests. Larger batches raise
    * throughput and compress better, but one instance may get a whole burst. For slow handlers, `batchingEnabled: false`
    * spreads events most evenly, at a much lower maximum rate.

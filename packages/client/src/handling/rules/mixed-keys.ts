@@ -4,7 +4,7 @@ import type { Rule, RuleContext } from "../rule.ts";
 
 const WARNING =
   "received a batch with several keys, which breaks their order across instances: " +
-  'set batchingType: "KeyBased" on the producer. If you cannot change the producer, use ordering: "topic" here';
+  'give the producer key-based batching. If you cannot change the producer, use ordering: "topic" here';
 
 /**
  * Warns once of a producer's batch with several keys. The broker routes the batch by one key, so its other keys can be
