@@ -6,7 +6,12 @@ const VALUE = "x".repeat(100);
 
 /** Publishes a value for each key. */
 async function fill(client: PulsarClient, topic: string): Promise<void> {
-  await using producer = await client.createProducer({ topic, schema: Schema.string, blockIfQueueFull: true });
+  await using producer = await client.createProducer({
+    topic,
+    schema: Schema.string,
+    batchingType: "MixedKeys",
+    blockIfQueueFull: true,
+  });
   const open: Promise<unknown>[] = [];
   for (let sent = 0; sent < KEYS; sent++) {
     const slot = sent % 1000;

@@ -56,7 +56,7 @@ export async function publish(
   { client, topic, size }: ScenarioContext,
   { batchingEnabled = true, hasKeys = false } = {},
 ): Promise<void> {
-  const producer = await client.createProducer({ topic, batchingEnabled });
+  const producer = await client.createProducer({ topic, batchingEnabled, batchingType: "MixedKeys" });
   const value = Buffer.alloc(100);
   for (let sent = 0; sent < size; sent += 10_000) {
     const send = (index: number): Promise<unknown> =>

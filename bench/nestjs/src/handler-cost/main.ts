@@ -29,7 +29,12 @@ const program = stripTypeScriptTypes(await readFile(new URL("step.ts", import.me
 
 async function fill(serviceUrl: string): Promise<void> {
   await using client = new PulsarClient({ serviceUrl });
-  const producer = await client.createProducer({ topic, schema: Schema.json(), initialSubscriptionName: "backlog" });
+  const producer = await client.createProducer({
+    topic,
+    schema: Schema.json(),
+    batchingType: "MixedKeys",
+    initialSubscriptionName: "backlog",
+  });
   const messageOf = (id: number) => {
     const items = Array.from({ length: 4 }, (_, line) => ({ sku: `sku-${(id + line) % 5000}`, cents: id % 9999 }));
     const properties = { source: "checkout", traceId: id.toString(16).padStart(32, "0") };

@@ -18,6 +18,6 @@ it.each([
   expect(emit).not.toHaveBeenCalled();
   await deliver(2, [first, second]);
   await deliver(3, [first, second]);
-  const remedies = expect.stringMatching(/"KeyBased".*ordering: "topic"/);
+  const remedies = expect.stringMatching(/key-based.*ordering: "topic"/);
   expect(emit.mock.calls).toMatchObject([[remedies, { code: "PULSEWIRE_MIXED_KEYS" }]]);
 });
