@@ -17,8 +17,11 @@ export interface DeadLetterPolicy {
   deadLetterTopic: string;
   /** Maximum number of redeliveries. Unlimited by default. */
   maxRedeliverCount?: number | undefined;
-  /** Subscription to create with the dead letter topic, so that it misses no messages. */
-  initialSubscriptionName?: string | undefined;
+  /**
+   * Subscription that retains the dead letters. Defaults to the consumer's, where the official client creates none.
+   * `false` creates none.
+   */
+  initialSubscriptionName?: string | false | undefined;
 }
 
 /** `batchReceive()` resolves when any of these limits is reached. Zero or a negative value disables a limit. */
@@ -55,7 +58,7 @@ export function toDeadLetterPolicy(policy: DeadLetterPolicy | undefined): Native
   return {
     maxRedeliverCount: number(policy.maxRedeliverCount, 1, MAX_INT32) ?? MAX_INT32,
     deadLetterTopic: text(policy.deadLetterTopic),
-    initialSubscriptionName: text(policy.initialSubscriptionName),
+    initialSubscriptionName: policy.initialSubscriptionName === false ? false : text(policy.initialSubscriptionName),
   };
 }
 

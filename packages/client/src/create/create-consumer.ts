@@ -1,8 +1,7 @@
-import { fullName, isScalable, warnOfDeadLetterRetention } from "@pulsewire/protocol/internal";
+import { fullName, isScalable } from "@pulsewire/protocol/internal";
 import type { BaseConsumer } from "../consumer/base-consumer.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
-import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
 import { LeftoverRetries } from "../consumer/dead-letter/leftover-retries.ts";
 import { subscribeWithClaims } from "../consumer/dead-letter/retry-topic-claims.ts";
 import {
@@ -34,7 +33,6 @@ export async function createConsumer<T>(
   context: ConsumerContext,
   signal: AbortSignal,
 ): Promise<Consumer<T> & Closable> {
-  warnOfDeadLetterLoss(options, context);
   await loadSchema(options, context, signal);
   const consumer = await subscribeWithClaims(options, context, signal, () =>
     createSelectedConsumer(options, context, signal),
@@ -76,12 +74,6 @@ async function createRetryingConsumer<T>(
   const consumed = new Set(withRetryTopic.map(fullName));
   const javaRetryTopics = javaRetryTopicsOf(topics, subscription, policy).filter((topic) => !consumed.has(topic));
   return createTopicsConsumer({ ...options, deadLetterPolicy, javaRetryTopics }, withRetryTopic, context, signal);
-}
-
-function warnOfDeadLetterLoss<T>(options: ResolvedConsumerOptions<T>, { logger }: ConsumerContext): void {
-  const { topic, subscription, deadLetterPolicy: policy } = options;
-  if (policy === undefined || policy.maxRedeliverCount === UNLIMITED_REDELIVERIES) return;
-  if (policy.initialSubscriptionName === undefined) warnOfDeadLetterRetention(logger, topic, subscription);
 }
 
 async function createTopicConsumer<T>(

@@ -1,10 +1,7 @@
-import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
-import { expect, it, vi } from "vitest";
-import { resolveConsumerOptions } from "../../src/consumer/options/resolve-consumer-options.ts";
-import { createConsumer } from "../../src/create/create-consumer.ts";
+import { Deferred } from "@pulsewire/protocol/internal";
+import { expect, it } from "vitest";
 import { TimeoutError } from "../../src/errors.ts";
 import { Limiter } from "../../src/util/limiter.ts";
-import { TOPIC } from "../test-kit.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, single } from "./entries.ts";
 
@@ -54,18 +51,6 @@ it("redelivers a message while too many automatic dead letters are pending", asy
   lookup.reject(new TimeoutError("timed out"));
   await broker.clock.advance(500);
   expect(deadLetterLimiter.used).toBe(0);
-});
-
-it("warns without a logger if dead letters have no subscription", async () => {
-  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  const broker = new FakeConsumerBroker();
-  Object.assign(broker.context, { logger: silentLogger });
-  const options = resolveConsumerOptions(
-    { topic: TOPIC, subscription: "unkept", deadLetterPolicy: { maxRedeliverCount: 1 } },
-    () => 0,
-  );
-  await createConsumer(options, broker.context, new AbortController().signal);
-  expect(emit.mock.calls).toMatchObject([[expect.stringMatching(/"unkept".*initialSubscriptionName/), {}]]);
 });
 
 it("rejects useLegacyTopics without retryEnable", async () => {

@@ -1,12 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { MemoryCryptoKeyReader } from "@pulsewire/client";
 import { InitialPosition, SubType } from "@pulsewire/protocol";
-import { expect, vi } from "vitest";
+import { expect } from "vitest";
 import { subscribe as subscribeRaw } from "../../src/raw/raw-consumer.ts";
 import { createRsaKeyPair } from "../../src/suite/key-pairs.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
-import { connectWebSocket } from "../../src/suite/web-socket.ts";
-import { serveGateway } from "../../src/websocket/serve-gateway.ts";
 
 const MIB = 1024 * 1024;
 const wait = { timeoutMs: 20_000 };
@@ -19,46 +17,6 @@ function createKeyReader(): MemoryCryptoKeyReader {
 }
 
 onEachBroker("a dead letter topic", (behaviour) => {
-  behaviour("causes one warning per client when it has no initial subscription", async (context) => {
-    const { topic } = context;
-    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
-    const warnings = () => logger.warn.mock.calls.filter(([text]) => String(text).includes("initialSubscriptionName"));
-    for (const client of [context.connect({ logger }), connectWebSocket(context, { logger })]) {
-      logger.warn.mockClear();
-      const subscribe = client.subscribe.bind(client) as (options: object) => Promise<unknown>;
-      const options = { topic, subscription: "s", subscriptionType: "Shared" };
-      await subscribe(options);
-      await subscribe({ ...options, deadLetterPolicy });
-      expect(warnings()).toHaveLength(0);
-      for (const each of [topic, context.newTopic()]) {
-        await subscribe({ ...options, topic: each, deadLetterPolicy: { maxRedeliverCount: 1 } });
-        expect(warnings()).toHaveLength(1);
-      }
-    }
-  });
-
-  behaviour("gets an initial subscription through the gateway", async (context) => {
-    const { topic } = context;
-    const client = context.connect();
-    const { url, close } = await serveGateway({ client });
-    context.onEnd(close);
-    const consumer = await connectWebSocket(context, { serviceUrl: url.replace(/^http/u, "ws") }).subscribe({
-      topic,
-      subscription: "s",
-      subscriptionType: "Shared",
-      negativeAckRedeliveryDelayMs: 100,
-      deadLetterPolicy,
-    });
-    const reader = await client.createReader({ topic: `${topic}-s-DLQ`, startMessageId: "earliest" });
-    await (await client.createProducer({ topic })).send({ value });
-    consumer.negativeAcknowledge(await consumer.receive(wait));
-    consumer.negativeAcknowledge(await consumer.receive(wait));
-    await reader.readNext(wait);
-    // A subscription created only now would start after the dead letter.
-    const audit = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "audit" });
-    expect((await audit.receive(wait)).data).toEqual(value);
-  });
-
   for (const [kind, options, payload] of [
     ["chunked", { chunkingEnabled: true }, () => randomBytes(6 * MIB)],
     ["compressed", { compressionType: "ZLIB" }, () => Buffer.alloc(6 * MIB, "text")],

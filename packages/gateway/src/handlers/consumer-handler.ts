@@ -1,5 +1,6 @@
 import type { Consumer, MessageId, SubscriptionMode, SubscriptionType } from "@pulsewire/client";
 import { type MemoryAccount, watchRefusals } from "@pulsewire/client/internal";
+import { GATEWAY_REPORT } from "@pulsewire/protocol/internal";
 import {
   type CommandRefusal,
   type ConsumerCommand,
@@ -45,6 +46,8 @@ export interface ConsumerHandlerOptions {
   readonly hasPattern?: boolean;
   /** Whether the client asked for `isNull`. */
   readonly reportsNull: boolean;
+  /** Whether the client asked for {@link GATEWAY_REPORT}. */
+  readonly reportsGateway?: boolean;
   readonly account: MemoryAccount;
   /** Aborted to close without waiting for the broker. */
   readonly forceClose: AbortSignal;
@@ -90,6 +93,7 @@ export class ConsumerHandler implements SessionHandler {
 
   open(peer: Peer): void {
     this.#peer = peer;
+    if (this.#options.reportsGateway) peer.send(GATEWAY_REPORT);
     const onFailed = (error: unknown): void => endAfterReadFailure(peer, error, this.#options.faults);
     watchRefusals(this.#consumer, onFailed, this.#options.hasPattern);
     this.#loop = new DeliveryLoop({

@@ -25,6 +25,7 @@ export async function openConsumer(
     ...toDelivery(parameters),
     consumer,
     reportsNull: query.get("reportNull") === "true",
+    reportsGateway: query.get("reportGateway") === "true",
     account: memory.account,
     forceClose,
     faults,
@@ -72,7 +73,8 @@ function toDeadLetterPolicy(
   { maxRedeliverCount }: ConsumerParameters,
   names: SessionNames,
 ): DeadLetterPolicy | undefined {
-  const { deadLetterTopic, initialSubscriptionName } = names;
+  // Pulsar's API creates no subscription on the dead letter topic, and `authorize` has seen only the names in the URL.
+  const { deadLetterTopic, initialSubscriptionName = false } = names;
   if (deadLetterTopic !== undefined) requireClassic(deadLetterTopic);
   return maxRedeliverCount === undefined ? undefined : { maxRedeliverCount, deadLetterTopic, initialSubscriptionName };
 }

@@ -51,12 +51,6 @@ export function warnOnce(logger: Logger, code: WarningCode, message: string, fie
   reportEach(logger, "warn", code, message, fields);
 }
 
-/** Warns of a dead letter policy that has no initial subscription. */
-export function warnOfDeadLetterRetention(logger: Logger, topic: string | undefined, subscription: string): void {
-  const message = `the dead letters of subscription "${subscription}" are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName`;
-  warnOnce(logger, "PULSEWIRE_DEAD_LETTER_RETENTION", message, { topic, subscription });
-}
-
 /** Like {@link warnOnce}, but for every occurrence. A process warning includes the stack of `fields.error`. */
 export function reportEach(
   logger: Logger,

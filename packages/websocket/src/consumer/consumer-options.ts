@@ -1,11 +1,16 @@
 import type { Resolved } from "@pulsewire/protocol/internal";
-import { defaultInitialPosition, MAX_RECEIVER_QUEUE_SIZE } from "@pulsewire/protocol/internal";
+import {
+  defaultInitialPosition,
+  isTextOrFalse,
+  MAX_RECEIVER_QUEUE_SIZE,
+  retainingSubscriptionOf,
+} from "@pulsewire/protocol/internal";
 import { formatEndpointPath } from "@pulsewire/protocol/websocket";
 import { OptionReader } from "../options/option-reader.ts";
 import { toQuery } from "../options/query.ts";
 import { parseTopic, readTopic, type Topic } from "../options/topic.ts";
 import { readSchema, type Schema } from "../schema/schema.ts";
-import { findDeadLetterLoop } from "./dead-letter-loop.ts";
+import { type ApacheDeadLetters, apacheDeadLettersOf, type DeadLetterParameters } from "./apache-dead-letters.ts";
 import type { MessageDecryptor } from "./message-decryptor.ts";
 
 /** How the consumers of a subscription share its messages. */
@@ -22,18 +27,20 @@ export interface DeadLetterPolicy {
   /** Maximum redeliveries from negative acknowledgements and ack timeouts. Crashes do not count. Minimum 1. */
   readonly maxRedeliverCount: number;
   /**
-   * Default `<topic>-<subscription>-DLQ`. With `topicsPattern`, set it to a topic that the pattern does not match.
+   * Default `<topic>-<subscription>-DLQ`.
    *
-   * Apache Pulsar's default for a pattern is `<pattern>-<subscription>-DLQ`, so a consumer of `orders-.*` would receive
-   * its own dead letters. The client then warns and uses `DLQ-<subscription>` in the same namespace, unless the pattern
-   * matches that too. The gateway and the embedded broker exclude dead letter topics from the pattern.
+   * Apache Pulsar's own service names it after the first topic or the pattern. If the pattern matches that name, the
+   * default is `DLQ-<subscription>` in its namespace. There, `subscribe()` rejects a pattern that matches its dead letter
+   * topic, because the consumer would receive its own dead letters.
    */
   readonly deadLetterTopic?: string | undefined;
   /**
-   * Durable subscription to create on the dead letter topic, so that the broker keeps the dead letters. Default none, which
-   * logs a warning. Apache Pulsar's own WebSocket service ignores it: create the subscription yourself there.
+   * Durable subscription that retains the dead letters. Defaults to the consumer's subscription name. The role needs
+   * `consume` on the dead letter topic for it.
+   *
+   * `false` creates none. The broker then deletes the dead letters, unless their topic has a subscription or retention.
    */
-  readonly initialSubscriptionName?: string | undefined;
+  readonly initialSubscriptionName?: string | false | undefined;
 }
 
 /** Options for `client.subscribe`. Set one of `topic`, `topics` or `topicsPattern`. */
@@ -53,6 +60,7 @@ export type ConsumerOptions<T = Uint8Array, Name = string> =
   | (ConsumerSettings<T> & {
       /**
        * Java regular expression matching full topic names in one namespace: `persistent://public/default/orders-.*`.
+       * The gateway leaves out the retries and dead letters of other subscriptions, unless the pattern names their topics.
        */
       readonly topicsPattern: string;
       readonly topic?: undefined;
@@ -105,13 +113,14 @@ export interface ConsumerSettings<T = Uint8Array> {
 
 /** The settings that the client needs. The rest go to the service in `path`. */
 export interface ResolvedConsumerOptions<T>
-  extends Pick<ConsumerSettings<T>, "subscription" | "consumerName" | "deadLetterPolicy" | "decryption">,
+  extends Pick<ConsumerSettings<T>, "subscription" | "consumerName" | "decryption">,
     Resolved<Pick<ConsumerSettings<T>, "schema" | "receiverQueueSize" | "cryptoFailureAction">> {
   /** Undefined for a multi-topic consumer. */
   readonly topic: Topic | undefined;
   /** Session path, including the query string. */
   readonly path: string;
-  readonly deadLetterWarning: string | undefined;
+  /** Undefined if Apache Pulsar's service would publish no dead letters. */
+  readonly apacheDeadLetters: ApacheDeadLetters | undefined;
   readonly usesPermits: boolean;
   /** Whether unacknowledged messages are redelivered after a reconnect. */
   readonly redelivers: boolean;
@@ -132,7 +141,7 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
   const usesPermits = wantsPermits || ackTimeoutMillis > 0 || decryption !== undefined || !redelivers;
   const consumerName = options.text("consumerName");
   const receiverQueueSize = options.range("receiverQueueSize", MAX_RECEIVER_QUEUE_SIZE, 1, MAX_RECEIVER_QUEUE_SIZE);
-  const deadLetterPolicy = readDeadLetterPolicy(options);
+  const deadLetterPolicy = readDeadLetterPolicy(options, subscription);
   const parameters = {
     ackTimeoutMillis,
     subscriptionType: options.oneOf("subscriptionType", ["Exclusive", "Failover", "Shared", "Key_Shared"], "Exclusive"),
@@ -157,11 +166,12 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
     topic === undefined
       ? formatEndpointPath({ kind: "multi-topic-consumer", subscription })
       : formatEndpointPath({ kind: "consumer", ...topic.endpoint, subscription });
-  const loop =
-    given.topicsPattern === undefined || deadLetterPolicy === undefined
-      ? undefined
-      : findDeadLetterLoop(given.topicsPattern, subscription, deadLetterPolicy.deadLetterTopic);
-  const path = `${endpoint}?${selection}${toQuery(parameters)}${loop?.query ?? ""}`;
+  // The other types do not count redeliveries there.
+  const apacheDeadLetters =
+    deadLetterPolicy && parameters.subscriptionType.endsWith("Shared")
+      ? apacheDeadLettersOf(given, deadLetterPolicy)
+      : undefined;
+  const path = `${endpoint}?${selection}${toQuery(parameters)}${apacheDeadLetters?.query ?? ""}`;
   return Object.freeze({
     topic,
     path,
@@ -171,8 +181,7 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
     receiverQueueSize,
     usesPermits,
     redelivers,
-    deadLetterPolicy,
-    deadLetterWarning: loop?.warning,
+    apacheDeadLetters,
     decryption,
     cryptoFailureAction: action,
   });
@@ -186,19 +195,24 @@ function readSelection(options: OptionReader): { readonly topic: Topic | undefin
   options.text("topic");
   if (options.has("topics"))
     return { topic: undefined, selection: `topics=${encodeURIComponent(topics?.join() ?? "")}&` };
-  if (pattern !== undefined) return { topic: undefined, selection: `topicsPattern=${encodeURIComponent(pattern)}&` };
+  if (pattern !== undefined)
+    return { topic: undefined, selection: `topicsPattern=${encodeURIComponent(pattern)}&skipCopies=true&` };
   return { topic: readTopic(options), selection: "" };
 }
 
-function readDeadLetterPolicy(options: OptionReader): DeadLetterPolicy | undefined {
+function readDeadLetterPolicy(options: OptionReader, subscription: string): DeadLetterParameters | undefined {
   if (!options.has("deadLetterPolicy")) return undefined;
   const policy = options.nested("deadLetterPolicy");
   const maxRedeliverCount = policy.range("maxRedeliverCount", 1, 1);
   if (!policy.has("maxRedeliverCount")) policy.reject("maxRedeliverCount", "an integer of at least 1");
   const deadLetterTopic = policy.text("deadLetterTopic");
-  const initialSubscriptionName = policy.text("initialSubscriptionName");
+  const initialSubscriptionName = policy.value("initialSubscriptionName", undefined, isTextOrFalse, "a name or false");
   policy.finish();
-  return { maxRedeliverCount, deadLetterTopic, initialSubscriptionName };
+  return {
+    maxRedeliverCount,
+    deadLetterTopic,
+    initialSubscriptionName: retainingSubscriptionOf({ initialSubscriptionName }, subscription),
+  };
 }
 
 function isTopicList(value: unknown): value is readonly string[] {

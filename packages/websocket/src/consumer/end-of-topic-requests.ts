@@ -3,7 +3,7 @@ import { formatConsumerCommand } from "@pulsewire/protocol/websocket";
 import { type PulsarError, TimeoutError } from "../errors.ts";
 import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 
-const REQUEST = formatConsumerCommand({ kind: "is-end-of-topic" });
+export const END_OF_TOPIC_REQUEST: string = formatConsumerCommand({ kind: "is-end-of-topic" });
 
 /** Tracks `isEndOfTopic` requests. Responses arrive in order, and pending requests are resent after a reconnect. */
 export class EndOfTopicRequests {
@@ -25,7 +25,7 @@ export class EndOfTopicRequests {
     if (signal?.aborted) return rejectedLater(signal.reason);
     const request = new Deferred<boolean>().ignoreRejection();
     this.#open.add(request);
-    if (this.#send(REQUEST)) this.#inFlight.push(request);
+    if (this.#send(END_OF_TOPIC_REQUEST)) this.#inFlight.push(request);
     const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for a response`);
     const stop = onAbortOrTimeout({ signal, timeoutMs }, this.#clock, onTimeout, (error) => request.reject(error));
     const forget = (): void => {
@@ -39,7 +39,7 @@ export class EndOfTopicRequests {
   /** Returns a request to send as a heartbeat. Its response is ignored. */
   heartbeat(): string {
     this.#inFlight.push(undefined);
-    return REQUEST;
+    return END_OF_TOPIC_REQUEST;
   }
 
   onResponse(isEnd: boolean): void {
@@ -47,7 +47,7 @@ export class EndOfTopicRequests {
   }
 
   onReady(): void {
-    this.#inFlight = [...this.#open].filter(() => this.#send(REQUEST));
+    this.#inFlight = [...this.#open].filter(() => this.#send(END_OF_TOPIC_REQUEST));
   }
 
   /** Rejects pending and future requests. */

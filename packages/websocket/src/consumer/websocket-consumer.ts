@@ -1,13 +1,13 @@
 import {
   Deferred,
   fromBase64,
+  GATEWAY_REPORT,
   type Listener,
   MAX_AGE_CLOSE_CODE,
   readCallOptions,
   rejected,
   TypedEmitter,
   type WarningCode,
-  warnOfDeadLetterRetention,
   warnOnce,
 } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand, parseSessionMessage } from "@pulsewire/protocol/websocket";
@@ -24,6 +24,7 @@ import { SIGNAL, WAIT } from "../options/call-options.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { Acknowledger, tryReadPosition } from "./acknowledger.ts";
+import { retainDeadLetters } from "./apache-dead-letters.ts";
 import type { Acknowledgeable, Consumer, ConsumerEvents, ConsumerStatistics } from "./consumer.ts";
 import type { ResolvedConsumerOptions } from "./consumer-options.ts";
 import { EndOfTopicRequests } from "./end-of-topic-requests.ts";
@@ -38,15 +39,18 @@ export async function openConsumer<T>(
   environment: SessionEnvironment,
   signal: AbortSignal | undefined,
 ): Promise<Consumer<T>> {
-  const { deadLetterPolicy, deadLetterWarning, subscription, topic } = options;
-  const { logger } = environment.options;
-  if (deadLetterWarning !== undefined) warnOnce(logger, "PULSEWIRE_DEAD_LETTER_LOOP", deadLetterWarning);
-  if (deadLetterPolicy !== undefined && deadLetterPolicy.initialSubscriptionName === undefined) {
-    warnOfDeadLetterRetention(logger, topic?.name, subscription);
-  }
   const consumer = new WebSocketConsumer(options, environment);
   await consumer.session.open(options.schema, signal);
-  return consumer;
+  if (options.apacheDeadLetters === undefined) return consumer;
+  try {
+    // The gateway's report arrives before any response.
+    await consumer.isEndOfTopic({ signal, timeoutMs: environment.options.operationTimeoutMs });
+    if (!consumer.isOnGateway) await retainDeadLetters(options.apacheDeadLetters, environment, signal);
+    return consumer;
+  } catch (error) {
+    await consumer.close();
+    throw error;
+  }
 }
 
 export class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
@@ -56,6 +60,8 @@ export class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   readonly name: string | undefined;
   readonly errorContext: PulsarErrorContext;
   readonly session: Session;
+  /** Only known with `apacheDeadLetters`. */
+  isOnGateway = false;
   readonly #options: ResolvedConsumerOptions<T>;
   readonly #environment: SessionEnvironment;
   readonly #emitter: TypedEmitter<ConsumerEvents>;
@@ -188,6 +194,10 @@ export class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   }
 
   onText(text: string): void {
+    if (text === GATEWAY_REPORT) {
+      this.isOnGateway = true;
+      return;
+    }
     const received = parseSessionMessage(text);
     if (received.kind === "end-of-topic") {
       this.#endOfTopic.onResponse(received.endOfTopic);

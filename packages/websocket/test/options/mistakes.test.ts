@@ -58,32 +58,6 @@ it("sends a message with unknown fields, and warns once about each", async () =>
   ]);
 });
 
-it.each([
-  ["persistent://a/b/orders-.*", undefined, "persistent://a/b/DLQ-s", "instead"],
-  ["orders-.*", undefined, "DLQ-s", "instead"],
-  ["a/b/.*", undefined, undefined, "redelivers"],
-  ["persistent://public/default/orders-.*", "orders-dead", "orders-dead", "redelivers"],
-  ["orders-.*", "dead", "dead", undefined],
-  ["orders-\\d+", undefined, undefined, undefined],
-  ["orders-.*+", undefined, undefined, undefined],
-])("checks the pattern %s against the dead letter topic %s", async (topicsPattern, deadLetterTopic, sent, warning) => {
-  const service = new FakeService();
-  const warn = vi.fn();
-  const deadLetterPolicy = { maxRedeliverCount: 1, deadLetterTopic, initialSubscriptionName: "audit" };
-  const client = service.client({ logger: { ...silentLogger, warn } });
-  await service.accepted(client.subscribe({ topicsPattern, subscription: "s", deadLetterPolicy }));
-  expect((await service.next()).parameters["deadLetterTopic"]).toBe(sent);
-  expect(warn.mock.calls[0]?.[0]).toEqual(warning && expect.stringContaining(warning));
-});
-
-it("warns without a logger if dead letters have no subscription", async () => {
-  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  const service = new FakeService();
-  const options = { topic: "t", subscription: "unkept", deadLetterPolicy: { maxRedeliverCount: 1 } };
-  await service.accepted(service.client({ logger: undefined }).subscribe(options));
-  expect(emit.mock.calls).toMatchObject([[expect.stringMatching(/"unkept".*initialSubscriptionName/), {}]]);
-});
-
 it("blames a misspelled option instead of the schema, also at compile time", async () => {
   const subscribing = new FakeService().client().subscribe({
     topic: "t",

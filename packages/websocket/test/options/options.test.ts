@@ -76,6 +76,7 @@ describe("maps options to every API parameter", () => {
       priorityLevel: 6,
       maxRedeliverCount: 7,
       deadLetterTopic: "dead",
+      initialSubscriptionName: "s/1",
       pullMode: true,
       ackTimeoutMillis: 1000,
       negativeAckRedeliveryDelay: 0,

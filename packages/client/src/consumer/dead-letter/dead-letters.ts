@@ -4,6 +4,7 @@ import {
   deadLetterTopicOf,
   parentTopicOf,
   RETRY_SUFFIX,
+  retainingSubscriptionOf,
   retryTopicOf,
   warnOnce,
   withoutSegment,
@@ -326,7 +327,7 @@ export class DeadLetters<T> {
       chunkingEnabled: true,
       name: `${topic}-${subscription}-${consumerName}-${random}-DLQ`,
       ...policy.deadLetterProducer,
-      initialSubscriptionName: policy.initialSubscriptionName,
+      initialSubscriptionName: retainingSubscriptionOf(policy, subscription),
       topic: this.#deadLetterTopic,
     };
   }

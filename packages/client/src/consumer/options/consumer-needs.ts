@@ -1,4 +1,10 @@
-import { deadLetterTopicOf, parentTopicOf, partitionNameOf, retryTopicOf } from "@pulsewire/protocol/internal";
+import {
+  deadLetterTopicOf,
+  parentTopicOf,
+  partitionNameOf,
+  retainingSubscriptionOf,
+  retryTopicOf,
+} from "@pulsewire/protocol/internal";
 import { GENERATED_NAME, type HiddenConsumerOptions } from "../../hidden-options/receiving.ts";
 import { BOTH, type Need, publishedNeed, topicNeed, withSubscription } from "../../needs/needs.ts";
 import { OptionReader } from "../../options/option-reader.ts";
@@ -34,7 +40,7 @@ export function consumerNeeds(
   if (options.retryEnable && retryTopic) {
     needs.push(withSubscription({ ...topicNeed(retryTopic, BOTH), consumers, maxDelayMs }, name));
   }
-  const initialSubscriptionName = deadLetterPolicy?.initialSubscriptionName;
+  const initialSubscriptionName = retainingSubscriptionOf(deadLetterPolicy, subscription);
   return [...needs, ...deadLetterTopics.map((topic) => publishedNeed(topic, initialSubscriptionName))];
 }
 

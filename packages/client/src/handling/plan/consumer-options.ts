@@ -27,7 +27,7 @@ export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): Con
       // The scheduler counts the attempts, so the consumer must never dead-letter automatically.
       maxRedeliverCount: UNLIMITED_REDELIVERIES,
       deadLetterTopic,
-      initialSubscriptionName: deadLetter === false ? undefined : (deadLetter.initialSubscriptionName ?? subscription),
+      initialSubscriptionName: deadLetter === false ? false : deadLetter.initialSubscriptionName,
     },
   } as ConsumerOptions<unknown>;
 }

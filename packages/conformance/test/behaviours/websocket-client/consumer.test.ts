@@ -1,6 +1,5 @@
 // @module-tag each-pulsar
 import type { PulsarAdmin } from "@pulsewire/admin";
-import { silentLogger } from "@pulsewire/protocol/internal";
 import { Schema } from "@pulsewire/websocket";
 import { expect } from "vitest";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
@@ -81,7 +80,7 @@ onEachBroker("a WebSocket consumer", (behaviour) => {
 
   behaviour("does not receive its own dead letters through its pattern", async (context) => {
     const { topic } = context;
-    const client = connectWebSocket(context, { logger: { ...silentLogger } });
+    const client = connectWebSocket(context);
     const producer = await client.createProducer({ topic, schema });
     const name = topic.slice(topic.lastIndexOf("/") + 1);
     // The gateway uses the first topic, and Apache Pulsar the second.

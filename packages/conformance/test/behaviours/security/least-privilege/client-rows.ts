@@ -136,7 +136,7 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
         run: async () => {
           const deadLetterPolicy = {
             maxRedeliverCount: 1,
-            initialSubscriptionName: hasInitial ? subscription : undefined,
+            initialSubscriptionName: hasInitial ? undefined : (false as const),
           };
           const consumer = await scene.connect().subscribe({ topic, subscription, deadLetterPolicy });
           await scene.publish(topic, "tea");
@@ -169,7 +169,7 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
       topic,
       subscription,
       schema: Schema.string,
-      deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic, initialSubscriptionName: subscription },
+      deadLetterPolicy: { maxRedeliverCount: 1, deadLetterTopic },
       negativeAckRedeliveryDelayMs: 100,
       messageListener: (message, own) => own.negativeAcknowledge(message),
     });
@@ -188,7 +188,7 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
       topics: [
         { topic, subscription, grants: ["consume"] },
         { topic: `${topic}-${subscription}-RETRY`, subscription, grants: ["produce", "consume"] },
-        { topic: `${topic}-${subscription}-DLQ`, grants: ["produce"] },
+        { topic: `${topic}-${subscription}-DLQ`, subscription, grants: ["produce", "consume"] },
       ],
       run: async () => {
         const deadLetterPolicy = { maxRedeliverCount: 1 };

@@ -283,12 +283,12 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
     const { run } = setUp(context);
     const roles = (more: string) =>
       `{ a: admin.consumerTopics({ topic: ns + "/orders", subscription: "s", deadLetterPolicy: { maxRedeliverCount: 1, ${more} } }) }`;
-    const { code, lines } = await run("plan", roles(""), "--allow", "changes");
+    const { code, lines } = await run("plan", roles("initialSubscriptionName: false"), "--allow", "changes");
     expect([code, lines.at(-1)]).toEqual([
       7,
       expect.stringMatching(/^problem retention orders-s-DLQ has no subscription/u),
     ]);
-    expect((await run("plan", roles('initialSubscriptionName: "s"'), "--allow", "changes")).code).toBe(0);
+    expect((await run("plan", roles(""), "--allow", "changes")).code).toBe(0);
   });
 
   behaviour("reports policies that delete work or leave pages without retention", async (context) => {
