@@ -15,7 +15,7 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
     // Limits how many alerts are shown. The rest stay on the broker for other consumers.
     receiverQueueSize: 20,
     negativeAckRedeliveryDelayMs: 1000,
-    deadLetterPolicy: { maxRedeliverCount, deadLetterTopic: deadAlertsTopic.name, initialSubscriptionName: onCall },
+    deadLetterPolicy: { maxRedeliverCount, deadLetterTopic: deadAlertsTopic.name },
   });
   const list = element("on-call", HTMLUListElement);
   const result = element("on-call-result", HTMLParagraphElement);
