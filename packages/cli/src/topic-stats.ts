@@ -64,7 +64,7 @@ export function mergeStats(partitions: readonly TopicStats[]): Pick<TopicStats, 
     publishers: mergeClients(
       partitions.map(({ publishers }) => publishers),
       // Without a name of its own, a producer gets another one on each partition.
-      ({ producerName }) => producerName?.replace(/-\d+-\d+$/, ""),
+      ({ producerName }) => producerName?.replace(/-\d+-\d+$|^pw-[\da-f]{20}$/, ""),
     ),
     subscriptions: Object.fromEntries([...names].map((name) => [name, merged(name)])),
   };

@@ -37,7 +37,7 @@ describe("mergeStats", () => {
     ]);
   });
 
-  it("counts a producer once although the broker names it on each partition", () => {
+  it("counts a producer once although it has another name on each partition", () => {
     const of = (...names: string[]) =>
       partition(
         {},
@@ -47,6 +47,8 @@ describe("mergeStats", () => {
       { producerName: "east-0-1", msgRateIn: 2 },
       { producerName: "import", msgRateIn: 1 },
     ]);
+    const generated = ["a", "b"].map((digit) => of(`pw-${digit.repeat(20)}`));
+    expect(mergeStats(generated).publishers).toMatchObject([{ msgRateIn: 2 }]);
   });
 
   it("accepts a subscription that is named like a property of objects", () => {

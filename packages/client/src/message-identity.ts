@@ -1,5 +1,6 @@
 // Decides the id of a message. Users store these ids, so what goes into one must never change.
 
+import type { MessageMetadata } from "@pulsewire/protocol";
 import {
   classicNameOf,
   DEAD_LETTER_SUFFIX,
@@ -8,7 +9,7 @@ import {
   RETRY_SUFFIX,
   subscriptionInCopyTopic,
 } from "@pulsewire/protocol/internal";
-import { type HiddenReceivedFields, STORED } from "./hidden-options/receiving.ts";
+import { ENTRY_METADATA, type HiddenReceivedFields, STORED } from "./hidden-options/receiving.ts";
 import type { Message } from "./message.ts";
 import { crypto } from "./util/on-demand.cjs";
 
@@ -23,16 +24,19 @@ export const PUBLICATION_PROPERTY = "PULSEWIRE_PUBLISHED";
 
 const ID_LENGTH = 32;
 const ID = /^[\da-f]{32}$/;
+const GENERATED_NAME = /^pw-[\da-f]{20}$/;
 const FAILURE_PROPERTY =
   /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|PULSEWIRE_PUBLISHED|pw-reason|pw-schema|pw-raw-entry)$/;
 const RETRY_ENDING = new RegExp(`-${RETRY_SUFFIX}$`);
 
 type Properties = Message<unknown>["properties"];
+type SendMetadata = Pick<MessageMetadata, "producerName" | "sequenceId" | "publishTime" | "properties">;
 
 /**
  * Returns the id that a worker's handler gets as `context.id`: 32 hexadecimal digits, unique across topics. Unlike
- * `messageId`, it stays the same through retries, dead-lettering and replay. It is also the same in every cluster, if the
- * publisher has supplied it or has `geoReplication`.
+ * `messageId`, it stays the same through retries, dead-lettering and replay. A resend and a replica in another cluster keep
+ * it too, if a Pulsewire producer without a `name` sent the message, or if the publisher has supplied the id or has
+ * `geoReplication`.
  *
  * A supplied or copied id travels in the `PULSEWIRE_ID` property, with the topic that it is valid for. `send()` drops
  * that name from `properties`, so callers of Express routes and the gateway cannot set an id. Other clients do not know
@@ -47,7 +51,38 @@ type Properties = Message<unknown>["properties"];
 export function identityOf(message: Message<unknown>): string {
   const stored = asStored(message);
   const { topic, properties } = stored;
-  return storedIdentityOf(topic, properties) ?? identityByOrigin(stored, properties) ?? identityByPosition(stored);
+  return (
+    storedIdentityOf(topic, properties) ??
+    identityByOrigin(stored, properties) ??
+    identityOfSend(topic, metadataOf(stored), stored.messageId.batchIndex) ??
+    identityByPosition(stored)
+  );
+}
+
+/** Whether the message has the same id in every cluster. */
+export function hasReplicatedIdentity(message: Message<unknown>): boolean {
+  return storedIdentityOf(message.topic, message.properties) !== undefined || identifiesSend(metadataOf(message));
+}
+
+/** Returns a name for one attempt to register an unnamed producer. Its form tells consumers that it is unique. */
+export function generateProducerName(): string {
+  return `pw-${crypto().randomBytes(10).toString("hex")}`;
+}
+
+export function isGeneratedName(producerName: string): boolean {
+  return GENERATED_NAME.test(producerName);
+}
+
+/**
+ * Returns the id of a message from a producer with a generated name. A resend and a replica have another position, but
+ * the same metadata.
+ *
+ * @param batchIndex -1 outside a batch
+ */
+export function identityOfSend(topic: string, metadata: SendMetadata, batchIndex: number): string | undefined {
+  if (!identifiesSend(metadata)) return undefined;
+  const { producerName, sequenceId, publishTime } = metadata;
+  return digest(["send", wholeTopicOf(topic), producerName, String(sequenceId), String(publishTime), batchIndex]);
 }
 
 /** Returns the retry topic's copy behind a handler's message, or else the message. */
@@ -105,6 +140,17 @@ export function withoutIdentity(properties: Properties): Properties {
 /** Removes the properties that retrying and dead-lettering add. */
 export function withoutFailureProperties(properties: Properties): Record<string, string> {
   return Object.fromEntries(Object.entries(properties).filter(([name]) => !FAILURE_PROPERTY.test(name)));
+}
+
+/** A producer stores an id if its name and sequence id may repeat. The messages of a forwarded batch cannot see that id. */
+function identifiesSend({ producerName, properties }: SendMetadata): boolean {
+  return isGeneratedName(producerName) && !properties?.some(({ key }) => key === IDENTITY_PROPERTY);
+}
+
+/** The messages of a forwarded encrypted batch have another producer's sequence ids, so only the entry's is unique. */
+function metadataOf(message: Message<unknown> & HiddenReceivedFields<unknown>): SendMetadata {
+  const { producerName, sequenceId, publishTime } = message[ENTRY_METADATA] ?? message;
+  return { producerName, sequenceId, publishTime, properties: message[ENTRY_METADATA]?.properties };
 }
 
 function identityByPosition(message: Message<unknown>): string {

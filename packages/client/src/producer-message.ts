@@ -25,7 +25,8 @@ export interface ProducerMessage<T> {
    * segment or cluster. The broker still stores and delivers each of them. A non-empty string, such as the id of an
    * outbox row.
    *
-   * Without this key, a message that is resent or replicated gets another id, unless the client has `geoReplication`.
+   * Without this key, each call of `send()` makes a new id. The client's own resend keeps that id, unless the producer has
+   * a `name` and the client has no `geoReplication`.
    */
   readonly idempotencyKey?: string | undefined;
   /**

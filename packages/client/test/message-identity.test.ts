@@ -7,6 +7,7 @@ type Fields = Partial<Message<unknown>>;
 
 const topic = "persistent://public/default/orders";
 const segment = (id: number): string => `segment://public/default/orders/0000-ffff-${id}`;
+const generated = { producerName: `pw-${"a".repeat(20)}` };
 const origin = { REAL_TOPIC: topic, REAL_SUBSCRIPTION: "s", ORIGIN_MESSAGE_ID: "1:2:-1" };
 
 function idOf(fields: Fields): string {
@@ -27,6 +28,7 @@ it("never changes the ids that users have stored", () => {
       "e4556a8f89218466b8080bfde3f8fb1e",
     ]
   `);
+  expect(idOf(generated)).toMatchInlineSnapshot(`"b4b8dd904873f4e607e0c7f64e4c26cd"`);
 });
 
 it("distinguishes topics, partitions, segments, batch members and reused positions", () => {
@@ -37,6 +39,22 @@ it("distinguishes topics, partitions, segments, batch members and reused positio
     ...ids.map((messageId) => ({ messageId })),
     { publishTime: 1001 },
   ]);
+});
+
+it("ignores the position of a message only if its producer's name is generated", () => {
+  const elsewhere = { messageId: new MessageId(3, 4) };
+  expect(idOf({ ...generated, ...elsewhere })).toBe(idOf(generated));
+  const changes: Fields[] = [
+    {},
+    { topic: `${topic}2` },
+    { producerName: `pw-${"b".repeat(20)}` },
+    { sequenceId: 1n },
+    { publishTime: 1001 },
+    { messageId: new MessageId(1, 2, -1, 0) },
+    { producerName: "pw-orders" },
+    { producerName: "pw-orders", ...elsewhere },
+  ];
+  expectDistinct(changes.map((change) => ({ ...generated, ...change })));
 });
 
 it("distinguishes non-persistent messages of the same millisecond", () => {

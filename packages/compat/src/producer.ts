@@ -51,7 +51,7 @@ export class Producer {
     return producer.close().then(onFlushed, failedTo("close producer"));
   }
 
-  /** Returns the configured or broker-assigned name. */
+  /** Returns the configured or generated name. */
   getProducerName(): string {
     return handles.of(this).producer.name;
   }

@@ -223,6 +223,15 @@ describe.skipIf(skipped)(`two replicating clusters${skipped}`, { timeout: 120_00
         expect(await read(cluster, `${topic}-billing-DLQ`)).toEqual([{ value: "bad", id: inEast[1]?.id }]);
     });
 
+    it("see the same ids of an unnamed producer that has no geoReplication", async () => {
+      await publish(connect(east), "alone");
+      await publish(connect(east), "in a batch", "in a batch");
+      await untilIdle();
+      const stored = await read(east, topic);
+      expect(new Set(stored.map(({ id }) => id)).size).toBe(3);
+      expect(await read(west, topic)).toEqual(stored);
+    });
+
     it("each run a job once with shareWork", async () => {
       const handled = new Map<Standalone, string[]>([
         [east, []],

@@ -1,9 +1,11 @@
 // Options and message fields that Pulsewire's own code adds to the public ones when it receives. The rules at the top of
 // sending.ts apply here too.
+import type { MessageMetadata } from "@pulsewire/protocol";
 import type { Message } from "../message.ts";
 import type { MemoryAccount } from "../util/memory-budget.ts";
 import type { MEMORY_ACCOUNT } from "./sending.ts";
 
+export const ENTRY_METADATA: unique symbol = Symbol.for("pulsewire.entryMetadata");
 export const GENERATED_NAME: unique symbol = Symbol.for("pulsewire.generatedSubscriptionName");
 export const NEVER_CLOSES: unique symbol = Symbol.for("pulsewire.neverCloses");
 export const PATTERN_COMPILER: unique symbol = Symbol.for("pulsewire.patternCompiler");
@@ -50,6 +52,8 @@ export interface HiddenListenerFields<Taker = unknown> {
 }
 
 export interface HiddenReceivedFields<T> {
+  /** The metadata of the entry that holds the message. Set by `ReceivedMessage`. */
+  readonly [ENTRY_METADATA]?: MessageMetadata;
   /** The retry topic's copy behind a handler's message. Set by `RestoredMessage`. */
   readonly [STORED]?: Message<T>;
 }

@@ -29,8 +29,11 @@ const EMPTY = new Uint8Array(0);
 
 /** Settles the promise of one `send()`. Calling it again is harmless: the first call wins. */
 export type SendResolve = (id: MessageId) => void;
-/** @param wasSent whether the message was written to a connection, or stays queued despite the rejection */
-export type SendReject = (error: unknown, wasSent?: boolean) => void;
+/**
+ * @param wasSent whether the message was written to a connection, or stays queued despite the rejection
+ * @param identify returns the id that consumers derive from the rejected entry, unless that depends on its position
+ */
+export type SendReject = (error: unknown, wasSent?: boolean, identify?: () => string | undefined) => void;
 
 /** The part of a schema that a producer needs. */
 export type ValueEncoder<T> = Pick<Schema<T>, "encode" | "split">;
@@ -268,7 +271,8 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
 }
 
 /**
- * Stores the id that the publisher chose. A replicated message always needs one, because its position differs between clusters.
+ * Stores the id that the publisher chose. With `geoReplication`, every message gets one, so that a named producer's
+ * ids are the same in every cluster too.
  *
  * @param topic a full name
  * @throws InvalidMessageError

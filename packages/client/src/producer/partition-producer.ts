@@ -14,6 +14,7 @@ import type { SessionStateName } from "../core/client-context.ts";
 import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
 import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
 import { type HiddenSendOptions, WHILE_DISCONNECTED } from "../hidden-options/sending.ts";
+import { generateProducerName } from "../message-identity.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { registerSchema } from "../schema/register-schema.ts";
 import { requestAfterRejection } from "../schema/request-after-rejection.ts";
@@ -275,6 +276,8 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     const { topic, name, schema, accessMode, initialSubscriptionName, encryption, properties } = this.#settings.options;
     const { producerId } = this.#encoder;
     const producerName = this.#registeredName;
+    // Each attempt has its own name, because the broker may still hold that of an attempt whose response was lost.
+    const requestedName = producerName ?? generateProducerName();
     const metadata = Object.entries(properties).map(([key, value]) => ({ key, value }));
     const session = this.#session;
     // A generated name is unique to this producer, so its sequence ids mean the same in every cluster.
@@ -295,7 +298,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
         {
           topic,
           producerId,
-          producerName,
+          producerName: requestedName,
           encrypted: encryption === undefined ? undefined : true,
           metadata: metadata.length === 0 ? undefined : metadata,
           schema: info === undefined ? undefined : schemaInfoToWire(info),
@@ -387,7 +390,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     this.#settings.onFailed(error);
   }
 
-  /** The name is kept across reconnects, even if the broker assigned it. */
+  /** The name is kept across reconnects, even if it was generated. */
   get #registeredName(): string | undefined {
     return this.#isKnownToBroker ? this.name : this.#settings.options.name;
   }

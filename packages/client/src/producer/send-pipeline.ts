@@ -18,6 +18,7 @@ import {
   PulsarError,
   type PulsarErrorContext,
 } from "../errors.ts";
+import { identityOfSend, isGeneratedName, randomIdentity } from "../message-identity.ts";
 import type { Session } from "../session/session.ts";
 import type { ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
@@ -30,9 +31,10 @@ import { MessageSchemas } from "./message-schemas.ts";
 import { MESSAGE_OVERHEAD_BYTES, type OutgoingMessage, type SendReject } from "./outgoing-message.ts";
 import { PendingQueue, type SendHistory, type SendOp } from "./pending-queue.ts";
 import type { ProducerSettings } from "./producer-options.ts";
-import { entrySize, isIntact, type SendFrameEncoder, setSchemaVersion } from "./send-frame.ts";
+import { entrySize, isIntact, metadataOf, type SendFrameEncoder, setSchemaVersion } from "./send-frame.ts";
 import type { SendTimer } from "./send-timer.ts";
 import { SequenceIds } from "./sequence-ids.ts";
+import { storeIdentity } from "./store-identity.ts";
 
 /** How long after a send error the broker may take to close the producer. */
 const CLOSE_WAIT_MS = 500;
@@ -59,6 +61,8 @@ export class SendPipeline {
   /** SEND_RECEIPT does not carry it. -1 for a non-partitioned topic. */
   readonly #partitionIndex: number;
   readonly #isPersistent: boolean;
+  /** Whether the chosen name looks generated. Another producer may have used it, with the same sequence ids. */
+  readonly #borrowsName: boolean;
   /** Holds messages, in order, until the first connect, a schema's registration or a large message's encoding. */
   #held: HeldMessages | undefined = new HeldMessages();
   /** The registration that the pending queue last waited for on this attachment. */
@@ -91,6 +95,7 @@ export class SendPipeline {
     this.#pending.windowBytes = options.windowBytes;
     this.#pending.history = history;
     this.#isPersistent = !isNonPersistent(options.topic);
+    this.#borrowsName = isGeneratedName(options.name ?? "");
     this.flowControl = new FlowControl(
       context.memoryLimiter,
       options.maxPendingMessages,
@@ -157,6 +162,9 @@ export class SendPipeline {
     }
     const sequenceId = message.sequenceId;
     const isRepeat = this.sequenceIds.use(sequenceId);
+    // Consumers derive an id from a generated name and the sequence id, so that pair must not repeat.
+    if (this.#borrowsName || (isRepeat && this.#options.name === undefined))
+      storeIdentity(message, randomIdentity(), this.#options.topic);
     // A possible duplicate must not share an entry, or the broker would drop the new messages with it.
     if (isRepeat || !this.#batcher.isBatchable(message)) {
       this.#flushBatch();
@@ -587,9 +595,11 @@ export class SendPipeline {
   #reject(ops: readonly SendOp[], error: unknown): void {
     let messages = 0;
     let bytes = 0;
-    const fail = ({ rejects, memoryBytes, chunked, writes }: SendOp): void => {
+    const fail = (op: SendOp): void => {
+      const { rejects, memoryBytes, chunked, writes, isBatch } = op;
       const wasSent = (chunked?.leading[0]?.writes ?? writes) > 0;
-      for (const reject of rejects) reject(error, wasSent);
+      for (const [index, reject] of rejects.entries())
+        reject(error, wasSent, () => identityOfSend(this.#options.topic, metadataOf(op), isBatch ? index : -1));
       messages += rejects.length;
       bytes += memoryBytes;
     };

@@ -15,6 +15,7 @@ import type { ResolvedProducerOptions } from "../producer/producer-options.ts";
 import { promiseOf, rejectEarly, type SendResult } from "../producer/send-result.ts";
 import type { SendTarget, TargetSettings } from "../producer/send-target.ts";
 import { SendTimer } from "../producer/send-timer.ts";
+import { storeIdentity } from "../producer/store-identity.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { type ProducerStatistics, ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
 import { FOLLOWS_MIGRATION, type Layout, type Segment } from "../topics/layout.ts";
@@ -244,9 +245,9 @@ export class ScalableProducer<T> implements SendTarget {
     const { sequenceId, batchName } = message;
     const send: Send = { message, result, sent, transaction, sequenceId, batchName, startedAtMs, stage: "blocked" };
     message.resolve = (id) => this.#resolve(send, id);
-    message.reject = (error, wasSent) => {
+    message.reject = (error, wasSent, identify) => {
       if (wasSent) send.wasSent = true;
-      this.#onRejected(send, error);
+      this.#onRejected(send, error, wasSent ? identify : undefined);
     };
     this.#sends.set(message, send);
     if (signal !== undefined) this.#rejectOnAbort(send, signal);
@@ -279,7 +280,7 @@ export class ScalableProducer<T> implements SendTarget {
     this.#sendTimer.watch(send.startedAtMs);
   }
 
-  #onRejected(send: Send, error: unknown): void {
+  #onRejected(send: Send, error: unknown, identify: (() => string | undefined) | undefined): void {
     if (this.#stopped !== undefined || !this.#isGone(error)) {
       this.#reject(send, error);
       if (this.#queueError !== undefined) this.#failQueue(this.#queueError);
@@ -292,6 +293,9 @@ export class ScalableProducer<T> implements SendTarget {
       this.#reject(send, new NotConnectedError(text, { ...this.#errorContext, cause: error }));
       return;
     }
+    // The sealed segment may have stored the message, and the next one's producer would give it another id.
+    const id = identify?.();
+    if (id !== undefined) storeIdentity(send.message, id, this.topic);
     this.#hold(send);
     if (this.#switching === undefined) this.#switch();
   }

@@ -114,7 +114,7 @@ describe("batching", () => {
     const [entry] = broker.connection.sends();
     expect(entry).toMatchObject({ sequenceId: 0, highestSequenceId: 2, numMessages: 3 });
     expect(entry?.metadata).toMatchObject({
-      producerName: "standalone-0-1",
+      producerName: producer.name,
       sequenceId: 0,
       highestSequenceId: 2,
       numMessagesInBatch: 3,

@@ -15,7 +15,7 @@ describe("chunking", () => {
     for (const [chunkId, { sequenceId, metadata }] of chunks.entries()) {
       expect([sequenceId, metadata.sequenceId]).toEqual([0, 0]);
       expect(metadata).toMatchObject({
-        uuid: "standalone-0-1-0",
+        uuid: `${producer.name}-0`,
         chunkId,
         numChunksFromMsg: 3,
         totalChunkMsgSize: 10,

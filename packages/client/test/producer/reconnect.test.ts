@@ -85,15 +85,15 @@ describe("a producer that loses its connection", () => {
     expect(broker.clusters).toEqual([undefined, urls]);
   });
 
-  it("reuses its broker-assigned name with a higher epoch", async () => {
+  it("reuses its generated name with a higher epoch", async () => {
     const broker = new FakeBroker();
-    await broker.create({ properties: { team: "a" } });
+    const { name } = await broker.create({ properties: { team: "a" } });
     const [first] = broker.connection.producerRequests;
     broker.connection.close();
     const [second] = (await broker.reconnect()).producerRequests;
-    expect(first).toMatchObject({ producerName: undefined, epoch: 0, userProvidedProducerName: false });
+    expect(first).toMatchObject({ producerName: name, epoch: 0, userProvidedProducerName: false });
     expect(first?.metadata).toEqual([{ key: "team", value: "a" }]);
-    expect(second).toMatchObject({ producerName: "standalone-0-1", epoch: 1, userProvidedProducerName: false });
+    expect(second).toMatchObject({ producerName: name, epoch: 1, userProvidedProducerName: false });
   });
 
   it("keeps its sequence ids when the broker reports a lower one after a reconnect", async () => {

@@ -2,6 +2,7 @@ import type { ScalableTopicDAG } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { createProducer } from "../../src/create/create-producer.ts";
 import { NotConnectedError } from "../../src/errors.ts";
+import { identityOfSend } from "../../src/message-identity.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { PrometheusMetrics } from "../../src/prometheus/prometheus-metrics.ts";
 import { Schema } from "../../src/schema/schema.ts";
@@ -52,6 +53,19 @@ describe("a producer on a scalable topic", () => {
     expect((await Promise.all(sent)).map(({ partitionIndex }) => partitionIndex)).toEqual([0, 2, 2, 2, 2]);
     expect(producer.statistics()).toMatchObject({ totalMsgsSent: 5, totalSendFailed: 0, totalAcksReceived: 5 });
     expect([producer.state, broker.context.memoryLimiter.used]).toEqual(["ready", 0]);
+  });
+
+  it.each([1, 2])("stores the ids of an entry of %i that a sealed segment may have stored", async (size) => {
+    const { sendAll, segment, push } = await setUp({ batchingEnabled: true, batchingMaxMessages: size });
+    void sendAll(...["a", "b"].slice(0, size));
+    const { metadata } = nth(segment(0).sends(), 0);
+    segment(0).sendError(Number(metadata.sequenceId), "TopicTerminatedError");
+    await push(SPLIT);
+    const resent = nth(segment(2).sends(), 0);
+    const stored = resent.messages.map(({ single }) => (single ?? resent.metadata).properties?.[0]?.value.slice(0, 32));
+    const topic = nth(segment(0).producerRequests, 0).topic;
+    expect(stored).toEqual((size === 1 ? [-1] : [0, 1]).map((index) => identityOfSend(topic, metadata, index)));
+    expect(stored).not.toContain(undefined);
   });
 
   it("keeps the order of a list that waits for room across a split", async () => {

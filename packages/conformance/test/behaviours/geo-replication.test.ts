@@ -191,17 +191,18 @@ onEachBroker("a worker's warnings about replication", (behaviour) => {
     expect(codes).toEqual(["PULSEWIRE_ID_NOT_REPLICATED"]);
   });
 
-  behaviour("name a publisher that stores no id, once", async (context) => {
+  behaviour("name a named producer that stores no id, once", async (context) => {
     const common = { topic: context.topic, schema: Schema.string };
     const { client, codes } = watch(context, { geoReplication: "standby" });
     const seen: string[] = [];
     await client.createWorker({ ...common, subscription: "s", handler: (text) => seen.push(text) });
     await (await client.createProducer(common)).send({ value: "a" });
-    await expect.poll(() => seen, WAIT).toHaveLength(1);
+    await (await context.connect().createProducer(common)).send({ value: "b" });
+    await expect.poll(() => seen, WAIT).toHaveLength(2);
     expect(codes).toEqual([]);
-    const other = await context.connect().createProducer(common);
-    for (const value of ["b", "c"]) await other.send({ value });
-    await expect.poll(() => seen, WAIT).toHaveLength(3);
+    const other = await context.connect().createProducer({ ...common, name: "other" });
+    for (const value of ["c", "d"]) await other.send({ value });
+    await expect.poll(() => seen, WAIT).toHaveLength(4);
     expect(codes).toEqual(["PULSEWIRE_ID_NOT_REPLICATED"]);
   });
 

@@ -10,6 +10,7 @@ import {
 } from "@pulsewire/protocol";
 import { printAs, printedValue, reasonOf } from "@pulsewire/protocol/internal";
 import { SchemaSerializationError } from "../../errors.ts";
+import { ENTRY_METADATA } from "../../hidden-options/receiving.ts";
 import type { Message } from "../../message.ts";
 import type { Schema } from "../../schema/schema.ts";
 import type { WriterSchema, WriterSchemas } from "../../schema/writer-schemas.ts";
@@ -80,6 +81,12 @@ export class ReceivedMessage<T> implements Message<T> {
       "sequenceId",
       "replicatedFrom",
     ]);
+    // An exported class cannot declare a computed name with isolatedDeclarations.
+    Object.defineProperty(ReceivedMessage.prototype, ENTRY_METADATA, {
+      get(this: ReceivedMessage<unknown>) {
+        return this.#entry.metadata;
+      },
+    });
   }
 
   #entry: ReceivedEntry<T>;

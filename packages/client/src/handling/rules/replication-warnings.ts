@@ -2,7 +2,7 @@ import { isNonPersistent, isScalable, type WarningCode } from "@pulsewire/protoc
 import { internalsOf } from "../../client-internals.ts";
 import type { ReceivedEntry } from "../../consumer/receiving/received-message.ts";
 import { isReplicatedSubscription } from "../../geo-replication.ts";
-import { storedIdentityOf } from "../../message-identity.ts";
+import { hasReplicatedIdentity } from "../../message-identity.ts";
 import { type Job, receivedEntryOf } from "../jobs/job.ts";
 import type { HandlingPlan } from "../plan/handling-plan.ts";
 import type { Phase, Rule, RuleContext } from "../rule.ts";
@@ -46,7 +46,7 @@ export class ReplicationWarnings implements Rule {
 
   onTaken({ received }: Job): void {
     if (!this.#isReplicated || this.#warned.has("PULSEWIRE_ID_NOT_REPLICATED")) return;
-    if (storedIdentityOf(received.topic, received.properties) !== undefined) return;
+    if (hasReplicatedIdentity(received)) return;
     // An undecodable batch may have valid ids, but they are in its payload and cannot be checked.
     if (receivedEntryOf(received).decodeError !== undefined) return;
     this.#warn(
