@@ -5,7 +5,7 @@ export const bullmq: Side = {
   async openQueue({ url, queue: name }) {
     const queue = new Queue<Job>(name, {
       connection: { url },
-      // Matches a Pulsewire worker's default retries.
+      // Matches the Pulsewire worker's retries.
       defaultJobOptions: { attempts: 5, backoff: { type: "exponential", delay: 1000 }, removeOnComplete: true },
     });
     await queue.waitUntilReady();

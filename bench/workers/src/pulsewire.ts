@@ -23,7 +23,8 @@ export const pulsewire: Side = {
 
   async startWorker({ url, queue: topic }, settings, handler) {
     const client = new PulsarClient({ serviceUrl: url });
-    const worker = await client.createWorker({ topic, subscription, schema, ...settings, handler });
+    const retry = { maxAttempts: 5 };
+    const worker = await client.createWorker({ topic, subscription, schema, retry, ...settings, handler });
     // Without listeners, the worker prints the planned failures.
     for (const event of ["failed", "deadLetter"] as const) worker.on(event, () => {});
     return client;

@@ -93,7 +93,7 @@ describe("workerTopics", () => {
         actions: consume,
         consumers,
       },
-      { topic: `${ORDERS}-s-RETRY`, subscriptions: earliest, actions: both, consumers, maxDelayMs: 8000 },
+      { topic: `${ORDERS}-s-RETRY`, subscriptions: earliest, actions: both, consumers, maxDelayMs: 60_000 },
       { topic: `${ORDERS}-s-DLQ`, subscriptions: earliest, actions: both },
     ]);
   });
@@ -102,8 +102,8 @@ describe("workerTopics", () => {
     [{ retry: { maxAttempts: 1, minDelayMs: 5000 } }, 0],
     [{ retry: { maxAttempts: 2 } }, 0],
     [{ retry: { maxAttempts: 20 } }, 60_000],
-    [{ deadLetter: false }, 60_000],
-    [{ deadLetter: false, retry: { onExhausted: "ack" } }, 8000],
+    [{ deadLetter: false, retry: { maxAttempts: 5 } }, 60_000],
+    [{ deadLetter: false, retry: { maxAttempts: 5, onExhausted: "ack" } }, 8000],
   ] as const)("lists the longest delay on the retry topic for %j", (options, maxDelayMs) => {
     expect(workerTopics({ topic: "orders", subscription: "s", ...options })[1]).toMatchObject({ maxDelayMs });
   });

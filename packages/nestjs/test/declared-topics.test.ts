@@ -101,7 +101,7 @@ it("lists a service's topics without creating its providers", async () => {
       consumers,
       namespaces: [{ namespace: "a/b", actions: consume }],
     },
-    { topic: "persistent://a/b/orders-s-RETRY", subscriptions: earliest, actions: both, consumers, maxDelayMs: 8000 },
+    { topic: "persistent://a/b/orders-s-RETRY", subscriptions: earliest, actions: both, consumers, maxDelayMs: 60_000 },
     { topic: "persistent://a/b/orders-s-DLQ", subscriptions: earliest, actions: both },
     { topic: "persistent://a/b/prices", subscriptions: [], actions: consume, consumers: [{ type: "Shared" }] },
     { topic: "persistent://a/b/audit-failures", subscriptions: earliest, actions: both },

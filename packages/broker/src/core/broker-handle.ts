@@ -112,7 +112,8 @@ export abstract class BrokerHandle implements AsyncDisposable {
 
   /**
    * Waits until every message on a topic, including its retries, is acknowledged or dead-lettered. Meanwhile it skips the
-   * retry delays of the topic's workers and NestJS handlers in this process.
+   * retry delays of the topic's workers and NestJS handlers in this process. For a consumer, or a worker in another process, it
+   * skips the delays of the default retry topic.
    *
    * It skips delays only while none of those handlers is running. That includes a circuit breaker's pauses and the
    * broker's failover delay. Timeouts, rate limits and messages sent with a delay keep their timing.

@@ -1,6 +1,9 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { DeadLetterError, PulsarClient, RetryLaterError, Schema, type WorkerOptions } from "@pulsewire/client";
 import { Deferred, localWorkers } from "@pulsewire/protocol/internal";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { EmbeddedBroker, ManualClock } from "../../src/index.ts";
 import { useEmbeddedBroker } from "../../src/testing/index.ts";
 
 const HOUR_MS = 3_600_000;
@@ -50,6 +53,7 @@ describe.for([0, 3])("with %i partitions", (partitions) => {
     { ordering: "key" },
     { ordering: "topic" },
     { subscriptionType: "Key_Shared" },
+    { subscriptionType: "Failover", retry: { mode: "retryTopic" } },
     { deadLetter: { topic: "rejects" } },
     { topic: undefined, topics: ["returns", "orders"], retry: { mode: "retryTopic" } },
     { topic: undefined, topicsPattern: "persistent://public/default/ord.*" },
@@ -58,7 +62,7 @@ describe.for([0, 3])("with %i partitions", (partitions) => {
     await send(["a", "b1", "b2"]);
     const { attempts } = await start(options);
     await pulsar.broker.waitUntilHandled("orders");
-    expect(attempts).toHaveLength(15);
+    expect(attempts).toHaveLength(30);
     expect(await deadLetters()).toEqual(["a", "b1", "b2"]);
     expect(await deadLetters("unrelated")).toEqual([]);
     expect(await pulsar.broker.deadLetters("orders", "other")).toEqual([]);
@@ -79,7 +83,7 @@ it.for(MODES)("skips a running delay, but only for its subscription and during t
   await send(["a"]);
   await vi.waitFor(() => expect([attempts, other.attempts]).toEqual([[1], [1]]), POLLING);
   await pulsar.broker.waitUntilHandled("orders", "s");
-  expect([attempts.splice(0), other.attempts]).toEqual([[1, 2, 3, 4, 5], [1]]);
+  expect([attempts.splice(0), other.attempts]).toEqual([[1, 2, 3, 4, 5, 6, 7, 8, 9, 10], [1]]);
 
   await send(["b"]);
   await vi.waitFor(() => expect(attempts).toEqual([1]), POLLING);
@@ -88,8 +92,60 @@ it.for(MODES)("skips a running delay, but only for its subscription and during t
   expect(attempts).toEqual([1]);
 });
 
+const CHILD_WORKER = `
+  import { PulsarClient } from "@pulsewire/client";
+  const handler = () => Promise.reject(new Error("offline"));
+  await new PulsarClient({ serviceUrl: process.argv[1] }).createWorker({ topic: "orders", subscription: "s", handler });
+  console.log("ready");`;
+
+it("skips the default retry delays of a worker in another process", async () => {
+  const args = ["--input-type=module", "--eval", CHILD_WORKER, pulsar.serviceUrl];
+  const child = spawn(process.execPath, args, { cwd: import.meta.dirname, stdio: ["ignore", "pipe", "ignore"] });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  await once(child.stdout, "data");
+  await (await client.createProducer({ topic: "orders" })).send({ value: Buffer.from("a") });
+  await pulsar.broker.waitUntilHandled("orders");
+  expect(await deadLetters()).toEqual(["a"]);
+});
+
+it.for([
+  ["Exclusive", true],
+  ["Shared", true],
+  ["Shared", false],
+] as const)("skips a retry of a consumer of type %s, with delayed delivery %s", async ([subscriptionType, active]) => {
+  pulsar.broker.createNamespace("public/shop", { delayedDelivery: { active, tickTime: 1000 } });
+  const topic = "public/shop/orders";
+  const options = { topic, subscription: "s", subscriptionType, retryEnable: true };
+  const consumer = await client.subscribe({ ...options, schema: Schema.string });
+  await send(["a"], topic);
+  await consumer.reconsumeLater(await consumer.receive(), HOUR_MS);
+  await expect(consumer.receive(BRIEFLY)).rejects.toMatchObject({ code: "TIMEOUT" });
+  const handled = pulsar.broker.waitUntilHandled(topic);
+  await consumer.acknowledge(await consumer.receive());
+  await handled;
+  expect(consumer.statistics().totalMsgsReceived).toBe(2);
+});
+
+it("delivers a retry that is due by the broker's manual clock", async () => {
+  const clock = new ManualClock();
+  const broker = await EmbeddedBroker.start({ clock });
+  const own = new PulsarClient({ serviceUrl: broker.serviceUrl });
+  onTestFinished(() => own.close().then(() => broker.close()));
+  const options = { topic: "orders", schema: Schema.string };
+  const consumer = await own.subscribe({
+    ...options,
+    subscription: "s",
+    subscriptionType: "Shared",
+    retryEnable: true,
+  });
+  await (await own.createProducer(options)).send({ value: "a" });
+  await consumer.reconsumeLater(await consumer.receive(), HOUR_MS);
+  clock.advance(2 * HOUR_MS);
+  expect((await consumer.receive()).value).toBe("a");
+});
+
 it("keeps the delays that a test has shortened itself", async () => {
-  await start({ retry: { minDelayMs: 10 }, handler: retryInAnHour });
+  await start({ retry: { minDelayMs: 10, maxDelayMs: 100 }, handler: retryInAnHour });
   await send(["a"]);
   await expect(pulsar.broker.waitUntilHandled("orders", "s", { timeoutMs: 300 })).rejects.toThrow("has a backlog");
   await pulsar.broker.waitUntilHandled("orders", "s", { skipDelays: true });
@@ -146,10 +202,10 @@ it("dead-letters at once on a DeadLetterError", async () => {
 });
 
 it("names a missing topic or subscription", async () => {
-  const once = { timeoutMs: 0 };
-  await expect(pulsar.broker.waitUntilHandled("orders", "s", once)).rejects.toThrow("the topic does not exist");
+  const atOnce = { timeoutMs: 0 };
+  await expect(pulsar.broker.waitUntilHandled("orders", "s", atOnce)).rejects.toThrow("the topic does not exist");
   await send(["a"]);
-  await expect(pulsar.broker.waitUntilHandled("orders", "a/b", once)).rejects.toThrow(
+  await expect(pulsar.broker.waitUntilHandled("orders", "a/b", atOnce)).rejects.toThrow(
     "subscription a/b does not exist",
   );
   await expect(pulsar.broker.waitUntilHandled("orders")).rejects.toMatchObject({ code: "NOT_FOUND" });

@@ -229,8 +229,8 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
    * Rejects with NotAllowedError without `retryEnable`, InvalidMessageError for anything but a received message,
    * InvalidConfigurationError for an invalid delay, AlreadyClosedError, or the send error.
    *
-   * The delay only works on Shared and Key_Shared, or with a scalable retry topic. Otherwise the copy arrives at once,
-   * and the client warns. As in the Java client, this call takes no transaction.
+   * A retry that the broker sends early waits in the consumer until it is due. As in the Java client, this call takes no
+   * transaction.
    *
    * @param delayMs delay in milliseconds, or 0 for none. A negative delay counts as 0.
    */

@@ -355,14 +355,24 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     const transaction = options?.transaction;
     try {
       if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
-      const acknowledged =
-        transaction === undefined
-          ? this.#acknowledger.acknowledgeCumulative(message)
-          : this.#transactionalAcks.acknowledgeCumulative(message, transaction);
-      return this.#reportAcknowledged(message, acknowledged, true);
+      return this.#reportAcknowledged(message, this.#acknowledgeUpTo(message, transaction), true);
     } catch (error) {
       return ignoreRejection(rejectOperation(error, transaction));
     }
+  }
+
+  #acknowledgeUpTo(message: Message<T> | MessageId, transaction: AcknowledgeOptions["transaction"]): Promise<void> {
+    const { retries } = this.#deliveries;
+    if (retries === undefined || this.#partition.isStale(message)) {
+      return transaction === undefined
+        ? this.#acknowledger.acknowledgeCumulative(message)
+        : this.#transactionalAcks.acknowledgeCumulative(message, transaction);
+    }
+    const { entry, batchIndex } = this.#acknowledger.locate(message);
+    const received = [...retries.before(entry, batchIndex), message];
+    return transaction === undefined
+      ? this.#acknowledger.acknowledge(received)
+      : this.#transactionalAcks.acknowledge(received, transaction);
   }
 
   negativeAcknowledge(messages: Acknowledgeable<T>, given?: NegativeAcknowledgeOptions): void {

@@ -42,6 +42,8 @@ export interface Attempt {
   readonly isLost: boolean;
   /** Whether the message's attempt number has changed, for example after {@link nack}. */
   readonly isSuperseded: boolean;
+  /** Returns the delay before the next attempt, if this one fails. @param wantedMs replaces the backoff */
+  retryDelayMs(wantedMs?: number): number;
   /** Undoes what a handler has changed in the message's value. */
   resetValue(): void;
   ack(): Promise<void>;

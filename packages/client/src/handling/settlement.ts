@@ -185,10 +185,8 @@ export class Settlement {
       reports.onExhausted?.(received, reason);
       if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
     }
-    const wantedMs = Math.ceil(failure.delayMs ?? Number.NaN);
-    const chosenMs = Number.isSafeInteger(wantedMs) && wantedMs >= 0 ? wantedMs : undefined;
-    if (failure.isExcused) return this.#excuse(job, chosenMs ?? 0);
-    const delayMs = chosenMs ?? this.#backoffMs(job);
+    if (failure.isExcused) return this.#excuse(job, chosenDelayMs(failure.delayMs) ?? 0);
+    const delayMs = this.delayAfter(job.attempt, failure.delayMs);
     // In the retry topic, an undecodable entry's bytes would pass for a message.
     const cannotCopy = retry.mode === "retryTopic" && receivedEntryOf(received).decodeError !== undefined;
     if (retry.mode === "nack" || job.isOverdue || cannotCopy) return this.nack(job, delayMs, confirmation);
@@ -252,8 +250,13 @@ export class Settlement {
     );
   }
 
+  /** Returns the delay that follows a failed attempt. @param wantedMs replaces the backoff */
+  delayAfter(attempt: number, wantedMs?: number): number {
+    return chosenDelayMs(wantedMs) ?? redeliveryDelayMs(this.#plan.options.retry, attempt - 1);
+  }
+
   #backoffMs({ attempt }: Job): number {
-    return redeliveryDelayMs(this.#plan.options.retry, attempt - 1);
+    return this.delayAfter(attempt);
   }
 
   /** Marks the job as settled. Returns false if it already was. */
@@ -286,4 +289,10 @@ export class Settlement {
     });
     return receipt;
   }
+}
+
+/** Returns the delay that a handler has asked for, unless it is negative or not finite. */
+function chosenDelayMs(wantedMs: number | undefined): number | undefined {
+  const delayMs = Math.ceil(wantedMs ?? Number.NaN);
+  return Number.isSafeInteger(delayMs) && delayMs >= 0 ? delayMs : undefined;
 }

@@ -86,7 +86,10 @@ it("prints every error with its stack if there is no logger and no listener", as
   stopListening();
   await advance(3000);
   expect(emit.mock.calls).toMatchObject(
-    [2, 3].map((attempt) => [expect.stringMatching(`attempt ${attempt} of 5.*card declined`), { detail: error.stack }]),
+    [2, 3].map((attempt) => [
+      expect.stringMatching(`attempt ${attempt} of 10.*card declined`),
+      { detail: error.stack },
+    ]),
   );
 });
 

@@ -86,7 +86,6 @@ export const ALLOWANCES = {
   secondSeriesAfterMove: allowance("attempts", RETRIES),
   breakerRefundsAttempts: allowance("attempts", BREAKER),
   missingSchemaFailsAttempt: allowance("attempts", RETRIES),
-  failoverIgnoresDelay: allowance("attempts", "producers.md#delayed-delivery"),
   outageReplacesDelay: allowance("attempts", BREAKER),
 
   // Workers: order, waits and protections.

@@ -407,26 +407,4 @@ onEachBroker("a plain consumer's failures", (behaviour) => {
     await send(client, topic, ["bad"]);
     expect((await receive(dead, 1))[0]?.properties["pw-reason"]).toBe("card declined");
   });
-
-  for (const subscriptionType of ["Exclusive", "Failover", "Shared"] as const) {
-    behaviour(`warns if the broker ignores a retry delay on ${subscriptionType}`, async ({ connect, topic }) => {
-      const codes: unknown[] = [];
-      const client = connect({ logger: { ...quiet.logger, warn: (_, fields) => void codes.push(fields?.["code"]) } });
-      const deadLetterPolicy = { maxRedeliverCount: 3, initialSubscriptionName: "s" };
-      const consumer = await client.subscribe({
-        ...common,
-        topic,
-        subscriptionType,
-        retryEnable: true,
-        deadLetterPolicy,
-      });
-      await send(client, topic, ["a", "b"]);
-      await consumer.reconsumeLater(await receive(consumer, 2), 60_000);
-      const isIgnored = subscriptionType !== "Shared";
-      expect(texts(await (isIgnored ? receive(consumer, 2) : receiveRest(consumer)))).toEqual(
-        isIgnored ? ["a", "b"] : [],
-      );
-      expect(codes).toEqual(isIgnored ? ["PULSEWIRE_RETRY_DELAY_IGNORED"] : []);
-    });
-  }
 });

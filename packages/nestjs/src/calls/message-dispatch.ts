@@ -36,6 +36,7 @@ import type { ControlTopic } from "../requests/control-topic.ts";
 import { failDropped } from "../requests/fail-dropped.ts";
 import { handleRequest } from "../requests/handle-request.ts";
 import type { RequestDeadlines } from "../requests/request-deadlines.ts";
+import { retryWindowOf } from "../requests/retry-window.ts";
 import { StreamSlots } from "../requests/stream-slots.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
 import { EventBatches } from "./event-batches.ts";
@@ -202,22 +203,27 @@ export class MessageDispatch implements Dispatch {
     for (const batches of this.#batches.values()) batches.flush(isUrgent);
   }
 
+  #maxAttemptsOf(message: Message<unknown>): number {
+    return this.#once !== undefined && isRequest(message) ? 1 : this.#plan.options.retry.maxAttempts;
+  }
+
   #withContext(
     handler: EventRegistration,
     message: Message<unknown>,
     delivery: Delivery,
     handle: (context: PulsarContext, call: RunningCall) => Promise<Outcome>,
+    hasTimeToRetry?: () => boolean,
   ): Promise<Outcome> {
     const { transactional } = handler;
     // The wait for a batch to fill does not count.
     const call = delivery.call.fork(handler.batch === undefined ? this.#timeoutMsOf(handler) : 0);
     const { attempt } = delivery;
-    const runsOnce = this.#once !== undefined && isRequest(message);
     const context = new PulsarContext(message, {
       consumer: attempt.consumer,
       settlement: transactional ? readOnlySettlement(attempt) : attempt,
       attempt: attempt.number,
-      maxAttempts: runsOnce ? 1 : this.#plan.options.retry.maxAttempts,
+      maxAttempts: this.#maxAttemptsOf(message),
+      hasTimeToRetry,
       call,
       original: attempt.original,
       namespace: this.#plan.namespace,
@@ -273,8 +279,10 @@ export class MessageDispatch implements Dispatch {
   }
 
   #answer(request: EventRegistration, message: Message<unknown>, delivery: Delivery): Promise<Outcome> {
-    const { replies, reports, maxPendingReplies, controlTopic } = this.#services;
-    return this.#withContext(request, message, delivery, (context, running) =>
+    const { replies, reports, maxPendingReplies, controlTopic, deadlines } = this.#services;
+    const { attempt } = delivery;
+    const hasTimeToRetry = retryWindowOf(deadlines, attempt);
+    const answer = (context: PulsarContext, running: RunningCall): Promise<Outcome> =>
       handleRequest({
         context,
         replies,
@@ -285,6 +293,7 @@ export class MessageDispatch implements Dispatch {
         slot: this.#streams.slotOf(delivery.call, delivery.slots),
         cancelWhenAbandoned: this.#plan.request?.cancelWhenAbandoned === true,
         mayRepeat: delivery.call.isInterruptible,
+        mayRetry: (delayMs) => attempt.number < this.#maxAttemptsOf(message) && hasTimeToRetry(delayMs),
         handle: async (onValue, onOpen) => {
           const end = measureCall(this.#statistics.get(request), context);
           try {
@@ -301,8 +310,8 @@ export class MessageDispatch implements Dispatch {
           }
         },
         reports,
-      }),
-    );
+      });
+    return this.#withContext(request, message, delivery, answer, hasTimeToRetry);
   }
 
   #handleEvent(

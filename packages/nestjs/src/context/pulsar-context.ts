@@ -20,6 +20,8 @@ export interface PulsarDelivery {
   /** Starts at 1. */
   readonly attempt: number;
   readonly maxAttempts: number;
+  /** Set for a request. Whether its next attempt could still be answered before the deadline. */
+  readonly hasTimeToRetry?: (() => boolean) | undefined;
   readonly call: { readonly signal: AbortSignal };
   /** The message before any consumer interceptor replaced it. */
   readonly original?: Message<unknown>;
@@ -125,9 +127,10 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     return this.#delivery.attempt;
   }
 
-  /** Whether a failure now would exhaust the retries. */
+  /** Whether a failure now would exhaust the retries, or a request's next attempt would miss its deadline. */
   isLastAttempt(): boolean {
-    return this.#delivery.attempt >= this.#delivery.maxAttempts;
+    const { attempt, maxAttempts, hasTimeToRetry } = this.#delivery;
+    return attempt >= maxAttempts || hasTimeToRetry?.() === false;
   }
 
   /** Returns a `transactional` handler's transaction, to pass to `producer.send()`. Do not commit or abort it. */

@@ -34,12 +34,14 @@ export interface RequestCall {
   readonly cancelWhenAbandoned: boolean;
   /** Whether a run that stops can leave the request to another. */
   readonly mayRepeat: boolean;
+  /** Whether an attempt is left that can be answered in time. @param delayMs replaces the retry backoff */
+  readonly mayRetry: (delayMs: number | undefined) => boolean;
   readonly reports: Pick<ServerReports, "onReplyFailed" | "onInvalidReply">;
 }
 
 /**
  * Runs a request handler and replies with its values or error. An error reply also completes the request, unless the
- * handler asks for a retry and has attempts left.
+ * handler asks for a retry and has the attempts and the time for one.
  */
 export async function handleRequest(call: RequestCall): Promise<Outcome> {
   const { context, replies, maxPendingReplies, controlTopic, running, reports } = call;
@@ -88,7 +90,7 @@ export function onReplyTopicFailed(reports: RequestCall["reports"], replyTo: str
 
 /** Never rejects. */
 async function answer(
-  { context, running, reports, mayRepeat }: RequestCall,
+  { context, running, reports, mayRepeat, mayRetry }: RequestCall,
   replyTo: string,
   writer: ReplyWriter,
   handled: Promise<void>,
@@ -104,7 +106,7 @@ async function answer(
     }
     const thrown = thrownOf(error);
     const control = controlOf(thrown);
-    if (control?.kind === "retry" && !context.isLastAttempt()) {
+    if (control?.kind === "retry" && mayRetry(control.delayMs)) {
       await stopRun(writer, context);
       return { kind: "failed", reason: reasonOf(thrown), delayMs: control.delayMs };
     }

@@ -59,7 +59,7 @@ export class RequestDeadlines {
     const deadline = Number(properties[PROPERTIES.deadline]);
     const replyTopic = properties[PROPERTIES.replyTo] ?? "";
     const callerId = callerIdOf(properties[PROPERTIES.id] ?? "");
-    const known = this.#callers.size === 0 ? undefined : this.#callers.get(keyOf(replyTopic, callerId));
+    const known = this.#callerOf(properties);
     const nowMs = timeOf(known);
     const isLate = nowMs > deadline;
     const isEarly = publishTime > nowMs + MAX_SKEW_MS && properties[PROPERTIES.timeout] !== undefined;
@@ -72,6 +72,17 @@ export class RequestDeadlines {
         this.#reportExpired(replyTopic, properties[PROPERTIES.id] ?? "");
       return isExpired;
     });
+  }
+
+  /** Returns the time until the request's deadline, by the last reading of its caller's clock. */
+  remainingMs({ properties }: Message<unknown>): number {
+    const remainingMs = Number(properties[PROPERTIES.deadline]) - timeOf(this.#callerOf(properties));
+    return Number.isNaN(remainingMs) ? Number.POSITIVE_INFINITY : remainingMs;
+  }
+
+  #callerOf(properties: Message<unknown>["properties"]): Caller | undefined {
+    if (this.#callers.size === 0) return undefined;
+    return this.#callers.get(keyOf(properties[PROPERTIES.replyTo] ?? "", callerIdOf(properties[PROPERTIES.id] ?? "")));
   }
 
   close(): Promise<void> {

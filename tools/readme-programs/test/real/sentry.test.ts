@@ -52,7 +52,7 @@ it("gives each message its own Sentry scope with the recipe of the NestJS refere
     { kind: "send", topic, value: "{}" },
     { kind: "prints", text: `the card was declined, user c7, topic ${topic}` },
     { kind: "prints", text: `the card was declined, user undefined, topic ${topic}` },
-    { kind: "prints", text: "failed attempt 2 of 5" },
+    { kind: "prints", text: "failed attempt 2 of 10" },
     { kind: "stop" },
   ];
   const source = `${init}${serviceWith(recipe.replaceAll(/: (unknown|PulsarServer)/gu, ""))}`;

@@ -57,10 +57,6 @@ export async function* checkDelay({ target, uses }: Scope, cluster: ClusterState
   for (const { role, maxDelayMs = 0 } of uses) {
     if (maxDelayMs === 0) continue;
     const policy = await cluster.policy<DelayedDeliveryPolicies>("delayed-delivery", target);
-    if (policy?.active === false) {
-      const text = `${role} delays retries on ${target}, but delayed-delivery is off, so they run at once and a short outage can use up all attempts; turn it on for that topic`;
-      yield { kind: "delayed-delivery", text, isUncertain: true };
-    }
     const limit = policy?.active ? Number(policy.maxDeliveryDelayInMillis ?? 0) : 0;
     if (limit <= 0 || maxDelayMs <= limit) continue;
     const text = `${role} delays messages on ${target} by up to ${maxDelayMs} ms, but delayed-delivery allows ${limit}; lower retry.maxDelayMs, or raise the limit`;

@@ -9,6 +9,7 @@ import { type DispatchHost, isDeliverable, isHeldByTransactions } from "./dispat
 import type { Dispatcher } from "./dispatcher.ts";
 import { ackSetToSend, messagesLeft } from "./entry-messages.ts";
 import { runOncePerTick } from "./run-once-per-tick.ts";
+import { SkippedDelays } from "./skipped-delays.ts";
 
 /** A pending ack is packed as `messages * HASHES + sticky key hash`. */
 const HASHES = 65_536;
@@ -27,8 +28,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   protected readonly replay: EntryRanges = new EntryRanges();
   readonly #redeliveryCounts = new PositionMap<number>();
   readonly #delayed: DelayedEntries;
-  /** Entries whose delay a test has skipped. */
-  readonly #skipped = new PositionMap<true>();
+  readonly #skipped: SkippedDelays;
   readonly #awaitingWritable = new Set<Consumer>();
   #unackedMessages = 0;
   #isBlocked = false;
@@ -39,6 +39,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
 
   constructor(host: DispatchHost) {
     this.host = host;
+    this.#skipped = new SkippedDelays(host);
     this.#delayed = new DelayedEntries(host.core.clock, () => {
       this.#delayed.takeDue((ledgerId, entryId) => this.addReplay(ledgerId, entryId, undefined));
       this.schedule();
@@ -97,10 +98,16 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
 
   skipDelays(): void {
     this.#delayed.takeDue((ledgerId, entryId) => {
-      this.#skipped.set(ledgerId, entryId, true);
+      this.#skipped.add(ledgerId, entryId);
       this.addReplay(ledgerId, entryId, undefined);
       this.schedule();
     }, Number.POSITIVE_INFINITY);
+    for (const consumer of this.consumers.filter((each) => this.#skipped.holdsRetries(each))) {
+      consumer.pendingAcks.forEach((_, ledgerId, entryId) => {
+        const entry = this.readReplayed({ ledgerId, entryId });
+        if (entry !== undefined) this.#skipped.resend(consumer, entry);
+      });
+    }
   }
 
   onFlow(_consumer: Consumer): void {
@@ -222,7 +229,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   protected deferIfDelayed(entry: Entry, nowMs: number): boolean {
     const { deliverAtTime } = entry.metadata;
     if (deliverAtTime === undefined || deliverAtTime <= nowMs || !this.#isDelayActive) return false;
-    if (this.#skipped.has(entry.position.ledgerId, entry.position.entryId)) return false;
+    if (this.#skipped.has(entry.position)) return false;
     this.#delayed.add(Number(deliverAtTime), entry.position.ledgerId, entry.position.entryId);
     return true;
   }
@@ -236,7 +243,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     consumer.unackedMessages += messages;
     this.#unackedMessages += messages;
     const redeliveries = this.#redeliveryCounts.get(ledgerId, entryId) ?? 0;
-    consumer.send(entry, messages, ackSet?.toWords(), redeliveries, nowMs);
+    consumer.send(this.#skipped.toSend(entry, nowMs), messages, ackSet?.toWords(), redeliveries, nowMs);
     const perConsumer = this.#maxUnackedPerConsumer;
     if (perConsumer > 0 && consumer.unackedMessages >= perConsumer) consumer.isBlocked = true;
     if (this.#maxUnacked > 0 && this.#unackedMessages >= this.#maxUnacked) this.#isBlocked = true;

@@ -1,6 +1,6 @@
 import { ServerError } from "@pulsewire/protocol";
 import { stickyKeyHashSticky } from "@pulsewire/protocol/internal";
-import type { Position } from "../../position/position.ts";
+import { comparePositions, type Position } from "../../position/position.ts";
 import { ServerFailure } from "../../server-failure.ts";
 import type { Timer } from "../../util/clock.ts";
 import type { Consumer } from "../consumer/consumer.ts";
@@ -11,6 +11,7 @@ import { type DispatchHost, takeNext } from "./dispatch-source.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import { ackSetToSend, messagesLeft } from "./entry-messages.ts";
 import { runOncePerTick } from "./run-once-per-tick.ts";
+import { SkippedDelays } from "./skipped-delays.ts";
 
 // Limits retries when the exclusive slot is still taken after closing a dead consumer.
 const MAX_LIVENESS_CHECKS = 5;
@@ -29,6 +30,7 @@ export class SingleActiveDispatcher implements Dispatcher {
   readonly drainingHashes = 0;
   readonly schedule: () => void;
   readonly #host: DispatchHost;
+  readonly #skipped: SkippedDelays;
   #active: Consumer | undefined;
   #switchTimer: Timer | undefined;
   #awaitingWritable: Consumer | undefined;
@@ -36,6 +38,7 @@ export class SingleActiveDispatcher implements Dispatcher {
 
   constructor(host: DispatchHost, type: "Exclusive" | "Failover") {
     this.#host = host;
+    this.#skipped = new SkippedDelays(host);
     this.type = type;
     this.schedule = runOncePerTick(() => this.#run(), host.core);
   }
@@ -67,9 +70,22 @@ export class SingleActiveDispatcher implements Dispatcher {
   }
 
   skipDelays(): void {
-    if (this.#switchTimer === undefined) return;
-    this.#host.core.clock.clearTimeout(this.#switchTimer);
-    this.#onSwitchTimer();
+    if (this.#switchTimer !== undefined) {
+      this.#host.core.clock.clearTimeout(this.#switchTimer);
+      this.#onSwitchTimer();
+    } else if (this.#active !== undefined && this.#skipped.holdsRetries(this.#active))
+      this.#resendRetries(this.#active);
+  }
+
+  /** Passes each entry that was sent and is not acknowledged to {@link SkippedDelays.resend}. */
+  #resendRetries(consumer: Consumer): void {
+    const { cursor, topic } = this.#host;
+    const reader = topic.entryReader(consumer.readCompacted);
+    const after = ({ ledgerId, entryId }: Position) => reader.readFrom({ ledgerId, entryId: entryId + 1 });
+    for (let entry = after(cursor.markDeletePosition); entry !== undefined; entry = after(entry.position)) {
+      if (comparePositions(entry.position, cursor.readPosition) >= 0) return;
+      if (!cursor.isConsumed(entry.position.ledgerId, entry.position.entryId)) this.#skipped.resend(consumer, entry);
+    }
   }
 
   onFlow(consumer: Consumer): void {
@@ -177,7 +193,7 @@ export class SingleActiveDispatcher implements Dispatcher {
         if (!ranges.some(({ start, end }) => start <= hash && hash <= end)) continue;
       }
       const ackSet = ackSetToSend(this.#host, entry);
-      active.send(entry, messagesLeft(entry, ackSet), ackSet?.toWords(), 0, now);
+      active.send(this.#skipped.toSend(entry, now), messagesLeft(entry, ackSet), ackSet?.toWords(), 0, now);
     }
   }
 

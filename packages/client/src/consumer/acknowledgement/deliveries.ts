@@ -1,6 +1,7 @@
 import { encodeCommand, MessageId } from "@pulsewire/protocol";
 import type { TransactionWork } from "../../transaction/transaction-work.ts";
 import { DeadLetters } from "../dead-letter/dead-letters.ts";
+import { isRetryPartition } from "../dead-letter/retry-topics.ts";
 import { type EntryPosition, type IsKept, MessageMap } from "../entry-map.ts";
 import type { ConsumerInterception, RedeliveryReason } from "../interceptors.ts";
 import { redeliveryDelayMs } from "../options/redelivery-backoff.ts";
@@ -16,6 +17,7 @@ import type { AckTracker } from "./ack-tracker.ts";
 import type { Discard } from "./discard.ts";
 import { NegativeAcks } from "./negative-acks.ts";
 import type { AckableEntry, MessageLocation } from "./pending-acks.ts";
+import { ReceivedRetries } from "./received-retries.ts";
 import { UnackedMessages } from "./unacked-messages.ts";
 
 /** Entries per command, as in the Java client. */
@@ -33,6 +35,8 @@ export class Deliveries<T> {
   readonly negativeAcks: NegativeAcks;
   /** Set if there is a dead letter policy. */
   readonly deadLetters: DeadLetters<T> | undefined;
+  /** Set on a retry topic whose subscription has cumulative acknowledgements. */
+  readonly retries: ReceivedRetries | undefined;
   /** Set if there is an ack timeout. */
   readonly #unacked: UnackedMessages | undefined;
   /** The transaction that has acknowledged each message, until that transaction ends. */
@@ -56,6 +60,7 @@ export class Deliveries<T> {
     this.#receiverQueue = receiverQueue;
     this.#interception = interception;
     const { ackTimeoutMs, deadLetterPolicy: policy } = partition.options;
+    if (acks.unseen !== undefined && isRetryPartition(partition.options)) this.retries = new ReceivedRetries();
     this.negativeAcks = new NegativeAcks(partition, (entries) => this.redeliver(entries, "negativeAck"));
     if (ackTimeoutMs > 0)
       this.#unacked = new UnackedMessages(partition, (entries) => this.redeliver(entries, "ackTimeout"));
@@ -69,7 +74,7 @@ export class Deliveries<T> {
   /** Estimates the memory of all trackers. A final delivery keeps its payload, for the dead letter. */
   get heldBytes(): number {
     const records = this.negativeAcks.records + (this.#unacked?.records ?? 0) + (this.acks.unseen?.records ?? 0);
-    let bytes = this.acks.heldBytes + RECORD_BYTES * records;
+    let bytes = this.acks.heldBytes + RECORD_BYTES * (records + (this.retries?.records ?? 0));
     this.deadLetters?.finalDeliveries.forEach(({ values }) => {
       const [first] = values.values();
       if (first !== undefined) bytes += heldBytesOf(ReceivedMessage.entryOf(first), values.size);
@@ -85,6 +90,7 @@ export class Deliveries<T> {
     // The broker redelivers everything anyway, which rebuilds this state.
     this.negativeAcks.clear();
     this.#unacked?.clear();
+    this.retries?.clear();
     this.deadLetters?.clear();
     this.chunks.clear(cause === "rewind");
     switch (cause) {
@@ -139,6 +145,7 @@ export class Deliveries<T> {
     const entry = ReceivedMessage.entryOf(message);
     const batchIndex = ReceivedMessage.batchIndexOf(message);
     this.acks.unseen?.onReceived(entry, batchIndex);
+    this.retries?.add(message.messageId);
     if (this.#partition.autoAcknowledge) void this.acks.acknowledgeCumulative(entry, batchIndex);
     this.track(message);
   }
@@ -169,6 +176,7 @@ export class Deliveries<T> {
   settle(entry: AckableEntry, batchIndex: number): void {
     const index = entry.batchSize === 1 ? -1 : batchIndex;
     this.#unacked?.delete(entry, index);
+    this.retries?.delete(entry, index);
     this.deadLetters?.onAcknowledged(entry, index);
     if (index < 0) this.negativeAcks.delete(entry.ledger, entry.entry);
   }

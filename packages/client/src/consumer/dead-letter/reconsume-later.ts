@@ -5,7 +5,6 @@ import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { ignoreRejection, settleAll } from "../promises.ts";
 import type { MessageQueue } from "../receiving/async-queue.ts";
-import { warnIfRetryIsImmediate } from "../receiving/ignored-delays.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { DeadLetters } from "./dead-letters.ts";
 
@@ -81,7 +80,6 @@ export class ReconsumeLater<T> {
     } catch (error) {
       return rejected(error);
     }
-    if (delayMs > 0) warnIfRetryIsImmediate(this.#partition);
     const send = async (message: Message<T>): Promise<void> => {
       try {
         await deadLetters.sendLater(message, delayMs, properties);

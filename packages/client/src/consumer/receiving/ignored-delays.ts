@@ -8,20 +8,13 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 const TOLERANCE_MS = 5000;
 
 const POSSIBLE_CAUSES =
-  "Delayed delivery may be turned off, which also makes retries run at once: check the delayed-delivery policy. " +
+  "Delayed delivery may be turned off: check the delayed-delivery policy. " +
   "Other possible causes are a long tick in that policy, and a clock that is behind the broker's";
 
 /** Whether a partition's consumer should warn of a message that arrives before its time. */
 export function watchesDelays<T>({ options }: PartitionContext<T>): boolean {
-  // These retries are covered by `warnIfRetryIsImmediate`.
-  return options.peeks !== true && !(isRetryPartition(options) && isOrdered(options.subscriptionType));
-}
-
-/** Warns, once per subscription, of a delayed retry that the subscription's type will get at once. */
-export function warnIfRetryIsImmediate<T>({ options, context }: PartitionContext<T>): void {
-  if (!isOrdered(options.subscriptionType)) return;
-  const text = `the retry delay is ignored on the ${options.subscriptionType} subscription "${options.subscription}": the broker only delays messages for Shared and Key_Shared`;
-  warnOnce(context.logger, "PULSEWIRE_RETRY_DELAY_IGNORED", text, { topic: options.topic });
+  // `EarlyRetries` holds a retry until it is due.
+  return options.peeks !== true && !isRetryPartition(options);
 }
 
 /** Warns, once per subscription and topic, if a message is not due yet. Returns whether that is so. */

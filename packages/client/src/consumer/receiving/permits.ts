@@ -159,6 +159,11 @@ export class Permits {
     return this.#queueSize === 0 ? this.#demand(waiting) : this.#grant();
   }
 
+  /** Reverts {@link release}, for messages that join the queue after their permits were released. */
+  takeBack(count: number): void {
+    this.#returned -= count;
+  }
+
   /** Grants permits for pending receives on a zero-size queue. */
   #demand(waiting: number): number {
     if (this.#isPaused || waiting === 0) return 0;

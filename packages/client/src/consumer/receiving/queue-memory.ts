@@ -63,14 +63,10 @@ export class QueueMemory {
     this.#isClosed = true;
   }
 
-  /** Returns the frame to keep. A small one is copied, because it would keep the socket's whole read buffer alive. */
+  /** Returns the frame to keep. */
   onFrame(frame: MessageFrame): MessageFrame {
-    const { buffer, start, end } = frame;
-    this.#add(end - start + ENTRY_BYTES);
-    if (2 * (end - start) > buffer.buffer.byteLength) return frame;
-    const copy = Buffer.allocUnsafeSlow(end - start);
-    copy.set(buffer.subarray(start, end));
-    return { ...frame, buffer: copy, start: 0, end: copy.length };
+    this.#add(frame.end - frame.start + ENTRY_BYTES);
+    return withOwnBuffer(frame);
   }
 
   /** Reserves room to decode the oldest frame. Returns a promise if that has to wait. */
@@ -149,6 +145,15 @@ export class QueueMemory {
     this.#queuedBytes += bytes;
     this.#account.add(bytes, isProgress);
   }
+}
+
+/** Copies a small frame, because it would keep the socket's whole read buffer alive. */
+export function withOwnBuffer(frame: MessageFrame): MessageFrame {
+  const { buffer, start, end } = frame;
+  if (2 * (end - start) > buffer.buffer.byteLength) return frame;
+  const copy = Buffer.allocUnsafeSlow(end - start);
+  copy.set(buffer.subarray(start, end));
+  return { ...frame, buffer: copy, start: 0, end: copy.length };
 }
 
 /** Estimates the memory of an entry and that many of its messages. */

@@ -27,6 +27,7 @@ export class FailoverRole<T> {
   onChange(isActive: boolean): void {
     const { taker, clock, isPersistent } = this.#partition;
     this.#isStandby = !isActive;
+    if (!isActive) this.#queue.dropEarlyRetries();
     if (taker === undefined || !isPersistent) return;
     if (!isActive) this.#deliveries.invalidate("standby");
     // The broker rewinds even if the role has come back to the same consumer.

@@ -56,6 +56,10 @@ class JobAttempt implements Attempt {
     return this.#job.entry.isLost;
   }
 
+  retryDelayMs(wantedMs?: number): number {
+    return this.#settlement.delayAfter(this.number, wantedMs);
+  }
+
   resetValue(): void {
     this.#job.resetValue();
   }

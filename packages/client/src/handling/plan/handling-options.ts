@@ -23,7 +23,7 @@ export interface RetryOptions {
    * and transactions, and `new PulsarServer()` uses it for every shared subscription without ordering.
    */
   readonly mode?: RetryMode | undefined;
-  /** Attempts before the message is dead-lettered. Default 5, minimum 1. */
+  /** Attempts before the message is dead-lettered. Default 10, minimum 1. */
   readonly maxAttempts?: number | undefined;
   /** Milliseconds before the first retry. Default 1000, minimum 1. */
   readonly minDelayMs?: number | undefined;
@@ -175,7 +175,7 @@ function readRetry(read: BaseOptionReader, defaultMode: RetryMode): Resolved<Ret
   const minDelayMs = int32(read, "minDelayMs", 1000);
   const retry: Resolved<RetryOptions> = {
     mode: read.oneOf("mode", ["nack", "retryTopic", "inline"], defaultMode),
-    maxAttempts: int32(read, "maxAttempts", 5),
+    maxAttempts: int32(read, "maxAttempts", 10),
     minDelayMs,
     maxDelayMs: int32(read, "maxDelayMs", Math.max(60_000, minDelayMs), minDelayMs),
     multiplier: int32(read, "multiplier", 2),

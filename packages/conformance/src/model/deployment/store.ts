@@ -463,7 +463,7 @@ export class Store {
 
   #checkAttempt({ update, attempt, instance, entry, storedAttempts }: Call): void {
     const { n, calls } = update;
-    const { retryMode, maxAttempts, type } = this.#program.worker;
+    const { retryMode, maxAttempts } = this.#program.worker;
     const counted = calls.filter((call) => call.isOverdue || (isFailure(call) && call.excuse !== "certain")).length;
     this.check("attempts", attempt <= counted + 1, `#${n} has attempt ${attempt} after ${counted} counted failures`);
     this.check("storage", update.repeats.passes(attempt <= maxAttempts), `#${n} is retried after its last attempt`);
@@ -515,7 +515,6 @@ export class Store {
     const earlyMs = this.waitMs(previous);
     const isOnTime = update.miscounts.passes(earlyMs <= this.#toleranceMs, {
       ...afterMove,
-      failoverIgnoresDelay: retryMode === "retryTopic" && type === "Failover",
       outageReplacesDelay:
         isRefundedElsewhere || (previous.excuse !== undefined && previous.chosenDelayMs === undefined),
     });

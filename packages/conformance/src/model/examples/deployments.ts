@@ -94,7 +94,6 @@ export const DEPLOYMENTS_THAT_NEED: { readonly [Name in Allowance]?: Deployment 
     batches,
   ),
   breakerRefundsAttempts: deployment({ retryMode: "inline", failureThreshold: 1 }, [failsOnce]),
-  failoverIgnoresDelay: deployment({ type: "Failover", retryDelayMs: 1500 }, [failsOnce]),
   outageReplacesDelay: deployment({ retryMode: "inline", failureThreshold: 1, retryDelayMs: 70_000 }, [failsOnce]),
   inlineRetryKeepsSlot: deployment({ retryMode: "inline", concurrency: 1, retryDelayMs: 70_000 }, [
     publish(2, (n) => ({ failures: 1 - n })),
