@@ -50,7 +50,7 @@ const TESTS: Record<string, Record<string, [string, ...string[]]>> = {
       "evict the oldest at the byte limit, and redeliver it on Shared",
     ],
     "client/test/consumer/consumer-options.test.ts": [
-      "have the defaults of the Java client, except for batch index acknowledgement and message limits",
+      "have the defaults of the Java client, except for the start, batch index acknowledgement and message limits",
     ],
   },
   "Messages and properties of a batch": {

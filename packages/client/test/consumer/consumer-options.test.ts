@@ -15,7 +15,7 @@ function problemsOf(options: unknown): readonly string[] {
 }
 
 describe("consumer options", () => {
-  it("have the defaults of the Java client, except for batch index acknowledgement and message limits", () => {
+  it("have the defaults of the Java client, except for the start, batch index acknowledgement and message limits", () => {
     const options = resolveConsumerOptions(GIVEN, () => 0.999);
     const { schema, ...resolved } = options;
     expect(schema.info).toBeUndefined();
@@ -26,7 +26,7 @@ describe("consumer options", () => {
       hasGeneratedName: false,
       readsReplies: false,
       subscriptionType: "Exclusive",
-      subscriptionInitialPosition: "Latest",
+      subscriptionInitialPosition: "Earliest",
       subscriptionMode: "Durable",
       consumerName: "zzzzz",
       receiverQueueSize: 1000,

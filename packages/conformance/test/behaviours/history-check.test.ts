@@ -246,7 +246,7 @@ onEachBroker("a durable subscription from the latest position", (behaviour) => {
     const codes: unknown[] = [];
     const warn = (_: string, fields?: { code?: unknown }) => void codes.push(fields?.code);
     const client = context.connect({ logger: { debug() {}, info() {}, warn, error() {} } });
-    const consumer = await client.subscribe({ topic, subscription: "s" });
+    const consumer = await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Latest" });
     for (const { serviceUrl } of [await context.startProxy(), broker]) {
       const back = nextState(consumer, "reconnecting").then(() => nextState(consumer, "ready"));
       client.updateServiceUrl(serviceUrl);

@@ -76,8 +76,8 @@ const TABLE = {
     "CLOSE_CONSUMER 4",
   ],
   "consumer; an old message": [
-    "CLOSE_CONSUMER 4, CONNECT 2, FLOW 1, GET_LAST_MESSAGE_ID 5, GET_SCHEMA 1, LOOKUP 1, PARTITIONED_METADATA 1, PING 6, SUBSCRIBE 5",
-    "CLOSE_CONSUMER 5, GET_LAST_MESSAGE_ID 5, PING 120, SUBSCRIBE 5",
+    "ACK 1, CONNECT 2, FLOW 2, GET_SCHEMA 1, LOOKUP 1, PARTITIONED_METADATA 1, PING 6, SUBSCRIBE 1",
+    "PING 120",
     "CLOSE_CONSUMER 1",
   ],
   "consumer; a new message": [
@@ -221,7 +221,7 @@ const TABLE = {
   "Express route with idempotency after a request": PUBLISHER,
   "Express route with a caller after a request": CALLER,
   "Express pull route after a request": [
-    "CLOSE_CONSUMER 2, CONNECT 2, FLOW 1, GET_LAST_MESSAGE_ID 2, GET_SCHEMA 1, LOOKUP 1, PARTITIONED_METADATA 1, PING 5, SUBSCRIBE 2",
+    "CLOSE_CONSUMER 3, CONNECT 2, FLOW 1, GET_LAST_MESSAGE_ID 2, GET_SCHEMA 1, LOOKUP 2, PARTITIONED_METADATA 2, PING 5, SUBSCRIBE 3",
     "",
     "",
   ],

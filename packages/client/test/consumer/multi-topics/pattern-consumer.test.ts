@@ -333,11 +333,11 @@ describe("pattern consumer", () => {
   });
 });
 
-it("starts at Earliest only on topics created after subscribe()", async () => {
+it("applies Latest only to the topics that existed at subscribe()", async () => {
   const fixture = new PatternFixture(["t-old", "t-busy", "t-recreated"]);
   const { prepare } = fixture;
   fixture.forbid("t-busy", new ConsumerBusyError("busy"));
-  await fixture.pattern();
+  await fixture.pattern({ subscriptionInitialPosition: "Latest" });
   await reactions();
   fixture.prepare = prepare;
   fixture.change(["t-old", "t-busy"]);
