@@ -22,11 +22,17 @@ export const IDENTITY_PROPERTY = "PULSEWIRE_ID";
 /** Describes the first publish of a message that a handler has copied to its retry topic. */
 export const PUBLICATION_PROPERTY = "PULSEWIRE_PUBLISHED";
 
+/**
+ * Marks a copy in a retry or dead letter topic with a custom name. Holds `<topic> <subscription>`: where the copy was
+ * sent, which makes it void once forwarded, and the subscription that retries or retains it.
+ */
+export const COPY_PROPERTY = "PULSEWIRE_COPY";
+
 const ID_LENGTH = 32;
 const ID = /^[\da-f]{32}$/;
 const GENERATED_NAME = /^pw-[\da-f]{20}$/;
 const FAILURE_PROPERTY =
-  /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|PULSEWIRE_PUBLISHED|pw-reason|pw-schema|pw-raw-entry)$/;
+  /^(REAL_(TOPIC|SUBSCRIPTION)|ORIGIN_MESSAGE_ID(Y_TIME)?|RECONSUMETIMES|DELAY_TIME|PULSEWIRE_(PUBLISHED|COPY)|pw-reason|pw-schema|pw-raw-entry)$/;
 const RETRY_ENDING = new RegExp(`-${RETRY_SUFFIX}$`);
 
 type Properties = Message<unknown>["properties"];

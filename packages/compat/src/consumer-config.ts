@@ -1,4 +1,5 @@
 import type { ConsumerOptions, ConsumerSettings, RegexSubscriptionMode as NativeRegexMode } from "@pulsewire/client";
+import { READS_ALL_MATCHES } from "@pulsewire/client/internal";
 import { ConfigReader } from "./config-reader.ts";
 import { flag, MAX_INT32, number, properties, text, toInteger } from "./config-values.ts";
 import type { Consumer } from "./consumer.ts";
@@ -134,7 +135,7 @@ export function toConsumerOptions(config: ConsumerConfig): ConsumerOptions {
     replicateSubscriptionState: flag(config.replicateSubscriptionState),
   };
   read.finish();
-  return { ...settings, ...topics };
+  return Object.assign({ ...settings, ...topics }, { [READS_ALL_MATCHES]: true });
 }
 
 type Topics =

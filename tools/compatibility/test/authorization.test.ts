@@ -135,7 +135,7 @@ it("accepts the embedded broker's grants on a topic and its partitions' dead let
   for (const topic of PARTITIONS) {
     await admin.topics.createNonPartitionedTopic(topic);
     expect(await handshake(url, `producer/persistent/public/default/${topic}`)).toBe(403);
-    await admin.topics.grantPermission(topic, "billing", ["produce"]);
+    await admin.topics.grantPermission(topic, "billing", ["produce", "consume"]);
   }
   await expectDeadLetters(url, { topic: "p" });
 });

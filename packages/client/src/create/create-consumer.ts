@@ -3,6 +3,7 @@ import type { BaseConsumer } from "../consumer/base-consumer.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { LeftoverRetries } from "../consumer/dead-letter/leftover-retries.ts";
+import { isOtherCopyTopic } from "../consumer/dead-letter/other-copies.ts";
 import { subscribeWithClaims } from "../consumer/dead-letter/retry-topic-claims.ts";
 import {
   addJavaRetryTopic,
@@ -24,6 +25,8 @@ import { ScalableConsumer } from "../scalable/scalable-consumer.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import { findPartitions, parseTopic } from "../topics/topic-partitions.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
+
+const MAX_LOGGED_TOPICS = 100;
 
 type Created<T> = Consumer<T> & Closable & Pick<BaseConsumer<T>, "closeWith">;
 
@@ -142,7 +145,16 @@ async function createPatternConsumer<T>(
   const consumer = new TopicsConsumer(options, context);
   const topics = new PatternTopics(consumer.attachments, patternRetryTopic(options));
   const { pattern } = selection;
-  const isIncluded = (topic: string): boolean => pattern.matches(topic) && !isSkippedMatch(topic, options);
+  const logged = new Set<string>();
+  const isIncluded = (topic: string): boolean => {
+    if (!pattern.matches(topic) || isSkippedMatch(topic, options)) return false;
+    if (!isOtherCopyTopic(topic, pattern, options)) return true;
+    if (logged.size < MAX_LOGGED_TOPICS && !logged.has(topic)) {
+      logged.add(topic);
+      context.logger.info("the pattern skips a retry, dead letter or crash topic that it does not name", { topic });
+    }
+    return false;
+  };
   const discovery = new TopicDiscovery({
     ...selection,
     pattern: { ...pattern, matches: isIncluded },

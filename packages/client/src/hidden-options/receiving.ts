@@ -10,8 +10,8 @@ export const GENERATED_NAME: unique symbol = Symbol.for("pulsewire.generatedSubs
 export const NEVER_CLOSES: unique symbol = Symbol.for("pulsewire.neverCloses");
 export const PATTERN_COMPILER: unique symbol = Symbol.for("pulsewire.patternCompiler");
 export const PEEKS: unique symbol = Symbol.for("pulsewire.peeks");
+export const READS_ALL_MATCHES: unique symbol = Symbol.for("pulsewire.readsAllMatches");
 export const SERVES_HANDLERS: unique symbol = Symbol.for("pulsewire.servesHandlers");
-export const SKIPS_FAILURE_TOPICS: unique symbol = Symbol.for("pulsewire.skipsFailureTopics");
 export const STORED: unique symbol = Symbol.for("pulsewire.storedMessage");
 export const TAKER: unique symbol = Symbol.for("pulsewire.messageTaker");
 
@@ -31,8 +31,11 @@ export interface HiddenReaderOptions {
 export interface HiddenConsumerOptions extends HiddenReaderOptions {
   /** Compiles a `topicsPattern` that is not trusted. Set by the gateway. */
   readonly [PATTERN_COMPILER]?: PatternCompiler;
-  /** Makes a `topicsPattern` skip retry and dead letter topics. Set by workers, and by the server of `PulsarModule`. */
-  readonly [SKIPS_FAILURE_TOPICS]?: true;
+  /**
+   * A `topicsPattern` also gets the retries and dead letters of other subscriptions, as in Apache Pulsar's clients. Set by
+   * the replacement for `pulsar-client`, and by the gateway for other clients.
+   */
+  readonly [READS_ALL_MATCHES]?: boolean;
 }
 
 /** Properties of the function in the option `messageListener`. */

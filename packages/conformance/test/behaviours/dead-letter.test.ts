@@ -84,7 +84,12 @@ onEachBroker("dead-lettering", (behaviour) => {
       "no such customer",
     ]);
 
-    const without = await client.subscribe({ ...settings, topic, subscription: "without" });
+    const without = await client.subscribe({
+      ...settings,
+      topic,
+      subscription: "without",
+      subscriptionInitialPosition: "Latest",
+    });
     await producer.send({ value: Buffer.from("kept") });
     const kept = await without.receive({ timeoutMs: 10_000 });
     await expect(without.deadLetter(kept)).rejects.toMatchObject({ code: "NOT_ALLOWED" });

@@ -1,4 +1,5 @@
 import type { ConsumerSettings, DeadLetterPolicy, SubscriptionMode, SubscriptionType } from "@pulsewire/client";
+import { READS_ALL_MATCHES } from "@pulsewire/client/internal";
 import { isScalable, isSegment, MAX_RECEIVER_QUEUE_SIZE, type SessionNames } from "@pulsewire/protocol/internal";
 import { type ConsumerParameters, ProtocolError, parseConsumerParameters } from "@pulsewire/protocol/websocket";
 import { untrustedPattern } from "../patterns/untrusted-pattern.ts";
@@ -42,7 +43,8 @@ function selectTopics({ topics, pattern }: SessionNames, query: URLSearchParams)
     throw new ProtocolError("INVALID_WEBSOCKET_URL", "topic names must not be empty");
   }
   for (const topic of topics) requireClassic(topic);
-  return pattern === undefined ? { topics } : untrustedPattern(pattern);
+  if (pattern === undefined) return { topics };
+  return { ...untrustedPattern(pattern), [READS_ALL_MATCHES]: query.get("skipCopies") !== "true" };
 }
 
 function toSettings(given: ConsumerParameters, names: SessionNames): ConsumerSettings {

@@ -21,7 +21,9 @@ export type DiscardReason =
   | "evictedChunk"
   | "undecryptable"
   | "beforeSeekTarget"
-  | "deadLetter";
+  | "deadLetter"
+  // Another subscription holds it, and the user has not asked for it.
+  | "otherCopy";
 
 /** A whole entry, one message of a batch, the chunks of a message, or a decoded message. */
 type DiscardTarget<T> =

@@ -18,6 +18,7 @@ import type { Message } from "../../message.ts";
 import { asStored, PUBLICATION_PROPERTY } from "../../message-identity.ts";
 import { MESSAGE_OVERHEAD_BYTES } from "../../producer/outgoing-message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
+import type { ProducerMessage } from "../../producer-message.ts";
 import { SchemaPropertyCache } from "../../schema/schema-property.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
 import type { NegativeAcks } from "../acknowledgement/negative-acks.ts";
@@ -31,6 +32,7 @@ import { copyMessage, DEAD_LETTER_PROPERTIES, type MessageOrigin, reconsumeTimes
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
 import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { findSchema } from "./dead-letter-schema.ts";
+import { markCopy } from "./other-copies.ts";
 import { publicationProperty } from "./publication.ts";
 import { type Copy, RefusedCopies, refusalIn } from "./refused-copies.ts";
 import { isRetryPartition } from "./retry-topics.ts";
@@ -186,13 +188,17 @@ export class DeadLetters<T> {
     };
     const copy = copyMessage(message, origin, extraProperties);
     if (times > this.#maxRedeliverCount) {
-      await this.#watch(message, "dead letter", this.#deadLetters.send(copy, message, schema));
+      await this.#sendDeadLetter(copy, message, schema);
       this.#logExhausted(message);
     } else
       await this.#watch(
         message,
         "retry",
-        this.#retryLetters.send({ ...copy, deliverAfterMs: delayMs }, message, schema),
+        this.#retryLetters.send(
+          { ...markCopy(copy, this.#retryTopic, origin.subscription), deliverAfterMs: delayMs },
+          message,
+          schema,
+        ),
       );
   }
 
@@ -202,7 +208,17 @@ export class DeadLetters<T> {
     const schema = await this.#schemaOf(message);
     const copy = copyMessage(message, this.#originOf(withoutSegment(message.topic)), properties);
     const { [PUBLICATION_PROPERTY]: _, ...kept }: Record<string, string> = copy.properties ?? {};
-    await this.#watch(message, "dead letter", this.#deadLetters.send({ ...copy, properties: kept }, message, schema));
+    await this.#sendDeadLetter({ ...copy, properties: kept }, message, schema);
+  }
+
+  #sendDeadLetter(
+    copy: ProducerMessage<Uint8Array>,
+    message: Message<T>,
+    schema: SchemaInfo | undefined,
+  ): Promise<void> {
+    const { deadLetterPolicy, subscription } = this.#partition.options;
+    const marked = markCopy(copy, this.#deadLetterTopic, retainingSubscriptionOf(deadLetterPolicy, subscription));
+    return this.#watch(message, "dead letter", this.#deadLetters.send(marked, message, schema));
   }
 
   #watch(message: Message<T>, kind: Copy["kind"], storing: Promise<void>): Promise<void> {

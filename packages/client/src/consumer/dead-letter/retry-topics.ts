@@ -13,7 +13,6 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../../core/client-context.ts";
 import { AuthorizationError, TopicNotFoundError } from "../../errors.ts";
-import { isCrashTopic } from "../../topics/crash-topic-name.ts";
 import { findPartitions, parseTopic, type TopicPartitions } from "../../topics/topic-partitions.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { DeadLetterPolicy } from "./dead-letter-policy.ts";
@@ -40,13 +39,12 @@ export function isRetryPartition(
   return [deadLetterPolicy?.retryLetterTopic, ...javaRetryTopics].some((name) => name && parentOf(name) === parent);
 }
 
-/** Whether a pattern consumer skips a match because it holds crash counts, or the subscription's dead letters or retries. */
+/** Whether a pattern consumer skips a match because it holds its own dead letters or retries. */
 export function isSkippedMatch(
   topic: string,
   { subscription, retryEnable, deadLetterPolicy: policy }: RetryOptions & { readonly subscription: string },
 ): boolean {
   if (policy === undefined) return false;
-  if (isCrashTopic(topic)) return true;
   const parent = parentTopicOf(topic);
   if ([policy.deadLetterTopic, policy.retryLetterTopic].some((name) => name && fullName(name) === parent)) return true;
   // A Java pattern consumer has a retry topic for each of its topics, and reads those that match the pattern.

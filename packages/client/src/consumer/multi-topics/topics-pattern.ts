@@ -23,6 +23,8 @@ export interface TopicsPattern {
   readonly brokerPattern: string | undefined;
   /** Tests a full topic name, ignoring any partition suffix. System topics never match. */
   readonly matches: (topic: string) => boolean;
+  /** Whether the pattern's text for the topic contains this word. */
+  readonly mentions: (word: string) => boolean;
   /** Returns a promise if the next match must wait, so that other work can run. */
   readonly waitForTurn?: (() => Promise<void> | undefined) | undefined;
 }
@@ -56,10 +58,13 @@ export function parseTopicsPattern(pattern: RegExp | string, compiler?: PatternC
   const native = compile(`^(?:${full})$`);
   const custom = compiler?.(full, native.flags);
   const expression = custom ?? native;
+  const fold = (text: string): string => (flags.includes("i") ? text.toLowerCase() : text);
+  const local = fold(isShort ? rest : parts.slice(2).join("/"));
   return {
     namespace,
     domain,
     brokerPattern: flags === "" && custom?.isSafeForBroker !== false && isPortablePattern(full) ? full : undefined,
+    mentions: (word) => local.includes(fold(word)),
     waitForTurn: custom?.waitForTurn,
     matches: (topic) =>
       !isSystemTopic(topic) && expression.test(withoutDomain(TopicName.parse(topic).partitionedTopic.toString())),

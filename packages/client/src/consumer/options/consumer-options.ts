@@ -56,6 +56,9 @@ export interface PatternConsumerOptions<T = Uint8Array> extends ConsumerSettings
    * the flags i, s, u and v. A string may also use Java's `\Q…\E`, `\p{Alpha}`, `\A`, `\z` and a `(?i)` at the start of
    * the topic. Java syntax that is not supported is rejected. Pulsar's system topics never match.
    *
+   * The retries and dead letters of other subscriptions are left out, unless the pattern names their topics, as
+   * `orders-.*-DLQ` does.
+   *
    * The client does the matching. The broker also filters and watches topics (PIP-145) if the pattern has no flags,
    * lookarounds, backreferences, named groups or inner anchors, and at most 50 characters (the broker's
    * `subscriptionPatternMaxLength`). Otherwise the client lists the whole namespace every

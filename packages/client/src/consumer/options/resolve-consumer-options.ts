@@ -5,7 +5,13 @@ import {
   type Random,
   type Resolved,
 } from "@pulsewire/protocol/internal";
-import { GENERATED_NAME, type HiddenConsumerOptions, PATTERN_COMPILER, PEEKS } from "../../hidden-options/receiving.ts";
+import {
+  GENERATED_NAME,
+  type HiddenConsumerOptions,
+  PATTERN_COMPILER,
+  PEEKS,
+  READS_ALL_MATCHES,
+} from "../../hidden-options/receiving.ts";
 import { MEMORY_ACCOUNT } from "../../hidden-options/sending.ts";
 import { OptionReader } from "../../options/option-reader.ts";
 import { readSchemaOption } from "../../schema/is-schema.ts";
@@ -25,7 +31,6 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./consumer-options.ts";
 import { readMessageLimits } from "./message-limits.ts";
 import { type ResolvedRedeliveryBackoff, readRedeliveryBackoff } from "./redelivery-backoff.ts";
-import { skipFailureTopics } from "./skip-failure-topics.ts";
 import { readTopicSelection, type TopicSelection } from "./topic-selection.ts";
 
 /** Values that are computed from the options, or that differ in type from the option of the same name. */
@@ -54,6 +59,8 @@ interface Computed {
   readonly memoryAccount?: MemoryAccount | undefined;
   /** Set for a reader that is meant to get delayed messages at once. */
   readonly peeks?: boolean | undefined;
+  /** Set if a pattern also gets the copies of other subscriptions. */
+  readonly readsAllMatches?: boolean | undefined;
   /** Set on a caller's consumer of its reply topic. */
   readonly readsReplies?: boolean | undefined;
   /** Set if Pulsewire made up the subscription's name. */
@@ -84,7 +91,7 @@ export function resolveConsumerOptions<T>(
   random: Random,
 ): ResolvedConsumerOptions<T> {
   const read = new OptionReader("consumer options", options);
-  const selection = skipFailureTopics(readTopicSelection(read, options?.[PATTERN_COMPILER]), options);
+  const selection = readTopicSelection(read, options?.[PATTERN_COMPILER]);
   const retryEnable = read.boolean("retryEnable", false);
   const withDefault = retryEnable ? { maxRedeliverCount: DEFAULT_MAX_RECONSUME_TIMES } : undefined;
   const subscriptionMode = read.oneOf("subscriptionMode", ["Durable", "NonDurable"], "Durable");
@@ -95,6 +102,7 @@ export function resolveConsumerOptions<T>(
     subscription: read.requiredText("subscription"),
     hasGeneratedName: options?.[GENERATED_NAME] === true,
     readsReplies: isServingHandlers(options?.messageListener),
+    readsAllMatches: options?.[READS_ALL_MATCHES],
     peeks: options?.[PEEKS],
     memoryAccount: options?.[MEMORY_ACCOUNT],
     subscriptionType: read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, "Exclusive"),

@@ -1,7 +1,6 @@
 import { UNLIMITED_REDELIVERIES } from "../../consumer/dead-letter/dead-letter-policy.ts";
 import type { ConsumerOptions } from "../../consumer/options/consumer-options.ts";
 import { asListener, type MessageTaker } from "../../consumer/receiving/message-taker.ts";
-import { SKIPS_FAILURE_TOPICS } from "../../hidden-options/receiving.ts";
 import { activeMessagesOf, type HandlingPlan } from "./handling-plan.ts";
 
 export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): ConsumerOptions<unknown> {
@@ -19,7 +18,6 @@ export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): Con
     // Finished work is repeated if the broker moves the partition before the acknowledgement arrives.
     acknowledgmentGroupTimeMs: 1,
     ...consumer,
-    ...(plan.skipsFailureTopics && { [SKIPS_FAILURE_TOPICS]: true }),
     negativeAckRedeliveryBackoff: { minDelayMs, maxDelayMs, multiplier },
     messageListener: taker && asListener(taker),
     retryEnable: mode === "retryTopic",

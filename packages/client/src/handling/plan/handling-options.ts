@@ -1,4 +1,4 @@
-import { type BaseOptionReader, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
+import { type BaseOptionReader, isTextOrFalse, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import type { SubscriptionType } from "../../consumer/options/consumer-options.ts";
 import { SUBSCRIPTION_TYPES } from "../../consumer/options/resolve-consumer-options.ts";
 import { type CircuitBreakerOptions, readCircuitBreaker, readMaxCrashes } from "./protection-options.ts";
@@ -42,8 +42,11 @@ export interface RetryOptions {
 export interface DeadLetterOptions {
   /** Topic name, shared by all partitions. Default `<topic>-<subscription>-DLQ`. */
   readonly topic?: string | undefined;
-  /** Durable subscription created with the topic to retain dead letters. Defaults to the handler's subscription. */
-  readonly initialSubscriptionName?: string | undefined;
+  /**
+   * Durable subscription created with the topic to retain dead letters. Defaults to the handler's subscription. `false`
+   * creates none, for a topic that has another subscription or retention.
+   */
+  readonly initialSubscriptionName?: string | false | undefined;
 }
 
 /** Batch limits for a handler. */
@@ -188,7 +191,7 @@ function readRetry(read: BaseOptionReader, defaultMode: RetryMode): Resolved<Ret
 function readDeadLetter(read: BaseOptionReader): DeadLetterOptions {
   const isString = (value: unknown): value is string => typeof value === "string";
   const topic = read.value("topic", undefined, isString, "a string");
-  const initialSubscriptionName = read.value("initialSubscriptionName", undefined, isString, "a string");
+  const initialSubscriptionName = read.value("initialSubscriptionName", undefined, isTextOrFalse, "a name or false");
   read.finish();
   return { topic, initialSubscriptionName };
 }

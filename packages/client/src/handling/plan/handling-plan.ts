@@ -41,8 +41,6 @@ export interface HandlingPlan {
   readonly requests?: RequestPlan | undefined;
   /** The longest delay of the `retryTopic` mode that passes in process, before the copy is published. */
   readonly maxLocalDelayMs?: number | undefined;
-  /** Whether a pattern skips the retry and dead letter topics of every subscription. */
-  readonly skipsFailureTopics?: boolean | undefined;
 }
 
 export interface RequestPlan {

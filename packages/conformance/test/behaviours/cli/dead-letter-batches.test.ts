@@ -13,6 +13,7 @@ async function storeBatch({ admin, connect, newTopic, topic }: CliContext, value
   const client = connect();
   const producer = await client.createProducer({
     topic,
+    batchingType: "MixedKeys",
     batchingMaxMessages: values.length,
     batchingMaxPublishDelayMs: 60_000,
   });
