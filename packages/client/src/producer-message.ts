@@ -16,7 +16,7 @@ export interface ProducerMessage<T> {
   readonly schema?: Schema<T> | undefined;
   /** Used for partition routing, compaction and, unless `orderingKey` is set, Key_Shared ordering. */
   readonly key?: string | Uint8Array | undefined;
-  /** Overrides `key` for Key_Shared ordering. */
+  /** Overrides `key` for Key_Shared ordering. Without a `key`, it also chooses the partition. */
   readonly orderingKey?: Uint8Array | undefined;
   /** Application-defined key-value pairs. `PULSEWIRE_ID` is dropped, so forwarded properties never pass on an id. */
   readonly properties?: Readonly<Record<string, string>> | undefined;

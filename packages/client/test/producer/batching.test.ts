@@ -109,7 +109,7 @@ describe("batching", () => {
 
   it("sets the first and last sequence id and the count in SEND and the metadata", async () => {
     const broker = new FakeBroker();
-    const producer = await broker.create({ batchingMaxMessages: 3 });
+    const producer = await broker.create({ batchingMaxMessages: 3, batchingType: "MixedKeys" });
     for (const value of ["a", "b", "c"]) void send(producer, { value, key: `key-${value}` });
     const [entry] = broker.connection.sends();
     expect(entry).toMatchObject({ sequenceId: 0, highestSequenceId: 2, numMessages: 3 });

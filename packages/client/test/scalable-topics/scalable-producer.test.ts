@@ -123,8 +123,8 @@ describe("a producer on a scalable topic", () => {
     expect(segment(4).texts()).toEqual(["a"]);
   });
 
-  it("batches by bucket and records each entry's range of hashes", async () => {
-    const { broker, producer, segment } = await setUp({ batchingEnabled: true });
+  it("mixes only the keys of one bucket, and records each entry's range of hashes", async () => {
+    const { broker, producer, segment } = await setUp({ batchingEnabled: true, batchingType: "MixedKeys" });
     for (const value of ["k1", "key1", "Zürich"]) void send(producer, { key: value, value });
     await broker.clock.advance(1);
     const entries = segment(0).sends();
