@@ -31,7 +31,11 @@ it.each<[string, (parts: Parts) => Promise<unknown>, Record<string, number>]>([
     async ({ consumer }) => consumer.acknowledgeCumulative(await consumer.receive()),
     { s: 1 },
   ],
-  ["subscribe", ({ client }) => client.subscribe({ topic: "t", subscription: "new" }), { s: 2, new: 2 }],
+  [
+    "subscribe",
+    ({ client }) => client.subscribe({ topic: "t", subscription: "new", subscriptionInitialPosition: "Latest" }),
+    { s: 2, new: 0 },
+  ],
   ["unsubscribe", ({ consumer }) => consumer.unsubscribe(), {}],
   ["skip", ({ admin }) => admin("POST", "s/skip/1"), { s: 1 }],
   ["reset", ({ admin }) => admin("POST", `s/resetcursor/${Date.now() + 60_000}`), { s: 0 }],

@@ -43,7 +43,10 @@ function setUp(random = 0) {
   const setViews = (own: object, live: object) =>
     connection.answers.set("GET_LAST_MESSAGE_ID", (body) => ((body as CommandSubscribe).consumerId === 1 ? own : live));
   const subscribe = async (topic = TOPIC, isClosed = false, more = {}) => {
-    const options = resolveConsumerOptions({ topic, subscription: "s", ...more }, () => 0);
+    const options = resolveConsumerOptions(
+      { topic, subscription: "s", subscriptionInitialPosition: "Latest", ...more },
+      () => 0,
+    );
     const consumer = new PartitionConsumer({ options, context, partitionIndex: -1 });
     await consumer.open();
     if (isClosed) broker.closed.add(consumerId);

@@ -44,7 +44,13 @@ async function watchChecks(context: BehaviourContext<BrokerUnderTest>) {
 
 const schema = Schema.string;
 const subscribe = (options: object) => async (client: PulsarClient, topic: string) => {
-  const consumer = await client.subscribe({ topic, schema, subscription: "s", ...options });
+  const consumer = await client.subscribe({
+    topic,
+    schema,
+    subscription: "s",
+    subscriptionInitialPosition: "Latest",
+    ...options,
+  });
   return () => consumer.receive(WAIT);
 };
 const PARTS = {

@@ -25,18 +25,27 @@ onEachBroker("a consumer that starts at Latest", (behaviour) => {
       const { connect, topic, admin } = context;
       const client = connect();
       await admin.topics.createPartitionedTopic(topic, 1);
-      const consumer = await client.subscribe({ ...options, topic, autoUpdatePartitionsIntervalMs: 1000 });
+      const consumer = await client.subscribe({
+        ...options,
+        topic,
+        subscriptionInitialPosition: "Latest",
+        autoUpdatePartitionsIntervalMs: 1000,
+      });
       await admin.topics.updatePartitionedTopic(topic, 2);
       await sendAll(await client.createProducer({ topic: `${topic}-partition-1` }), ["new"]);
       expect(texts(await receive(consumer, 1))).toEqual(["new"]);
     });
   }
 
-  behaviour("skips the old messages of a topic added with addTopic()", async ({ connect, topic }) => {
+  behaviour("applies Latest to a topic added with addTopic()", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic: `${topic}-added` });
     await sendAll(producer, ["old"]);
-    const consumer = await client.subscribe({ topics: [topic], subscription: "s" });
+    const consumer = await client.subscribe({
+      topics: [topic],
+      subscription: "s",
+      subscriptionInitialPosition: "Latest",
+    });
     await consumer.addTopic(producer.topic);
     await sendAll(producer, ["new"]);
     expect(texts(await receive(consumer, 1))).toEqual(["new"]);

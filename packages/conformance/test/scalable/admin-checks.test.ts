@@ -250,7 +250,8 @@ onEachBroker(
     behaviour("seeks into a sealed segment that a Shared consumer is attached to", async (context) => {
       const { scalableTopics } = context.admin;
       const topic = await splitTopic(context);
-      const consumer = await context.connect().subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
+      const options = { topic, subscription: "s", subscriptionType: "Shared" } as const;
+      const consumer = await context.connect().subscribe({ ...options, subscriptionInitialPosition: "Latest" });
       await eventually(async () => {
         const { subscriptions } = await scalableTopics.getStats(topic);
         expect(subscriptions["s"]?.consumers.map(({ consumerName }) => consumerName)).toContain("shared-subscription");

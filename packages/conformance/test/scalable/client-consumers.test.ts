@@ -64,13 +64,13 @@ onEachBroker(
       behaviour("applies Latest only to a new subscription", async ({ admin, connect, topic: name }) => {
         const topic = await createScalable(admin, name);
         const client = connect();
-        const options = { topic, subscriptionType: "Shared" } as const;
+        const options = { topic, subscriptionType: "Shared", subscriptionInitialPosition: "Latest" } as const;
         await (await client.subscribe({ ...options, subscription: "old" })).close();
         const producer = await client.createProducer({ topic });
         await admin.scalableTopics.splitSegment(topic, 0);
         await sendNumbers(producer, 0, 20);
         const old = await client.subscribe({ ...options, subscription: "old" });
-        const stream = await client.subscribe({ topic, subscription: "new" });
+        const stream = await client.subscribe({ topic, subscription: "new", subscriptionInitialPosition: "Latest" });
         // The controller assigns the children only after it has found their parent drained.
         await sendNumbers(producer, 20, 40);
         expect(sorted(numbersOf(await receive(old, 40)))).toEqual(range(0, 40));

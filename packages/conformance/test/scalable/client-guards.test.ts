@@ -125,7 +125,7 @@ onEachBroker(
         await sendNumbers(producer, 0, 16);
         await admin.scalableTopics.splitSegment(topic, 0);
         await sendNumbers(producer, 16, 32);
-        const consumer = await client.subscribe({ topic, subscription: "s" });
+        const consumer = await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Latest" });
         await sendNumbers(producer, 32, 48);
         expect(byKey(await consume(consumer, 16))).toEqual(byKey(range(32, 48)));
       });

@@ -70,7 +70,9 @@ export const clientParts: readonly Part[] = [
   {
     name: "durable consumer from latest",
     kind: "durable",
-    open: consuming(({ client, topic }) => client.subscribe({ topic, subscription: "service" })),
+    open: consuming(({ client, topic }) =>
+      client.subscribe({ topic, subscription: "service", subscriptionInitialPosition: "Latest" }),
+    ),
   },
   { name: "durable consumer that acknowledges while it is away", kind: "durable", open: openSlowConsumer },
   {
