@@ -34,20 +34,25 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: "21"
+          java-version: "25"
           cache: maven
           cache-dependency-path: "**/pom*.xml"
       - uses: actions/setup-go@v5
         if: env.FLAGS == '--all'
         with:
-          go-version: stable
+          go-version-file: packages/conformance/interop/go/go.mod
           cache: false
+      # Reads .python-version.
+      - uses: actions/setup-python@v5
+        if: env.FLAGS == '--all'
+      - run: rustup update stable
+        if: env.FLAGS == '--all'
       - uses: actions/cache@v4
         with:
           path: |
             ~/.cache/pulsewire
             .turbo
-          key: pulsewire${{ env.FLAGS }}-${{ hashFiles('tools/apache-pulsar/pom*.xml', 'packages/conformance/interop/**') }}
+          key: pulsewire${{ env.FLAGS }}-${{ hashFiles('.python-version', 'tools/apache-pulsar/pom*.xml', 'packages/conformance/interop/**') }}
       - run: .ci/run $FLAGS
 
   other-systems:

@@ -13,7 +13,7 @@ const defaultDataDir = fileURLToPath(new URL("../../../../.pulsewire/data", impo
 
 export const usage: string = `Starts a broker and the sample apps, and prints the dashboard URL.
 
-  --pulsar        start Apache Pulsar (requires Java 17 and Maven) instead of the embedded broker
+  --pulsar        start Apache Pulsar (requires Java 25 and Maven) instead of the embedded broker
   --data-dir DIR  broker data directory (default: .pulsewire/data in the repository)
   --help          show this help
 

@@ -33,7 +33,7 @@ export async function prepare(options: PrepareOptions = {}): Promise<Distributio
   const version = chooseVersion(options.version);
   const deadline = new Deadline("Apache Pulsar setup", options, prepareTimeoutMs);
   const onProgress = options.onProgress ?? reportOnStandardError;
-  const java = await findJava(version, deadline);
+  const java = await findJava(deadline);
   const classPath = await resolveClassPath(version, deadline, onProgress);
   if (options.useClassArchive === false) return { java, classPath, classArchive: undefined };
   const train = async (folder: string, jvmArgument: string, wait: WaitOptions): Promise<void> => {

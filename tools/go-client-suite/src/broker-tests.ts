@@ -1,6 +1,6 @@
 /**
  * The Go client's tests that need a broker and pass on Apache Pulsar 4.0.7. Excludes those that need TLS,
- * authentication or Docker (39), those that need no broker (68), and TestNegativeAckPrecisionBitCnt, which fails on
+ * authentication or Docker (40), those that need no broker (84), and TestNegativeAckPrecisionBitCnt, which fails on
  * Apache Pulsar too.
  */
 export const BROKER_TESTS: readonly string[] = [
@@ -22,7 +22,9 @@ export const BROKER_TESTS: readonly string[] = [
   "TestBytesSchema",
   "TestChunkAckAndNAck",
   "TestChunkBlockIfQueueFull",
+  "TestChunkDLQWithNack",
   "TestChunkMultiTopicConsumerReceive",
+  "TestChunkReconsumeLater",
   "TestChunkSize",
   "TestChunkWithReconnection",
   "TestChunksEnqueueFailed",
@@ -53,6 +55,7 @@ export const BROKER_TESTS: readonly string[] = [
   "TestConsumerNegativeReceiverQueueSize",
   "TestConsumerNoBatchCumulativeAck",
   "TestConsumerNonDurable",
+  "TestConsumerOnCloseInterceptorOnUserClose",
   "TestConsumerReceiveErrAfterClose",
   "TestConsumerReceiveTimeout",
   "TestConsumerSeek",
@@ -63,7 +66,9 @@ export const BROKER_TESTS: readonly string[] = [
   "TestConsumerUnSubscribe",
   "TestConsumerWithAutoScaledQueueReceive",
   "TestConsumerWithBackoffPolicy",
+  "TestConsumerWithDLQRetryTopicNoGetPartitionedTopicMetadata",
   "TestConsumerWithInterceptors",
+  "TestConsumerWithInvalidPriorityLevel",
   "TestConsumerWithoutEventTime",
   "TestCumulativeAckWithResponse",
   "TestDLQ",
@@ -79,6 +84,7 @@ export const BROKER_TESTS: readonly string[] = [
   "TestExactlyOnceWithProducerNameSpecified",
   "TestExclusiveProducer",
   "TestExpireIncompleteChunks",
+  "TestFailOverConsumerPriority",
   "TestFailPendingMessageWithClose",
   "TestFailedSchemaEncode",
   "TestFloatSchema",
@@ -128,6 +134,7 @@ export const BROKER_TESTS: readonly string[] = [
   "TestPartitionTopicsConsumerPubSubEncryption",
   "TestPartitionUpdateFailed",
   "TestPartitionZeroQueueConsumer",
+  "TestPriorityConsumer",
   "TestProducerAsyncSend",
   "TestProducerCompression",
   "TestProducerConsumer",
@@ -171,6 +178,7 @@ export const BROKER_TESTS: readonly string[] = [
   "TestReaderHasNextRetryFailed",
   "TestReaderLatestInclusiveHasNext",
   "TestReaderNextReturnsOnClosedConsumer",
+  "TestReaderNullValueTombstone",
   "TestReaderOnLatestWithBatching",
   "TestReaderOnPartitionedTopic",
   "TestReaderOnSpecificMessage",

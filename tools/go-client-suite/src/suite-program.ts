@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { runToEnd } from "./run-to-end.ts";
 
-const version = "v0.19.0";
+const version = "v0.21.0";
 const module = "github.com/apache/pulsar-client-go";
 
 /** The compiled tests of the Go client. */

@@ -99,11 +99,11 @@ it.each(["pulsar://127.0.0.1:1", "nonsense"])("explains how to fix the service U
 });
 
 it("lists missing prerequisites for Apache Pulsar", async () => {
-  // The launcher finds Java outside PATH, but not Maven, which an empty cache needs.
+  // Maven is only needed while the cache is empty.
   const env = { PULSAR_SERVICE_URL: "", PATH: "/nowhere", PULSEWIRE_CACHE: dataDir };
   const { code, output } = await start(env, ["--pulsar"]).waitForExit();
   expect(output).toContain("Cannot start Apache Pulsar");
-  expect(output).toContain("Maven 3.6.3 or newer is needed");
+  expect(output).toContain("Maven 3.10 or newer is needed");
   expect(output).toContain("set PULSAR_SERVICE_URL");
   expect(code).toBe(1);
 });

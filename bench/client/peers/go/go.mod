@@ -1,7 +1,8 @@
 module pulsewire/bench
 
-go 1.26
+go 1.27
 
+// The results in bench/client/README.md name this version.
 require github.com/apache/pulsar-client-go v0.19.0
 
 require (

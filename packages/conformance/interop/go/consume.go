@@ -71,6 +71,9 @@ func fromMessage(m pulsar.Message) message {
 		ProducerName: m.ProducerName(),
 		MessageID:    base64.StdEncoding.EncodeToString(m.ID().Serialize()),
 	}
+	if m.IsNullValue() {
+		result.Payload = nil
+	}
 	if !m.EventTime().IsZero() && m.EventTime().UnixMilli() > 0 {
 		result.EventTime = m.EventTime().UnixMilli()
 	}

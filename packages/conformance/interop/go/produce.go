@@ -70,7 +70,7 @@ func (p *peer) produce(r *request) (*answer, error) {
 func toMessage(m *message) (*pulsar.ProducerMessage, error) {
 	outgoing := &pulsar.ProducerMessage{Properties: m.Properties}
 	if m.Payload == nil {
-		return nil, fmt.Errorf("this client has no null value")
+		return nil, fmt.Errorf("this client cannot send a null value")
 	}
 	payload, err := base64.StdEncoding.DecodeString(*m.Payload)
 	if err != nil {

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>org.pulsewire</groupId>
@@ -13,15 +13,17 @@
   <version>0.1.0</version>
   <properties>
     <peer.build>${project.basedir}/target</peer.build>
+    <java.version>25</java.version>
   </properties>
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-pulsar</artifactId>
     </dependency>
+    <!-- Spring for Apache Pulsar only accepts a Jackson 2 mapper. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-json</artifactId>
+      <artifactId>spring-boot-jackson2</artifactId>
     </dependency>
   </dependencies>
   <build>

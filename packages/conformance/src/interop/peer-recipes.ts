@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import { delimiter, join } from "node:path";
 import type { Distribution } from "@pulsewire/apache-pulsar";
 import { cachedBuild, interopFolder, type PeerCommand, run } from "./peer-build.ts";
@@ -40,11 +41,13 @@ export async function buildJava(
 export async function buildPythonEnvironment(): Promise<string> {
   const bin = process.platform === "win32" ? "Scripts" : "bin";
   const requirements = join(interopFolder, "python", "requirements.txt");
+  // The Python client has no build for newer versions.
+  const python = `python${(await readFile(join(interopFolder, "../../../.python-version"), "utf8")).trim()}`;
   const build = async (target: string): Promise<void> => {
-    await run("python3", ["-m", "venv", target], target);
+    await run(python, ["-m", "venv", target], interopFolder);
     await run(join(target, bin, "python"), ["-m", "pip", "install", "-q", "-r", requirements], target);
   };
-  const folder = await cachedBuild("python", ["python/requirements.txt"], build, "final");
+  const folder = await cachedBuild(python, ["python/requirements.txt"], build, "final");
   return join(folder, bin, "python");
 }
 

@@ -11,7 +11,7 @@ const compressions: readonly CompressionName[] = ["NONE", "LZ4", "ZLIB", "ZSTD",
 const eventTime = 1_700_000_000_123;
 
 /** Returns one message of each kind that the peer supports. */
-function kindsOfMessages(peer: PeerName): readonly PeerMessage[] {
+function kindsOfMessages(peer: PeerName, peerRole: "reads" | "writes"): readonly PeerMessage[] {
   const base64 = (text: string): string => Buffer.from(text).toString("base64");
   const kinds: readonly PeerMessage[] = [
     { payload: base64("plain") },
@@ -23,8 +23,9 @@ function kindsOfMessages(peer: PeerName): readonly PeerMessage[] {
     { payload: "", ...(peer === "go" ? { properties: { kind: "empty" } } : {}) },
     { payload: Buffer.alloc(1024 * 1024, "megabyte ").toString("base64"), key: "big" },
   ];
-  // The Go and Rust clients have no null value.
-  return peer === "go" || peer === "rust" ? kinds : [...kinds, { payload: null, key: "tombstone" }];
+  // The Rust client has no null value, and the Go client only reads one.
+  const hasNull = peer !== "rust" && (peer !== "go" || peerRole === "reads");
+  return hasNull ? [...kinds, { payload: null, key: "tombstone" }] : kinds;
 }
 
 /** Returns the fields that both clients must agree on. Absent fields are undefined. */
@@ -60,7 +61,7 @@ for (const state of inject("peers")) {
         const isReadable = state.name !== "rust" || compression !== "SNAPPY";
         if (isReadable)
           behaviour(`the peer reads our messages: ${kind}`, async ({ connect, topic }) => {
-            const messages = kindsOfMessages(state.name);
+            const messages = kindsOfMessages(state.name, "reads");
             const producer = await connect().createProducer({
               topic,
               batchingEnabled: batching,
@@ -86,7 +87,7 @@ for (const state of inject("peers")) {
           });
 
         behaviour(`we read the peer's messages: ${kind}`, async ({ connect, topic }) => {
-          const messages = [...kindsOfMessages(state.name), { payload: "" }];
+          const messages = [...kindsOfMessages(state.name, "writes"), { payload: "" }];
           const ids = await peer().produce({ topic, batching, compression, messages });
           const consumer = await connect().subscribe({
             topic,

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { packageFolder } from "../package-folder.ts";
-import { type PulsarVersion, releases } from "./versions.ts";
+import { type PulsarVersion, poms } from "./versions.ts";
 
 /** Returns the cache directory: `$PULSEWIRE_CACHE` or `~/.cache/pulsewire`. */
 export function cacheFolder(env: NodeJS.ProcessEnv = process.env): string {
@@ -12,7 +12,7 @@ export function cacheFolder(env: NodeJS.ProcessEnv = process.env): string {
 }
 
 export function pomFile(version: PulsarVersion): string {
-  return join(packageFolder(), releases[version].pom);
+  return join(packageFolder(), poms[version]);
 }
 
 /** Returns a cache directory keyed by the Pulsar version and the POM's hash. */

@@ -11,7 +11,7 @@ import type { PulsarVersion } from "./versions.ts";
 
 export type ProgressListener = (line: string) => void;
 
-const classPathGoal = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+const classPathGoal = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 
 /** Returns the cached classpath, or undefined if it or any of its jars is missing. */
 export async function cachedClassPath(version: PulsarVersion): Promise<string | undefined> {
@@ -52,14 +52,7 @@ async function resolveWithMaven(
   const output = join(folder, `classpath.${process.pid}`);
   const progress = new DownloadProgress(onProgress);
   try {
-    const args = [
-      "-B",
-      "-f",
-      pomFile(version),
-      classPathGoal,
-
-      `-Dmdep.outputFile=${output}`,
-    ];
+    const args = ["-B", "-f", pomFile(version), classPathGoal, `-Dmdep.outputFile=${output}`];
     const result = await runCommand(maven.file, args, deadline, (line) => progress.onLine(line));
     if (result.code !== 0) {
       const errors = result.output.split(/\r?\n/u).filter((line) => line.includes("ERROR"));

@@ -1,18 +1,12 @@
 import { LauncherError } from "../errors.ts";
 
-interface Release {
-  /** The Maven file that resolves its classpath. */
-  readonly pom: string;
-  /** The oldest Java that runs it. */
-  readonly java: number;
-}
-
 export type PulsarVersion = "4.0.7" | "4.2.4" | "5.0.1";
 
-export const releases: Readonly<Record<PulsarVersion, Release>> = {
-  "4.0.7": { pom: "pom.xml", java: 17 },
-  "4.2.4": { pom: "pom-4.2.xml", java: 17 },
-  "5.0.1": { pom: "pom-5.xml", java: 21 },
+/** The Maven file that resolves each version's classpath. */
+export const poms: Readonly<Record<PulsarVersion, string>> = {
+  "4.0.7": "pom.xml",
+  "4.2.4": "pom-4.2.xml",
+  "5.0.1": "pom-5.xml",
 };
 
 /** The default version. */
@@ -26,9 +20,9 @@ export interface VersionOption {
 /** Returns the given version, the one in the environment or the default. Throws `INVALID_OPTION` for an unknown one. */
 export function chooseVersion(given?: string, env: NodeJS.ProcessEnv = process.env): PulsarVersion {
   const version = given ?? (env["PULSEWIRE_PULSAR_VERSION"] || pulsarVersion);
-  if (Object.hasOwn(releases, version)) return version as PulsarVersion;
+  if (Object.hasOwn(poms, version)) return version as PulsarVersion;
   const name = given === undefined ? "PULSEWIRE_PULSAR_VERSION" : "version";
-  const known = Object.keys(releases).join(", ");
+  const known = Object.keys(poms).join(", ");
   throw new LauncherError("INVALID_OPTION", `${name} must be one of ${known}, was "${version}"`);
 }
 

@@ -27,7 +27,7 @@ export async function checkRequirements(options: WaitOptions & VersionOption = {
   const version = chooseVersion(options.version);
   const deadline = new Deadline("the Java and Maven check", options, 60_000);
   const [java, maven, classPath] = await Promise.all([
-    settle(findJava(version, deadline)),
+    settle(findJava(deadline)),
     settle(findMaven(deadline)),
     cachedClassPath(version),
   ]);

@@ -3,12 +3,11 @@ import { isAtLeast } from "../distribution/versions.ts";
 import { LauncherError } from "../errors.ts";
 import { type CommandResult, runCommand } from "../process/run-command.ts";
 
-/** The oldest Maven that resolves the broker's artifacts. */
-const minimumMavenVersion = "3.6.3";
+const minimumMavenVersion = "3.10";
 
 export interface Maven {
   readonly file: string;
-  /** E.g. `3.8.7`. */
+  /** E.g. `3.10.3`. */
   readonly version: string;
 }
 

@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Deadline } from "../../src/deadline.ts";
-import type { PulsarVersion } from "../../src/distribution/versions.ts";
 import { findJava, majorJavaVersion, parseJavaVersion } from "../../src/requirements/find-java.ts";
 
 describe("Java version", () => {
@@ -41,30 +40,21 @@ describe.skipIf(process.platform === "win32")("findJava", () => {
     await chmod(file, 0o755);
     return file;
   };
-  const find = async (pulsar: PulsarVersion = "4.0.7"): Promise<unknown> => {
+  const find = async (): Promise<unknown> => {
     const deadline = new Deadline("the test", {}, 10_000);
-    const folders = [join(root, "absent"), join(root, "jdks")];
-    return await findJava(pulsar, deadline, { JAVA_HOME: join(root, "home") }, folders).catch(
-      (error: unknown) => error,
-    );
+    return await findJava(deadline, { JAVA_HOME: join(root, "home") }).catch((error: unknown) => error);
   };
 
   it("prefers JAVA_HOME", async () => {
-    const file = await fakeJava("home", 'openjdk version "17.0.1" 2021-10-19');
-    await fakeJava("path", 'openjdk version "21"');
-    expect(await find()).toMatchObject({ file, version: "17.0.1" });
+    const file = await fakeJava("home", 'openjdk version "25.0.3" 2026-04-21 LTS');
+    await fakeJava("path", 'openjdk version "26"');
+    expect(await find()).toMatchObject({ file, version: "25.0.3" });
   });
 
-  it("uses PATH if JAVA_HOME is too old for the Pulsar version", async () => {
-    await fakeJava("home", 'openjdk version "17.0.1"');
-    await fakeJava("path", 'openjdk version "21"');
-    expect(await find("5.0.1")).toMatchObject({ file: "java", version: "21" });
-  });
-
-  it.each(["jdks/b", "jdks/b/Contents/Home"])("finds a suitable Java in %s", async (home) => {
-    await fakeJava("jdks/a", 'openjdk version "17.0.1"');
-    const file = await fakeJava(home, 'openjdk version "25.0.3"');
-    expect(await find("5.0.1")).toMatchObject({ file });
+  it("uses PATH if JAVA_HOME is too old", async () => {
+    await fakeJava("home", 'openjdk version "21.0.1"');
+    await fakeJava("path", 'openjdk version "25"');
+    expect(await find()).toMatchObject({ file: "java", version: "25" });
   });
 
   it("rejects an old Java and reports its version and path", async () => {

@@ -200,7 +200,7 @@ final class Topics {
         check(!admin.namespaces().getNamespaces("public").contains(namespace), "the namespace is deleted");
         check(admin.tenants().getTenants().contains("public"), "tenants");
         check(!admin.clusters().getClusters().isEmpty(), "clusters");
-        admin.brokers().healthcheck(org.apache.pulsar.common.naming.TopicVersion.V2);
+        admin.brokers().healthcheck();
     }
 
     private static void adminCursors(PulsarClient client, PulsarAdmin admin, String topic) throws Exception {
