@@ -65,6 +65,7 @@ for (const state of inject("peers")) {
             const producer = await connect().createProducer({
               topic,
               batchingEnabled: batching,
+              batchingType: "MixedKeys",
               batchingMaxBytes: 4 * 1024 * 1024,
               batchingMaxPublishDelayMs: 10_000,
               compressionType: compression,

@@ -185,7 +185,8 @@ onEachBroker("another team's topic", (declare, broker) => {
       "[name=old, value=null, unit=null]",
       "[name=new, value=null, unit=g]",
     ]);
-    expect(valuesOf(await receive(old, 2))).toEqual([
+    expect(valuesOf(await receive(old, 3))).toEqual([
+      { name: "a", value: 1 },
       { name: "ours", value: 5 },
       { name: "b", value: 2 },
     ]);
