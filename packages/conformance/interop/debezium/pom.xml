@@ -16,6 +16,12 @@
       <artifactId>pulsar-client</artifactId>
       <version>5.0.1</version>
     </dependency>
+    <!-- pulsar-client 5.0.1 needs its TopicDomain, but does not depend on it. -->
+    <dependency>
+      <groupId>org.apache.pulsar</groupId>
+      <artifactId>pulsar-client-admin-api</artifactId>
+      <version>5.0.1</version>
+    </dependency>
     <dependency>
       <groupId>io.debezium</groupId>
       <artifactId>debezium-embedded</artifactId>
