@@ -26,7 +26,7 @@ it("retries a message whose schema the broker could not provide", async () => {
 
 it("waits for a schema only as long as the retries would take", async () => {
   const { advance, failures } = await startWithoutSchema();
-  await advance(14_900);
+  await advance(242_900);
   expect(failures).toEqual([]);
   await advance(200);
   expect(failures).toMatchObject([{ attempt: 1, reason: expect.stringContaining("the token has expired") }]);

@@ -161,6 +161,16 @@ onEachBroker("a retry that is not due", (behaviour) => {
     });
   }
 
+  behaviour("is received again by a non-durable subscription that reconnects", async (context) => {
+    const { admin, topic } = context;
+    await admin.topics.createSubscription(`${topic}-s-RETRY`, "retains", "earliest");
+    await postpone(context, { subscriptionMode: "NonDurable" });
+    await admin.topics.unload(`${topic}-s-RETRY`);
+    const sent = async (): Promise<number> =>
+      Number((await admin.topics.getStats(`${topic}-s-RETRY`)).subscriptions["s"]?.consumers[0]?.msgOutCounter);
+    await expect.poll(sent, WAIT).toBe(2);
+  });
+
   behaviour("stays in the backlog when its consumer closes", async (context) => {
     const { consumer, subscribe } = await postpone(context, { batchReceivePolicy: { timeoutMs: 10 } });
     expect(await consumer.batchReceive()).toEqual([]);

@@ -108,7 +108,7 @@ it.for(["nack", "retryTopic", "inline", "pattern"] as const)(
     await listen(server);
     await pulsar.emit(topic, 7);
     await pulsar.waitUntilHandled(topic);
-    expect(handler).toHaveBeenCalledTimes(5);
+    expect(handler).toHaveBeenCalledTimes(10);
     expect(await pulsar.deadLetters(topic, "billing")).toMatchObject([{ text: "7" }]);
   },
 );

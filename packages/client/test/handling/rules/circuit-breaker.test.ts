@@ -40,6 +40,7 @@ describe("the circuit breaker", () => {
     worker.isDown = false;
     await worker.advance(60_000);
     expect(worker.handled).toEqual(texts("good", 4).map((value) => `${value}/1`));
+    await worker.advance(240_000);
     expect(worker.connection.acked.at(-1)).toBe("1:0");
   });
 
@@ -53,7 +54,7 @@ describe("the circuit breaker", () => {
     worker.isDown = false;
     await worker.advance(300_000);
     expect(worker.handled).toEqual([]);
-    await worker.advance(200_000);
+    await worker.advance(500_000);
     expect(worker.handled).toEqual(["good/1"]);
   });
 
