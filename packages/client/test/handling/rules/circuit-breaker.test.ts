@@ -54,7 +54,8 @@ describe("the circuit breaker", () => {
     worker.isDown = false;
     await worker.advance(300_000);
     expect(worker.handled).toEqual([]);
-    await worker.advance(500_000);
+    // Each bad message then needs four minutes for its attempts.
+    await worker.advance(1_200_000);
     expect(worker.handled).toEqual(["good/1"]);
   });
 
