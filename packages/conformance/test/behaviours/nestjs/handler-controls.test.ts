@@ -174,14 +174,14 @@ onEachBroker("a named Nest handler", (behaviour) => {
     expect(performance.now() - startedAtMs).toBeGreaterThan(700);
   });
 
-  behaviour("gets another subscription's dead letters through a pattern, unless they were its own", async (context) => {
+  behaviour("gets the dead letters and retries that its pattern names, unless they were its own", async (context) => {
     const { topic, admin } = context;
     const returned = `${topic}-service-DLQ-other-DLQ`;
     const caller = connectNestClient(context);
     await firstValueFrom(caller.emit(`${topic}-other-DLQ`, "dead letter"));
     await firstValueFrom(caller.emit(`${topic}-other-RETRY`, "retry"));
     await firstValueFrom(caller.emit(returned, "own dead letter"));
-    const { Orders, seen } = recorder(new RegExp(`${topic}.*`), { subscriptionInitialPosition: "Earliest" });
+    const { Orders, seen } = recorder(new RegExp(`${topic}.*-(DLQ|RETRY)`), {});
     await startNestService(context, [Orders]);
     await expect.poll(() => new Set(seen), SOON).toEqual(new Set(["dead letter", "retry"]));
     expect(await admin.topics.getSubscriptions(returned)).toEqual([]);

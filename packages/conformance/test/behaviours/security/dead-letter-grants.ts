@@ -15,7 +15,7 @@ export function deadLetterGrants(behaviour: DeclareBehaviour<OwnBroker>): void {
     for (const name of [...granted, `${topic}-a-billing-RETRY`]) await admin.topics.createNonPartitionedTopic(name);
     for (const name of granted) await admin.topics.grantPermission(name, "billing", ["consume"]);
     const authentication = new TokenAuthentication(broker.token("billing"));
-    const deadLetterPolicy = { maxRedeliverCount: 1, initialSubscriptionName: "billing" };
+    const deadLetterPolicy = { maxRedeliverCount: 1 };
     const logger = { ...silentLogger, warn: vi.fn() };
     for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
       const client = connect({ serviceUrl, authentication, logger });
@@ -44,7 +44,7 @@ export function deadLetterGrants(behaviour: DeclareBehaviour<OwnBroker>): void {
       void logged.push(`${text} ${String(fields?.["error"])}`);
     const logger = { ...silentLogger, warn: log, error: log };
     const authentication = new TokenAuthentication(broker.token("billing"));
-    const deadLetterPolicy = { maxRedeliverCount: 1, deadLetterTopic, initialSubscriptionName: "billing" };
+    const deadLetterPolicy = { maxRedeliverCount: 1, deadLetterTopic };
     const consumer = await connect({ authentication }).subscribe({
       topic,
       subscription: "billing",
