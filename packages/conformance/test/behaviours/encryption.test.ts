@@ -457,6 +457,7 @@ onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) =
         topic,
         subscription: name,
         subscriptionType: "Shared",
+        subscriptionInitialPosition: "Latest",
         cryptoKeyReader: keyReaderFor("alice"),
         negativeAckRedeliveryDelayMs: 100,
         deadLetterPolicy: { maxRedeliverCount: 1, deadLetterProducer },

@@ -8,7 +8,7 @@ import { nextState } from "../../src/suite/state-changes.ts";
 
 onEachBroker("a consumer that starts at Latest", (behaviour) => {
   for (const subscriptionMode of ["Durable", "NonDurable"] as const) {
-    const options = { subscription: "s", subscriptionMode };
+    const options = { subscription: "s", subscriptionMode, subscriptionInitialPosition: "Latest" } as const;
 
     behaviour(`receives the first message of a new topic (${subscriptionMode})`, async (context) => {
       const { connect, topic, broker } = context;
@@ -25,12 +25,7 @@ onEachBroker("a consumer that starts at Latest", (behaviour) => {
       const { connect, topic, admin } = context;
       const client = connect();
       await admin.topics.createPartitionedTopic(topic, 1);
-      const consumer = await client.subscribe({
-        ...options,
-        topic,
-        subscriptionInitialPosition: "Latest",
-        autoUpdatePartitionsIntervalMs: 1000,
-      });
+      const consumer = await client.subscribe({ ...options, topic, autoUpdatePartitionsIntervalMs: 1000 });
       await admin.topics.updatePartitionedTopic(topic, 2);
       await sendAll(await client.createProducer({ topic: `${topic}-partition-1` }), ["new"]);
       expect(texts(await receive(consumer, 1))).toEqual(["new"]);

@@ -165,7 +165,7 @@ onEachBroker("subscription types", (behaviour) => {
     await sendAll(producer, numbered(3));
     await consumer.unsubscribe();
     expect(await admin.topics.getSubscriptions(topic)).toEqual([]);
-    const again = await client.subscribe({ topic, subscription: "s" });
+    const again = await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Latest" });
     await sendAll(producer, ["after"]);
     expect(texts(await receive(again, 1))).toEqual(["after"]);
   });

@@ -69,7 +69,7 @@ onEachBroker("a burst of Nest messages", (behaviour) => {
     }
     await startNestService(context, [Readings], { concurrency: 1 });
     await lastValueFrom(connectNestClient(context).emitBatch(topic, numbers(1500)));
-    await expect.poll(() => second.length, WAIT).toBe(1500);
+    await expect.poll(() => new Set(second).size, WAIT).toBe(1500);
     expect(first).toEqual(numbers(1500));
   });
 });

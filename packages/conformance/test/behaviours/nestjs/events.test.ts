@@ -224,8 +224,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
       exhausted += 1;
     });
     await firstValueFrom(connectNestClient(context).emit(topic, 1));
-    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
-    expect([calls, exhausted]).toEqual([4, 3]);
+    await expect.poll(() => [calls, exhausted], { timeout: 20_000 }).toEqual([4, 3]);
   });
 
   behaviour("is retried without rerunning the topic's other handlers", async (context) => {

@@ -146,7 +146,7 @@ export const POLICY_ROWS: readonly Row[] = [
       await site.run(backlog({ topic: `${site.topic}-partition-1` }, Buffer.alloc(20_000)));
       if (choose(true, false))
         await site.admin.topics.createSubscription(`${site.topic}-partition-0`, "billing", "latest");
-      return [consumer("audit")];
+      return [consumer("audit", { subscriptionInitialPosition: "Latest" })];
     },
   },
   {

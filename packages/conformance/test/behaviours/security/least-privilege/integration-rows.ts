@@ -77,10 +77,11 @@ export function integrationRows(behaviour: DeclareBehaviour<OwnBroker>): void {
     return {
       topics: [
         { topic, subscription, grants: ["produce", "consume"] },
+        { topic: `${topic}-${subscription}-RETRY`, subscription, grants: ["produce", "consume"] },
         { topic: `${topic}-${subscription}-DLQ`, subscription, grants: ["produce", "consume"] },
       ],
       run: async () => {
-        const retry = { maxAttempts: 1 };
+        const retry = { maxAttempts: 2, minDelayMs: 1 };
         const { app, server } = await startNestService(context, [Orders], {
           client: scene.settings(),
           subscription,
