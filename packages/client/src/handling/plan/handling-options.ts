@@ -83,7 +83,7 @@ export interface HandlingOptions {
 export type ErrorClass = abstract new (...args: never[]) => unknown;
 
 /** The defaults that differ between workers and NestJS handlers. */
-export interface HandlingDefaults extends Pick<HandlingOptions, "concurrency" | "nonRetriable"> {
+interface HandlingDefaults extends Pick<HandlingOptions, "concurrency" | "nonRetriable"> {
   /** The default retry mode of shared subscriptions without ordering. */
   readonly retryMode: RetryMode;
 }
