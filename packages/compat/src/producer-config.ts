@@ -24,7 +24,7 @@ export type ProducerAccessMode = "Shared" | "Exclusive" | "WaitForExclusive" | "
 /** Producer options. Zero and negative numbers are ignored unless noted. */
 export interface ProducerConfig {
   topic: string;
-  /** Assigned by the broker by default. */
+  /** Random by default. */
   producerName?: string | undefined;
   /** Maximum time from `send()` to the broker's receipt. Default 30,000. */
   sendTimeoutMs?: number | undefined;
