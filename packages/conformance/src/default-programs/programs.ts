@@ -17,6 +17,7 @@ import { serveGateway } from "../websocket/serve-gateway.ts";
 export interface Run {
   readonly context: BehaviourContext<OwnBroker>;
   readonly topic: string;
+  readonly subscription: string;
   /** Matches the topic, its later siblings, and their retry and dead letter topics. */
   readonly pattern: RegExp;
   /** Throws {@link DeadLetterError} for a value that can never succeed, and another error for one that failed for now. */
@@ -41,7 +42,6 @@ interface Receiver<M> {
 }
 
 export const schema: Schema<string> = Schema.json<string>();
-const subscription = "service";
 const both = ["bad", "flaky"] as const;
 const deadLetters = {
   subscriptionType: "Shared",
@@ -75,15 +75,15 @@ const byValue = ({ value }: { readonly value: string }): string => value;
 
 function consumer(optionsOf: (run: Run) => object): Program["start"] {
   return async (run) => {
-    const options = { subscription, schema, ...optionsOf(run) } as { topic: string; subscription: string };
+    const options = { subscription: run.subscription, ...optionsOf(run) } as { topic: string; subscription: string };
     consume(run, await run.context.connect().subscribe({ ...options, schema }), byValue);
   };
 }
 
 function worker(optionsOf: (run: Run) => object): Program["start"] {
   return (run) => {
-    const options = optionsOf(run) as { topic: string };
-    return run.context.connect().createWorker({ ...options, subscription, schema, handler: run.handle });
+    const { context, subscription, handle: handler } = run;
+    return context.connect().createWorker({ ...(optionsOf(run) as { topic: string }), subscription, schema, handler });
   };
 }
 
@@ -100,6 +100,7 @@ function controllerOf({ handle }: Run, topic: string | RegExp): Type {
 
 function nest(way: "module" | "strategy", topicOf: (run: Run) => string | RegExp): Program["start"] {
   return async (run) => {
+    const { subscription } = run;
     const client = { serviceUrl: run.context.broker.serviceUrl };
     const imports = way === "module" ? [PulsarModule.forRoot({ client, server: { subscription } })] : [];
     @Module({ imports, controllers: [controllerOf(run, topicOf(run))] })
@@ -115,14 +116,14 @@ function nest(way: "module" | "strategy", topicOf: (run: Run) => string | RegExp
   };
 }
 
-function mountPull({ context, topic }: Run): Promise<string> {
+function mountPull({ context, topic, subscription }: Run): Promise<string> {
   return serve(context, (app, pulsar) => app.use(express.json(), pulsar.pull({ allow: [{ topic, subscription }] })));
 }
 
 async function pull(run: Run): Promise<void> {
   const url = await mountPull(run);
   const pullOnce = async (): Promise<void> => {
-    const response = await post(`${url}/${subscription}?waitMs=500`, {});
+    const response = await post(`${url}/${run.subscription}?waitMs=500`, {});
     const { messages = [] } = (await response.json()) as { messages?: { ackId: string; data: string }[] };
     for (const { data } of messages) run.handle(schema.decode(Buffer.from(data, "base64")));
     if (messages.length === 0) await sleep(100);
@@ -140,7 +141,7 @@ async function pull(run: Run): Promise<void> {
 
 function page(serviceOf: (client: PulsarClient, run: Run) => Promise<object>): Program["start"] {
   return async (run) => {
-    const { context, topic } = run;
+    const { context, topic, subscription } = run;
     const client = connectWebSocket(context, await serviceOf(context.connect(), run));
     const consumer = await client.subscribe({ topic, subscription, ...deadLetters });
     consume(run, consumer, ({ value }) => schema.decode(value));
@@ -160,7 +161,7 @@ export const programs: Readonly<Record<string, Program>> = {
   "consumer with retries": {
     settles: both,
     start: async (run) => {
-      const { context, topic } = run;
+      const { context, topic, subscription } = run;
       const consumer = await context.connect().subscribe({ topic, subscription, schema, retryEnable: true });
       const delayOf = (value: string): number => (value.startsWith("bad") ? 1 : 2000);
       consume(run, consumer, byValue, (message) => consumer.reconsumeLater(message, delayOf(message.value)));
@@ -188,7 +189,7 @@ export const programs: Readonly<Record<string, Program>> = {
     settles: both,
     skipsHistory: true,
     start: async (run) => {
-      const { context, topic } = run;
+      const { context, topic, subscription } = run;
       const client = new Pulsar.Client({ serviceUrl: context.broker.serviceUrl });
       context.onEnd(() => client.close());
       const { subscriptionType, deadLetterPolicy } = deadLetters;

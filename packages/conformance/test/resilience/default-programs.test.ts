@@ -57,6 +57,8 @@ class Service {
     await this.program.start({
       context: this.#run,
       topic: `${this.stem}-0`,
+      // A pattern worker names its dead letter topic after this alone.
+      subscription: this.stem.slice(this.stem.lastIndexOf("/") + 1),
       pattern: new RegExp(`${this.stem}-.*`),
       handle,
     });
