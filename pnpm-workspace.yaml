@@ -4,6 +4,7 @@ packages:
   - "tools/*"
   - "bench/*"
 allowBuilds:
+  "@parcel/watcher": false
   esbuild: false
   msgpackr-extract: false
   yarn: false

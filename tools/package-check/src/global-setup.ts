@@ -20,7 +20,7 @@ export default async function setup(project: TestProject): Promise<() => Promise
     const tarballs = (await readdir(outside)).filter((file) => file.endsWith(".tgz"));
     await writeFile(join(outside, "package.json"), `${JSON.stringify({ name: "outside", private: true })}\n`);
     const files = tarballs.map((tarball) => `./${tarball}`);
-    const others = [...nest, ...types, "zod@4.6.7"];
+    const others = [...nest, ...types, "zod@4.7.3"];
     npm(["install", "--ignore-scripts", ...others, ...files], outside);
   } catch (error) {
     await rm(outside, { recursive: true, force: true });
