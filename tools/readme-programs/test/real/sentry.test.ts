@@ -17,7 +17,13 @@ const send = async ([, items]) => {
   }
   return {};
 };
-Sentry.init({ dsn: "https://key@sentry.invalid/1", spotlight: false, transport: () => ({ send, flush: async () => true }) });
+Sentry.init({
+  dsn: "https://key@sentry.invalid/1",
+  spotlight: false,
+  transport: () => ({ send, flush: async () => true }),
+  // Both messages fail with the same error, which Dedupe would report once.
+  integrations: (defaults) => defaults.filter(({ name }) => name !== "Dedupe"),
+});
 `;
 
 /** A failing service around the recipe. It is plain JavaScript, so decorators are called as functions. */
