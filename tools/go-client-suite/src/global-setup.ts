@@ -4,8 +4,7 @@ import type { TestProject } from "vitest/node";
 import { prepareSuite, type SuiteProgram } from "./suite-program.ts";
 
 export type SuiteState =
-  | { readonly kind: "ready"; readonly program: SuiteProgram }
-  | { readonly kind: "missing"; readonly reason: string };
+  { readonly kind: "ready"; readonly program: SuiteProgram } | { readonly kind: "missing"; readonly reason: string };
 
 declare module "vitest" {
   interface ProvidedContext {

@@ -40,7 +40,7 @@ async function measure(way: Way, users: number): Promise<Cost> {
     while (pages.received < sent) await setTimeout(1);
   };
   const publish = async (count: number, isDelivered: boolean): Promise<void> => {
-    for (const total = sent + count; sent < total; ) {
+    for (const total = sent + count; sent < total;) {
       await Promise.all(Array.from({ length: 10 }, () => producer.send({ value: orderOf(++sent, users) })));
       if (isDelivered) await delivered();
     }

@@ -10,14 +10,7 @@ import { namespaceOf, topicOf } from "./topic-target.ts";
  * the namespace in the path (`list`), or an action on the topic in the path.
  */
 export type Access =
-  | "public"
-  | "authenticated"
-  | "superuser"
-  | "tenant-admin"
-  | "list"
-  | "lookup"
-  | "produce"
-  | "consume";
+  "public" | "authenticated" | "superuser" | "tenant-admin" | "list" | "lookup" | "produce" | "consume";
 
 /** @throws ServerFailure 401 or 403 if the role lacks the route's permission */
 export function checkAccess(

@@ -26,9 +26,7 @@ interface Running {
 export type RuntimeParts = Pick<BrokerCore, "catalog" | "config" | "ownership" | "topics">;
 
 type State =
-  | { readonly kind: "stopped" }
-  | { readonly kind: "running"; readonly running: Running }
-  | { readonly kind: "closed" };
+  { readonly kind: "stopped" } | { readonly kind: "running"; readonly running: Running } | { readonly kind: "closed" };
 
 /**
  * Manages the lifecycle of a core, its storage and its endpoints. Storage and injected faults survive a restart.

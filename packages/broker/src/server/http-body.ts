@@ -6,9 +6,7 @@ export const MAX_HTTP_BODY_BYTES: number = 4 * 1024 * 1024;
 
 /** `aborted` means that the client disconnected before sending the whole body. */
 export type HttpBody =
-  | { readonly kind: "complete"; readonly body: Buffer }
-  | { readonly kind: "too-large" }
-  | { readonly kind: "aborted" };
+  { readonly kind: "complete"; readonly body: Buffer } | { readonly kind: "too-large" } | { readonly kind: "aborted" };
 
 /** How long to drain an oversized body so that the client can receive the response. */
 const LINGER_MS = 1000;

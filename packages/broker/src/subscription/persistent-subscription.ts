@@ -254,7 +254,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     const { ledger } = this.topic;
     const last = ledger.lastConfirmed;
     let position = this.cursor.markDeletePosition;
-    for (let skipped = 0; skipped < count; ) {
+    for (let skipped = 0; skipped < count;) {
       position = ledger.next(position);
       if (comparePositions(position, last) >= 0) break;
       if (!this.cursor.isAcknowledged(position.ledgerId, position.entryId)) skipped++;

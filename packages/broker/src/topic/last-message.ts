@@ -26,7 +26,7 @@ export function findLastMessage(
 }
 
 function lastEntry(ledger: ManagedLedger, buffer: TransactionBuffer, from: Position): Entry | undefined {
-  for (let position = from; position.entryId >= 0; ) {
+  for (let position = from; position.entryId >= 0;) {
     const entry = ledger.read(position);
     if (entry !== undefined && isVisible(entry, buffer)) return entry;
     const previous = ledger.previous(position);

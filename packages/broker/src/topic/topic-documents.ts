@@ -3,12 +3,7 @@ import { isJsonObject, type JsonObject, type JsonValue, type MetadataStore } fro
 
 /** The metadata documents of a persistent topic. */
 export type TopicDocumentKind =
-  | "compaction"
-  | "compaction-leftover"
-  | "deduplication"
-  | "epoch"
-  | "index"
-  | "transactions";
+  "compaction" | "compaction-leftover" | "deduplication" | "epoch" | "index" | "transactions";
 
 /** Reads and writes the documents of one topic in the metadata store. */
 export class TopicDocuments {

@@ -46,7 +46,7 @@ async function openHostile(broker: EmbeddedBroker, random: Random): Promise<{ cl
   client.send("PRODUCER", { topic, producerId: 1, requestId: 2 });
   client.send("SUBSCRIBE", { topic, subscription, subType, consumerId: 1, requestId: 3, initialPosition: 1 });
   let isOpen = true;
-  for (let answers = 0; answers < 3; ) {
+  for (let answers = 0; answers < 3;) {
     const { type } = await nextOf(client);
     if (type === "ERROR") isOpen = false;
     if (type !== "ACTIVE_CONSUMER_CHANGE") answers++;
@@ -117,7 +117,7 @@ describe("the binary port", () => {
     const random = new Random(FUZZ_SEED);
     const { broker, expectNoErrors } = await startWatched();
     const bystander = await Bystander.start(broker.serviceUrl, TopicName.parse("bystander").toString());
-    for (const end = performance.now() + BUDGET_MS; performance.now() < end; ) {
+    for (const end = performance.now() + BUDGET_MS; performance.now() < end;) {
       const clients = await Promise.all(Array.from({ length: 10 }, () => RawClient.connect(portOf(broker.serviceUrl))));
       for (const client of clients) {
         client.sendBytes(random.bytes(1 + random.below(3000)));

@@ -254,7 +254,7 @@ describe("the HTTP port", () => {
       "9".repeat(400),
       "[".repeat(50_000),
     ];
-    for (const end = performance.now() + fuzzBudgetMs(4); performance.now() < end; ) {
+    for (const end = performance.now() + fuzzBudgetMs(4); performance.now() < end;) {
       const path = [
         ...random.pick([
           [],

@@ -26,7 +26,7 @@ describe("mutated client frames", () => {
     process.on("unhandledRejection", onUnhandled);
     const bystander = await client();
     const frames = clientFrames();
-    for (const end = performance.now() + BUDGET_MS; performance.now() < end; ) {
+    for (const end = performance.now() + BUDGET_MS; performance.now() < end;) {
       const hostile = await open();
       await hostile.connect();
       for (let count = random.below(20); count >= 0; count--) {

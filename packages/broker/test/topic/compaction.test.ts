@@ -24,7 +24,7 @@ async function compact(topic: PersistentTopic): Promise<void> {
 function readAll(topic: PersistentTopic): string[] {
   const reader = topic.entryReader(true);
   const seen: string[] = [];
-  for (let entry = reader.readFrom(EARLIEST); entry !== undefined; ) {
+  for (let entry = reader.readFrom(EARLIEST); entry !== undefined;) {
     seen.push(`${entry.metadata.sequenceId}=${payloadOf(entry).toString()}`);
     entry = reader.readFrom({ ...entry.position, entryId: entry.position.entryId + 1 });
   }

@@ -53,7 +53,7 @@ export async function status(context: Context, given: string | undefined, flags:
     return;
   }
   await context.untilStopped(async () => {
-    for (let problem = failureOf(snapshot)?.message, isFresh = true; ; ) {
+    for (let problem = failureOf(snapshot)?.message, isFresh = true; ;) {
       if (terminal.isJson && problem !== undefined) terminal.note(`warning: ${problem}`);
       if (isFresh || !terminal.isJson) await show(problem);
       await sleep(flags.interval ?? 5000, undefined, { signal }).catch(() => signal.throwIfAborted());

@@ -30,7 +30,7 @@ export class Cursor {
   hasAcknowledged(id: MessageId): boolean {
     if (compareEntries(id, this.markDelete) <= 0) return true;
     if (id.firstChunkMessageId !== undefined && this.hasAcknowledged(id.firstChunkMessageId)) return true;
-    for (let low = 0, high = this.ranges.length; low < high; ) {
+    for (let low = 0, high = this.ranges.length; low < high;) {
       const middle = (low + high) >> 1;
       const { after = id, last = id } = this.ranges[middle] ?? {};
       if (compareEntries(id, after) <= 0) high = middle;

@@ -19,8 +19,7 @@ import type { SkippedEntry } from "./skip-listener.ts";
 
 /** Options for `client.createReader`. */
 export type ReaderOptions<T = Uint8Array, Topic = string> =
-  | TopicReaderOptions<T, Topic>
-  | MultiTopicsReaderOptions<T, Topic>;
+  TopicReaderOptions<T, Topic> | MultiTopicsReaderOptions<T, Topic>;
 
 /** Options for reading a single topic, which may be partitioned. */
 export interface TopicReaderOptions<T = Uint8Array, Topic = string> extends ReaderSettings<T> {

@@ -26,7 +26,7 @@ function connect(roundTripMs: number, worker: Partial<WorkerQueue> = {}, arrives
     run: (roundTrips: number, available = Number.POSITIVE_INFINITY) =>
       Array.from({ length: roundTrips }, () => roundTrip(available)).at(-1),
     burst(messages: number): void {
-      for (let left = messages; left > 0; ) left -= roundTrip(left);
+      for (let left = messages; left > 0;) left -= roundTrip(left);
     },
     idle(ms: number): void {
       nowMs += ms;

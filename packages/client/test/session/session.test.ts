@@ -96,7 +96,7 @@ describe("opening", () => {
     await reactions();
     let lastTryAt = 0;
     const startedAt = fixture.clock.monotonicNow();
-    for (let call = fixture.connects.at(-1); call !== undefined && fixture.session.state === "connecting"; ) {
+    for (let call = fixture.connects.at(-1); call !== undefined && fixture.session.state === "connecting";) {
       call.result.reject(new ServiceNotReadyError("starting"));
       await fixture.clock.advance(50);
       if (fixture.connects.at(-1) !== call) lastTryAt = fixture.clock.monotonicNow() - startedAt;

@@ -17,7 +17,7 @@ const realMs = (): number => process.uptime() * 1000;
 /** Yields one seed per program. */
 function* chooseSeeds(fixed: number): Generator<number> {
   if (RANDOM_MS === 0) yield* SEEDS ?? Array.from({ length: fixed }, (_, index) => index + 1);
-  for (const end = realMs() + RANDOM_MS; realMs() < end; ) yield randomInt(2 ** 31);
+  for (const end = realMs() + RANDOM_MS; realMs() < end;) yield randomInt(2 ** 31);
 }
 
 interface Check<Program> {

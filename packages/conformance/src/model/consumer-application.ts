@@ -194,7 +194,7 @@ export class ConsumerApplication implements Application {
     signal.addEventListener("abort", () => {
       if (pending !== undefined) calls.watch(this.#service, "aborted receive", 0, pending).catch(() => {});
     });
-    for (let idleRounds = 0; !signal.aborted; ) {
+    for (let idleRounds = 0; !signal.aborted;) {
       let messages: Message<unknown>[] | undefined;
       const limitMs = ack === "list" ? batchWaitMs : (timeoutMs ?? Number.POSITIVE_INFINITY);
       const dueMs = performance.now() + limitMs;

@@ -159,7 +159,7 @@ class Runner implements Context {
       isDone = true;
       wake();
     }, this.fail);
-    for (let progress = -1; progress !== this.#progress && !isDone && !this.ended.aborted; ) {
+    for (let progress = -1; progress !== this.#progress && !isDone && !this.ended.aborted;) {
       progress = this.#progress;
       const { healsAtMs } = this.#network;
       let timer: NodeJS.Timeout | undefined;

@@ -12,8 +12,7 @@ export interface ValidationIssue {
 
 /** The validated value, or a list of issues. */
 export type ValidationResult =
-  | { readonly value: unknown; readonly issues?: undefined }
-  | { readonly issues: readonly ValidationIssue[] };
+  { readonly value: unknown; readonly issues?: undefined } | { readonly issues: readonly ValidationIssue[] };
 
 /** Validates a request body. */
 export type Validate = (value: unknown) => ValidationResult | Promise<ValidationResult>;

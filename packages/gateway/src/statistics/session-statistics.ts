@@ -29,5 +29,4 @@ export interface TopicStatistics {
 
 /** Statistics reported by a handler. The gateway adds the remote address. */
 export type SessionStatistics =
-  | Omit<ProducerStatistics, "remoteConnection">
-  | Omit<ConsumerStatistics, "remoteConnection">;
+  Omit<ProducerStatistics, "remoteConnection"> | Omit<ConsumerStatistics, "remoteConnection">;

@@ -1,11 +1,5 @@
 export type AvroJson =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | readonly AvroJson[]
-  | { readonly [key: string]: AvroJson };
+  null | boolean | number | bigint | string | readonly AvroJson[] | { readonly [key: string]: AvroJson };
 
 export const AVRO_PRIMITIVES = ["null", "boolean", "int", "long", "float", "double", "bytes", "string"] as const;
 export type AvroPrimitiveType = (typeof AVRO_PRIMITIVES)[number];

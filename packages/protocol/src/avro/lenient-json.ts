@@ -25,7 +25,7 @@ export function parseLenientJson(text: string): AvroJson {
 function withoutComments(text: string): string {
   const parts: string[] = [];
   let copied = 0;
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     if (text[at] === '"') at = endOfJsonString(text, at);
     else if (text.startsWith("/*", at) || text.startsWith("//", at)) {
       const terminator = text[at + 1] === "*" ? "*/" : "\n";

@@ -47,7 +47,7 @@ export function zstdSizeRange(input: Uint8Array): { readonly min: number; readon
     const sizeBytes = descriptor >>> 6 === 0 ? singleSegment : 1 << (descriptor >>> 6);
     const declaredSize = read(sizeBytes) + (sizeBytes === 2 ? 256 : 0);
     let capacity = 0;
-    for (let header = 0; (header & 1) === 0; ) {
+    for (let header = 0; (header & 1) === 0;) {
       header = read(3);
       const type = (header >>> 1) & 3;
       skip(type === RLE_BLOCK ? 1 : header >>> 3);

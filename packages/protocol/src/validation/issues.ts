@@ -26,7 +26,7 @@ export function invalidValue(
   findAgain: () => readonly ValidationIssue[] | undefined,
 ): InvalidValueError {
   const first: ValueIssue[] = [];
-  for (let length = 0; first.length < issues.length && length < MAX_ISSUES_LENGTH; ) {
+  for (let length = 0; first.length < issues.length && length < MAX_ISSUES_LENGTH;) {
     const issue = toIssue(issues[first.length] as ValidationIssue);
     first.push(issue);
     length += issueLength(issue);

@@ -25,8 +25,7 @@ export interface Validation {
 }
 
 export type ValidationResult<Output = unknown> =
-  | { readonly value: Output; readonly issues?: undefined }
-  | { readonly issues: readonly ValidationIssue[] };
+  { readonly value: Output; readonly issues?: undefined } | { readonly issues: readonly ValidationIssue[] };
 
 /** Whether a value implements Standard Schema. It may be a function, as ArkType's validators are. */
 export function isValidator(value: unknown): value is StandardValidator {

@@ -55,8 +55,7 @@ export type ConsumerCommand =
  * Pulsewire gateway do.
  */
 export type ReaderCommand =
-  | { readonly kind: "confirm"; readonly count?: number | undefined }
-  | { readonly kind: "is-end-of-topic" };
+  { readonly kind: "confirm"; readonly count?: number | undefined } | { readonly kind: "is-end-of-topic" };
 
 /** An invalid command. The service drops the connection (1006) or closes it with 1011. */
 export interface CommandRefusal {

@@ -15,7 +15,7 @@ function afterReady(kind: "page" | "node" | "stream", backoff: BackoffOptions = 
 /** Returns the delays until the policy gives up on a proxy's 404. */
 function delaysOn404(policy: RetryPolicy): number[] {
   const [delays, error]: [number[], ReturnType<typeof refusal>] = [[], refusal(404)];
-  for (let retry = policy.onFailure(error, true); retry && delays.length < 50_000; ) {
+  for (let retry = policy.onFailure(error, true); retry && delays.length < 50_000;) {
     delays.push(retry.delayMs);
     retry = policy.onFailure(error, true);
   }

@@ -45,7 +45,7 @@ it.each(Object.entries(receivers))("waits for no timer in a page's busy %s, desp
   onTestFinished(() => client.close());
   const receive = await open(client);
   await receive();
-  for (const endMs = performance.now() + 25; performance.now() < endMs; );
+  for (const endMs = performance.now() + 25; performance.now() < endMs;);
   const nextTurn = new Promise((resolve) => setImmediate(resolve, "the event loop ran first"));
   expect(await Promise.race([receive().then(() => "received"), nextTurn])).toBe("received");
 });

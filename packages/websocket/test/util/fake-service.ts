@@ -126,7 +126,7 @@ export class FakeService implements SocketPlatform {
     creating.catch(() => {});
     const count = this.sessions.length;
     // WebCrypto prepares keys off the main thread.
-    for (const end = performance.now() + 10_000; this.sessions.length === count && performance.now() < end; )
+    for (const end = performance.now() + 10_000; this.sessions.length === count && performance.now() < end;)
       await flushPromises();
     const session = await this.next();
     await session.accept();

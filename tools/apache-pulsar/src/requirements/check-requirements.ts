@@ -6,8 +6,7 @@ import { findMaven } from "./find-maven.ts";
 
 /** The status of one prerequisite. */
 export type Requirement =
-  | { readonly kind: "found"; readonly version: string }
-  | { readonly kind: "missing"; readonly reason: string };
+  { readonly kind: "found"; readonly version: string } | { readonly kind: "missing"; readonly reason: string };
 
 /** The result of {@link checkRequirements}. */
 export interface Requirements {

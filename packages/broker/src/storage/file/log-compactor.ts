@@ -143,7 +143,7 @@ export class LogCompactor {
     const { bytes, starts } = await this.#readSegment(segment);
     const handle = await files.openExisting(segmentFile(folder, segment));
     try {
-      for (let size = bytes.length; starts.length > 0 && !this.#isStopped; ) {
+      for (let size = bytes.length; starts.length > 0 && !this.#isStopped;) {
         const sizeBefore = size;
         let tombstoneBytes = 0;
         let liveBytes = 0;

@@ -59,7 +59,7 @@ export class DelayedEntries {
     this.#ledgerIds.pop();
     this.#entryIds.pop();
     const count = this.#times.length;
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       let least = at;
       for (let child = 2 * at + 1; child <= 2 * at + 2 && child < count; child++) {
         if ((this.#times[child] as number) < (this.#times[least] as number)) least = child;

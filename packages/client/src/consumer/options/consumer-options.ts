@@ -21,9 +21,7 @@ export type SubscriptionMode = "Durable" | "NonDurable";
 
 /** Options for `client.subscribe`, with one topic, a list of topics or a pattern. */
 export type ConsumerOptions<T = Uint8Array, Topic = string> =
-  | TopicConsumerOptions<T, Topic>
-  | MultiTopicsConsumerOptions<T, Topic>
-  | PatternConsumerOptions<T>;
+  TopicConsumerOptions<T, Topic> | MultiTopicsConsumerOptions<T, Topic> | PatternConsumerOptions<T>;
 
 /** Options for consuming one topic, partitioned or not. */
 export interface TopicConsumerOptions<T = Uint8Array, Topic = string> extends ConsumerSettings<T> {

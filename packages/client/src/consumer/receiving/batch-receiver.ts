@@ -77,7 +77,7 @@ export class BatchReceiver<T> {
   #take(): Message<T>[] {
     const { queue, interception } = this.#incoming;
     const batch: Message<T>[] = [];
-    for (let bytes = 0; !this.#isFull(batch.length, bytes); ) {
+    for (let bytes = 0; !this.#isFull(batch.length, bytes);) {
       const message = queue.tryTake();
       if (message === undefined) break;
       bytes += message.data.length;

@@ -15,8 +15,7 @@ export interface Failure {
 
 /** The result of one attempt to handle a message. */
 export type Outcome =
-  | Failure
-  | { readonly kind: "done" | "unsettled" | "abandoned" | "duplicate"; readonly isSkipped?: true };
+  Failure | { readonly kind: "done" | "unsettled" | "abandoned" | "duplicate"; readonly isSkipped?: true };
 
 export const DONE: Outcome = { kind: "done" };
 

@@ -21,7 +21,7 @@ export function sameShapeIn(...roots: readonly AvroSchema[]): SameShape {
     return `${type.type} ${logicalTypeOf(type)}`;
   };
   // Records can be recursive, so they start as one group, which is split until no group has differing members.
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     const shapes = records.map(({ fields }) =>
       String(fields.map((field) => `${field.name}:${shapeOf(field.schema)}=${sortedText(field.default)}`).sort()),
     );

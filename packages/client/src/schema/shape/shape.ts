@@ -66,7 +66,7 @@ export function numberContainers(...roots: readonly Shape[]): ReadonlyMap<Contai
   const budget = new StepBudget();
   let numbers = new Map<Container, number>();
   // Containers can be recursive, so they start as one group, which is split until no group has differing members.
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     budget.spend(containers.length);
     const groups = new Map<string, number>();
     const next = new Map<Container, number>();

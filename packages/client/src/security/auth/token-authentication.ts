@@ -8,9 +8,7 @@ import type { Authentication, AuthenticationRequest } from "./authentication.ts"
  * connection, refresh and HTTP request.
  */
 export type TokenSource =
-  | string
-  | { readonly file: string | URL }
-  | ((request: AuthenticationRequest) => string | Promise<string>);
+  string | { readonly file: string | URL } | ((request: AuthenticationRequest) => string | Promise<string>);
 
 // A JWT copied from a header, or printed by `jq` without `-r`. Other tokens may contain any character.
 const WRAPPED_JWT = /^(["']?)(?:Bearer +)?(eyJ[\w.=-]+)\1$/;

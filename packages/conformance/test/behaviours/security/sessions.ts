@@ -48,7 +48,7 @@ export function sessions(behaviour: DeclareBehaviour<OwnBroker>): void {
     for (let number = 0; isBack.size < 2; number++) {
       const value = String(number);
       await producer.send({ value });
-      for (let received = ""; received !== value; ) {
+      for (let received = ""; received !== value;) {
         const message = await consumer.receive({ timeoutMs: 20_000 });
         received = message.value;
         await consumer.acknowledge(message);
