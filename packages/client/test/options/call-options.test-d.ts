@@ -12,7 +12,7 @@ import type { CALL_OPTIONS } from "../../src/options/call-options.ts";
 
 /** The option names in a method's last parameter. */
 type Names<Method extends (...args: never) => unknown> =
-  Required<Parameters<Method>> extends [...unknown[], infer Options] ? keyof Options : never;
+  Required<Parameters<Method>> extends [...unknown[], infer Options] ? keyof NonNullable<Options> : never;
 
 type Listed = { [Call in keyof typeof CALL_OPTIONS]: (typeof CALL_OPTIONS)[Call][number] };
 

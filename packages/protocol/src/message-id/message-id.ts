@@ -251,6 +251,7 @@ export class MessageId implements MessageIdData {
     };
   }
 
+  // oxlint-disable-next-line no-unused-private-class-members -- fromJSON() calls it on another instance
   private toFields(): MessageIdFields {
     return {
       ledgerId: this.ledger,
