@@ -18,6 +18,7 @@ async function publish(test: TestContext, ...batches: string[][]) {
   const producer = await client.createProducer({
     topic: "t",
     schema: Schema.string,
+    batchingType: "MixedKeys",
     batchingMaxPublishDelayMs: 60_000,
   });
   for (const values of batches) {

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Consumer, Schema } from "@pulsewire/client";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { assignedProducerName } from "../src/assigned-name.ts";
 import { HOUR_MS, type OpenBroker, openBroker, TOPICS, text, topic } from "../src/open-broker.ts";
 import { type RecordedData, readAdmin, readTopics, waitForRecovery } from "../src/read-data.ts";
 import { readRelease, releaseFile, releases } from "../src/releases.ts";
@@ -101,7 +102,8 @@ describe.each(releases)("the data directory of release %s", (release) => {
   it("continues sequence ids, producer names, epochs, indexes and transaction ids", async () => {
     expect((await opened.produce("deduplicated", { name: "snapshot" })).lastSequenceId).toBe(2n ** 60n + 1n);
     expect((await opened.produce("deduplicated", { name: "replayed" })).lastSequenceId).toBe(7n);
-    expect((await opened.produce("exclusive", { accessMode: "Exclusive" })).name).toMatch(/^standalone-2-/);
+    expect(await assignedProducerName(opened.broker.serviceUrl, topic("unnamed"))).toMatch(/^standalone-2-/);
+    await opened.produce("exclusive", { accessMode: "Exclusive" });
     expect(await opened.admin("GET", `${TOPICS}/exclusive/stats`)).toMatchObject({ topicEpoch: 2 });
     await markEnd("truncated");
     expect((await (await opened.subscribe("truncated", "new")).receive()).index).toBe(5n);

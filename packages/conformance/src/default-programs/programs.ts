@@ -3,9 +3,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Controller, Module, type Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { Payload } from "@nestjs/microservices";
-import { DeadLetterError, type PulsarClient, Schema } from "@pulsewire/client";
+import { DeadLetterError, type Message, type PulsarClient, Schema } from "@pulsewire/client";
 import { PulsarEvent, PulsarModule, PulsarServer } from "@pulsewire/nestjs";
 import Pulsar from "@pulsewire/pulsar-client";
+import type { Message as PageMessage } from "@pulsewire/websocket";
 import express from "express";
 import type { OwnBroker } from "../broker/broker-adapter.ts";
 import { post, serve } from "../express/serve.ts";
@@ -71,12 +72,12 @@ function consume<M>(
   repeat().catch(() => {});
 }
 
-const byValue = ({ value }: { readonly value: string }): string => value;
+const byValue = ({ value }: { readonly value: string | null }): string => String(value);
 
 function consumer(optionsOf: (run: Run) => object): Program["start"] {
   return async (run) => {
     const options = { subscription: run.subscription, ...optionsOf(run) } as { topic: string; subscription: string };
-    consume(run, await run.context.connect().subscribe({ ...options, schema }), byValue);
+    consume<Message<string>>(run, await run.context.connect().subscribe({ ...options, schema }), byValue);
   };
 }
 
@@ -144,7 +145,7 @@ function page(serviceOf: (client: PulsarClient, run: Run) => Promise<object>): P
     const { context, topic, subscription } = run;
     const client = connectWebSocket(context, await serviceOf(context.connect(), run));
     const consumer = await client.subscribe({ topic, subscription, ...deadLetters });
-    consume(run, consumer, ({ value }) => schema.decode(value));
+    consume<PageMessage<Uint8Array>>(run, consumer, ({ value }) => schema.decode(value));
   };
 }
 
@@ -164,7 +165,9 @@ export const programs: Readonly<Record<string, Program>> = {
       const { context, topic, subscription } = run;
       const consumer = await context.connect().subscribe({ topic, subscription, schema, retryEnable: true });
       const delayOf = (value: string): number => (value.startsWith("bad") ? 1 : 2000);
-      consume(run, consumer, byValue, (message) => consumer.reconsumeLater(message, delayOf(message.value)));
+      consume<Message<string>>(run, consumer, byValue, (message) =>
+        consumer.reconsumeLater(message, delayOf(byValue(message))),
+      );
     },
   },
   worker: { settles: both, start: worker(({ topic }) => ({ topic })) },
@@ -192,7 +195,8 @@ export const programs: Readonly<Record<string, Program>> = {
       const { context, topic, subscription } = run;
       const client = new Pulsar.Client({ serviceUrl: context.broker.serviceUrl });
       context.onEnd(() => client.close());
-      const { subscriptionType, deadLetterPolicy } = deadLetters;
+      const { subscriptionType } = deadLetters;
+      const deadLetterPolicy = { deadLetterTopic: `${topic}-dead`, maxRedeliverCount: 1 };
       const config = { topic, subscription, subscriptionType, deadLetterPolicy, nAckRedeliverTimeoutMs: 100 };
       consume(run, await client.subscribe(config), (message) => schema.decode(message.getData()));
     },

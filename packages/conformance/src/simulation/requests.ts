@@ -2,8 +2,7 @@
 // biome-ignore-all assist/source/organizeImports: the timers must be replaced first
 import { remoteClock, runOnVirtualTime } from "./virtual-time.ts";
 import { resetNetwork } from "./memory-network.ts";
-import crypto from "node:crypto";
-import { syncBuiltinESMExports } from "node:module";
+import "./seeded-crypto.ts";
 import { parseArgs } from "node:util";
 import { NestFactory } from "@nestjs/core";
 import { EmbeddedBroker } from "@pulsewire/broker";
@@ -26,11 +25,6 @@ await (await NestFactory.createMicroservice(class {}, { logger: false })).init()
 
 // Most errors are expected, and their stacks are slow to build.
 if (!flags.frames) Error.stackTraceLimit = 0;
-
-// A request's id chooses the partition of its replies.
-const digit = (): string => Math.floor(Math.random() * 16).toString(16);
-Object.assign(crypto, { randomUUID: () => "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, digit) });
-syncBuiltinESMExports();
 
 function printFrames({ name }: Process, network: FaultProxy): void {
   network.onFrame(({ command: { type, body }, bytes, payloadStart }) => {

@@ -1,5 +1,5 @@
 // @module-tag long-on-pulsar
-import { MemoryCryptoKeyReader, type Message, Schema } from "@pulsewire/client";
+import { MemoryCryptoKeyReader, Schema } from "@pulsewire/client";
 import { PulsarRecord } from "@pulsewire/nestjs";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import Pulsar from "@pulsewire/pulsar-client";
@@ -90,7 +90,7 @@ async function entriesOf({ connect, topic }: Context): Promise<number[][]> {
   const reader = await connect().createReader({ topic, startMessageId: "earliest" });
   const entries = new Map<string, number[]>();
   for (const _ of messages) {
-    const { messageId, data }: Message = await reader.readNext();
+    const { messageId, data } = await reader.readNext();
     const entry = `${messageId.ledgerId}:${messageId.entryId}`;
     entries.set(entry, [...(entries.get(entry) ?? []), JSON.parse(Buffer.from(data).toString()).at]);
   }

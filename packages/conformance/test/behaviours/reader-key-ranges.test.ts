@@ -68,7 +68,7 @@ onEachBroker("a reader with key hash ranges", (behaviour) => {
   behaviour("gets or misses a whole batch, depending on its first key", async ({ connect, topic }) => {
     const client = connect();
     const reader = await client.createReader({ topic, ...earliest, keyHashRanges: LOW });
-    const producer = await client.createProducer({ topic, ...batching });
+    const producer = await client.createProducer({ topic, ...batching, batchingType: "MixedKeys" });
     await sendKeys(producer, [...low, ...high]);
     await sendKeys(producer, [...high, ...low]);
     expect(texts(await readAvailable(reader))).toEqual([...low, ...high]);

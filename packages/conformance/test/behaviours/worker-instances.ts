@@ -38,7 +38,12 @@ export async function send(
   { connect, topic }: Pick<Context, "connect" | "topic">,
   ...batches: string[][]
 ): Promise<void> {
-  const producer = await connect().createProducer({ topic, schema: Schema.string, batchingMaxPublishDelayMs: 60_000 });
+  const producer = await connect().createProducer({
+    topic,
+    schema: Schema.string,
+    batchingType: "MixedKeys",
+    batchingMaxPublishDelayMs: 60_000,
+  });
   for (const values of batches) {
     await Promise.all([...values.map((value) => producer.send({ key: value.slice(0, 1), value })), producer.flush()]);
   }

@@ -41,6 +41,7 @@ pages produce chat
 pages consume chat
 clerk consume legacy
 clerk produce legacy-old-DLQ
+clerk consume legacy-old-DLQ
 clerk produce ledger
 clerk produce pulsar/system
 analyst consume ledger

@@ -2,7 +2,7 @@
 // The embedded broker deletes nothing by default, so only Apache Pulsar shows what a default program fails to retain.
 import { topicPath } from "@pulsewire/admin";
 import { defaultSettings } from "@pulsewire/apache-pulsar";
-import { DeadLetterError } from "@pulsewire/client";
+import { type Consumer, DeadLetterError, type Message } from "@pulsewire/client";
 import { expect } from "vitest";
 import type { OwnBroker } from "../../src/broker/broker-adapter.ts";
 import { type Program, programs, schema } from "../../src/default-programs/programs.ts";
@@ -92,7 +92,7 @@ class Service {
     for (const topic of (await admin.topics.getList(namespace)).filter((name) => name.startsWith(this.stem))) {
       const subscriptions = async () => (await admin.topics.getStats(topic, { getPreciseBacklog: true })).subscriptions;
       for (const subscription of Object.keys(await subscriptions())) {
-        const messageListener = (message, consumer) => {
+        const messageListener = (message: Message<Uint8Array>, consumer: Consumer<Uint8Array>) => {
           kept.add(schema.decode(message.data));
           return consumer.acknowledge(message);
         };
@@ -106,7 +106,7 @@ class Service {
 
 async function trim({ admin, namespace }: Context): Promise<void> {
   // The broker may delete an idle topic meanwhile.
-  const unlessGone = (error) => expect(error).toMatchObject({ status: 404 });
+  const unlessGone = (error: unknown) => expect(error).toMatchObject({ status: 404 });
   for (const topic of await admin.topics.getList(namespace)) {
     await admin.request("POST", `${topicPath(topic)}/trim`).catch(unlessGone);
   }
