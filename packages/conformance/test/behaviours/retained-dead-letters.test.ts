@@ -65,7 +65,7 @@ const PATHS: Record<string, (context: Context, name: Name) => Promise<unknown>> 
   "a NestJS handler": (context, initialSubscriptionName) => {
     @Controller()
     class Mails {
-      @EventPattern(context.topic)
+      @EventPattern<string>(context.topic)
       handle(): void {
         fail();
       }
