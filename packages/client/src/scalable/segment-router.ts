@@ -28,7 +28,7 @@ export class SegmentRouter<T> {
     const { partitionKey: key, orderingKey } = message;
     const routingKey = key ?? orderingKey;
     const hash = routingKey === undefined ? this.#keylessHash : keyHash(routingKey);
-    const segment = layout.isClassic || hash === undefined ? this.#byIndex(key, layout) : layout.segmentOf(hash);
+    const segment = layout.isClassic || hash === undefined ? this.#byIndex(message, layout) : layout.segmentOf(hash);
     if (segment.isLegacy) return segment;
     const bucketHash = (orderingKey === undefined && key !== undefined ? (hash ?? 0) : keyHash(orderingKey)) & 0xffff;
     message.entryHashes = { entryHashMin: bucketHash, entryHashMax: bucketHash };
@@ -36,8 +36,8 @@ export class SegmentRouter<T> {
     return segment;
   }
 
-  #byIndex(key: string | undefined, layout: Layout): Segment {
+  #byIndex({ partitionKey: key, orderingKey }: OutgoingMessage, layout: Layout): Segment {
     const numPartitions = layout.active.length;
-    return layout.active[this.#classic({ value: null, key }, { numPartitions })] ?? layout.segmentOf(0);
+    return layout.active[this.#classic({ value: null, key, orderingKey }, { numPartitions })] ?? layout.segmentOf(0);
   }
 }

@@ -123,6 +123,20 @@ describe("a producer on a scalable topic", () => {
     expect(segment(4).texts()).toEqual(["a"]);
   });
 
+  it("keeps an ordering key on one partition of a topic that is not migrated yet", async () => {
+    const { producer, segment } = await setUp({}, CLASSIC);
+    for (const value of ["a", "b", "c"]) void send(producer, { orderingKey: Buffer.from(key), value });
+    expect([0, 1, 2, 3].map((id) => segment(id).texts())).toContainEqual(["a", "b", "c"]);
+  });
+
+  it("starts a new batch with each new key, also within a bucket", async () => {
+    const { broker, producer, segment } = await setUp({ batchingEnabled: true });
+    for (const value of ["k1", "k1", "Zürich", "k1"]) void send(producer, { key: value, value });
+    await broker.clock.advance(1);
+    const entries = segment(0).sends();
+    expect(entries.map(({ messages }) => messages.map(({ text }) => text))).toEqual([["k1", "k1"], ["Zürich"], ["k1"]]);
+  });
+
   it("mixes only the keys of one bucket, and records each entry's range of hashes", async () => {
     const { broker, producer, segment } = await setUp({ batchingEnabled: true, batchingType: "MixedKeys" });
     for (const value of ["k1", "key1", "Zürich"]) void send(producer, { key: value, value });
