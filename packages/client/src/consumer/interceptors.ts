@@ -1,6 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import type { Logger } from "@pulsewire/protocol/internal";
 import { reportCallbackFailure } from "../faults/background-faults.ts";
+import { ENTRY_METADATA, type HiddenReceivedFields } from "../hidden-options/receiving.ts";
 import type { Message } from "../message.ts";
 import { guarded } from "../util/guarded.ts";
 import type { Acknowledgeable, Consumer } from "./consumer.ts";
@@ -99,12 +100,15 @@ export class ConsumerInterception<T> {
   }
 
   /** Returns the message to deliver. A result that is not an object is ignored. */
-  beforeConsume(message: Message<T>): Message<T> {
-    let incoming = message;
+  beforeConsume(message: Message<T> & HiddenReceivedFields<T>): Message<T> {
+    let incoming: Message<T> = message;
     for (const interceptor of this.#interceptors) {
       const result = guarded(() => interceptor.beforeConsume?.(this.#consumer, incoming), this.#report);
       if (typeof result === "object" && result !== null) incoming = result;
     }
+    // `identityOf()` needs it to give a replacement the id that the message's retries and dead letter get.
+    if (incoming !== message)
+      Reflect.defineProperty(incoming, ENTRY_METADATA, { value: message[ENTRY_METADATA], configurable: true });
     return incoming;
   }
 

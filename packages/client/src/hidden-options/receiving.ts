@@ -55,7 +55,7 @@ export interface HiddenListenerFields<Taker = unknown> {
 }
 
 export interface HiddenReceivedFields<T> {
-  /** The metadata of the entry that holds the message. Set by `ReceivedMessage`. */
+  /** The metadata of the entry that holds the message. Set by `ReceivedMessage`, and on an interceptor's replacement. */
   readonly [ENTRY_METADATA]?: MessageMetadata;
   /** The retry topic's copy behind a handler's message. Set by `RestoredMessage`. */
   readonly [STORED]?: Message<T>;

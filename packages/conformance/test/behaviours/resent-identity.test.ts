@@ -1,7 +1,7 @@
 // @module-tag long-on-pulsar
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
-import { identityOf, type ProducerOptions } from "@pulsewire/client";
+import { identityOf, type Message, type ProducerOptions } from "@pulsewire/client";
 import { createPulsar } from "@pulsewire/express";
 import { systemClock } from "@pulsewire/protocol/internal";
 import Pulsar from "@pulsewire/pulsar-client";
@@ -10,6 +10,7 @@ import { firstValueFrom } from "rxjs";
 import { beforeAll, expect, vi } from "vitest";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { compact } from "../../src/suite/compact.ts";
 import { createCurveKeyPair } from "../../src/suite/key-pairs.ts";
 import { connectNestClient } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
@@ -174,5 +175,30 @@ onEachBroker("a generated producer name", (behaviour) => {
     const forwarder = await client.createProducer({ topic });
     for (const sequenceId of [0, 1, 1]) await forwarder.send({ value: data, encryptionContext, sequenceId });
     expect(new Set((await receive(consumer, 6)).map(identityOf)).size).toBe(6);
+  });
+});
+
+onEachBroker("a batched message keeps its id", (behaviour) => {
+  behaviour("when compaction removes the others", async ({ admin, connect, topic }) => {
+    const client = connect();
+    const consumer = await client.subscribe({ topic, subscription: "s" });
+    const producer = await client.createProducer({ topic, batchingType: "MixedKeys" });
+    await producer.sendMany(["a", "a", "b", "b"].map((key) => ({ key, value })));
+    const ids = (await receive(consumer, 4)).map(identityOf);
+    await compact(admin, topic);
+    const compacted = await client.subscribe({ topic, subscription: "compacted", readCompacted: true });
+    expect((await receive(compacted, 2)).map(identityOf)).toEqual([ids[1], ids[3]]);
+  });
+
+  behaviour("when an interceptor replaces it", async ({ connect, topic }) => {
+    const client = connect();
+    const beforeConsume = (_: unknown, message: Message): Message => {
+      const { messageId, properties, producerName, sequenceId, publishTime } = message;
+      return { topic, messageId, properties, producerName, sequenceId, publishTime } as Message;
+    };
+    const plain = await client.subscribe({ topic, subscription: "plain" });
+    const intercepted = await client.subscribe({ topic, subscription: "s", interceptors: [{ beforeConsume }] });
+    await (await client.createProducer({ topic })).sendMany([{ value }, { value }]);
+    expect((await receive(intercepted, 2)).map(identityOf)).toEqual((await receive(plain, 2)).map(identityOf));
   });
 });
