@@ -4,7 +4,6 @@ import { type MessageId, Schema } from "@pulsewire/client";
 import type { ProducerSettings } from "@pulsewire/client/internal";
 import { lastValueFrom } from "rxjs";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
-import { resolveProxyOptions } from "../src/client/client-proxy-options.ts";
 import { PulsarRecord } from "../src/index.ts";
 import { createProxy, createServer, listen } from "./support.ts";
 
@@ -47,10 +46,9 @@ describe.for<ProducerSettings>([{}, { batchingEnabled: true }, { batchingMaxMess
     expect(entriesOf(await emitBatch(test, { ...producer, schema }, events))).toEqual([0, 1]);
   });
 
-  it("mixes keys on a non-persistent topic, which would drop a burst of small entries", () => {
-    const { settingsOf } = resolveProxyOptions({ client: { serviceUrl: pulsar.serviceUrl }, producer });
-    const { batcher } = settingsOf("non-persistent://public/default/readings");
-    expect(batcher?.({ key: "a", value: 1 })).toBe(batcher?.({ key: "b", value: 2 }));
+  it("mixes keys on a non-persistent topic, which would drop a burst of small entries", async (test) => {
+    const ids = await emitBatch(test, producer, RECORDS, "non-persistent://public/default/readings");
+    expect(ids.map(({ batchIndex }) => batchIndex)).toEqual([...RECORDS.keys()]);
   });
 });
 

@@ -112,6 +112,12 @@ onEachBroker("keys in batches", (behaviour) => {
     });
   }
 
+  behaviour("a binary key shares no batch with its base64 form", async ({ connect, topic }) => {
+    const producer = await connect().createProducer({ topic, schema, ...WAITS });
+    const ids = await producer.sendMany([Buffer.from("a"), btoa("a")].map((key) => ({ key, value: 1 })));
+    expect(ids.map(({ batchIndex }) => batchIndex)).toEqual([-1, -1]);
+  });
+
   behaviour("compaction keeps every encrypted key", async ({ admin, connect, topic }) => {
     const { publicKey, privateKey } = createRsaKeyPair();
     const cryptoKeyReader = new MemoryCryptoKeyReader({ publicKeys: { k: publicKey }, privateKeys: { k: privateKey } });
@@ -133,5 +139,16 @@ onEachBroker("keys in batches", (behaviour) => {
     };
     expect(await partitionsWith({})).toBe(1);
     expect(await partitionsWith({ messageRoutingMode: "RoundRobinPartition" })).toBe(3);
+  });
+
+  behaviour("an ordering key chooses no partition in the replacement for pulsar-client", async (context) => {
+    const { admin, broker, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 3);
+    const client = new Pulsar.Client({ serviceUrl: broker.serviceUrl });
+    context.onEnd(() => client.close());
+    const producer = await client.createProducer({ topic, batchingEnabled: false });
+    const ids = await Promise.all([1, 2, 3].map(() => producer.send({ data: Buffer.from("1"), orderingKey: "a" })));
+    // The third field of "(ledger,entry,partition,batch index)".
+    expect(new Set(ids.map((id) => id.toString().split(",")[2])).size).toBe(3);
   });
 });
