@@ -126,22 +126,28 @@ it.for([
   expect(consumer.statistics().totalMsgsReceived).toBe(2);
 });
 
-it("delivers a retry that is due by the broker's manual clock", async () => {
+it.for([
+  ["Exclusive", true],
+  ["Shared", true],
+  ["Shared", false],
+] as const)("ends a retry's delay by a manual clock: %s, delayed delivery %s", async ([subscriptionType, active]) => {
   const clock = new ManualClock();
   const broker = await EmbeddedBroker.start({ clock });
   const own = new PulsarClient({ serviceUrl: broker.serviceUrl });
   onTestFinished(() => own.close().then(() => broker.close()));
-  const options = { topic: "orders", schema: Schema.string };
-  const consumer = await own.subscribe({
-    ...options,
-    subscription: "s",
-    subscriptionType: "Shared",
-    retryEnable: true,
-  });
-  await (await own.createProducer(options)).send({ value: "a" });
+  broker.createNamespace("public/shop", { delayedDelivery: { active, tickTime: 1000 } });
+  const options = { topic: "public/shop/orders", schema: Schema.string };
+  const consumer = await own.subscribe({ ...options, subscription: "s", subscriptionType, retryEnable: true });
+  await (await own.createProducer(options)).sendMany([{ value: "later" }, { value: "soon" }]);
+  await consumer.reconsumeLater(await consumer.receive(), 3 * HOUR_MS);
   await consumer.reconsumeLater(await consumer.receive(), HOUR_MS);
-  clock.advance(2 * HOUR_MS);
-  expect((await consumer.receive()).value).toBe("a");
+  for (const value of ["soon", "later"]) {
+    await expect(consumer.receive(BRIEFLY)).rejects.toMatchObject({ code: "TIMEOUT" });
+    clock.advance(2 * HOUR_MS);
+    // It stays unacknowledged, and must not be sent again with the next one.
+    expect((await consumer.receive({ timeoutMs: 3000 })).value).toBe(value);
+  }
+  await expect(consumer.receive(BRIEFLY)).rejects.toMatchObject({ code: "TIMEOUT" });
 });
 
 it("keeps the delays that a test has shortened itself", async () => {

@@ -39,7 +39,11 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
 
   constructor(host: DispatchHost) {
     this.host = host;
-    this.#skipped = new SkippedDelays(host);
+    this.#skipped = new SkippedDelays(
+      host,
+      () => this.consumers,
+      (consumer) => this.#pendingEntries(consumer),
+    );
     this.#delayed = new DelayedEntries(host.core.clock, () => {
       this.#delayed.takeDue((ledgerId, entryId) => this.addReplay(ledgerId, entryId, undefined));
       this.schedule();
@@ -102,12 +106,16 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
       this.addReplay(ledgerId, entryId, undefined);
       this.schedule();
     }, Number.POSITIVE_INFINITY);
-    for (const consumer of this.consumers.filter((each) => this.#skipped.holdsRetries(each))) {
-      consumer.pendingAcks.forEach((_, ledgerId, entryId) => {
-        const entry = this.readReplayed({ ledgerId, entryId });
-        if (entry !== undefined) this.#skipped.resend(consumer, entry);
-      });
-    }
+    this.#skipped.releaseHeld();
+  }
+
+  #pendingEntries(consumer: Consumer): Entry[] {
+    const entries: Entry[] = [];
+    consumer.pendingAcks.forEach((_, ledgerId, entryId) => {
+      const entry = this.readReplayed({ ledgerId, entryId });
+      if (entry !== undefined) entries.push(entry);
+    });
+    return entries;
   }
 
   onFlow(_consumer: Consumer): void {
@@ -192,6 +200,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
 
   close(): void {
     this.#isClosed = true;
+    this.#skipped.clear();
     this.#delayed.clear();
     this.#awaitingWritable.clear();
   }

@@ -2,6 +2,7 @@ import { ServerError } from "@pulsewire/protocol";
 import { stickyKeyHashSticky } from "@pulsewire/protocol/internal";
 import { comparePositions, type Position } from "../../position/position.ts";
 import { ServerFailure } from "../../server-failure.ts";
+import type { Entry } from "../../storage/entry.ts";
 import type { Timer } from "../../util/clock.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import { hashStickyKey } from "../key-shared/sticky-key-hash.ts";
@@ -38,7 +39,11 @@ export class SingleActiveDispatcher implements Dispatcher {
 
   constructor(host: DispatchHost, type: "Exclusive" | "Failover") {
     this.#host = host;
-    this.#skipped = new SkippedDelays(host);
+    this.#skipped = new SkippedDelays(
+      host,
+      () => (this.#active === undefined || this.#switchTimer !== undefined ? [] : [this.#active]),
+      (consumer) => this.#pendingEntries(consumer),
+    );
     this.type = type;
     this.schedule = runOncePerTick(() => this.#run(), host.core);
   }
@@ -73,18 +78,17 @@ export class SingleActiveDispatcher implements Dispatcher {
     if (this.#switchTimer !== undefined) {
       this.#host.core.clock.clearTimeout(this.#switchTimer);
       this.#onSwitchTimer();
-    } else if (this.#active !== undefined && this.#skipped.holdsRetries(this.#active))
-      this.#resendRetries(this.#active);
+    } else this.#skipped.releaseHeld();
   }
 
-  /** Passes each entry that was sent and is not acknowledged to {@link SkippedDelays.resend}. */
-  #resendRetries(consumer: Consumer): void {
+  /** Yields each entry that was sent and is not acknowledged. */
+  *#pendingEntries(consumer: Consumer): Iterable<Entry> {
     const { cursor, topic } = this.#host;
     const reader = topic.entryReader(consumer.readCompacted);
     const after = ({ ledgerId, entryId }: Position) => reader.readFrom({ ledgerId, entryId: entryId + 1 });
     for (let entry = after(cursor.markDeletePosition); entry !== undefined; entry = after(entry.position)) {
       if (comparePositions(entry.position, cursor.readPosition) >= 0) return;
-      if (!cursor.isConsumed(entry.position.ledgerId, entry.position.entryId)) this.#skipped.resend(consumer, entry);
+      if (!cursor.isConsumed(entry.position.ledgerId, entry.position.entryId)) yield entry;
     }
   }
 
@@ -119,6 +123,7 @@ export class SingleActiveDispatcher implements Dispatcher {
 
   close(): void {
     this.#isClosed = true;
+    this.#skipped.clear();
     this.#host.core.clock.clearTimeout(this.#switchTimer);
     this.#switchTimer = undefined;
   }

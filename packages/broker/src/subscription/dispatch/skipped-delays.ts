@@ -1,10 +1,11 @@
 import { encodeMessageMetadata, readPayloadPart } from "@pulsewire/protocol";
-import { isRetryTopic } from "@pulsewire/protocol/internal";
+import { isRetryTopic, ManualClock } from "@pulsewire/protocol/internal";
 import type { Position } from "../../position/position.ts";
 import { Entry } from "../../storage/entry.ts";
 import { systemClock } from "../../util/clock.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import { PositionMap } from "../cursor/position-map.ts";
+import { DelayedEntries } from "./delayed-entries.ts";
 import type { DispatchHost } from "./dispatch-source.ts";
 
 /** A client may release a retry that is nearly due before a second copy arrives, and would then deliver both. */
@@ -16,10 +17,29 @@ const MIN_RESEND_MS = 500;
  */
 export class SkippedDelays {
   readonly #host: DispatchHost;
+  readonly #unacknowledged: (consumer: Consumer) => Iterable<Entry>;
+  readonly #consumers: () => readonly Consumer[];
   readonly #skipped = new PositionMap<true>();
+  /** The retries that were sent before their time on a manual clock, which their consumer does not see. */
+  readonly #sentEarly: DelayedEntries;
 
-  constructor(host: DispatchHost) {
+  /**
+   * @param consumers returns the consumers that receive entries
+   * @param unacknowledged returns the entries that a consumer was sent and has not acknowledged
+   */
+  constructor(
+    host: DispatchHost,
+    consumers: () => readonly Consumer[],
+    unacknowledged: (consumer: Consumer) => Iterable<Entry>,
+  ) {
+    const { clock } = host.core;
     this.#host = host;
+    this.#consumers = consumers;
+    this.#unacknowledged = unacknowledged;
+    this.#sentEarly = new DelayedEntries(clock, () => {
+      this.#sentEarly.takeDue(() => {});
+      this.releaseHeld(clock.now());
+    });
   }
 
   add(ledgerId: number, entryId: number): void {
@@ -32,34 +52,50 @@ export class SkippedDelays {
 
   clear(): void {
     this.#skipped.clear();
+    this.#sentEarly.clear();
   }
 
   /** Returns the entry as a consumer should get it. */
   toSend(entry: Entry, nowMs: number): Entry {
-    const { deliverAtTime } = entry.metadata;
-    if (deliverAtTime === undefined) return entry;
-    const isDueByTestClock = this.#host.core.clock !== systemClock && deliverAtTime <= nowMs;
-    return isDueByTestClock || this.has(entry.position) ? withoutDeliveryTime(entry) : entry;
+    const { metadata, position } = entry;
+    const { clock } = this.#host.core;
+    if (metadata.deliverAtTime === undefined) return entry;
+    if (this.has(position)) return withoutDeliveryTime(entry);
+    if (clock === systemClock) return entry;
+    if (metadata.deliverAtTime <= nowMs) {
+      if (isRetry(entry)) this.add(position.ledgerId, position.entryId);
+      return withoutDeliveryTime(entry);
+    }
+    if (clock instanceof ManualClock && isRetry(entry))
+      this.#sentEarly.add(Number(metadata.deliverAtTime), position.ledgerId, position.entryId);
+    return entry;
   }
 
-  /** Whether the consumer holds the retries that it gets early. Other clients deliver them at once. */
-  holdsRetries({ connection }: Consumer): boolean {
-    const { topic, name } = this.#host;
-    return connection.clientVersion.startsWith("Pulsewire-") && isRetryTopic(topic.name.toString(), name);
+  /** Ends the delays, up to that time, of the retries that consumers hold. They replace each with the copy that this sends. */
+  releaseHeld(untilMs: number = Number.POSITIVE_INFINITY): void {
+    const { topic, name, core } = this.#host;
+    if (!isRetryTopic(topic.name.toString(), name)) return;
+    for (const consumer of this.#consumers()) {
+      // Other clients deliver an early retry at once.
+      if (!consumer.connection.clientVersion.startsWith("Pulsewire-")) continue;
+      for (const entry of this.#unacknowledged(consumer)) {
+        if (!this.#isHeld(entry, untilMs)) continue;
+        this.add(entry.position.ledgerId, entry.position.entryId);
+        consumer.send(withoutDeliveryTime(entry), 1, undefined, 0, core.clock.now());
+      }
+    }
   }
 
-  /** Ends the delay of a retry that the consumer holds. The client replaces it with the copy that this sends. */
-  resend(consumer: Consumer, entry: Entry): void {
-    const { deliverAtTime = 0, numChunksFromMsg = 1, properties } = entry.metadata;
-    const nowMs = this.#host.core.clock.now();
-    const isHeld =
-      deliverAtTime > Math.max(nowMs, systemClock.now() + MIN_RESEND_MS) &&
-      properties?.some(({ key }) => key === "RECONSUMETIMES") === true;
+  #isHeld(entry: Entry, untilMs: number): boolean {
+    const { deliverAtTime = 0, numChunksFromMsg = 1 } = entry.metadata;
+    if (deliverAtTime <= systemClock.now() + MIN_RESEND_MS || deliverAtTime > untilMs) return false;
     // A client would discard repeated chunks.
-    if (!isHeld || this.has(entry.position) || numChunksFromMsg > 1 || entry.messageCount > 1) return;
-    this.add(entry.position.ledgerId, entry.position.entryId);
-    consumer.send(withoutDeliveryTime(entry), 1, undefined, 0, nowMs);
+    return isRetry(entry) && !this.has(entry.position) && numChunksFromMsg <= 1 && entry.messageCount <= 1;
   }
+}
+
+function isRetry({ metadata }: Entry): boolean {
+  return metadata.properties?.some(({ key }) => key === "RECONSUMETIMES") === true;
 }
 
 function withoutDeliveryTime({ position, bytes, brokerEntryMetadata, metadata }: Entry): Entry {
