@@ -22,10 +22,10 @@ const ENTRY = {
   "x-pulsar-is-encrypted": "true",
 };
 
-async function readAfter(markDeletePosition: string, entryStatus = 200) {
+async function readAfter(markDeletePosition: string, entryStatus = 200, topic = "t", type = "Shared") {
   const paths: string[] = [];
   const server = createServer(({ url = "" }, response) => {
-    paths.push(url.replace(/.*\/t\//, ""));
+    paths.push(url.replace(/.*\/t(-s-RETRY)?\//, ""));
     const cursors = { s: { markDeletePosition, individuallyDeletedMessages: "[]" } };
     if (url.endsWith("/internalStats")) response.end(JSON.stringify({ ...LOG, cursors }));
     else if (url.endsWith("/subscriptions")) response.end('["s"]');
@@ -41,8 +41,8 @@ async function readAfter(markDeletePosition: string, entryStatus = 200) {
   const context = { admin, signal: new AbortController().signal } as Context;
   const times = await readDueTimes(
     context,
-    "t",
-    { subscriptions: { s: STALLED } } as unknown as TopicStats,
+    topic,
+    { subscriptions: { s: { ...STALLED, type } } } as unknown as TopicStats,
     Date.now(),
   );
   return { paths, firstMs: times.get("s")?.firstMs, warnings: logger.warn.mock.calls };
@@ -61,4 +61,9 @@ it.each([
 it("has no due time if the backlog is gone, or the role may not read it", async () => {
   expect(await readAfter("7:2")).toEqual({ paths: ["internalStats"], warnings: [] });
   expect(await readAfter("3:3", 403)).toMatchObject({ firstMs: undefined, warnings: [] });
+});
+
+it("reads an Exclusive subscription's due time only on its retry topic", async () => {
+  expect(await readAfter("3:3", 200, "t-s-RETRY", "Exclusive")).toMatchObject({ firstMs: 1000 });
+  expect(await readAfter("3:3", 200, "t", "Exclusive")).toMatchObject({ paths: [], firstMs: undefined });
 });

@@ -110,6 +110,14 @@ describe("status", () => {
       expect(diagnose([part], "s", NOW).state).toBe(state);
     });
 
+    it.each([
+      ["retrying", { firstMs: FUTURE, lastMs: PAST }],
+      ["stalled", { firstMs: PAST }],
+    ])("reports %s for the retries that an Exclusive consumer holds, with %j", (state, due) => {
+      const part = { ...partOf({ type: "Exclusive", msgDelayed: 0 }, due), name: full("a-s-RETRY") };
+      expect(diagnose([part], "s", NOW).state).toBe(state);
+    });
+
     it("judges each partition of a retry topic by itself", () => {
       const retries = (...parts: Part[]) =>
         parts.map((part, index) => ({ ...part, index, name: full(`a-s-RETRY-partition-${index}`) }));

@@ -2,9 +2,10 @@
 import type { PeekedMessage, PersistentTopicInternalStats, SubscriptionStats, TopicStats } from "@pulsewire/admin";
 import { inspectEntry } from "@pulsewire/admin/internal";
 import { MessageId } from "@pulsewire/protocol";
+import { isRetryTopic } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { cursorStatsOf, entriesAfter } from "../messages/cursor.ts";
-import { type DueTimes, looksStalled } from "./state.ts";
+import { type DueTimes, isOrdered, looksStalled } from "./state.ts";
 
 /**
  * Returns the due times of the subscriptions that look stalled, by name. A delayed message's waiting time counts from
@@ -17,7 +18,7 @@ export async function readDueTimes(
   nowMs: number,
 ): Promise<Map<string, DueTimes>> {
   const suspects = Object.entries(subscriptions).filter(
-    ([, stats]) => mayBeDelayed(stats) && looksStalled(stats, nowMs),
+    ([name, stats]) => mayBeDelayed(stats, isRetryTopic(topic, name)) && looksStalled(stats, nowMs),
   );
   // If the role or the broker cannot read messages, the statistics decide.
   const attempt = <T>(request: Promise<T>) =>
@@ -42,9 +43,8 @@ function firstUnacknowledged(log: PersistentTopicInternalStats, subscription: st
   return cursor && entriesAfter(log, MessageId.parse(cursor.markDeletePosition)).next().value;
 }
 
-function mayBeDelayed({ type, msgBacklog, consumers }: SubscriptionStats): boolean {
-  // Other types ignore delays.
-  return (type === "Shared" || type === "Key_Shared") && msgBacklog > 0 && consumers.length > 0;
+function mayBeDelayed(stats: SubscriptionStats, hasRetries: boolean): boolean {
+  return (hasRetries || !isOrdered(stats)) && stats.msgBacklog > 0 && stats.consumers.length > 0;
 }
 
 function dueOf(message: PeekedMessage | undefined): number | undefined {

@@ -32,6 +32,8 @@ export function stateOf(stats: SubscriptionStats, due: DueTimes, topic: TopicAct
   if (due.firstMs !== undefined && due.firstMs <= nowMs) {
     return isLongAgo(due.firstMs, nowMs) && looksStalled(stats, nowMs) ? "stalled" : "consuming";
   }
+  // The consumer holds these retries until they are due, and the statistics do not show that.
+  if (due.firstMs !== undefined && isOrdered(stats)) return "delayed";
   const holders = holdersOf(stats);
   const isWaitingForBroker = holders.length === 0 && isReady(stats) && !topic.ongoingTxnCount;
   if (due.firstMs !== undefined || delayedOf(stats) > 0) {
@@ -43,6 +45,11 @@ export function stateOf(stats: SubscriptionStats, due: DueTimes, topic: TopicAct
   if (!looksStalled(stats, nowMs)) return "consuming";
   // A segment reports no delays, but they are the usual reason for a broker to withhold a Shared backlog.
   return stats.msgDelayed === undefined && stats.type === "Shared" && isWaitingForBroker ? "delayed" : "stalled";
+}
+
+/** The broker ignores delays on such a subscription. */
+export function isOrdered({ type }: SubscriptionStats): boolean {
+  return type === "Exclusive" || type === "Failover";
 }
 
 /** Returns whether the subscription is stalled, assuming that none of its messages has a delay. */
