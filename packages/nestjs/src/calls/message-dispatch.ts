@@ -281,7 +281,7 @@ export class MessageDispatch implements Dispatch {
   #answer(request: EventRegistration, message: Message<unknown>, delivery: Delivery): Promise<Outcome> {
     const { replies, reports, maxPendingReplies, controlTopic, deadlines } = this.#services;
     const { attempt } = delivery;
-    const hasTimeToRetry = retryWindowOf(deadlines, attempt);
+    const hasTimeToRetry = retryWindowOf(deadlines, attempt, this.#plan.options.retry.mode);
     const answer = (context: PulsarContext, running: RunningCall): Promise<Outcome> =>
       handleRequest({
         context,

@@ -1,4 +1,5 @@
-import type { Attempt } from "@pulsewire/client/internal";
+import type { RetryMode } from "@pulsewire/client";
+import { type Attempt, BROKER_TICK_MS } from "@pulsewire/client/internal";
 import { monotonicNow } from "@pulsewire/protocol/internal";
 import type { RequestDeadlines } from "./request-deadlines.ts";
 
@@ -12,8 +13,13 @@ const MARGIN_MS = 300;
 export function retryWindowOf(
   deadlines: Pick<RequestDeadlines, "remainingMs">,
   attempt: Attempt,
+  mode: RetryMode,
 ): (delayMs?: number) => boolean {
   const startedAtMs = monotonicNow();
-  return (delayMs) =>
-    attempt.retryDelayMs(delayMs) + monotonicNow() - startedAtMs + MARGIN_MS < deadlines.remainingMs(attempt.message);
+  return (wantedMs) => {
+    const delayMs = attempt.retryDelayMs(wantedMs);
+    // The broker delivers a delayed message up to a tick late. A shorter delay passes in this process.
+    const lateMs = mode === "retryTopic" && delayMs > BROKER_TICK_MS ? BROKER_TICK_MS : 0;
+    return delayMs + lateMs + monotonicNow() - startedAtMs + MARGIN_MS < deadlines.remainingMs(attempt.message);
+  };
 }

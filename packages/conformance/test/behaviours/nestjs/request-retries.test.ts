@@ -48,4 +48,23 @@ onEachBroker("a request's retries end with a reply before its deadline", (behavi
       expect(calls.sort().join()).toBe("backoff 1,backoff 2,fallback 1,fallback 2,long 1,short 1,short 2,short 3");
     });
   });
+
+  behaviour("although the broker may deliver a retry a second late", async (context) => {
+    const request = defineRequest({ name: context.topic, validator: z.string(), reply: z.string() });
+    let calls = 0;
+
+    @Controller()
+    class Busy {
+      @PulsarRequest(request)
+      answer(@Ctx() each: PulsarContext): string {
+        calls += 1;
+        const remainingMs = Number(each.getProperty("pw-deadline")) - Date.now();
+        throw new RetryLaterError("busy", remainingMs - 900);
+      }
+    }
+    await startNestService(context, [Busy], { retry: { mode: "retryTopic" } });
+    const caller = createCaller({ client: context.connect(), requestTimeoutMs: 10_000 });
+    await expect(caller.requestFrom(request, "")).rejects.toMatchObject({ code: "REQUEST_FAILED" });
+    expect(calls).toBe(1);
+  });
 });
