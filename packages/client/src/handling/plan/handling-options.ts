@@ -20,7 +20,7 @@ export interface RetryOptions {
   /**
    * Default `retryTopic` for a single topic, `nack` for several, and `inline` for non-persistent topics and for
    * Exclusive, Failover and ordered handlers. NestJS also uses `nack` for requests, broadcasts, manual acknowledgement
-   * and transactions, and `new PulsarServer()` uses it for every shared subscription without ordering.
+   * and transactions.
    */
   readonly mode?: RetryMode | undefined;
   /** Attempts before the message is dead-lettered. Default 10, minimum 1. */
