@@ -197,7 +197,7 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   /**
    * Acknowledges a message and everything before it in its partition. Rejects like {@link acknowledge}, and with
    * NotAllowedError for Shared and Key_Shared. On a scalable topic, it covers everything that this consumer received
-   * earlier from any segment, and also works on Key_Shared.
+   * earlier from any segment, and also works on Key_Shared. For a retry, it covers the retries that you received earlier.
    *
    * It leaves out unreadable entries and the chunks of later messages, unless you pass an id beyond the last message
    * that you received. The client acknowledges the messages after such an entry individually.

@@ -144,6 +144,38 @@ onEachBroker("a retry that is not due", (behaviour) => {
     expect(await backlogOf(context)).toBe(0);
   });
 
+  behaviour("survives a cumulative acknowledgement that names a postponed retry", async (context) => {
+    const { consumer, producer } = await postpone(context, { ackReceiptEnabled: true });
+    await producer.send({ value: "last" });
+    await consumer.reconsumeLater(await consumer.receive(), 1);
+    const last = await consumer.receive();
+    await consumer.reconsumeLater(last, HOUR_MS);
+    await consumer.acknowledgeCumulative(last);
+    // "soon" is acknowledged. "later" and the new copy of "last" remain.
+    expect(await backlogOf(context)).toBe(2);
+  });
+
+  behaviour("moves to the next Failover consumer, and runs only there", async (context) => {
+    const { topic, admin } = context;
+    await admin.topics.createPartitionedTopic(`${topic}-s-RETRY`, 1);
+    const options = { ...own, topic, subscriptionType: "Failover", retryEnable: true } as const;
+    // While the first consumer's clock is stopped, its retry cannot become due before the takeover.
+    let stoppedAtMs: number | undefined = systemClock.monotonicNow();
+    const clock = { ...systemClock, monotonicNow: () => stoppedAtMs ?? systemClock.monotonicNow() };
+    const client = new PulsarClient({ serviceUrl: context.broker.serviceUrl }, { clock });
+    context.onEnd(() => client.close());
+    const first = await client.subscribe({ ...options, priorityLevel: 1 });
+    const changes: boolean[] = [];
+    first.on("activeConsumerChange", ({ isActive }) => changes.push(isActive));
+    await (await context.connect().createProducer({ topic, schema })).send({ value: "order" });
+    await first.reconsumeLater(await first.receive(), 500);
+    const second = await context.connect().subscribe(options);
+    expect((await second.receive()).value).toBe("order");
+    await expect.poll(() => changes, WAIT).toContain(false);
+    stoppedAtMs = undefined;
+    await expect(first.receive({ timeoutMs: 700 })).rejects.toMatchObject({ code: "TIMEOUT" });
+  });
+
   const REDELIVERIES: Readonly<
     Record<string, (scene: Awaited<ReturnType<typeof postpone>>, context: Context) => unknown>
   > = {

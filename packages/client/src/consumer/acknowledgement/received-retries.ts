@@ -9,7 +9,8 @@ const MAX_TRACKED = 100_000;
  * delivered as they become due, so a cumulative acknowledgement by position would remove those that are still waiting.
  */
 export class ReceivedRetries {
-  readonly #ids: Map<string, MessageId> = new Map();
+  /** An acknowledged message keeps its place, without an id, because a cumulative acknowledgement may still name it. */
+  readonly #ids: Map<string, MessageId | undefined> = new Map();
 
   get records(): number {
     return this.#ids.size;
@@ -24,17 +25,22 @@ export class ReceivedRetries {
   }
 
   delete(position: EntryPosition, batchIndex: number): void {
-    this.#ids.delete(keyOf(position, batchIndex));
+    const key = keyOf(position, batchIndex);
+    if (this.#ids.has(key)) this.#ids.set(key, undefined);
+    for (const [first, id] of this.#ids) {
+      if (id !== undefined) return;
+      this.#ids.delete(first);
+    }
   }
 
-  /** Returns the messages that were received before this one. There are none if it is not tracked. */
+  /** Returns the unacknowledged messages that were received before this one. There are none if it is not tracked. */
   before(position: EntryPosition, batchIndex: number): MessageId[] {
     const last = keyOf(position, batchIndex);
     const earlier: MessageId[] = [];
     if (!this.#ids.has(last)) return earlier;
     for (const [key, id] of this.#ids) {
       if (key === last) break;
-      earlier.push(id);
+      if (id !== undefined) earlier.push(id);
     }
     return earlier;
   }
