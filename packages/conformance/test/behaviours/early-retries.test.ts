@@ -155,6 +155,41 @@ onEachBroker("a retry that is not due", (behaviour) => {
     expect(await backlogOf(context)).toBe(2);
   });
 
+  behaviour("survives a cumulative acknowledgement in a transaction", async (context) => {
+    const { consumer, soon } = await postpone(context);
+    const transaction = await context.connect().newTransaction();
+    await consumer.acknowledgeCumulative(soon, { transaction });
+    await transaction.commit();
+    await expect.poll(() => backlogOf(context), WAIT).toBe(1);
+  });
+
+  behaviour("waits no longer than its delay if its publisher's clock is ahead", async (context) => {
+    const { topic, broker } = context;
+    const clock = { ...systemClock, now: () => Date.now() + HOUR_MS };
+    const ahead = new PulsarClient({ serviceUrl: broker.serviceUrl }, { clock });
+    context.onEnd(() => ahead.close());
+    const consumer = await context.connect().subscribe({ ...own, topic, retryEnable: true });
+    const producer = await ahead.createProducer({ topic: `${topic}-s-RETRY`, schema });
+    // The Java client's copies look like this.
+    await producer.send({ value: "order", properties: { RECONSUMETIMES: "1" }, deliverAfterMs: 100 });
+    expect((await consumer.receive()).value).toBe("order");
+  });
+
+  behaviour("frees one permit, not another when it is received", async (context) => {
+    const { topic, admin } = context;
+    const client = context.connect();
+    const options = { retryEnable: true, receiverQueueSize: 2, ackReceiptEnabled: true };
+    const consumer = await client.subscribe({ ...own, topic, ...options });
+    const producer = await client.createProducer({ topic, schema });
+    for (let count = 0; count < 4; count++) {
+      await producer.send({ value: "order" });
+      await consumer.reconsumeLater(await consumer.receive(), 150);
+      await consumer.acknowledge(await consumer.receive());
+    }
+    const { subscriptions } = await admin.topics.getStats(`${topic}-s-RETRY`);
+    expect(subscriptions["s"]?.consumers[0]?.availablePermits).toBeLessThanOrEqual(2);
+  });
+
   behaviour("moves to the next Failover consumer, and runs only there", async (context) => {
     const { topic, admin } = context;
     await admin.topics.createPartitionedTopic(`${topic}-s-RETRY`, 1);
