@@ -1,5 +1,6 @@
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
+import { NotAllowedError } from "../errors.ts";
 import { withMissingGrant } from "../faults/missing-grant.ts";
 import { PartitionProducer } from "../producer/partition-producer.ts";
 import { PartitionedProducer } from "../producer/partitioned-producer.ts";
@@ -10,6 +11,7 @@ import { ScalableProducer } from "../scalable/scalable-producer.ts";
 import { withProducerSchema } from "../schema/prepare-schema.ts";
 import { LayoutWatch } from "../topics/layout-watch.ts";
 import { countPartitions, parseTopic } from "../topics/topic-partitions.ts";
+import { hasCode } from "../util/has-code.ts";
 
 /** The objects of an idle producer of one partition. */
 const PRODUCER_BYTES = 7 * 1024;
@@ -23,8 +25,17 @@ export async function createProducer<T>(
   try {
     return await (isScalable(given.topic) ? createScalableProducer : createClassicProducer)(given, context, signal);
   } catch (error) {
-    throw withMissingGrant(error, grantOf(given));
+    throw withMissingGrant(withMissingSubscription(error, given), grantOf(given));
   }
+}
+
+/** The broker's refusal does not name the subscription, and a dead letter producer has one by default. */
+function withMissingSubscription(error: unknown, { initialSubscriptionName }: ProducerSettings): unknown {
+  if (!hasCode(error, "NOT_ALLOWED") || !error.message.includes("initial subscription")) return error;
+  const { message, topic, producerName, serverError, serverMessage } = error;
+  const context = { topic, producerName, serverError, serverMessage, cause: error };
+  const advice = `create the subscription "${initialSubscriptionName}" on that topic, or set initialSubscriptionName to one that exists`;
+  return new NotAllowedError(`${message}; ${advice}`, context);
 }
 
 /** Apache Pulsar reports a missing `consume` permission for the initial subscription as one to produce. */

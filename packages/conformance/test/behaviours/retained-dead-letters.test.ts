@@ -1,6 +1,7 @@
 import { Controller } from "@nestjs/common";
 import { EventPattern } from "@nestjs/microservices";
 import { consumerTopics, workerTopics } from "@pulsewire/admin";
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
 import { connectClient } from "../../src/pulsar-client/connect-client.ts";
@@ -119,6 +120,35 @@ onEachBroker("a dead letter", (behaviour) => {
       );
     }
   }
+
+  behaviour(
+    "stays in its backlog until its subscription exists, if the cluster creates none",
+    async (context) => {
+      const { admin, topic } = context;
+      const deadLetters = `${topic}-${subscription}-DLQ`;
+      await admin.topics.createNonPartitionedTopic(deadLetters);
+      await admin.topicPolicies.setAutoSubscriptionCreation(deadLetters, { allowAutoSubscriptionCreation: false });
+      await expect.poll(() => admin.topicPolicies.getAutoSubscriptionCreation(deadLetters), wait).toBeDefined();
+      const logged: unknown[] = [];
+      const log = (text: string, fields?: Readonly<Record<string, unknown>>): void =>
+        void logged.push(text, fields?.["error"]);
+      const client = context.connect({ logger: { ...silentLogger, warn: log, error: log } });
+      await client.subscribe({
+        topic,
+        ...failing,
+        negativeAckRedeliveryDelayMs: 100,
+        deadLetterPolicy: policy(undefined),
+        messageListener: fail,
+      });
+      await (await client.createProducer({ topic })).send({ value });
+      await expect.poll(() => logged.join(), wait).toContain(`create the subscription "${subscription}"`);
+      expect(await backlogOf(context, topic, subscription)).toBe(1);
+      await admin.topics.createSubscription(deadLetters, subscription, "earliest");
+      await expect.poll(() => backlogOf(context, topic, subscription), wait).toBe(0);
+      expect(await backlogOf(context, deadLetters, subscription)).toBe(1);
+    },
+    ...LONG,
+  );
 
   behaviour("of a WebSocket consumer joins a subscription that is being drained", async (context) => {
     const drain = await context.connect().subscribe({ topic: `${context.topic}-${subscription}-DLQ`, subscription });
