@@ -24,7 +24,8 @@ export const PUBLICATION_PROPERTY = "PULSEWIRE_PUBLISHED";
 
 /**
  * Marks a copy in a retry or dead letter topic with a custom name. Holds `<topic> <subscription>`: where the copy was
- * sent, which makes it void once forwarded, and the subscription that retries or retains it.
+ * sent, which makes it void once forwarded, and the subscription that retries or retains it. `send()` drops it, so
+ * that no publisher can hide a message from a pattern.
  */
 export const COPY_PROPERTY = "PULSEWIRE_COPY";
 

@@ -1,5 +1,6 @@
 import type { ClientContext } from "../core/client-context.ts";
 import { type HiddenMessageFields, UNBATCHED } from "../hidden-options/sending.ts";
+import { COPY_PROPERTY } from "../message-identity.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { SCHEMA_PROPERTY } from "../schema/schema-property.ts";
@@ -42,9 +43,10 @@ export function prepareMessage<T, V>(
 ): OutgoingMessage {
   // The signature of `send` guarantees that a message without its own schema matches the producer's.
   const outgoing = createOutgoingMessage(message, options.schema as ValueEncoder<unknown>, context);
-  // Only retry and dead letter producers may set it. Other properties may come from another message or an HTTP caller.
-  if (message.properties?.[SCHEMA_PROPERTY] !== undefined && options.findAcceptedSchema === undefined) {
-    outgoing.properties = outgoing.properties?.filter(({ key }) => key !== SCHEMA_PROPERTY);
+  // Only retry and dead letter producers may set these. Other properties may come from another message or an HTTP caller.
+  const reserved = message.properties?.[SCHEMA_PROPERTY] ?? message.properties?.[COPY_PROPERTY];
+  if (reserved !== undefined && options.findAcceptedSchema === undefined) {
+    outgoing.properties = outgoing.properties?.filter(({ key }) => key !== SCHEMA_PROPERTY && key !== COPY_PROPERTY);
   }
   setIdentity(outgoing, message, options.topic, context.geoReplication !== undefined);
   const original = options.encryption?.original;
