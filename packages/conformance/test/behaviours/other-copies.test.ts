@@ -228,9 +228,63 @@ onEachBroker("the copies of other subscriptions", (behaviour) => {
     "do not hide the ordinary messages of a topic",
     async (context) => {
       await publish(context, "eu", "order");
-      await failOrder(context, "shipping", { ...custom(context), retryLetterTopic: orders(context, "RETRY") });
-      for (const name of ["parked", "RETRY"]) await publish(context, name, `plain ${name}`);
-      expect(await seenBy(context, consumer, ".*")).toEqual(["order", "plain RETRY", "plain parked"]);
+      await failOrder(context, "shipping", custom(context));
+      for (const name of ["parked", "later"]) await publish(context, name, `plain ${name}`);
+      expect(await seenBy(context, consumer, ".*")).toEqual(["order", "plain later", "plain parked"]);
+    },
+    ...LONG,
+  );
+
+  for (const [title, subscription, pattern, name] of [
+    ["a subscription's name has a hyphen", "billing-service", "(eu|.*[A-Z])", undefined],
+    ["a subscription's name ends in the pattern's own", "billing-audit", ".*", undefined],
+    ["their topic's name has only the words of the original's", "billing", ".*", "eu-orders"],
+    ["the pattern's syntax contains a word of their topic's name", "billing", ".{2,}", "eu-2"],
+  ] as const) {
+    behaviour(
+      `do not reach a pattern if ${title}`,
+      async (context) => {
+        await publish(context, "eu", "order");
+        await failOrder(context, subscription, { deadLetterTopic: name && orders(context, name) });
+        expect(await seenBy(context, consumer, pattern)).toEqual(["order"]);
+      },
+      ...LONG,
+    );
+  }
+
+  behaviour(
+    "do not reach a pattern from another client's retry topic, unlike its own subscription's retries",
+    async (context) => {
+      await publish(context, "eu", "order");
+      await publish(context, "RETRY", "other", { properties: { REAL_TOPIC: orders(context, "eu") } });
+      await publish(context, "eu-audit-RETRY", "own", { properties: { REAL_TOPIC: orders(context, "eu") } });
+      expect(await seenBy(context, consumer, ".*")).toEqual(["order", "own"]);
+    },
+    ...LONG,
+  );
+
+  behaviour("cannot be imitated by a page", async (context) => {
+    const topic = orders(context, "eu");
+    const page = connectWebSocket(context, { serviceUrl: await gatewayUrl(context) });
+    const properties = { PULSEWIRE_COPY: `${topic} billing`, REAL_TOPIC: orders(context, "us") };
+    await (await page.createProducer({ topic })).send({ value: encode("imitation"), properties });
+    await publish(context, "eu", "order");
+    expect(await seenBy(context, consumer, ".*")).toEqual(["imitation", "order"]);
+  });
+
+  behaviour(
+    "do not hold back a cumulative acknowledgement, or acknowledge an earlier message",
+    async (context) => {
+      const parked = orders(context, "parked");
+      await publish(context, "parked", "before");
+      await publish(context, "eu", "order");
+      await failOrder(context, "shipping", { deadLetterTopic: parked });
+      await publish(context, "parked", "after");
+      const audit = await context.connect().subscribe({ topicsPattern: orders(context, ".*"), ...from() });
+      const messages = [await audit.receive(receive), await audit.receive(receive), await audit.receive(receive)];
+      await expect.poll(() => backlogOf(context, parked, "audit"), wait).toBe(2);
+      for (const message of messages) if (decode(message.data) === "after") await audit.acknowledgeCumulative(message);
+      await expect.poll(() => backlogOf(context, parked, "audit"), wait).toBe(0);
     },
     ...LONG,
   );

@@ -1,9 +1,10 @@
 // Keeps the retries and dead letters of other subscriptions from a consumer that has not asked for them. A pattern skips
-// whole topics by their names. In a topic with a custom name, the consumer skips each copy.
+// whole topics by their suffix. In any other topic, the consumer skips each copy.
 import {
   DEAD_LETTER_SUFFIX,
   fullName,
   isNonPersistent,
+  type Logger,
   parentTopicOf,
   RETRY_SUFFIX,
   retryTopicOf,
@@ -18,12 +19,11 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 import { namesOf } from "../options/topic-selection.ts";
 import { takerOf } from "../receiving/message-taker.ts";
 import { DEAD_LETTER_PROPERTIES } from "./dead-letter-message.ts";
-import { isRetryPartition } from "./retry-topics.ts";
+import { isRetryPartition, patternRetryTopic } from "./retry-topics.ts";
 
 type Properties = Message<unknown>["properties"];
 
-/** The end of `<topic>-<subscription>-RETRY`. */
-const RETRY_ENDING = new RegExp(`(?<=[^/])-[^-/]+-${RETRY_SUFFIX}$`);
+const { realTopic: ORIGIN, realSubscription: SUBSCRIPTION } = DEAD_LETTER_PROPERTIES;
 
 /** Whether a pattern consumer skips a matching topic because of its name. */
 export function isOtherCopyTopic<T>(
@@ -34,12 +34,12 @@ export function isOtherCopyTopic<T>(
   if (readsAllMatches) return false;
   if (isCrashTopic(match)) return true;
   const topic = parentTopicOf(match);
-  if (topic.endsWith(`-${DEAD_LETTER_SUFFIX}`)) return !pattern.mentions(DEAD_LETTER_SUFFIX);
-  if (!RETRY_ENDING.test(topic) || pattern.mentions(RETRY_SUFFIX)) return false;
+  const suffix = suffixOf(topic);
+  if (suffix === undefined || pattern.mentions(suffix)) return false;
+  // Old Java clients name a retry topic after the subscription alone.
+  const isOwnRetryTopic = ["-", "/"].some((before) => topic.endsWith(`${before}${subscription}-${RETRY_SUFFIX}`));
   // A handler reads its own as leftovers, and so does not lock out a consumer of another type.
-  if (topic.endsWith(retryTopicOf("", subscription))) return takerOf(messageListener) !== undefined;
-  // Otherwise it is not named after a match, and may be an ordinary topic.
-  return pattern.matches(topic.replace(RETRY_ENDING, ""));
+  return !isOwnRetryTopic || takerOf(messageListener) !== undefined;
 }
 
 /**
@@ -55,8 +55,7 @@ export function markCopy(
 ): ProducerMessage<Uint8Array> {
   const { [COPY_PROPERTY]: _, ...properties }: Record<string, string> = copy.properties ?? {};
   const topic = wholeTopicOf(fullName(target));
-  const origin = wholeTopicOf(properties[DEAD_LETTER_PROPERTIES.realTopic] ?? "");
-  const isNamed = topic.endsWith(`-${DEAD_LETTER_SUFFIX}`) || topic === retryTopicOf(origin, holder ?? "");
+  const isNamed = suffixOf(topic) === DEAD_LETTER_SUFFIX || namedHolderOf(topic, properties) === holder;
   if (holder !== undefined && !isNamed) properties[COPY_PROPERTY] = `${topic} ${holder}`;
   return { ...copy, properties };
 }
@@ -64,36 +63,50 @@ export function markCopy(
 /** Returns a test for the messages that a partition's consumer skips, or undefined if it delivers all. */
 export function otherCopyFilterOf<T>(
   options: Omit<ResolvedConsumerOptions<T>, "interceptors" | "messageListener">,
+  logger: Logger,
 ): ((message: Message<T>) => boolean) | undefined {
   const { selection, subscription, retryEnable, readsAllMatches } = options;
   if (readsAllMatches || (selection.kind !== "pattern" && !retryEnable)) return undefined;
   const topic = wholeTopicOf(options.topic);
   const isOther = (holder: string | undefined): boolean => holder !== undefined && holder !== subscription;
-  if (isRetryPartition(options)) {
+  if (selection.kind !== "pattern" || topic === wholeTopicOf(patternRetryTopic(options) ?? "")) {
     // Several subscriptions can share a retry topic.
-    if (namesOf(selection).some((name) => wholeTopicOf(name) === topic)) return undefined;
+    if (!isRetryPartition(options) || namesOf(selection).some((name) => wholeTopicOf(name) === topic)) return undefined;
     return ({ properties }) => isOther(markedHolderOf(topic, properties));
   }
-  if (selection.kind !== "pattern") return undefined;
   const { pattern, mode } = selection;
-  if (topic.endsWith(`-${RETRY_SUFFIX}`) && pattern.mentions(RETRY_SUFFIX)) return undefined;
+  const suffix = suffixOf(topic);
+  if (suffix !== undefined && pattern.mentions(suffix)) return undefined;
+  const isSelected = (origin: string | undefined): boolean =>
+    origin !== undefined &&
+    mode !== (isNonPersistent(origin) ? "PERSISTENT" : "NON_PERSISTENT") &&
+    unlessThrown(() => pattern.matches(origin)) === true;
+  let isNamed: boolean | undefined;
   return ({ properties }) => {
-    // The origin alone proves nothing, because an application may forward it to any ordinary topic.
-    const origin = properties[DEAD_LETTER_PROPERTIES.realTopic];
-    if (origin === undefined || !isOther(markedHolderOf(topic, properties))) return false;
-    // A pattern that matches only the copies' topic, or that names it, asks for them.
-    if (mode === (isNonPersistent(origin) ? "PERSISTENT" : "NON_PERSISTENT")) return false;
-    const shared = new Set(wordsOf(origin));
-    if (wordsOf(topic).every((word) => shared.has(word) || pattern.mentions(word))) return false;
-    return unlessThrown(() => pattern.matches(origin)) === true;
+    const holder = markedHolderOf(topic, properties) ?? namedHolderOf(topic, properties);
+    // A pattern that does not get the original has asked for the copy.
+    if (!isOther(holder) || !isSelected(properties[ORIGIN])) return false;
+    if (isNamed === undefined) {
+      isNamed = pattern.spellsOut(topic);
+      if (!isNamed)
+        logger.info("the pattern skips retries and dead letters in a topic that it does not name", { topic });
+    }
+    return !isNamed;
   };
 }
 
+function suffixOf(topic: string): string | undefined {
+  return [DEAD_LETTER_SUFFIX, RETRY_SUFFIX].find((suffix) => topic.endsWith(`-${suffix}`));
+}
+
+/** The origin alone proves nothing, because an application may forward it to any ordinary topic. */
 function markedHolderOf(topic: string, properties: Properties): string | undefined {
   const mark = properties[COPY_PROPERTY];
   return mark?.startsWith(`${topic} `) ? mark.slice(topic.length + 1) : undefined;
 }
 
-function wordsOf(topic: string): string[] {
-  return topic.slice(topic.lastIndexOf("/") + 1).match(/[\p{L}\d]+/gu) ?? [];
+/** Returns the subscription of a retry in its default topic. Topics and subscriptions both have hyphens in their names. */
+function namedHolderOf(topic: string, { [ORIGIN]: origin, [SUBSCRIPTION]: holder }: Properties): string | undefined {
+  if (origin === undefined || holder === undefined) return undefined;
+  return topic === retryTopicOf(wholeTopicOf(origin), holder) ? holder : undefined;
 }

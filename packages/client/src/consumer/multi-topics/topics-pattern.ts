@@ -1,5 +1,5 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
-import { domainOf, isSystemTopic, reasonOf, withoutDomain } from "@pulsewire/protocol/internal";
+import { domainOf, isSystemTopic, reasonOf, unlessThrown, withoutDomain } from "@pulsewire/protocol/internal";
 import type { PatternCompiler } from "../../hidden-options/receiving.ts";
 import { fromJavaPattern } from "./java-pattern.ts";
 import { isPortablePattern } from "./portable-pattern.ts";
@@ -8,6 +8,8 @@ import { isPortablePattern } from "./portable-pattern.ts";
 const FLAGS = /^[isuv]*$/;
 /** Java's flag for ignoring case, where it covers the whole topic. */
 const IGNORE_CASE = /^((?:[a-z-]+:\/\/)?(?:[^/]+\/[^/]+\/)?)\(\?i\)/;
+/** A dot, a class, or in the group any other escape. */
+const WILDCARD = /\.|\[(?:\\.|[^\\\]])*\]|\\[dDsSwW]|\\[pP]\{[^}]*\}|(\\.)/g;
 const DEFAULT_NAMESPACE = "public/default";
 
 /** The message completes "topicsPattern must be …". */
@@ -25,6 +27,8 @@ export interface TopicsPattern {
   readonly matches: (topic: string) => boolean;
   /** Whether the pattern's text for the topic contains this word. */
   readonly mentions: (word: string) => boolean;
+  /** Whether the pattern matches a topic without a wildcard or character class, as `a-(b|c)` matches `a-b`. */
+  readonly spellsOut: (topic: string) => boolean;
   /** Returns a promise if the next match must wait, so that other work can run. */
   readonly waitForTurn?: (() => Promise<void> | undefined) | undefined;
 }
@@ -60,14 +64,20 @@ export function parseTopicsPattern(pattern: RegExp | string, compiler?: PatternC
   const expression = custom ?? native;
   const fold = (text: string): string => (flags.includes("i") ? text.toLowerCase() : text);
   const local = fold(isShort ? rest : parts.slice(2).join("/"));
+  const nameOf = (topic: string): string => withoutDomain(TopicName.parse(topic).partitionedTopic.toString());
+  const spellsOut = (topic: string): boolean => {
+    // A dot is also a character of topic names.
+    const literal = full.replace(WILDCARD, (_, other?: string) => other ?? "\\.");
+    return (compiler?.(literal, native.flags) ?? compile(`^(?:${literal})$`)).test(nameOf(topic));
+  };
   return {
     namespace,
     domain,
     brokerPattern: flags === "" && custom?.isSafeForBroker !== false && isPortablePattern(full) ? full : undefined,
     mentions: (word) => local.includes(fold(word)),
+    spellsOut: (topic) => unlessThrown(() => spellsOut(topic)) === true,
     waitForTurn: custom?.waitForTurn,
-    matches: (topic) =>
-      !isSystemTopic(topic) && expression.test(withoutDomain(TopicName.parse(topic).partitionedTopic.toString())),
+    matches: (topic) => !isSystemTopic(topic) && expression.test(nameOf(topic)),
   };
 }
 

@@ -31,6 +31,20 @@ describe("parseTopicsPattern", () => {
     expect(matching("a-partition-3", topics)).toEqual([]);
   });
 
+  it.each<[RegExp | string, string, boolean]>([
+    ["a-(b|c)", "a-c", true],
+    ["a-.*|a-c", "a-c-partition-1", true],
+    [`${T}a\\.c|.*`, "a.c", true],
+    ["a.c", "a.c", true],
+    [/A-C|.*/i, "a-c", true],
+    ["a-.*", "a-c", false],
+    ["a-[c\\]]", "a-c", false],
+    ["a-\\w", "a-c", false],
+    ["a-\\p{L}", "a-c", false],
+  ])("says whether %s spells out %s", (pattern, topic, expected) => {
+    expect(parseTopicsPattern(pattern).spellsOut(`${T}${topic}`)).toBe(expected);
+  });
+
   it("keeps matching flags and rejects search flags", () => {
     expect(matching(/A/i, [`${T}a`])).toEqual([`${T}a`]);
     expect(matching(/.{1}/u, [`${T}😀`])).toEqual([`${T}😀`]);
