@@ -5,6 +5,7 @@ import { expect } from "vitest";
 import { WebSocket } from "ws";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
 import { connectClient } from "../../src/pulsar-client/connect-client.ts";
+import { createProducer } from "../../src/raw/raw-producer.ts";
 import { backlogOf } from "../../src/suite/backlog.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { startNestService } from "../../src/suite/nest-service.ts";
@@ -118,6 +119,17 @@ async function failOrder(
 async function publish(context: Context, name: string, value: string, fields: object = {}): Promise<void> {
   const producer = await context.connect().createProducer({ topic: orders(context, name) });
   await producer.send({ value: encode(value), ...fields });
+}
+
+/** Keeps the mark of a copy, which `send()` drops. */
+async function forwardAsOtherClient(
+  { connectRaw }: Context,
+  topic: string,
+  text: string,
+  given: Record<string, string>,
+): Promise<void> {
+  const properties = Object.entries(given).map(([key, value]) => ({ key, value }));
+  await (await createProducer(await connectRaw(), topic)).send(JSON.stringify(text), { metadata: { properties } });
 }
 
 /** Returns the values that a pattern gets from the stored messages. */
@@ -259,6 +271,43 @@ onEachBroker("the copies of other subscriptions", (behaviour) => {
       await publish(context, "RETRY", "other", { properties: { REAL_TOPIC: orders(context, "eu") } });
       await publish(context, "eu-audit-RETRY", "own", { properties: { REAL_TOPIC: orders(context, "eu") } });
       expect(await seenBy(context, consumer, ".*")).toEqual(["order", "own"]);
+    },
+    ...LONG,
+  );
+
+  behaviour(
+    "are delivered from a topic that is not the one in their mark",
+    async (context) => {
+      const properties = { PULSEWIRE_COPY: `${orders(context, "parked")} billing`, REAL_TOPIC: orders(context, "eu") };
+      await forwardAsOtherClient(context, orders(context, "us"), "forwarded", properties);
+      expect(await seenBy(context, consumer, ".*")).toEqual(["forwarded"]);
+    },
+    ...LONG,
+  );
+
+  behaviour(
+    "reach a pattern that does not read the original's domain",
+    async (context) => {
+      const REAL_TOPIC = `non-${orders(context, "eu")}`;
+      const parked = orders(context, "parked");
+      await forwardAsOtherClient(context, parked, "copy", { PULSEWIRE_COPY: `${parked} billing`, REAL_TOPIC });
+      expect(await seenBy(context, consumer, ".*")).toEqual(["copy"]);
+    },
+    ...LONG,
+  );
+
+  behaviour(
+    "reach a consumer that lists their retry topic in topics",
+    async (context) => {
+      const retryLetterTopic = orders(context, "audit-RETRY");
+      await publish(context, "eu", "order");
+      await failOrder(context, "billing", { retryLetterTopic });
+      const audit = await context.connect().subscribe({
+        topics: [orders(context, "us"), retryLetterTopic],
+        ...from(),
+        retryEnable: true,
+      });
+      expect(decode((await audit.receive(receive)).data)).toBe("order");
     },
     ...LONG,
   );

@@ -1,8 +1,10 @@
+import { once } from "node:events";
 import { Controller } from "@nestjs/common";
 import { EventPattern } from "@nestjs/microservices";
 import { consumerTopics, workerTopics } from "@pulsewire/admin";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
+import { WebSocket } from "ws";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
 import { connectClient } from "../../src/pulsar-client/connect-client.ts";
 import { backlogOf } from "../../src/suite/backlog.ts";
@@ -146,6 +148,22 @@ onEachBroker("a dead letter", (behaviour) => {
       await admin.topics.createSubscription(deadLetters, subscription, "earliest");
       await expect.poll(() => backlogOf(context, topic, subscription), wait).toBe(0);
       expect(await backlogOf(context, deadLetters, subscription)).toBe(1);
+    },
+    ...LONG,
+  );
+
+  behaviour(
+    "of another client of the gateway gets no subscription, as in Apache Pulsar's API",
+    async (context) => {
+      const query = `topics=${context.topic}&subscriptionType=Shared&maxRedeliverCount=1&negativeAckRedeliveryDelay=1`;
+      const socket = new WebSocket(`${await gatewayUrl(context)}/ws/v3/consumer/${subscription}?${query}`);
+      context.onEnd(async () => socket.close());
+      socket.on("message", (text) => {
+        const { messageId } = JSON.parse(String(text)) as { messageId: string };
+        socket.send(JSON.stringify({ type: "negativeAcknowledge", messageId }));
+      });
+      await once(socket, "open");
+      expect(await backlogsAfterFailure(context)).toEqual({});
     },
     ...LONG,
   );
