@@ -11,7 +11,14 @@ export interface DeliberateBreak {
 }
 
 /** The tests apply these, and then compile and run the programs. Empty the list at each release. */
-export const deliberateBreaks: readonly DeliberateBreak[] = [];
+export const deliberateBreaks: readonly DeliberateBreak[] = [
+  {
+    step: "Handlers make ten attempts.",
+    file: "docs/testing.md",
+    before: "toHaveBeenCalledTimes(5)",
+    after: "toHaveBeenCalledTimes(10)",
+  },
+];
 
 /** Returns the text of a file after the upgrade step. Throws unless the changelog has that step. */
 export function applyStep(text: string, { step, file, before, after }: DeliberateBreak, changelog: string): string {
