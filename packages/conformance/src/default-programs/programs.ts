@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Controller, Module, type Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { Payload } from "@nestjs/microservices";
-import { DeadLetterError, type Message, type PulsarClient, Schema } from "@pulsewire/client";
+import { type Message, type PulsarClient, Schema } from "@pulsewire/client";
 import { PulsarEvent, PulsarModule, PulsarServer } from "@pulsewire/nestjs";
 import Pulsar from "@pulsewire/pulsar-client";
 import type { Message as PageMessage } from "@pulsewire/websocket";
@@ -21,7 +21,7 @@ export interface Run {
   readonly subscription: string;
   /** Matches the topic, its later siblings, and their retry and dead letter topics. */
   readonly pattern: RegExp;
-  /** Throws {@link DeadLetterError} for a value that can never succeed, and another error for one that failed for now. */
+  /** Throws a `DeadLetterError` for a value that can never succeed, and another error for one that failed for now. */
   readonly handle: (value: string) => void;
 }
 

@@ -83,9 +83,9 @@ const READING_ALL: Record<string, Start> = {
     }),
   "another client of the gateway": async (context, topicsPattern, seen) => {
     const query = new URLSearchParams({ topicsPattern, subscriptionInitialPosition: "Earliest" });
-    const socket = new WebSocket(`${await gatewayUrl(context)}/ws/v3/consumer/audit?${query}`);
+    const socket = new WebSocket(`${await gatewayUrl(context)}/ws/v3/consumer/audit?${query.toString()}`);
     context.onEnd(async () => socket.close());
-    socket.on("message", (text) => {
+    socket.on("message", (text: Buffer) => {
       const { messageId, payload } = JSON.parse(String(text)) as { messageId: string; payload: string };
       seen.push(decode(Buffer.from(payload, "base64")));
       socket.send(JSON.stringify({ messageId }));
@@ -142,7 +142,7 @@ async function seenBy(context: Context, start: Start, pattern: string, subscript
     return backlogs.includes(0) && !backlogs.some(Boolean) && seen.length > 0;
   };
   await expect.poll(settled, wait).toBe(true);
-  return seen.toSorted();
+  return seen.toSorted((a, b) => a.localeCompare(b));
 }
 
 /** Stores an order and four copies: two under default names, and two under custom ones. */
