@@ -102,7 +102,7 @@ describe.each(releases)("the data directory of release %s", (release) => {
   it("continues sequence ids, producer names, epochs, indexes and transaction ids", async () => {
     expect((await opened.produce("deduplicated", { name: "snapshot" })).lastSequenceId).toBe(2n ** 60n + 1n);
     expect((await opened.produce("deduplicated", { name: "replayed" })).lastSequenceId).toBe(7n);
-    expect(await assignedProducerName(opened.broker.serviceUrl, topic("unnamed"))).toMatch(/^standalone-2-/);
+    expect(await assignedProducerName(opened.broker.serviceUrl, topic("deduplicated"))).toMatch(/^standalone-2-/);
     await opened.produce("exclusive", { accessMode: "Exclusive" });
     expect(await opened.admin("GET", `${TOPICS}/exclusive/stats`)).toMatchObject({ topicEpoch: 2 });
     await markEnd("truncated");

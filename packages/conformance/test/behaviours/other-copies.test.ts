@@ -142,7 +142,7 @@ async function seenBy(context: Context, start: Start, pattern: string, subscript
     return backlogs.includes(0) && !backlogs.some(Boolean) && seen.length > 0;
   };
   await expect.poll(settled, wait).toBe(true);
-  return seen.toSorted((a, b) => a.localeCompare(b));
+  return seen.toSorted((a, b) => String(a).localeCompare(String(b)));
 }
 
 /** Stores an order and four copies: two under default names, and two under custom ones. */
