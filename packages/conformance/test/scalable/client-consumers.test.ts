@@ -94,7 +94,7 @@ onEachBroker(
         async ({ admin, connect, topic: name }) => {
           const topic = await createScalable(admin, name);
           const first = await subscribe(connect(), topic, { subscriptionType: "Key_Shared" });
-          const producer = await connect().createProducer({ topic });
+          const producer = await connect().createProducer({ topic, batchingType: "MixedKeys" });
           await sendNumbers(producer, 0, 16);
           const held = await receive(first, 16);
           const second = await subscribe(connect(), topic, { subscriptionType: "Key_Shared" });
