@@ -192,9 +192,9 @@ onEachBroker("a batched message keeps its id", (behaviour) => {
 
   behaviour("when an interceptor replaces it", async ({ connect, topic }) => {
     const client = connect();
-    const beforeConsume = (_: unknown, message: Message): Message => {
+    const beforeConsume = (_: unknown, message: Message<unknown>): Message<unknown> => {
       const { messageId, properties, producerName, sequenceId, publishTime } = message;
-      return { topic, messageId, properties, producerName, sequenceId, publishTime } as Message;
+      return { topic, messageId, properties, producerName, sequenceId, publishTime } as Message<unknown>;
     };
     const plain = await client.subscribe({ topic, subscription: "plain" });
     const intercepted = await client.subscribe({ topic, subscription: "s", interceptors: [{ beforeConsume }] });
