@@ -121,7 +121,7 @@ onEachBroker(
           expect(await context.admin.schemas.getAllSchemas(topic)).toHaveLength(1);
           files.push(generated);
         }
-        expect(files[0]?.definition.parse('{"children":[],"größe":1}')).toMatchObject({ constructor: null });
+        expect(files[0]?.definition.parse('{"children":[],"größe":1}')).toEqual({ children: [], größe: 1 });
         expect(await compile(files)).toBe("");
       },
       ...LONG,
