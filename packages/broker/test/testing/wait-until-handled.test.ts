@@ -150,6 +150,22 @@ it.for([
   await expect(consumer.receive(BRIEFLY)).rejects.toMatchObject({ code: "TIMEOUT" });
 });
 
+it("ends a held retry's delay in a custom retry topic by a manual clock", async () => {
+  const clock = new ManualClock();
+  const broker = await EmbeddedBroker.start({ clock });
+  const own = new PulsarClient({ serviceUrl: broker.serviceUrl });
+  onTestFinished(() => own.close().then(() => broker.close()));
+  const options = { topic: "orders", schema: Schema.string };
+  const deadLetterPolicy = { maxRedeliverCount: 3, retryLetterTopic: "later" };
+  const consumer = await own.subscribe({ ...options, subscription: "s", retryEnable: true, deadLetterPolicy });
+  await (await own.createProducer(options)).send({ value: "a" });
+  await consumer.reconsumeLater(await consumer.receive(), HOUR_MS);
+  await expect(consumer.receive(BRIEFLY)).rejects.toMatchObject({ code: "TIMEOUT" });
+  clock.advance(2 * HOUR_MS);
+  expect((await consumer.receive({ timeoutMs: 3000 })).value).toBe("a");
+  await expect(consumer.receive(BRIEFLY)).rejects.toMatchObject({ code: "TIMEOUT" });
+});
+
 it("keeps the delays that a test has shortened itself", async () => {
   await start({ retry: { minDelayMs: 10, maxDelayMs: 100 }, handler: retryInAnHour });
   await send(["a"]);

@@ -22,6 +22,8 @@ export class SkippedDelays {
   readonly #skipped = new PositionMap<true>();
   /** The retries that were sent before their time on a manual clock, which their consumer does not see. */
   readonly #sentEarly: DelayedEntries;
+  /** Set once such a retry has named this subscription, as retries do in a topic with a custom name. */
+  #hasOwnRetries = false;
 
   /**
    * @param consumers returns the consumers that receive entries
@@ -66,15 +68,17 @@ export class SkippedDelays {
       if (isRetry(entry)) this.add(position.ledgerId, position.entryId);
       return withoutDeliveryTime(entry);
     }
-    if (clock instanceof ManualClock && isRetry(entry))
+    if (clock instanceof ManualClock && isRetry(entry)) {
+      this.#hasOwnRetries ||= isCopyOf(entry, this.#host.name);
       this.#sentEarly.add(Number(metadata.deliverAtTime), position.ledgerId, position.entryId);
+    }
     return entry;
   }
 
   /** Ends the delays, up to that time, of the retries that consumers hold. They replace each with the copy that this sends. */
   releaseHeld(untilMs: number = Number.POSITIVE_INFINITY): void {
     const { topic, name, core } = this.#host;
-    if (!isRetryTopic(topic.name.toString(), name)) return;
+    if (!this.#hasOwnRetries && !isRetryTopic(topic.name.toString(), name)) return;
     for (const consumer of this.#consumers()) {
       // Other clients deliver an early retry at once.
       if (!consumer.connection.clientVersion.startsWith("Pulsewire-")) continue;
@@ -96,6 +100,11 @@ export class SkippedDelays {
 
 function isRetry({ metadata }: Entry): boolean {
   return metadata.properties?.some(({ key }) => key === "RECONSUMETIMES") === true;
+}
+
+function isCopyOf({ metadata }: Entry, subscription: string): boolean {
+  const mark = metadata.properties?.find(({ key }) => key === "PULSEWIRE_COPY");
+  return mark?.value.endsWith(` ${subscription}`) === true;
 }
 
 function withoutDeliveryTime({ position, bytes, brokerEntryMetadata, metadata }: Entry): Entry {
