@@ -5,6 +5,7 @@ import { PulsarEvent } from "@pulsewire/nestjs";
 import { systemClock } from "@pulsewire/protocol/internal";
 import { describe, expect } from "vitest";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { eventually } from "../../src/suite/eventually.ts";
 import { startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { collectLog, WAIT } from "./readiness-kit.ts";
@@ -86,7 +87,8 @@ onEachBroker("a retry waits until it is due", (behaviour) => {
         };
         await start({ context, client, topic, handler });
         await (await client.createProducer({ topic, schema })).send({ key: "a", value: "order" });
-        await expect.poll(() => times.length, WAIT).toBe(2);
+        // `expect.poll` loses track of its test when tests run concurrently.
+        await eventually(async () => expect(times).toHaveLength(2));
         const [first = 0, second = 0] = times;
         // The delivery time is in whole milliseconds.
         expect(second - first).toBeGreaterThan(DELAY_MS - 5);
