@@ -7,7 +7,7 @@ import { bundler, commonjs, modules, node10, nodenext, program, typedProject } f
 describe.each([
   { version: "5.9", folder: "typescript-5.9", modes: [nodenext, commonjs, bundler, node10] },
   // TypeScript 7 removed node10 resolution.
-  { version: "7.0", folder: "typescript", modes: [nodenext, commonjs, bundler] },
+  { version: "7.1", folder: "typescript", modes: [nodenext, commonjs, bundler] },
 ])("TypeScript $version", ({ folder: compiler, modes, version }) => {
   const tsc = join(modules, compiler, "bin", "tsc");
 
