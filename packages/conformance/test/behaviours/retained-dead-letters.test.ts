@@ -158,7 +158,7 @@ onEachBroker("a dead letter", (behaviour) => {
       const query = `topics=${context.topic}&subscriptionType=Shared&maxRedeliverCount=1&negativeAckRedeliveryDelay=1`;
       const socket = new WebSocket(`${await gatewayUrl(context)}/ws/v3/consumer/${subscription}?${query}`);
       context.onEnd(async () => socket.close());
-      socket.on("message", (text) => {
+      socket.on("message", (text: Buffer) => {
         const { messageId } = JSON.parse(String(text)) as { messageId: string };
         socket.send(JSON.stringify({ type: "negativeAcknowledge", messageId }));
       });
