@@ -195,12 +195,13 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     expect((await post(url, { ...body, unknown: [at] })).status).toBe(202);
   });
 
-  it("streams the fields of a newer definition, from JSON with line breaks", async () => {
+  it("streams JSON with line breaks and a byte order mark", async () => {
     const { pulsar, app, orders, url, sendRaw } = await setUp();
     app.get("/", pulsar.sse({ topic: orders, from: "earliest" }));
-    await sendRaw(`\uFEFF${JSON.stringify({ ...body, currency: "JPY" }, null, "\r")}`);
-    const newer = defineTopic({ name: "orders", validator: Order.extend({ currency: z.string().default("EUR") }) });
-    expect(newer.parse((await (await EventClient.connect(url)).next())?.data ?? "").currency).toBe("JPY");
+    await sendRaw(`\uFEFF${JSON.stringify({ ...body, customer: "zoë", cents: 1 }, null, "\r")}`);
+    const data = (await (await EventClient.connect(url)).next())?.data ?? "";
+    expect(JSON.parse(data)).toMatchObject({ customer: "zoë" });
+    expect(orders.parse(data)).toEqual(order);
   });
 
   it("reads a topic that has messages but no schema", async () => {
@@ -237,7 +238,7 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     const [wrong, empty, valid] = [await pull(), await pull(), await pull()];
     expect([wrong, empty]).toMatchObject([{ errors: [{ pointer: "/at" }] }, { errors: [{ pointer: "" }] }]);
     expect(orders.parse(valid.text)).toEqual({ ...order, id: LONG });
-    expect(Buffer.from(valid.data, "base64").toString()).toBe(withId(LONG));
+    expect(Buffer.from(valid.data, "base64").toString()).toBe(valid.text);
     expect(await (await post(`${url}/ack`, { ackIds: [wrong.ackId] })).json()).toEqual({ expired: [] });
   });
 

@@ -71,7 +71,7 @@ export async function startInstance(application: Application): Promise<Instance>
 
 /** Leaves the newer rows, which are in `c1`, to `channels.of`. */
 function ofKey(key: string, { isNull }: { readonly isNull: boolean }): string | string[] | undefined {
-  return !isNull && key.startsWith("c1/") ? undefined : simplest(channelsOf(key));
+  return !isNull && key.startsWith("c1/") ? undefined : (simplest(channelsOf(key)) ?? []);
 }
 
 function simplest(channels: string[]): string | string[] | undefined {

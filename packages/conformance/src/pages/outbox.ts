@@ -37,10 +37,10 @@ export class Outbox {
     return this.create(["c1"], "", "a longer note");
   }
 
-  /** Publishes an invalid message in `c0` or in no channel, so that most pages must not notice any. */
+  /** Publishes an invalid message in `c0`, which other pages must not notice. Without `ofKey`, it may name no channel. */
   async publishInvalid(): Promise<void> {
-    const { database, dice, rawProducer } = this.#parts;
-    const key = this.#newKey(dice.pick([["c0"], []]));
+    const { database, settings, dice, rawProducer } = this.#parts;
+    const key = this.#newKey(dice.oneIn(2) || settings.hasOfKey ? ["c0"] : []);
     const kind = dice.pick(["invalid", "corrupt"]);
     database.record(kind, key);
     await this.#publish(rawProducer, key, Buffer.from(kind === "corrupt" ? "{" : JSON.stringify({ key })));
@@ -59,7 +59,7 @@ export class Outbox {
     }
     const key = dice.pick([...database.rows.keys()]);
     if (!dice.oneIn(8)) return this.#publish(producer, key, database.write(key, padding));
-    // Without `ofKey`, the row stays, because no page may learn of its deletion.
+    // Without `ofKey`, the row stays, so that the run need not wait for a paced snapshot.
     if (settings.hasOfKey) database.delete(key);
     await this.#publish(producer, key, null);
   }

@@ -73,7 +73,9 @@ export class PageModel {
     if (rows.some(({ key }) => !isVisible(key, this.channels))) this.fail("got a snapshot of another channel");
     // A page may also get one once it is 100 histories behind.
     const canResume = this.#settings.hasRetention && 100 * this.#settings.maxHistoryMessages > this.#database.version;
-    const hasReason = this.#needsSnapshot || this.#ownGaps > 0 || isVisible(INVALID_ROW, this.channels);
+    // Without `ofKey`, messages have no channel, and so concern every page.
+    const hasGaps = this.#ownGaps > 0 || !this.#settings.hasOfKey;
+    const hasReason = this.#needsSnapshot || hasGaps || isVisible(INVALID_ROW, this.channels);
     if (canResume && !hasReason) this.fail("got a snapshot although it could resume");
     this.#needsSnapshot = false;
     this.#hasGapSinceSnapshot = false;
@@ -93,6 +95,7 @@ export class PageModel {
     if (code === "INVALID_VALUE") {
       const own = this.#ownGaps;
       this.#invalidGaps += 1;
+      if (!this.#settings.hasOfKey) return;
       // A gap may be repeated after a reconnect.
       if (own === 0 || this.#invalidGaps >= own + this.#connections) this.fail("got another channel's gap");
       return;

@@ -52,7 +52,8 @@ export class PullResponse {
   }
 
   add(message: Message<unknown>, value?: PulledValue): void {
-    const { messageId, key, properties, publishTime, redeliveryCount, data, isNull } = message;
+    const { messageId, key, properties, publishTime, redeliveryCount, isNull } = message;
+    const data = value?.data ?? (value === undefined ? message.data : Buffer.alloc(0));
     // JSON escapes the quotes of the text.
     if (value !== undefined) this.#bytes += 2 * ("text" in value ? value.text : JSON.stringify(value)).length;
     this.#bytes += HEAP_BYTES.message + MAX_ESCAPE_LENGTH * (key?.length ?? 0);
@@ -68,8 +69,8 @@ export class PullResponse {
       properties: withoutIdentity(properties),
       publishTime,
       redeliveryCount,
-      data: isNull ? null : payload,
       ...value,
+      data: isNull || value?.data === null ? null : payload,
     });
   }
 

@@ -23,7 +23,7 @@ import { PullResponse } from "./pull-response.ts";
 import { PulledSubscription, type PulledSubscriptionParts } from "./pulled-subscription.ts";
 import { SubscriptionCreation } from "./subscription-creation.ts";
 
-export interface PullParts extends Omit<PulledSubscriptionParts, "options"> {
+export interface PullParts extends Omit<PulledSubscriptionParts, "options" | "log"> {
   readonly lifecycle: Lifecycle;
   readonly callbacks: Callbacks;
   readonly pulls: PendingRequests;
@@ -73,7 +73,8 @@ class PullRoute {
     this.#pulls = pulls;
     this.#acknowledgements = acknowledgements;
     const subscriptions = [...options.allow].map(
-      ([name, subscription]) => [name, new PulledSubscription(subscription, { ...parts, options })] as const,
+      ([name, subscription]) =>
+        [name, new PulledSubscription(subscription, { ...parts, options, log: callbacks.log })] as const,
     );
     this.#subscriptions = new Map(subscriptions);
     const wanted = lifecycle.phase === "open" ? subscriptions : [];

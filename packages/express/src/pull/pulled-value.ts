@@ -1,21 +1,30 @@
 import type { Message, Schema } from "@pulsewire/client";
-import { fieldErrorsOf } from "@pulsewire/client/internal";
+import { fieldErrorsOf, isJsonSchema, shownPayload } from "@pulsewire/client/internal";
+import type { RouteLog } from "../http/route-log.ts";
 import { definedData } from "../sse/event-data.ts";
 import { Gap } from "../sse/gaps.ts";
 
-/** The fields that a topic definition adds to a pulled message. */
-export type PulledValue = { readonly text: string } | { readonly errors: readonly object[] };
+/** What a topic definition makes of a pulled message's payload. */
+export type PulledValue =
+  { readonly data: Buffer; readonly text: string } | { readonly data: null; readonly errors: readonly object[] };
 
-/** An invalid message is still delivered, because only the caller can decide to acknowledge it. */
-export function pulledValue(message: Message<unknown>, schema: Schema<unknown>): PulledValue {
+/** A validator's own message may quote a field that the definition omits. */
+const INVALID = "The value does not match the topic's definition.";
+
+/** An invalid message is still delivered, without its bytes, because only the caller can decide to acknowledge it. */
+export function pulledValue(message: Message<unknown>, schema: Schema<unknown>, log: RouteLog): PulledValue {
   try {
-    const data = definedData(message, schema);
-    return data instanceof Gap ? { errors: errorsOfGap(data) } : { text: data.toString() };
+    const text = definedData(message, schema);
+    if (text instanceof Gap) return unsent(text);
+    const data = isJsonSchema(schema) ? text : shownPayload(schema, message.value, message.data);
+    return { data, text: text.toString() };
   } catch (error) {
-    return { errors: fieldErrorsOf(error) ?? errorsOfGap(new Gap("INVALID_VALUE")) };
+    if (!message.isNull) log.skippedMessage("a pull route withheld an invalid message", message, error);
+    const errors = fieldErrorsOf(error)?.map((each) => ({ ...each, message: INVALID }));
+    return errors === undefined ? unsent(new Gap("INVALID_VALUE")) : { data: null, errors };
   }
 }
 
-function errorsOfGap({ detail }: Gap): readonly object[] {
-  return [{ message: detail, pointer: "" }];
+function unsent({ detail }: Gap): PulledValue {
+  return { data: null, errors: [{ message: detail, pointer: "" }] };
 }

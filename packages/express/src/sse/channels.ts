@@ -14,14 +14,26 @@ import { unvalidated } from "./unvalidated-message.ts";
 export type Channels = readonly string[] | undefined;
 
 const NO_CHANNELS: readonly string[] = [];
-const NO_VALUE = "it has no value, so it needs a key and channels.ofKey";
+const NO_VALUE = "it has no value, so it needs a key, and a channel from channels.ofKey";
 const NAMES = "a string or a list of strings";
+
+/** Takes the place of messages that have no channel. Any page may have missed one. */
+export const NO_CHANNEL: Gap = Object.assign(new Gap("INVALID_VALUE"), {
+  detail: "The server found no channel for one or more messages, which may have been for this page.",
+});
+
+const withoutChannel = new WeakSet<FeedItem>();
+
+/** Whether the route found no channel for an item. It goes to every page, but only as {@link NO_CHANNEL}. */
+export function hasNoChannel(item: FeedItem): boolean {
+  return withoutChannel.has(item);
+}
 
 export function overlap(one: Channels, other: Channels): boolean {
   return one === undefined || other === undefined || one.some((name) => other.includes(name));
 }
 
-/** Calls a route's `channels` functions. Whatever goes wrong in them, no page gets more than its own. */
+/** Calls a route's `channels` functions. Whatever goes wrong in them, no page gets the data of another. */
 export class ChannelRules {
   readonly #given: SseChannels<Message<unknown>>;
   readonly #callbacks: Callbacks;
@@ -48,16 +60,17 @@ export class ChannelRules {
   ofItem(item: FeedItem, definition: DefinitionParts | undefined): Channels {
     const { log } = this.#callbacks;
     if (item instanceof Gap) {
-      // A deletion by the broker may concern anyone, but one user's bad message is not another's gap.
       if (item.code !== "UNREADABLE") return undefined;
       log.skipped("an event stream with channels skipped a message that it cannot read", item.detail, {});
-      return NO_CHANNELS;
+      withoutChannel.add(item);
+      return undefined;
     }
     try {
       return this.#ofMessage(item, definition);
     } catch (error) {
       log.skippedMessage("an event stream found no channel for a message", item, error);
-      return NO_CHANNELS;
+      withoutChannel.add(item);
+      return undefined;
     } finally {
       if (definition !== undefined) ParsedValues.shared.add(item);
     }
@@ -68,11 +81,13 @@ export class ChannelRules {
     const fault = definition && faultOf(message);
     if (definition !== undefined && fault !== undefined) return this.#ofInvalid(message, definition, fault);
     if (hasNullValue(message, definition?.schema)) {
-      if (ofKey !== undefined && message.key !== undefined) {
-        const names = this.#ofKey(message);
-        if (names.length > 0 || message.isNull) return names;
-      }
-      if (definition !== undefined) throw NO_VALUE;
+      const [option, result] =
+        ofKey !== undefined && message.key !== undefined
+          ? ["channels.ofKey", ofKey(message.key, message)]
+          : ["channels.of", definition === undefined ? of(message) : undefined];
+      // Only an empty list means no page. A lookup of the deleted row's owner may have failed.
+      if (result === undefined || result === null) throw NO_VALUE;
+      return namesIn(option, result);
     }
     return namesIn("channels.of", of(message));
   }

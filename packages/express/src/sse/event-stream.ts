@@ -1,12 +1,14 @@
 import { setImmediate } from "node:timers/promises";
 import type { Response } from "express";
 import { isPersistent } from "../broker/topic-name.ts";
+import { hasNoChannel } from "./channels.ts";
 import { EventResponse } from "./event-response.ts";
 import { formatComment, formatGap, formatPosition, formatReset, formatSnapshot } from "./event-text.ts";
 import { followerOf } from "./followers.ts";
 import { Gap } from "./gaps.ts";
 import { type MessageEventParts, MessageEvents } from "./message-events.ts";
 import type { StreamStart } from "./open-reader.ts";
+import { PacedGapsFeed } from "./paced-gaps-feed.ts";
 import { Positions } from "./positions.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 import { Snapshot } from "./snapshots.ts";
@@ -179,12 +181,16 @@ export class EventStream {
   async #sendGap(id: string, gap: Gap, item: FeedItem): Promise<string> {
     const { callbacks, topics, start } = this.#parts;
     const isForeignId = start.kind === "resume" && !Positions.isOwnId(start.id);
-    if (gap.code === "TOO_LARGE" || gap.code === "UNREADABLE") {
+    if ((gap.code === "TOO_LARGE" || gap.code === "UNREADABLE") && !hasNoChannel(item)) {
       const what = `${this.#name} skipped a message before the event id ${id}`;
       callbacks.log.skipped(what, gap.detail, { topics, id });
     }
+    if (this.#feed instanceof PacedGapsFeed && hasNoChannel(item)) {
+      this.#feed.scheduleGap();
+      return this.#feed.id;
+    }
     if (this.#feed instanceof SnapshotFeed) {
-      const isBadMessage = item instanceof Gap ? item.code === "UNREADABLE" : !item.isNull;
+      const isBadMessage = item instanceof Gap ? item.code === "UNREADABLE" : !item.isNull || hasNoChannel(item);
       if (isBadMessage) this.#feed.scheduleSnapshot();
       else this.#feed.requireSnapshot();
       // Unlike `id`, this does not let the page resume without that snapshot.

@@ -3,7 +3,8 @@ import { MemoryBudget } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import type { Callbacks } from "../http/callbacks.ts";
-import { definedData, hasNullValue, isRejected, mappedData, payloadData } from "./event-data.ts";
+import { hasNoChannel, NO_CHANNEL } from "./channels.ts";
+import { dataToMap, definedData, hasNullValue, isRejected, mappedData, payloadData } from "./event-data.ts";
 import { formatEvent, formatNull } from "./event-text.ts";
 import { Gap } from "./gaps.ts";
 import { type HeldBytes, holdBytes } from "./held-bytes.ts";
@@ -41,6 +42,7 @@ export class MessageEvents {
   async of(id: string, message: Message<unknown>): Promise<Iterable<string> | Gap | undefined> {
     const { request, options, schema } = this.#parts;
     const { filter, map, eventProperty } = options;
+    if (hasNoChannel(message)) return NO_CHANNEL;
     const event = eventProperty === undefined ? undefined : message.properties[eventProperty];
     this.hold(message.data);
     this.#limitValue(message);
@@ -103,9 +105,10 @@ export class MessageEvents {
 
   /** Returns undefined without a definition. Ending the stream at an invalid message would resume at the same one. */
   #definedData(message: Message<unknown>): Buffer | Gap | undefined {
-    const { schema } = this.#parts;
+    const { schema, options } = this.#parts;
+    if (schema === undefined) return undefined;
     try {
-      return schema && definedData(message, schema);
+      return options.map === undefined ? definedData(message, schema) : dataToMap(message);
     } catch (error) {
       this.#printInvalid(message, error);
       return new Gap("INVALID_VALUE");

@@ -1,16 +1,10 @@
 import { createHash } from "node:crypto";
 import { isPersistent } from "../broker/topic-name.ts";
+import { GrowingPause } from "./growing-pause.ts";
 import type { StreamStart } from "./open-reader.ts";
 import type { Page, Snapshot, Snapshots } from "./snapshots.ts";
 import type { FeedItem, StreamFeed } from "./stream-feed.ts";
 import type { SwitchingFeed } from "./switching-feed.ts";
-
-/**
- * The pause between the snapshots that bad messages cause. It doubles while they keep coming. Valid messages keep
- * arriving meanwhile.
- */
-const FIRST_PAUSE_MS = 1000;
-const MAX_PAUSE_MS = 30_000;
 
 /** The feed of a page that gets snapshots. It has no position while one is due, so the page cannot resume without it. */
 export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {
@@ -21,8 +15,7 @@ export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {
   #isDue: boolean;
   /** A page that lacks a row or a message must not resume, because its next server may accept that value. */
   #isComplete = true;
-  #pauseMs = 0;
-  #pauseEndMs = Number.NEGATIVE_INFINITY;
+  readonly #pause: GrowingPause = new GrowingPause();
   /** Set while a snapshot waits for the end of the pause. */
   #timer: NodeJS.Timeout | undefined;
 
@@ -68,10 +61,7 @@ export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {
   scheduleSnapshot(): void {
     this.#isComplete = false;
     if (this.#timer !== undefined) return;
-    const nowMs = performance.now();
-    const waitMs = this.#pauseEndMs - nowMs;
-    this.#pauseMs = waitMs < -MAX_PAUSE_MS ? FIRST_PAUSE_MS : Math.min(2 * this.#pauseMs, MAX_PAUSE_MS);
-    this.#pauseEndMs = Math.max(nowMs, this.#pauseEndMs) + this.#pauseMs;
+    const waitMs = this.#pause.take();
     if (waitMs > 0) this.#timer = setTimeout(() => this.#source.interrupt(), waitMs);
     else this.requireSnapshot();
   }

@@ -1,8 +1,16 @@
 import { isDeepStrictEqual } from "node:util";
 import { isDate, isMap, isSet } from "node:util/types";
 import type { Schema } from "@pulsewire/client";
-import { findLeaf, hasValidator, isJsonSchema, schemaOfDefinition, toJsonText } from "@pulsewire/client/internal";
 import {
+  findLeaf,
+  hasValidator,
+  isJsonSchema,
+  schemaOfDefinition,
+  shownRow,
+  toJsonText,
+} from "@pulsewire/client/internal";
+import {
+  asBuffer,
   type DefinitionParts,
   formatJson,
   isContainer,
@@ -37,6 +45,10 @@ export function nameOfRow(row: unknown, index: number, definition: DefinitionPar
 function definedRow(row: unknown, definition: DefinitionParts): unknown {
   const schema = schemaOfDefinition(definition);
   if (!isJsonSchema(schema)) return schema.decode(schema.encode(row));
+  return shownRow(schema, row, asBuffer(encodedRow(row, definition, schema)));
+}
+
+function encodedRow(row: unknown, definition: DefinitionParts, schema: Schema<unknown>): Uint8Array {
   let payload: Uint8Array;
   try {
     payload = schema.encode(row);

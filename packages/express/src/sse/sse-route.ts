@@ -20,6 +20,7 @@ import { EndedStreams } from "./ended-streams.ts";
 import { ENDING, EventStream, type EventStreamParts } from "./event-stream.ts";
 import { Followers } from "./followers.ts";
 import { openReader, type StreamStart } from "./open-reader.ts";
+import { PacedGapsFeed } from "./paced-gaps-feed.ts";
 import { holdStream, releaseStream } from "./partition-limit.ts";
 import { respondRetryLater, shouldRetryLater } from "./retry-later.ts";
 import { SharedTopic } from "./shared-topic.ts";
@@ -190,7 +191,8 @@ class SseRoute {
       );
       return feed.whenStarted();
     };
-    return snapshots === undefined ? open(start) : SnapshotFeed.open(start, page, snapshots, open);
+    if (snapshots !== undefined) return SnapshotFeed.open(start, page, snapshots, open);
+    return page.channels === undefined ? open(start) : PacedGapsFeed.open(start, open);
   }
 
   #share(chosen: readonly RouteTopic[], history: SharedHistory): Promise<SharedTopic> {

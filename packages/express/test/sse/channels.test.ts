@@ -61,23 +61,23 @@ it.each([
   ["throws", () => JSON.parse("{"), "JSON"],
   ["returns a number", () => 7, "channels.of must return"],
   ["is async", async () => "ada", "channels.of must return"],
-])("prints a message for which channels.of %s, and sends it to no page", async (_name, fail, reason) => {
+])("prints a message for which channels.of %s, and sends a gap in its place", async (_name, fail, reason) => {
   const channels = { of: ({ value }: { value: { n: number } }) => (value.n === 1 ? fail() : "ada"), for: usersOf };
   const { connect, publish, lines } = await start({ channels });
   const page = await connect("ada");
   await publish("ada", 1, 2);
-  expect(await nextEvents(page, 1)).toEqual(["ada 2"]);
+  expect(await nextEvents(page, 2)).toEqual(["gap INVALID_VALUE", "ada 2"]);
   expect(lines).toEqual([expect.stringMatching(`found no channel for a message.*${reason}`)]);
 });
 
-it("prints a message without a valid value, and tells no page, unless it names a channel", async () => {
+it("prints a message without a valid value, and tells every page, unless it names a channel", async () => {
   const topic = broker.topic();
   const [plain, keyed] = [await start({}, topic), await start({ channels: { of, ofKey, for: usersOf } }, topic)];
   const pages = await Promise.all([plain.connect("ada"), keyed.connect("ada"), keyed.connect("bob")]);
   await plain.publishRaw("ada/1", null);
   await plain.publishRaw("ada/2", "{}");
   await Promise.all([plain.publish("ada", 3), plain.publish("bob", 3)]);
-  expect(await nextEvents(pages[0], 1)).toEqual(["ada 3"]);
+  expect(await nextEvents(pages[0], 2)).toEqual(["gap INVALID_VALUE", "ada 3"]);
   expect(await nextEvents(pages[1], 3)).toEqual(["null", "gap INVALID_VALUE", "ada 3"]);
   expect(await nextEvents(pages[2], 1)).toEqual(["bob 3"]);
   expect(plain.lines).toEqual([expect.stringContaining("channels.ofKey"), expect.stringContaining("no channel")]);

@@ -126,17 +126,6 @@ it.each<Options>([{}, { channels: undefined }])(
   },
 );
 
-it("reloads no page for messages that name no channel, and limits the log", async () => {
-  const { connect, publish, publishRaw, lines } = await start({ snapshot: () => [] });
-  const page = await connect("ada", "", SNAPSHOTS);
-  await nextEvents(page, 1);
-  const texts = ["{", "{}", "null", "7", '{"user":7}'];
-  await Promise.all(texts.flatMap((text) => Array.from({ length: 10 }, () => publishRaw("", text))));
-  await publish("ada", 1);
-  expect(await nextEvents(page, 1)).toEqual(["ada 1"]);
-  expect(lines).toHaveLength(10);
-});
-
 it("answers a run of invalid messages with few snapshots, and sends the valid messages between them", async () => {
   let version = 0;
   const snapshot = vi.fn(() => [{ user: "ada", n: version }]);

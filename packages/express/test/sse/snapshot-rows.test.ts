@@ -39,7 +39,7 @@ it.each<[string, z.ZodType, unknown, string | undefined]>([
   for (const definition of definitionsOf(validator)) {
     for (const note of [null, undefined]) {
       const row = Object.freeze({ field, note, hash: Buffer.from("secret"), score: Number.NaN });
-      expect(textOfRow(row, definition)).toBe(json === undefined ? "{}" : `{"field":${json}}`);
+      expect(textOfRow(row, definition).trimEnd()).toBe(json === undefined ? "{}" : `{"field":${json}}`);
     }
   }
 });
@@ -64,7 +64,7 @@ it.each([z.int(), z.int().optional(), z.int().default(0)])("fills a field from a
   const whenMissing = { amount: ({ cents }: { cents: number }) => cents };
   const definition = partsOf(defineTopic({ name: "t", validator: z.object({ amount }), whenMissing }));
   for (const row of [{ cents: 5 }, { cents: 5, amount: null }, { cents: 4, amount: 5 }]) {
-    expect(textOfRow(row, definition)).toBe('{"amount":5}');
+    expect(textOfRow(row, definition).trimEnd()).toBe('{"amount":5}');
   }
 });
 

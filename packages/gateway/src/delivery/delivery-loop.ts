@@ -1,6 +1,7 @@
 import type { Message } from "@pulsewire/client";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Peer } from "../peer/peer.ts";
+import { type DefinedReading, payloadOf } from "../topics/defined-reading.ts";
 import type { DeliveryWindow } from "./delivery-window.ts";
 import { encodeDelivery } from "./encode-delivery.ts";
 
@@ -11,6 +12,7 @@ export interface DeliveryLoopOptions {
   readonly hasQueued?: (() => boolean) | undefined;
   /** Whether the client asked for `isNull`. */
   readonly reportsNull: boolean;
+  readonly reading?: DefinedReading | undefined;
   /** Called with each message before it is sent. */
   readonly onMessage?: ((message: Message<Uint8Array>, id: string) => void) | undefined;
   /** Called when receiving fails permanently. */
@@ -64,7 +66,7 @@ export class DeliveryLoop {
   }
 
   readonly #send = (message: Message<Uint8Array>): Promise<void> | undefined => {
-    const { peer, window, onMessage, reportsNull } = this.#options;
+    const { peer, window, onMessage, reportsNull, reading } = this.#options;
     const { messageId, topic } = message;
     const id = messageId.toBase64();
     onMessage?.(message, id);
@@ -73,6 +75,6 @@ export class DeliveryLoop {
     else this.#openBatches.delete(topic);
     this.#delivered += 1;
     const isNull = (reportsNull && message.isNull) || undefined;
-    return peer.deliver(encodeDelivery(message, id, { isNull }));
+    return peer.deliver(encodeDelivery(message, id, payloadOf(message, reading), { isNull }));
   };
 }

@@ -18,15 +18,20 @@ type Extras = Pick<DeliveryJson, "skipped" | "isNull">;
 /** The messages of a batch share their publish time, which is costly to format. */
 let published = { time: Number.NaN, text: "" };
 
-/** Returns a message's JSON. A large payload is encoded in fragments, so it never becomes one string on the heap. */
+/**
+ * Returns a message's JSON. A large payload is encoded in fragments, so it never becomes one string on the heap.
+ *
+ * @param payload undefined for an invalid value
+ */
 export function encodeDelivery(
   message: Message<Uint8Array>,
   messageId: string,
+  payload: Buffer | undefined,
   extras: Extras = {},
 ): string | Fragments {
-  const { data } = message;
+  const data = payload ?? Buffer.alloc(0);
   // Base64 needs no escaping, and JSON.stringify() would scan all of it.
-  const text = toText(message, messageId, extras);
+  const text = toText(message, messageId, extras, payload === undefined);
   const split = text.indexOf(PAYLOAD_START) + PAYLOAD_START.length;
   if (data.length <= FRAGMENT_BYTES) return text.slice(0, split) + data.toString("base64") + text.slice(split);
   // A small part of a batch would keep the rest alive.
@@ -42,7 +47,12 @@ function toFragments(text: string, split: number, data: Buffer): Fragments {
   return { heldBytes: data.length + 2 * text.length, count, at };
 }
 
-function toText(message: Message<Uint8Array>, messageId: string, { skipped, isNull }: Extras): string {
+function toText(
+  message: Message<Uint8Array>,
+  messageId: string,
+  { skipped, isNull }: Extras,
+  isInvalid: boolean,
+): string {
   const { properties, publishTime, redeliveryCount, eventTime, key, encryptionContext } = message;
   if (publishTime !== published.time) published = { time: publishTime, text: formatTimestamp(publishTime) };
   return formatDelivery({
@@ -51,6 +61,7 @@ function toText(message: Message<Uint8Array>, messageId: string, { skipped, isNu
     messageId,
     payload: "",
     isNull,
+    isInvalid: isInvalid || undefined,
     properties: withoutIdentity(properties),
     publishTime: published.text,
     redeliveryCount,

@@ -1,6 +1,9 @@
-import type { Message } from "@pulsewire/client";
+import type { Message, MessageId } from "@pulsewire/client";
+import { isNonPersistent, type ReaderReportJson } from "@pulsewire/protocol/internal";
 import type { Peer } from "../peer/peer.ts";
+import type { SharedMessage } from "../readers/reader-feed.ts";
 import type { SessionReader } from "../readers/session-reader.ts";
+import { payloadOf } from "../topics/defined-reading.ts";
 import { encodeDelivery } from "./encode-delivery.ts";
 
 /**
@@ -33,10 +36,7 @@ export class ReaderDelivery {
     while (this.#unconfirmed < this.#windowSize && !this.#isSocketFull && this.#peer.isOpen) {
       const message = this.#reader.take();
       if (message === undefined) return;
-      this.#unconfirmed += 1;
-      this.delivered += 1;
-      const draining =
-        "frame" in message ? this.#peer.deliverShared(message.frame, this.#reader.hasMore) : this.#send(message);
+      const draining = "frame" in message ? this.#sendShared(message) : this.#send(message);
       if (draining === undefined) continue;
       this.#isSocketFull = true;
       draining.then(
@@ -54,10 +54,31 @@ export class ReaderDelivery {
     this.run();
   }
 
+  #sendShared({ frame, isInvalid, messageId }: SharedMessage): Promise<void> | undefined {
+    if (isInvalid && this.#reader.reportsGaps) return this.#sendGap(messageId);
+    this.#count();
+    return this.#peer.deliverShared(frame, this.#reader.hasMore);
+  }
+
   #send(message: Message<Uint8Array>): Promise<void> | undefined {
     const { own, source } = this.#reader;
+    const payload = payloadOf(message, source.reading);
+    if (payload === undefined && this.#reader.reportsGaps) return this.#sendGap(message.messageId);
+    this.#count();
     const skipped = own?.skippedIds.length ? own.skippedIds.splice(0) : undefined;
     const isNull = (source.reportsNull && message.isNull) || undefined;
-    return this.#peer.deliver(encodeDelivery(message, message.messageId.toBase64(), { skipped, isNull }));
+    return this.#peer.deliver(encodeDelivery(message, message.messageId.toBase64(), payload, { skipped, isNull }));
+  }
+
+  /** A client does not confirm a gap, so it takes no room in the window. */
+  #sendGap(messageId: MessageId): Promise<void> | undefined {
+    const moved = isNonPersistent(this.#reader.source.topic) ? [] : [messageId.toBase64()];
+    const json: ReaderReportJson = { report: { gap: "INVALID_VALUE", moved } };
+    return this.#peer.deliver(JSON.stringify(json));
+  }
+
+  #count(): void {
+    this.#unconfirmed += 1;
+    this.delivered += 1;
   }
 }

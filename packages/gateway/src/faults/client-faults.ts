@@ -1,4 +1,4 @@
-import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
+import { type Message, PulsarError, type PulsarErrorCode } from "@pulsewire/client";
 import { isOperatorFault, type OperatorLog } from "@pulsewire/client/internal";
 
 /** A caller gets these from any credentials, and cannot change their cause. */
@@ -49,6 +49,14 @@ export class ClientFaults {
   /** For an unexpected error from a definition's validator or key function. */
   onDefinitionFailed(error: unknown): void {
     this.#log.callbackFailure("a topic definition in allowTopics", error);
+  }
+
+  /** For a stored value that its topic's definition rejects. */
+  onInvalidValue({ topic, messageId }: Message<unknown>, error: unknown): void {
+    const id = messageId.toString();
+    const what = `the WebSocket gateway withheld an invalid message, ${id} of ${topic}`;
+    const fields = { topic, messageId: id };
+    this.#log.failure("skipped message", "PULSEWIRE_SKIPPED_MESSAGE", what, error, { level: "warn", fields });
   }
 
   /** For an error that ends a session. A PulsarError is printed at its source, and any other is a bug. */

@@ -14,6 +14,7 @@ import { PushWindow } from "../delivery/push-window.ts";
 import type { ClientFaults } from "../faults/client-faults.ts";
 import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
+import type { DefinedReading } from "../topics/defined-reading.ts";
 import { closeCodeOf } from "./close-code.ts";
 import { javaExceptionText } from "./java-exception.ts";
 import { endAfterReadFailure } from "./read-failure.ts";
@@ -46,6 +47,7 @@ export interface ConsumerHandlerOptions {
   readonly hasPattern?: boolean;
   /** Whether the client asked for `isNull`. */
   readonly reportsNull: boolean;
+  readonly reading?: DefinedReading | undefined;
   /** Whether the client asked for {@link GATEWAY_REPORT}. */
   readonly reportsGateway?: boolean;
   readonly account: MemoryAccount;
@@ -100,6 +102,7 @@ export class ConsumerHandler implements SessionHandler {
       peer,
       window: this.#window,
       reportsNull: this.#options.reportsNull,
+      reading: this.#options.reading,
       hasQueued: () => this.#consumer.queuedMessages > 0,
       receive: () => this.#consumer.receive(),
       onMessage: ({ messageId }, text) => {

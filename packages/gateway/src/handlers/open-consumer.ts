@@ -3,7 +3,7 @@ import { READS_ALL_MATCHES } from "@pulsewire/client/internal";
 import { isScalable, isSegment, MAX_RECEIVER_QUEUE_SIZE, type SessionNames } from "@pulsewire/protocol/internal";
 import { type ConsumerParameters, ProtocolError, parseConsumerParameters } from "@pulsewire/protocol/websocket";
 import { untrustedPattern } from "../patterns/untrusted-pattern.ts";
-import { readingSchemaOf } from "../topics/defined-reading.ts";
+import { DefinedReading } from "../topics/defined-reading.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
 import { ConsumerHandler } from "./consumer-handler.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
@@ -15,16 +15,18 @@ export async function openConsumer(
   { isMultiTopic }: { readonly isMultiTopic: boolean } = { isMultiTopic: false },
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
+  const reading = DefinedReading.of(names.topics, allowTopics, faults);
   const settings = {
     ...toSettings(parameters, names),
     cryptoKeyReader,
-    schema: readingSchemaOf(names.topics, allowTopics),
+    schema: reading?.schema,
   };
   const selected = isMultiTopic ? selectTopics(names, query) : { topic: names.topics[0] ?? "" };
   const consumer = await client.subscribe({ ...settings, ...memory.limits, ...selected }, { signal });
   return new ConsumerHandler({
     ...toDelivery(parameters),
     consumer,
+    reading,
     reportsNull: query.get("reportNull") === "true",
     reportsGateway: query.get("reportGateway") === "true",
     account: memory.account,

@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
-import type { CryptoKeyReader, Reader, ReaderOptions, Schema } from "@pulsewire/client";
+import type { CryptoKeyReader, Reader, ReaderOptions } from "@pulsewire/client";
 import { GENERATED_NAME, READS_ON } from "@pulsewire/client/internal";
 import type { GatewayClient } from "../clients/gateway-client.ts";
 import type { SessionMemory } from "../peer/session-memory.ts";
+import type { DefinedReading } from "../topics/defined-reading.ts";
 
 /** Everything that decides which text a reader session is sent for a message. Sessions share a feed only if it is equal. */
 export interface ReaderSource {
@@ -14,7 +15,7 @@ export interface ReaderSource {
   /** The same for all sessions of a gateway. */
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
   /** The same for all sessions of a topic. */
-  readonly schema?: Schema<Uint8Array> | undefined;
+  readonly reading?: DefinedReading | undefined;
   /** Whether the client asked for `isNull`. */
   readonly reportsNull: boolean;
 }
@@ -38,7 +39,7 @@ export function sharingKeyOf({ client, topic, readerName, cryptoFailureAction, r
 }
 
 export async function createReader(
-  { client, topic, readerName, cryptoKeyReader, cryptoFailureAction, schema }: ReaderSource,
+  { client, topic, readerName, cryptoKeyReader, cryptoFailureAction, reading }: ReaderSource,
   { limits }: SessionMemory,
   start: StartOptions,
   signal: AbortSignal,
@@ -46,6 +47,7 @@ export async function createReader(
   // Same format as the client's default name, but generated here because statistics report it.
   const subscription = `reader-${randomBytes(5).toString("hex")}`;
   const name = { subscriptionName: subscription, [GENERATED_NAME]: true, [READS_ON]: true };
+  const schema = reading?.schema;
   const options = { ...limits, ...start, ...name, topic, readerName, cryptoKeyReader, cryptoFailureAction, schema };
   return { reader: await client.createReader(options, { signal }), subscription };
 }

@@ -60,6 +60,11 @@ export class SessionReader implements ReportSink, Sharer {
     return this.#settings.source;
   }
 
+  /** Whether the client asked for gaps. */
+  get reportsGaps(): boolean {
+    return this.#settings.fallback !== undefined;
+  }
+
   /** Undefined while the session shares a feed. */
   get own(): OwnReader | undefined {
     return this.#own;

@@ -1,16 +1,83 @@
-import { Schema } from "@pulsewire/client";
-import { acceptingAnySchema } from "@pulsewire/client/internal";
+import { type Message, Schema } from "@pulsewire/client";
+import { acceptingAnySchema, schemaOfDefinition, shownPayload } from "@pulsewire/client/internal";
+import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
+import type { ClientFaults } from "../faults/client-faults.ts";
 import type { AllowedTopics } from "./allowed-topics.ts";
 
-const PAYLOADS = acceptingAnySchema(Schema.bytes);
+/** Returns the decoder for one message, given the schema of its topic's definition. */
+type DecoderOf = (schema: Schema<unknown>) => SchemaDecoder<unknown>;
 
-/**
- * Returns the schema of a session's consumer or reader. A topic with a definition is meant to have a schema, and a page
- * that reads it first must not make the broker refuse the consumers that declare one.
- */
-export function readingSchemaOf(
-  topics: readonly string[],
-  allowTopics: AllowedTopics | undefined,
-): Schema<Uint8Array> | undefined {
-  return topics.some((topic) => allowTopics?.definitionOf(topic) !== undefined) ? PAYLOADS : undefined;
+/** Limits what a session reads to the fields of its topics' definitions. */
+export class DefinedReading {
+  /**
+   * The schema of the session's consumer or reader. It declares nothing, because a page that reads a topic first must
+   * not make the broker refuse the consumers that declare one. A consumer has one schema, but its topics may have
+   * different definitions, so a message's value is only a {@link DecoderOf}.
+   */
+  readonly schema: Schema<Uint8Array>;
+  readonly #allowTopics: AllowedTopics;
+  readonly #faults: ClientFaults;
+  /** By the name of a topic or partition. */
+  readonly #schemas: Map<string, Schema<unknown> | undefined> = new Map();
+
+  private constructor(schemas: readonly Schema<unknown>[], allowTopics: AllowedTopics, faults: ClientFaults) {
+    this.#allowTopics = allowTopics;
+    this.#faults = faults;
+    const reading: Schema<unknown> = {
+      info: undefined,
+      encode: Schema.bytes.encode as Schema<unknown>["encode"],
+      decode: (): DecoderOf => (schema) => schema,
+      load: () => Promise.all(schemas.map(async (schema) => schema.load?.())),
+      ...(schemas.some(({ forWriter }) => forWriter) && { forWriter: (writer) => forWriter(schemas, writer) }),
+    };
+    this.schema = acceptingAnySchema(reading as Schema<Uint8Array>);
+  }
+
+  /** Returns undefined if none of the topics has a definition. */
+  static of(
+    topics: readonly string[],
+    allowTopics: AllowedTopics | undefined,
+    faults: ClientFaults,
+  ): DefinedReading | undefined {
+    const schemas = new Set(topics.flatMap((topic) => allowTopics?.definitionOf(topic) ?? []).map(schemaOfDefinition));
+    return allowTopics && schemas.size > 0 ? new DefinedReading([...schemas], allowTopics, faults) : undefined;
+  }
+
+  payloadOf(message: Message<unknown>): Buffer | undefined {
+    const { data } = message;
+    const schema = this.#schemaOf(message.topic);
+    if (schema === undefined || message.isNull || message.encryptionContext?.isDecryptionFailed) return data;
+    try {
+      const decoder = (message.value as DecoderOf)(schema);
+      const value = decoder.join ? decoder.join({ key: message.keyBytes ?? null, value: data }) : decoder.decode(data);
+      return shownPayload(schema, value, data);
+    } catch (error) {
+      this.#faults.onInvalidValue(message, error);
+      return undefined;
+    }
+  }
+
+  #schemaOf(topic: string): Schema<unknown> | undefined {
+    if (!this.#schemas.has(topic)) {
+      const definition = this.#allowTopics.definitionOf(topic);
+      this.#schemas.set(topic, definition && schemaOfDefinition(definition));
+    }
+    return this.#schemas.get(topic);
+  }
+}
+
+/** Returns the payload that a session gets, or undefined for an invalid value. */
+export function payloadOf(message: Message<unknown>, reading: DefinedReading | undefined): Buffer | undefined {
+  return reading === undefined ? message.data : reading.payloadOf(message);
+}
+
+/** The writer's schema belongs to one of the topics, so it need not fit the definitions of the others. */
+async function forWriter(schemas: readonly Schema<unknown>[], writer: SchemaInfo): Promise<SchemaDecoder<DecoderOf>> {
+  const results = await Promise.allSettled(schemas.map(async (schema) => schema.forWriter?.(writer) ?? schema));
+  const decoderOf: DecoderOf = (schema) => {
+    const result = results[schemas.indexOf(schema)];
+    if (result?.status !== "fulfilled") throw result?.reason;
+    return result.value;
+  };
+  return { decode: () => decoderOf };
 }

@@ -23,6 +23,7 @@ export interface TopicDefinition<Value = unknown, Input = unknown, Lenient = str
    * It reads as a consumer does, so a missing nullable field becomes null. Do not check a publisher's body with it.
    *
    * @throws SyntaxError, or TypeError with the validator's `issues`
+   * @throws TypeError if the validator would fill in a field that a server with another definition has hidden
    */
   parse(json: string): Value;
   /**

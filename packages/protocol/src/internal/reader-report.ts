@@ -10,7 +10,7 @@ export interface ReaderReport {
   readonly start?: readonly string[];
   /** New positions in some partitions. */
   readonly moved?: readonly string[];
-  readonly gap?: "EXPIRED" | "UNKNOWN_POSITION" | "UNREADABLE" | "FELL_BEHIND";
+  readonly gap?: "EXPIRED" | "UNKNOWN_POSITION" | "UNREADABLE" | "FELL_BEHIND" | "INVALID_VALUE";
   /** Comes with `start`. The client may confirm several messages at once, with `{"type":"confirm","count":N}`. */
   readonly countsConfirms?: true;
   /** Answers `morePositions=true`. Delivery waits until the client sends all its ids as `{"startAfter":"ID,ID"}`. */

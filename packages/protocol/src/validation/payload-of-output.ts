@@ -20,13 +20,25 @@ export function payloadOfOutput(
   try {
     const json = formatJson(output);
     if (json.length > MAX_UNPROVEN_LENGTH) return undefined;
-    const payload = encoder.encode(json);
-    // The JSON is unchanged, so a consumer would parse exactly what was just validated.
-    if (json === source) return payload;
-    // Without an input, the plan checks every field that has a default. Zod does not validate defaults.
-    if (plan.isPure && survives(plan, output, undefined)) return payload;
-    return formatJson(schema.decode(payload)) === json ? payload : undefined;
+    // If the JSON is unchanged, a consumer would parse exactly what was just validated.
+    return json === source || readsBack(output, json, plan, schema) ? encoder.encode(json) : undefined;
   } catch {
     return undefined;
+  }
+}
+
+/** Whether a schema certainly reads its validator's output back from the JSON of that output. */
+export function readsBack(
+  output: unknown,
+  json: string,
+  plan: JsonPlan,
+  schema: Pick<Schema<unknown>, "decode">,
+): boolean {
+  try {
+    // Without an input, the plan checks every field that has a default. Zod does not validate defaults.
+    if (plan.isPure && survives(plan, output, undefined)) return true;
+    return formatJson(schema.decode(encoder.encode(json))) === json;
+  } catch {
+    return false;
   }
 }

@@ -26,6 +26,8 @@ export interface DeliveryJson {
   readonly payload: string;
   /** True for a null value, whose payload is empty. Only the Pulsewire gateway sends it, with `reportNull=true`. */
   readonly isNull?: boolean | undefined;
+  /** True if the topic's definition rejects the value, so the payload is empty. Only the Pulsewire gateway sends it. */
+  readonly isInvalid?: boolean | undefined;
   readonly properties: Readonly<Record<string, string>>;
   /** ISO date-time with offset. */
   readonly publishTime: string;
@@ -170,6 +172,7 @@ function deliveryOf(json: JsonObject): DeliveryJson {
     publishTime,
     redeliveryCount: typeof redeliveryCount === "number" ? redeliveryCount : 0,
     ...(json["isNull"] === true ? { isNull: true } : {}),
+    ...(json["isInvalid"] === true ? { isInvalid: true } : {}),
     ...(typeof eventTime === "string" ? { eventTime } : {}),
     ...(context === undefined ? {} : { encryptionContext: encryptionContextOf(context) }),
     ...(typeof key === "string" ? { key } : {}),

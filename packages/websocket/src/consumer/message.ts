@@ -1,4 +1,5 @@
 import {
+  decodeShown,
   fromBase64,
   type PrintedFields,
   printedValue,
@@ -26,7 +27,7 @@ export interface Message<T> {
   readonly value: T;
   /** Whether the value is null, as opposed to empty. */
   readonly isNull: boolean;
-  /** The raw payload. */
+  /** The raw payload. With a definition in the gateway's `allowTopics`, it has only that definition's fields. */
   readonly data: Uint8Array;
   /** The message key, if any. */
   readonly key: string | undefined;
@@ -162,7 +163,8 @@ export class ReceivedMessage<T> implements Message<T> {
 
   #decode(): T {
     try {
-      return this.#schema.decode(this.data);
+      if (this.arrival.delivery.isInvalid) throw new TypeError("the server's definition rejects it");
+      return decodeShown(this.#schema, this.data);
     } catch (cause) {
       if (this.isNull) return null as T;
       throw new SchemaSerializationError(`failed to decode the payload: ${reasonOf(cause)}`, {

@@ -10,8 +10,9 @@ export interface ReaderGap {
    * - `UNKNOWN_POSITION`: the reader could not resume, or cannot tell whether it did.
    * - `UNREADABLE`: the gateway skipped entries that it cannot read.
    * - `FELL_BEHIND`: the reader was too slow for a non-persistent topic.
+   * - `INVALID_VALUE`: the topic's definition in the gateway's `allowTopics` rejects a value.
    */
-  readonly code: "EXPIRED" | "UNKNOWN_POSITION" | "UNREADABLE" | "FELL_BEHIND";
+  readonly code: "EXPIRED" | "UNKNOWN_POSITION" | "UNREADABLE" | "FELL_BEHIND" | "INVALID_VALUE";
   /** A sentence for logs. */
   readonly detail: string;
 }

@@ -1,0 +1,72 @@
+// Decides what an event stream, a pull route and the gateway send of a message whose topic has a definition.
+import { isDeepStrictEqual } from "node:util";
+import {
+  asBuffer,
+  formatJson,
+  hiddenFieldsMark,
+  isContainer,
+  parseJson,
+  planOf,
+  readsBack,
+} from "@pulsewire/protocol/internal";
+import { hasValidator, isJsonSchema } from "./is-schema.ts";
+import { declaredPart } from "./json/declared-part.ts";
+import { exposedValidatorOf } from "./publishing/exposed-validator.ts";
+import type { Schema } from "./schema.ts";
+
+/** Where protobuf-es, protobufjs, ts-proto and protobuf-ts keep the bytes of unknown fields, to encode them again. */
+const UNKNOWN_FIELDS = ["$unknown", "$unknowns", "_unknownFields", Symbol.for("protobuf-ts/unknown")];
+
+/**
+ * Returns a payload with only the fields that a schema knows.
+ *
+ * @param value what the schema has read from `stored`
+ * @throws if a page could not read the same value from such a payload
+ */
+export function shownPayload(schema: Schema<unknown>, value: unknown, stored: Buffer): Buffer {
+  if (isJsonSchema(schema)) return shownJson(schema, value, stored);
+  // Only an object has fields, and `autoConsume` knows all of them.
+  if (!isContainer(value) || value instanceof Uint8Array || schema.info?.type === "AUTO_CONSUME") return stored;
+  dropUnknownFields(schema, value);
+  return asBuffer(schema.split === undefined ? schema.encode(value) : (schema.split(value).value ?? new Uint8Array()));
+}
+
+/** Returns the JSON that a page gets of a snapshot's row. @param encoded the row as the JSON schema writes it */
+export function shownRow(schema: Schema<unknown>, row: unknown, encoded: Buffer): string {
+  const text = encoded.toString();
+  const fields = parseJson(text, "unsafe");
+  const shown = hasValidator(schema) ? fields : declaredPart(schema, fields);
+  // The row of an ORM keeps its columns elsewhere.
+  const columns: unknown = Object(row).toJSON?.() ?? row;
+  return (shown === fields ? text : formatJson(shown)) + hiddenFieldsMark(columns, shown);
+}
+
+/** Removes what a Protobuf library has kept of the fields that its type lacks, in place. */
+export function dropUnknownFields({ info }: Schema<unknown>, value: unknown): void {
+  if (info?.type === "AVRO") return;
+  const pending = new Set([value]);
+  for (const part of pending) {
+    if (!isContainer(part) || ArrayBuffer.isView(part)) continue;
+    for (const key of UNKNOWN_FIELDS) if (key in part) Reflect.deleteProperty(part, key);
+    for (const child of Object.values(part)) if (isContainer(child)) pending.add(child);
+  }
+}
+
+function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer): Buffer {
+  const shown = hasValidator(schema) ? value : declaredPart(schema, value);
+  const text = stored.toString();
+  const json = formatJson(shown);
+  if (json === text) return stored;
+  const fields = parseJson(text, "unsafe");
+  const mark = hiddenFieldsMark(fields, shown);
+  // A caller in another language may need all the digits of a decimal.
+  if (mark === "" && isDeepStrictEqual(fields, parseJson(json, "unsafe"))) return stored;
+  return Buffer.from((hasValidator(schema) ? readableJson(schema, shown, json) : json) + mark);
+}
+
+/** A page runs the validator again. `encode` throws if that would change the value. */
+function readableJson(schema: Schema<unknown>, output: unknown, json: string): string {
+  const validator = exposedValidatorOf(schema)?.validation.validator;
+  const isReadable = validator !== undefined && readsBack(output, json, planOf(validator), schema);
+  return isReadable ? json : asBuffer(schema.encode(output)).toString();
+}
