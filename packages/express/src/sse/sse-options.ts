@@ -101,15 +101,15 @@ type ChannelNames = string | readonly string[];
 export interface SseChannels<Received = Message<Uint8Array>> {
   /**
    * Returns a message's channels, or undefined for none. It runs once for all pages, and must not be async. If it throws
-   * or returns anything else, the server prints that, and no page gets the message.
+   * or returns anything else, the server prints that, and every page gets a gap in place of the message.
    *
    * If the definition rejects a value and `ofKey` gives no channel, `value` is the stored JSON, not validated. The
    * channels that it returns then get a gap or a snapshot, and never the message.
    */
   readonly of: (message: Received) => ChannelNames | undefined;
   /**
-   * Takes the place of `of` for a message that has a key but no valid value, such as a deletion. Without it, the server
-   * prints a deletion on a definition's topic, and no page gets it.
+   * Takes the place of `of` for a message that has a key but no valid value, such as a deletion. Return an empty list
+   * if no page needs it. Without a result, a deletion is a gap for every page.
    */
   readonly ofKey?: ((key: string, message: Message<unknown>) => ChannelNames | undefined) | undefined;
   /**
