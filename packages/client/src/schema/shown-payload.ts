@@ -17,6 +17,13 @@ import type { Schema } from "./schema.ts";
 /** Where protobuf-es, protobufjs, ts-proto and protobuf-ts keep the bytes of unknown fields, to encode them again. */
 const UNKNOWN_FIELDS = ["$unknown", "$unknowns", "_unknownFields", Symbol.for("protobuf-ts/unknown")];
 
+const MAX_RECENT_BYTES = 1024 * 1024;
+const ENTRY_BYTES = 256;
+
+/** The latest results for JSON, by stored text. Clients that have a reader each get the same messages at about the same time. */
+const recent = new Map<string, { readonly schema: Schema<unknown>; readonly changed: Buffer | undefined }>();
+let recentBytes = 0;
+
 /**
  * Returns a payload with only the fields that a schema knows.
  *
@@ -53,14 +60,28 @@ export function dropUnknownFields({ info }: Schema<unknown>, value: unknown): vo
 }
 
 function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer): Buffer {
-  const shown = hasValidator(schema) ? value : declaredPart(schema, value);
   const text = stored.toString();
+  const known = recent.get(text);
+  if (known?.schema === schema) return known.changed ?? stored;
+  const changed = changedJson(schema, value, text);
+  recentBytes += ENTRY_BYTES + 2 * text.length + (changed?.length ?? 0);
+  if (recentBytes <= MAX_RECENT_BYTES) recent.set(text, { schema, changed });
+  else {
+    recent.clear();
+    recentBytes = 0;
+  }
+  return changed ?? stored;
+}
+
+/** Returns undefined if the stored JSON can be sent as it is. */
+function changedJson(schema: Schema<unknown>, value: unknown, text: string): Buffer | undefined {
+  const shown = hasValidator(schema) ? value : declaredPart(schema, value);
   const json = formatJson(shown);
-  if (json === text) return stored;
+  if (json === text) return undefined;
   const fields = parseJson(text, "unsafe");
   const mark = hiddenFieldsMark(fields, shown);
   // A caller in another language may need all the digits of a decimal.
-  if (mark === "" && isDeepStrictEqual(fields, parseJson(json, "unsafe"))) return stored;
+  if (mark === "" && isDeepStrictEqual(fields, parseJson(json, "unsafe"))) return undefined;
   return Buffer.from((hasValidator(schema) ? readableJson(schema, shown, json) : json) + mark);
 }
 

@@ -108,7 +108,9 @@ export class MessageEvents {
     const { schema, options } = this.#parts;
     if (schema === undefined) return undefined;
     try {
-      return options.map === undefined ? definedData(message, schema) : dataToMap(message);
+      return options.map === undefined
+        ? definedData(message, schema, options.history !== undefined)
+        : dataToMap(message);
     } catch (error) {
       this.#printInvalid(message, error);
       return new Gap("INVALID_VALUE");
