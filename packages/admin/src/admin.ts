@@ -84,23 +84,23 @@ export class PulsarAdmin {
   }
 
   /**
-   * Creates the topics, partitions and subscriptions that are missing, and returns what it changed. Never deletes
+   * Creates the topics and subscriptions that are missing, and returns what it changed. Never deletes
    * anything or moves a subscription, and changes nothing if everything exists. Several instances may call it at once.
    * After a failure the changes so far remain, and another call completes them.
    *
-   * An existing subscription gets every message of an added partition. But keys move to other partitions and can lose
-   * their order, so the call then warns with `PULSEWIRE_PARTITIONS_ADDED`. It sets a compaction threshold for a
-   * table view's topic, and leaves grants, schemas and other policies to `pulsewire apply`.
+   * It restores a topic's missing partitions, but never raises their number, because keys would move and lose their
+   * order. It sets a compaction threshold for a table view's topic, and leaves grants, schemas and other policies to
+   * `pulsewire apply`.
    *
    * A `topic://` name means the classic topic of that name until it is migrated. The broker does not show whether a
    * scalable topic's subscriptions would outlast a split. So the call may create them again, which does not move them.
    *
-   * @throws InvalidConfigurationError before any change, if a declaration is invalid or `partitions` does not fit the
-   * kind of an existing topic
+   * @throws InvalidConfigurationError before any change, if a declaration is invalid, or if `partitions` does not fit
+   * the kind of an existing topic or is above its number
    */
   async declareTopics(topics: readonly Declaration[], options?: DeclareTopicsOptions): Promise<TopicChange[]> {
     const call = this.#service.callOptions(options, ["onChange"]);
-    return await declareTopics(this, this.#service, topics, call, options?.onChange);
+    return await declareTopics(this, topics, call, options?.onChange);
   }
 
   /**

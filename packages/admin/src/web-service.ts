@@ -29,7 +29,6 @@ import {
   requireCallOptions,
   systemClock,
   TOKEN_RETRY_MS,
-  type WarningCode,
 } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "./errors.ts";
 import { HostQueue, TOO_MANY_REQUESTS } from "./host-queue.ts";
@@ -135,9 +134,9 @@ export class WebService {
     return this.#options.logger;
   }
 
-  /** By default, reports the part of a call that was left out. */
-  warn(message: string, code: WarningCode = "PULSEWIRE_ADMIN_INCOMPLETE"): void {
-    reportEach(this.#options.logger, "warn", code, message);
+  /** Reports the part of a call that was left out. */
+  warn(message: string): void {
+    reportEach(this.#options.logger, "warn", "PULSEWIRE_ADMIN_INCOMPLETE", message);
   }
 
   close(): void {

@@ -1,5 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
+import { readDeclarations } from "../src/declare/declarations.ts";
+import { convergeTopics } from "../src/declare/declare-topics.ts";
 import { type TopicDeclaration, topicCommands, workerTopics } from "../src/index.ts";
 import { adminOf, type FakeService, reply, serve } from "./fake-service.ts";
 
@@ -41,13 +43,16 @@ describe("declareTopics", () => {
     expect(requests).toEqual([]);
   });
 
-  it("repeats a failed request for more partitions, although the count has changed", async () => {
+  it("repeats apply's failed request for more partitions, although the count has changed", async () => {
     let updates = 0;
     const { url } = await serveLines((line) => {
       if (line === "POST orders/partitions") return [++updates === 1 ? 412 : 204];
       return [200, JSON.stringify({ partitions: updates === 0 ? 1 : 2 })];
     });
-    expect(await adminOf(url).declareTopics([{ topic: "orders", partitions: 2 }])).toMatchObject([{ from: 1, to: 2 }]);
+    const topics = readDeclarations([{ topic: "orders", partitions: 2 }]);
+    expect(await convergeTopics(adminOf(url), topics, new Set([ORDERS]), {}, () => {})).toMatchObject([
+      { from: 1, to: 2 },
+    ]);
     expect(updates).toBe(2);
   });
 

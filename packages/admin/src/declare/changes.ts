@@ -8,11 +8,17 @@ export type TopicChange = {
   readonly description: string;
 } & (
   | { readonly kind: "topicCreated" }
-  | { readonly kind: "partitionsAdded"; readonly from: number; readonly to: number }
   | { readonly kind: "partitionsRestored"; readonly indexes: readonly number[] }
   | { readonly kind: "subscriptionCreated"; readonly subscription: string }
   | { readonly kind: "compactionEnabled" }
 );
+
+/** Only `pulsewire apply --add-partitions` makes this change. */
+export interface Growth extends Pick<TopicChange, "topic"> {
+  readonly kind: "partitionsAdded";
+  readonly from: number;
+  readonly to: number;
+}
 
 /** Options for `declareTopics()`. */
 export interface DeclareTopicsOptions extends CallOptions {
@@ -22,7 +28,7 @@ export interface DeclareTopicsOptions extends CallOptions {
 
 /** A change that a topic needs, and the requests that make it. */
 export interface Step {
-  readonly change: TopicChange;
+  readonly change: TopicChange | Growth;
   readonly apply: () => Promise<unknown>;
 }
 

@@ -79,13 +79,7 @@ export class ClassicInspector implements Inspector {
   #grow(from: number, to: number): Step {
     const { topic } = this.#declared;
     return {
-      change: {
-        kind: "partitionsAdded",
-        topic,
-        from,
-        to,
-        description: `grew ${topic} from ${from} to ${to} partitions`,
-      },
+      change: { kind: "partitionsAdded", topic, from, to },
       apply: async () => {
         this.#growingFrom = from;
         await this.#admin.topics.updatePartitionedTopic(topic, to, this.#call);

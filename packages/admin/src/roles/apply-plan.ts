@@ -48,7 +48,10 @@ export async function applyChanges(
         partitions: setsCount ? declared.partitions : undefined,
       };
     });
-  await convergeTopics(admin, changing, call, (change, declared) => onChange(fromTopicChange(change, declared)));
+  const growing = new Set(changes.filter(({ kind }) => kind === "partitions").map(({ target }) => target));
+  await convergeTopics(admin, changing, growing, call, (change, declared) =>
+    onChange(fromTopicChange(change, declared)),
+  );
   let prefetched: CallOptions | undefined;
   // One at a time, because Pulsar fails concurrent changes to the policies of one namespace.
   for (const [index, change] of changes.entries()) {

@@ -1,7 +1,7 @@
 import { type CallOptions, PulsarError } from "@pulsewire/client";
 import { isNonPersistent, parentTopicOf, partitionOf } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
-import { KEY_ORDER_RISK, type TopicChange } from "../declare/changes.ts";
+import { KEY_ORDER_RISK, type Step } from "../declare/changes.ts";
 import { ClassicInspector } from "../declare/classic-inspector.ts";
 import type { DeclaredTopic } from "../declare/declarations.ts";
 import { scalableInspector } from "../declare/scalable-inspector.ts";
@@ -49,11 +49,11 @@ export async function planTopic(
   if (first?.kind !== "partitions") return { changes, problems: [] };
   const rest = await planTopic(admin, { ...declared, partitions: undefined }, all, false, call);
   if (addsPartitions) return { ...rest, changes: [first, ...rest.changes] };
-  const text = `${target} has ${first.from} of ${first.to} partitions; ${KEY_ORDER_RISK}, then pass --add-partitions`;
+  const text = `${target} has ${first.from} of ${first.to} partitions; ${KEY_ORDER_RISK}, then run "pulsewire apply" with --add-partitions`;
   return { ...rest, problems: [{ kind: "partitions", target, text }] };
 }
 
-export function fromTopicChange(change: TopicChange, declared: DeclaredTopic): ClusterChange {
+export function fromTopicChange(change: Step["change"], declared: DeclaredTopic): ClusterChange {
   const { topic: target } = declared;
   switch (change.kind) {
     case "topicCreated":

@@ -70,7 +70,7 @@ async function prepare(runtime: BrokerRuntime, needs: ClusterNeeds): Promise<voi
   try {
     // A test may want to see a policy refuse its service.
     const allow = [...HARMLESS_PROBLEMS, ...POLICY_PROBLEM_KINDS];
-    const { changes, problems } = await planCluster(admin, needs, { addsPartitions: true, allow });
+    const { changes, problems } = await planCluster(admin, needs, { allow });
     const harmful = problems.filter(({ kind }) => !allow.includes(kind));
     if (harmful.length > 0) throw new Error(harmful.map(({ text }) => text).join("; "));
     await applyChanges(admin, needs, changes, {}, () => {});

@@ -14,7 +14,7 @@ export interface TopicDeclaration<Topic = string> {
   readonly topic: Topic;
   /**
    * The minimum number of partitions, or 0 for a non-partitioned topic. By default any existing topic is accepted, and
-   * a new one is non-partitioned.
+   * a new one is non-partitioned. An existing topic with fewer is refused: only `pulsewire apply --add-partitions` grows it.
    */
   readonly partitions?: number | undefined;
   /** The initial segments of a new `topic://` topic. Default 1. */

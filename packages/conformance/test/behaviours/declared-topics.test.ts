@@ -1,6 +1,6 @@
 // @module-tag each-pulsar
 import { type TopicChange, tableViewTopics, workerTopics } from "@pulsewire/admin";
-import { expect } from "vitest";
+import { expect, vi } from "vitest";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { createLockedNamespace } from "../../src/suite/locked-namespace.ts";
@@ -88,19 +88,31 @@ onEachBroker("declared topics", (behaviour) => {
     expect(await backlog(context, topic, "new")).toEqual(["new"]);
   });
 
-  behaviour("grows a topic with all its subscriptions, and never shrinks it", async (context) => {
+  behaviour("refuses to add partitions before it changes anything, and never removes any", async (context) => {
     const { admin } = context;
     const topic = await lockedTopic(context);
-    await admin.declareTopics([{ topic, partitions: 1, subscriptions: ["s", "other"] }]);
-    expect(await admin.declareTopics([{ topic, partitions: 3, subscriptions: [latest("s")] }])).toMatchObject([
-      { kind: "partitionsAdded", topic, from: 1, to: 3 },
-    ]);
-    const added = `${topic}-partition-2`;
-    await publish(context, added, "a");
-    for (const name of ["s", "other"]) expect(await backlog(context, added, name)).toEqual(["a"]);
+    await admin.declareTopics([{ topic, partitions: 3, subscriptions: ["s"] }]);
+    const other = `${topic}-other`;
+    await expect(admin.declareTopics([{ topic: other }, { topic, partitions: 4 }])).rejects.toMatchObject({
+      code: "INVALID_CONFIGURATION",
+      message: expect.stringMatching(/at most 3.*out of order.*pulsewire topics add-partitions \S+ --total 4/),
+    });
+    await expect(admin.topics.getPartitionedTopicMetadata(other)).rejects.toMatchObject({ code: "NOT_FOUND" });
     expect(await admin.declareTopics([{ topic, partitions: 2 }])).toEqual([]);
     expect(await admin.declareTopics([{ topic, subscriptions: ["s"] }])).toEqual([]);
     expect(await admin.topics.getPartitionedTopicMetadata(topic)).toMatchObject({ partitions: 3 });
+  });
+
+  behaviour("adds no partitions to a topic that another client creates during the call", async (context) => {
+    const { admin } = context;
+    const topic = await lockedTopic(context);
+    const create = admin.topics.createPartitionedTopic.bind(admin.topics);
+    vi.spyOn(admin.topics, "createPartitionedTopic").mockImplementationOnce(async (name, partitions) => {
+      await create(name, 1);
+      await create(name, partitions);
+    });
+    await expect(admin.declareTopics([{ topic, partitions: 2 }])).rejects.toThrow("at most 1");
+    expect(await admin.topics.getPartitionedTopicMetadata(topic)).toMatchObject({ partitions: 1 });
   });
 
   behaviour("restores a missing partition, and skips no message on one without the subscription", async (context) => {
@@ -152,19 +164,20 @@ onEachBroker("declared topics", (behaviour) => {
     await expect(admin.declareTopics([{ topic: `${late}-partition-2` }])).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
-  behaviour("lets several instances create and grow the same topics at once", async (context) => {
+  behaviour("lets several instances create and extend the same topics at once", async (context) => {
     const { admin } = context;
     const topic = await lockedTopic(context);
     const wide = `${topic}-wide`;
-    for (const partitions of [2, 4]) {
-      const subscriptions = ["s", latest(`new-${partitions}`)];
+    const partitions = 4;
+    for (const added of ["first", "second"]) {
+      const subscriptions = ["s", latest(added)];
       const instance = async (): Promise<void> => {
         await admin.declareTopics([
           { topic, subscriptions },
           { topic: wide, partitions, subscriptions },
         ]);
         for (const name of [topic, `${wide}-partition-${partitions - 1}`]) {
-          expect(await admin.topics.getSubscriptions(name)).toEqual(expect.arrayContaining(["s", `new-${partitions}`]));
+          expect(await admin.topics.getSubscriptions(name)).toEqual(expect.arrayContaining(["s", added]));
         }
       };
       await Promise.all(Array.from({ length: 5 }, instance));

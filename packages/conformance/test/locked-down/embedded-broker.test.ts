@@ -5,7 +5,7 @@ import { PulsarAdmin, producerTopics } from "@pulsewire/admin";
 import { EmbeddedBroker, EmbeddedCluster } from "@pulsewire/broker";
 import { PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
 import { silentLogger } from "@pulsewire/protocol/internal";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 
 const topic = "shop/eu/orders";
 const lockedDown = {
@@ -79,14 +79,14 @@ it.for([
   });
 });
 
-it("warns when declareTopics() adds partitions, but not when it creates them", async () => {
-  await using broker = await EmbeddedBroker.start();
-  const warn = vi.fn();
-  await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl, logger: { ...silentLogger, warn } });
-  for (const partitions of [2, 2, 3]) await admin.declareTopics([{ topic: "orders", partitions }]);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringMatching(/from 2 to 3 .*out of order/u), { code: "PULSEWIRE_PARTITIONS_ADDED" }],
-  ]);
+it("refuses to add partitions to the topics of its data folder", async () => {
+  const dataDir = await mkdtemp(join(tmpdir(), "pulsewire-locked-"));
+  onTestFinished(() => rm(dataDir, { recursive: true, force: true }));
+  const start = (partitions: number) =>
+    EmbeddedBroker.start({ dataDir, lockedDown: { api: [{ topic: "orders", partitions, actions: ["produce"] }] } });
+  await (await start(2)).close();
+  await expect(start(3)).rejects.toThrow(/has 2 of 3 partitions.*--add-partitions/u);
+  await (await start(2)).close();
 });
 
 it("has no tokens without the option", async () => {
