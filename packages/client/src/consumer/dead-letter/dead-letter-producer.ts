@@ -24,8 +24,8 @@ export class DeadLetterProducer {
   readonly #hasOwnKeys: boolean;
   readonly #isBatching: boolean;
   readonly #reader: SchemaInfo | undefined;
-  /** The schemas that the topic has rejected, each formatted as a property. */
-  readonly #rejected: WeakMap<SchemaInfo, string> = new WeakMap();
+  /** The schemas that are not declared to the topic, each formatted as a property. */
+  readonly #carried: WeakMap<SchemaInfo, string> = new WeakMap();
 
   constructor(settings: LazyProducerSettings, dataKeys: DataKeys | undefined, reader: SchemaInfo | undefined) {
     const { options } = settings;
@@ -60,19 +60,24 @@ export class DeadLetterProducer {
     const isRaw = properties[RAW_ENTRY_PROPERTY] !== undefined;
     // A topic with messages but no schema would refuse consumers that have one.
     if (isRaw) await this.#producer.open(info);
-    else if (info === undefined || !this.#rejected.has(info)) {
+    else if (info === undefined || !this.#carried.has(info)) {
       try {
         return await this.#send({ ...copy, properties, schema: passthroughSchema(info) }, message);
       } catch (error) {
         if (info === undefined || !hasCode(error, "INCOMPATIBLE_SCHEMA")) throw error;
-        if (!this.#rejected.has(info)) this.#rejected.set(info, formatSchemaProperty(info));
+        this.carry(info);
       }
     }
-    const property = isRaw ? formatSchemaProperty(RAW_ENTRY_SCHEMA) : writer && this.#rejected.get(writer);
+    const property = isRaw ? formatSchemaProperty(RAW_ENTRY_SCHEMA) : writer && this.#carried.get(writer);
     if (property !== undefined) properties[SCHEMA_PROPERTY] = property;
     // Consumers load one schema per entry, and a message with a delivery time is never batched.
     const deliverAfterMs = copy.deliverAfterMs ?? (this.#isBatching ? 0 : undefined);
     await this.#send({ ...copy, properties, deliverAfterMs, schema: passthroughSchema(undefined) }, message);
+  }
+
+  /** Makes copies carry this schema in a property, so that it is not registered. */
+  carry(info: SchemaInfo): void {
+    if (!this.#carried.has(info)) this.#carried.set(info, formatSchemaProperty(info));
   }
 
   async #send<T>(copy: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
