@@ -15,6 +15,9 @@ export class CommandError extends Error {
 /** Stops a command without a message, after a signal or when the reader of its output has gone. */
 export class Stopped extends CommandError {}
 
+/** The service URL and the admin URL name different clusters. No command may continue without the admin API then. */
+export class TwoClustersError extends CommandError {}
+
 const EXIT_BY_CODE: Readonly<Record<string, number>> = {
   INVALID_CONFIGURATION: EXIT.usage,
   INVALID_SERVICE_URL: EXIT.usage,

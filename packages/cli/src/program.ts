@@ -41,7 +41,7 @@ export function createProgram(version: string): Command {
     .option("--timeout <duration>", "time limit for each request (default: 30s)", duration)
     .option("--json", "JSON lines (default in a pipe)")
     .option("--no-json", "text and tables (default on a terminal)")
-    .option("-y, --yes", "do not ask before deleting")
+    .option("-y, --yes", "do not ask before deleting or discarding")
     .version(version, "-v, --version", "print the version");
   addMessageCommands(program.commandsGroup("Messages:"));
   addDeadLetterCommands(program);

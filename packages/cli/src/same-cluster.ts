@@ -23,9 +23,7 @@ export function lookupTopicOf({ topic, namespace = "public/default" }: Target): 
 export type Comparison = "same" | "different" | "doubtful" | "unknown";
 
 /**
- * Finds out whether two URLs name one cluster. Needs no more than a grant on the topic, and creates nothing. If one
- * source of settings names two different clusters, `dead-letters` and `doctor` fail, and a command that asks before
- * deleting warns first.
+ * Finds out whether two URLs name one cluster. Needs no more than a grant on the topic, and creates nothing.
  */
 export async function compareClusters(
   settings: Settings & Readonly<Record<UrlName, string>>,

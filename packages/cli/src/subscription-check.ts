@@ -2,9 +2,10 @@
 import type { SubscriptionInitialPosition } from "@pulsewire/client";
 import { isNonPersistent, reasonOf } from "@pulsewire/protocol/internal";
 import type { Context } from "./context.ts";
-import { codeOf } from "./errors.ts";
+import { codeOf, TwoClustersError } from "./errors.ts";
 import { askAdmin } from "./messages/optional-admin.ts";
 import { existingPartitions, fullName, unlessMissing } from "./messages/receiving.ts";
+import { counted } from "./terminal/text.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn } from "./topic-stats.ts";
 
 interface SubscriptionCheck {
@@ -12,6 +13,13 @@ interface SubscriptionCheck {
   readonly backlog: number | "missing" | "unknown";
   /** The notes to print once the consumer has subscribed. */
   readonly creations: readonly string[];
+}
+
+/** Describes what the other consumers of a subscription lose to a command. Undefined for a new subscription. */
+export function describeTaken(backlog: SubscriptionCheck["backlog"]): string | undefined {
+  if (backlog === "missing") return undefined;
+  const amount = backlog === "unknown" ? "any backlog" : `its backlog of ${counted(backlog, "entry", "entries")}`;
+  return `${amount} and new messages`;
 }
 
 export async function checkSubscription(
@@ -38,6 +46,7 @@ export async function checkSubscription(
     return { backlog, creations: lacking.map((each) => (each.stats === undefined ? createdWith : created)(each.name)) };
   } catch (error) {
     context.signal.throwIfAborted();
+    if (error instanceof TwoClustersError) throw error;
     // Any other topic was just found, so a 404 for it comes from a proxy or from the wrong server.
     if (codeOf(error) === "NOT_FOUND" && isNonPersistent(topic)) return newTopic;
     const note = `If ${subscription} did not exist, it was created on ${cluster}, ${start}`;

@@ -73,7 +73,7 @@ it("says which partitions it changed before it failed", async () => {
 
 it("seeks with an upper bound if the role may not look up a time", async () => {
   const routes = { ...twoPartitions(0, 1), "/messageid/1700000000000 GET": 403, "/1700000000000 POST": 204 };
-  const { stdout } = await run(routes, "subscriptions", "seek", "t", "s", "1700000000000");
+  const { stdout } = await run(routes, "subscriptions", "seek", "t", "s", "1700000000000", "--yes");
   expect(JSON.parse(stdout)).toMatchObject({ discarded: { count: 6, bound: "up to" } });
 }, 30_000);
 

@@ -126,7 +126,7 @@ describe.skipIf(skipped)(`commands on two regions${skipped}`, { timeout: 180_000
     const [letter] = await list("east");
     piped.child.stdin?.end(JSON.stringify(letter));
     await piped;
-    expect((await cli("east", "dead-letters", "replay", dlq)).stderr).toBe("");
+    expect((await cli("east", "dead-letters", "replay", dlq, "--all-subscriptions")).stderr).toBe("");
     await (await connect("east").createProducer({ topic })).send({ key: "a", value: Buffer.from("last") });
 
     const id = identityOf(await west.receive());

@@ -20,7 +20,8 @@ export async function create(context: Context, namespace: string): Promise<void>
 }
 
 export async function remove(context: Context, namespace: string): Promise<void> {
+  const { admin, signal } = context;
   await context.confirm(`Delete namespace ${namespace}`);
-  await context.admin.namespaces.deleteNamespace(namespace, { signal: context.signal });
+  await admin.namespaces.deleteNamespace(namespace, { signal });
   await context.reportChange({ namespace, deleted: true }, `Deleted namespace ${namespace}`);
 }

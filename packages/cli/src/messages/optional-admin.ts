@@ -3,7 +3,7 @@ import type { PulsarAdmin } from "@pulsewire/admin";
 import { TopicName } from "@pulsewire/protocol";
 import { anySignal, untilAborted } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { CommandError } from "../errors.ts";
+import { CommandError, TwoClustersError } from "../errors.ts";
 
 const TIMEOUT_MS = 5000;
 
@@ -14,7 +14,10 @@ export async function createsPartitions(context: Context, topic: string): Promis
     if (policy !== undefined) return policy.topicType;
     const path = "/admin/v2/brokers/configuration/runtime";
     return (await admin.request<Record<string, string>>("GET", path, options))["allowAutoTopicCreationType"];
-  }).catch(() => undefined);
+  }).catch((error: unknown) => {
+    if (error instanceof TwoClustersError) throw error;
+    return undefined;
+  });
   return type?.toLowerCase() === "partitioned";
 }
 
@@ -30,5 +33,8 @@ export async function askAdmin<T>(
   const answer = untilAborted(signal, async () => await request(context.admin, { signal })).catch((error: unknown) => {
     throw timeout.aborted ? new CommandError(`the admin API timed out after ${TIMEOUT_MS} ms`) : error;
   });
-  return (await Promise.all([answer, confirmed]))[0];
+  // The other cluster's refusal must not hide that there are two.
+  await Promise.allSettled([answer, confirmed]);
+  await confirmed;
+  return await answer;
 }

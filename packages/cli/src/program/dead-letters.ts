@@ -27,7 +27,7 @@ set, or a "reason" property, or the number of retries.`,
   const replay = define(
     deadLetters,
     "replay [dead-letter-topic]",
-    "publish dead letters again, then acknowledge them",
+    "return dead letters to their subscription, then acknowledge them",
     {
       run: async () => (await import("../commands/dead-letters/replay.ts")).replay,
       examples: [
@@ -40,18 +40,24 @@ Selects messages as "dead-letters list" does, and prints one result for each
 topic. The subscription must have no consumers. If the topic has no
 subscription, the command creates pulsewire-replay.
 
-Every subscription of the target receives the copy. It keeps the payload,
-schema, keys, event time, encryption, context.id and all properties except those
-about the failure. REPLAYED_MESSAGE_ID has the original's message id. A
-Pulsewire dead letter piped into "produce" also keeps its context.id.
+Only the subscription that failed gets the copy, through its retry topic. Without
+a usable one, the copy goes to its origin. If that has another subscription, a
+reader or compaction, the command publishes nothing and exits with 2, unless you
+pass --all-subscriptions. The role needs produce and consume on the retry topic.
 
-A JSON message adds no schema version to a JSON topic. If its origin lacks its
-schema, the copy gets the origin's latest JSON version, or none. Other types
-register their schema, with a warning. With --to, every type registers it.
+The copy keeps the payload, schema, keys, event time, encryption, context.id and
+all properties except those about the failure, so its attempts start again.
+REPLAYED_MESSAGE_ID has the original's message id. A Pulsewire dead letter piped
+into "produce" also keeps its context.id.
+
+A JSON message adds no schema version to a JSON topic. If it goes to an origin
+that lacks its schema, it gets the latest JSON version, or none. Other types
+register their schema there, with a warning. With --to, every type registers it.
 
 The target must exist, be persistent, and have a retention policy or a durable
 subscription on every partition. A scalable topic needs a subscription. A role
-that may not read the target's stats needs --force.
+that may not read the target's stats needs --force, which can discard dead
+letters, and so needs --yes in a script.
 
 It takes only the dead letters that exist when it starts, and a repeated replay
 publishes nothing twice. Those that are filtered out or cannot be replayed stay
@@ -62,7 +68,8 @@ An entry that a consumer could not decode is never replayed, even with --force.
 The command reports it and exits with 1. "list --json" prints its bytes.`,
     },
   )
-    .option("--to <topic>", "publish here instead of to each message's origin")
+    .option("--all-subscriptions", "publish to each message's origin, where every subscription gets it again")
+    .option("--to <topic>", "publish to this topic instead")
     .option("--force", "publish even if the target is missing or may not retain the messages")
     .option("--dry-run", "count the dead letters and check their targets, but change nothing");
   for (const command of [list, replay]) {

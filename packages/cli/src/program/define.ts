@@ -8,6 +8,9 @@ export const POSITION = "earliest, latest, a time (2025-03-01T09:30Z), an age (1
 export const SCALABLE = "topic://public/default/orders";
 export const SUBSCRIPTION_TYPE: (text: string) => string = oneOf("Exclusive", "Failover", "Shared", "Key_Shared");
 
+/** Commands that change nothing, so the admin URL alone may choose their cluster. */
+const READING: readonly string[] = ["list", "show", "get", "backlog", "status"];
+
 /** Takes the command's arguments in order, then its flags. */
 type Implementation = (context: Context, ...args: never[]) => Promise<void>;
 
@@ -34,8 +37,9 @@ export function define(
     const [{ Context }, run] = await Promise.all([import("../context.ts"), definition.run()]);
     const context = new Context(command.optsWithGlobals(), targetOf(command));
     try {
-      for (const url of definition.urls ?? urlsNeededBy(parent.parent === null ? command : parent))
-        await context.confirmUrl(url);
+      const urls = definition.urls ?? urlsNeededBy(parent.parent === null ? command : parent);
+      for (const url of urls) await context.confirmUrl(url);
+      if (urls.includes("adminUrl") && !READING.includes(command.name())) await context.requireOneCluster();
       await run(context, ...(args as never[]));
     } finally {
       await context.close();
@@ -54,7 +58,8 @@ function urlsNeededBy(topLevel: Command): UrlName[] {
 /** Returns the topic or namespace that a command works on. */
 function targetOf(command: Command): Target {
   const [kind = "", value] = [command.registeredArguments[0]?.name(), command.args[0]];
-  if (kind === "namespace") return { namespace: value };
+  if (kind === "namespace" || (kind === "target" && value?.split("/").length === 2)) return { namespace: value };
+  if (kind === "target") return { topic: value };
   return {
     topic: (kind.endsWith("topic") ? value : undefined) ?? command.opts<{ sourceTopic?: string }>().sourceTopic,
   };

@@ -50,7 +50,7 @@ __compaction also deletes the compacted ledger, which table views read.`,
     examples: ["subscriptions seek orders billing earliest", "subscriptions seek orders billing 2h"],
     notes: `
 Disconnects the consumers, and restores the acknowledged messages after the
-position. It asks only if it discards something, and needs no --yes in a script.
+position. It asks, or needs --yes in a script, only if it discards something.
 
 A time without a zone is local. A message id, such as 12:7:-1, is inclusive and
 selects its partition. A scalable topic cannot seek to an id, and a

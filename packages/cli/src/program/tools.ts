@@ -35,9 +35,9 @@ admin, and some of the broker's defaults need a superuser.`,
     examples: ["perf consume load --duration 30s", "perf consume load --from earliest --count 100000"],
     notes: `
 Latency is in whole milliseconds, and includes any difference between the two
-clocks. If --subscription exists, the command reports its backlog and asks on a
-terminal. Otherwise it creates the subscription and says so. The total counts
-the discarded messages.`,
+clocks. If --subscription exists or cannot be checked, the command asks first,
+or needs --yes in a script. Otherwise it creates the subscription and says so.
+The total counts the discarded messages.`,
   })
     .option(
       "-s, --subscription <name>",

@@ -205,7 +205,8 @@ onEachBroker(
         const consumer = await client.subscribe({ ...retrying, topic, schema: idOnly, cryptoKeyReader });
         await producer.send({ value });
         await exhaust(consumer, { id: 1 });
-        expect(await cliJson(context, "dead-letters", "replay", `${topic}-s-DLQ`)).toMatchObject([{ replayed: 1 }]);
+        const replay = ["dead-letters", "replay", `${topic}-s-DLQ`, "--all-subscriptions"];
+        expect(await cliJson(context, ...replay)).toMatchObject([{ replayed: 1 }]);
         const copy = await consumer.receive(wait);
         expect([copy.value, copy.schemaVersion?.length, copy.properties["pw-schema"]]).toEqual([
           { id: 1 },

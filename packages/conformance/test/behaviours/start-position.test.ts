@@ -124,13 +124,13 @@ const dropIn: Open = async (context) => {
 };
 
 const consume: Open = async (context) => {
-  const result = runCli(context, ["consume", context.topic, "-s", subscription, "--count", "1", "--raw"]);
+  const result = runCli(context, ["consume", context.topic, "-s", subscription, "--yes", "--count", "1", "--raw"]);
   await statsOf(context);
   return async () => JSON.parse((await result).stdout);
 };
 
 const perfConsume: Open = async (context) => {
-  const result = runCli(context, ["perf", "consume", context.topic, "-s", subscription, "--count", "1"]);
+  const result = runCli(context, ["perf", "consume", context.topic, "-s", subscription, "--yes", "--count", "1"]);
   await statsOf(context);
   return async () => {
     await result;

@@ -222,7 +222,7 @@ onEachBroker("an undecodable entry", (behaviour) => {
       await startWorker(context);
       await publish(context);
       const { data } = await deadLetterOf(context);
-      for (const flags of [["--dry-run"], ["--force", "--to", topic]]) {
+      for (const flags of [["--dry-run"], ["--force", "--yes", "--to", topic]]) {
         const result = await runCli(context, ["dead-letters", "replay", dlq, ...flags]);
         expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("raw entry") });
       }

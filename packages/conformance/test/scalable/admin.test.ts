@@ -108,7 +108,7 @@ onEachBroker(
       expect(await loss("subscriptions", "seek", topic, "kept", "1h", "--dry-run")).toEqual(upTo);
       expect(await loss("topics", "delete", topic, "--dry-run")).toEqual({ ...exact, bound: "at least" });
       expect(await runCli(context, ["subscriptions", "skip", topic, "kept", "1", "--yes"])).toMatchObject({ code: 2 });
-      expect(await loss("subscriptions", "seek", topic, "kept", "latest")).toEqual(exact);
+      expect(await loss("subscriptions", "seek", topic, "kept", "latest", "--yes")).toEqual(exact);
     });
 
     behaviour("creates, splits, merges, migrates and deletes topics on the command line", async (context) => {

@@ -73,8 +73,8 @@ export class OriginSchemas {
   }
 }
 
-/** Retries as a producer would, for example while the topic moves to another broker. */
-async function fetchVersions({ client, signal }: Context, topic: string): Promise<SchemaInfo[]> {
+/** Lists a topic's schemas. Retries as a producer would, for example while the topic moves to another broker. */
+export async function fetchVersions({ client, signal }: Context, topic: string): Promise<SchemaInfo[]> {
   const context = internalsOf(client)?.context;
   if (context === undefined) return [];
   const { lookup, operationTimeoutMs: timeoutMs } = context;

@@ -1,11 +1,12 @@
 import { identityOf, type Producer, Schema } from "@pulsewire/client";
-import { isEncryptionRefusal, placeholderEncryption } from "@pulsewire/client/internal";
+import { internalsOf, isEncryptionRefusal, placeholderEncryption, ReplayProducer } from "@pulsewire/client/internal";
 import type { Context } from "../../context.ts";
 import { CommandError } from "../../errors.ts";
 import { isLocalOnly, keyOf } from "../../messages/printer.ts";
 import { requireRetained } from "../../messages/retention.ts";
-import { type DeadLetter, failureOf, isRawEntry, replayPropertiesOf } from "./failure.ts";
-import { OriginSchemas } from "./origin-schemas.ts";
+import { type DeadLetter, failureOf, replayPropertiesOf } from "./failure.ts";
+import { fetchVersions, OriginSchemas } from "./origin-schemas.ts";
+import type { Route } from "./routes.ts";
 
 export interface TargetFlags {
   readonly to?: string;
@@ -19,24 +20,13 @@ export class Publisher {
   readonly #producers = new Map<string, Promise<Producer<Uint8Array>>>();
   /** For the targets that require encryption. They must get only messages that are encrypted already. */
   readonly #encryptedProducers = new Map<string, Promise<Producer<Uint8Array>>>();
+  readonly #retryProducers = new Map<string, Promise<ReplayProducer>>();
   readonly #origins = new Map<string, Promise<OriginSchemas>>();
   readonly #checks = new Map<string, Promise<void>>();
 
   constructor(context: Context, flags: TargetFlags) {
     this.#context = context;
     this.#flags = flags;
-  }
-
-  /** @throws CommandError if the dead letter can go to no topic */
-  targetOf(message: DeadLetter): string {
-    if (isRawEntry(message)) {
-      throw new CommandError(
-        'it is a raw entry that could not be decoded; "dead-letters list --json" prints its bytes',
-      );
-    }
-    const target = this.#flags.to ?? failureOf(message).origin;
-    if (target === null) throw new CommandError("it does not name its origin; pass --to");
-    return target;
   }
 
   /** Rejects unless the topic retains messages. Remembers the result until {@link forgetChecks}. */
@@ -52,8 +42,32 @@ export class Publisher {
     this.#checks.clear();
   }
 
-  async publish(message: DeadLetter): Promise<void> {
-    const topic = this.targetOf(message);
+  async publish(message: DeadLetter, { topic, retryOf }: Route): Promise<void> {
+    if (retryOf === undefined) return await this.#publishAsNew(message, topic);
+    const producer = this.#retryProducers.get(topic) ?? this.#createRetryProducer(topic);
+    this.#retryProducers.set(topic, producer);
+    await (await producer).send(message, {
+      topic: retryOf.origin,
+      subscription: retryOf.subscription,
+      position: failureOf(message).originId ?? undefined,
+      isLocal: isLocalOnly(message),
+      properties: replayPropertiesOf(message),
+    });
+  }
+
+  async #createRetryProducer(retryTopic: string): Promise<ReplayProducer> {
+    const { client, signal } = this.#context;
+    const context = internalsOf(client)?.context;
+    if (context === undefined) throw new CommandError(`cannot publish to ${retryTopic} with this client`);
+    return new ReplayProducer({
+      context,
+      signal,
+      retryTopic,
+      versions: await fetchVersions(this.#context, retryTopic),
+    });
+  }
+
+  async #publishAsNew(message: DeadLetter, topic: string): Promise<void> {
     const { data, isNull, orderingKey, eventTime, encryptionContext } = message;
     // Every message waits here, with or without a schema, so that none overtakes another.
     const origin = await this.#schemasOf(topic);

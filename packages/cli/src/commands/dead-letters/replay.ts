@@ -7,9 +7,10 @@ import type { DeadLetter } from "./failure.ts";
 import { Filter, type FilterFlags } from "./filter.ts";
 import { browse, type Claim, claim, isStored, REPLAY_SUBSCRIPTION, requireIdle } from "./pending.ts";
 import { Publisher, type TargetFlags } from "./publisher.ts";
+import { ReachError, type RouteFlags, Routes } from "./routes.ts";
 import { chooseTopics, type DeadLetterTopic, type TopicFlags } from "./topics.ts";
 
-type Flags = TopicFlags & FilterFlags & TargetFlags & { readonly dryRun?: boolean };
+type Flags = TopicFlags & FilterFlags & TargetFlags & RouteFlags & { readonly dryRun?: boolean };
 
 const MAX_REPORTED_FAILURES = 10;
 
@@ -64,8 +65,9 @@ function warnAboutCopies(
 class Replay {
   replayed = 0;
   readonly #context: Context;
-  readonly #to: string | undefined;
+  readonly #flags: Flags;
   readonly #filter: Filter;
+  readonly #routes: Routes;
   readonly #publisher: Publisher;
   #failed = 0;
   /** A failure that ends the command once the current group is settled. */
@@ -73,14 +75,36 @@ class Replay {
 
   constructor(context: Context, flags: Flags) {
     this.#context = context;
-    this.#to = flags.to;
+    this.#flags = flags;
+    this.#routes = new Routes(context, flags);
     this.#filter = new Filter(flags);
     this.#publisher = new Publisher(context, flags);
   }
 
   async checkStart(topics: readonly DeadLetterTopic[]): Promise<void> {
-    if (this.#to !== undefined) await this.#publisher.check(this.#to, this.#context.signal);
+    const { to, allSubscriptions, force, dryRun } = this.#flags;
+    if (to !== undefined) await this.#publisher.check(to, this.#context.signal);
     topics.forEach(requireIdle);
+    if (!allSubscriptions) await this.#checkReach(topics);
+    if (force && !dryRun) {
+      await this.#context.confirm("Replay with --force (discards the dead letters whose target does not retain them)");
+    }
+  }
+
+  /** Reads all dead letters first, so that one which would reach other subscriptions stops the replay before it starts. */
+  async #checkReach(topics: readonly DeadLetterTopic[]): Promise<void> {
+    const filter = new Filter(this.#flags);
+    for (const topic of topics) {
+      for await (const messages of browse(this.#context, topic, filter)) {
+        for (const message of messages) {
+          await this.#routes.of(message).catch((error: unknown) => {
+            // Any other failure only holds up its own dead letter, and is reported in its turn.
+            if (error instanceof ReachError || exitCodeOf(error) === EXIT.unreachable) throw error;
+          });
+        }
+        this.#throwIfStopped();
+      }
+    }
   }
 
   async count(topic: DeadLetterTopic): Promise<void> {
@@ -120,7 +144,10 @@ class Replay {
     const planned = await this.#retained(claimed.messages, this.#context.signal);
     await claimed.prepare(planned);
     this.#throwIfStopped();
-    const published = await this.#passing(planned, (message) => this.#publisher.publish(message));
+    const published = await this.#passing(
+      planned,
+      async (message) => await this.#publisher.publish(message, await this.#routes.of(message)),
+    );
     // A producer recreates a topic that is deleted meanwhile, so each target is checked again.
     this.#publisher.forgetChecks();
     // Ctrl-C must not cancel the rest, or the next run would publish these again.
@@ -137,7 +164,7 @@ class Replay {
   #retained(messages: readonly DeadLetter[], signal: AbortSignal): Promise<DeadLetter[]> {
     return this.#passing(
       messages,
-      async (message) => await this.#publisher.check(this.#publisher.targetOf(message), signal),
+      async (message) => await this.#publisher.check((await this.#routes.of(message)).topic, signal),
     );
   }
 

@@ -39,7 +39,7 @@ export async function seek(
   const { admin, signal } = context;
   const target = typeof to === "object" ? parseId(to.id) : to;
   const keepsCompacted = target === "earliest" && subscription !== COMPACTION;
-  const common = { verbs: ["Move", "Moved"], isYesOptional: true, keepsCompacted } as const;
+  const common = { verbs: ["Move", "Moved"], asksOnlyAboutLoss: true, keepsCompacted } as const;
   requirePersistent(topic);
   if (!isScalable(topic)) {
     return await moveCursors(context, topic, subscription, flags, {
@@ -113,7 +113,7 @@ export async function skip(
 
 interface Move {
   readonly verbs: readonly [action: string, done: string];
-  readonly isYesOptional?: boolean;
+  readonly asksOnlyAboutLoss?: boolean;
   readonly keepsCompacted?: boolean;
   /** Limits the move to one of the partitions. */
   readonly select?: (partitions: readonly string[], found: Found) => string;
@@ -128,7 +128,7 @@ async function moveCursors(
   topic: string,
   subscription: string,
   flags: DiscardFlags,
-  { verbs: [action, done], isYesOptional = false, keepsCompacted, select, count, move }: Move,
+  { verbs: [action, done], asksOnlyAboutLoss = false, keepsCompacted, select, count, move }: Move,
 ): Promise<void> {
   const inspect = async () => {
     const all = await find(context, topic, subscription);
@@ -156,7 +156,7 @@ async function moveCursors(
   await discard(
     context,
     flags,
-    { action: `${action} ${name}`, target, loss: planned.loss, isYesOptional },
+    { action: `${action} ${name}`, target, loss: planned.loss, asksOnlyAboutLoss },
     async (wasAsked) => {
       const { found, loss } = wasAsked ? await inspect() : planned;
       await move(found, planned.where);

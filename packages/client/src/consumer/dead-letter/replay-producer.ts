@@ -1,5 +1,6 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import { parentTopicOf } from "@pulsewire/protocol/internal";
+import type { ClientContext } from "../../core/client-context.ts";
 import type { Message } from "../../message.ts";
 import { isSameSchema } from "../../schema/is-registered.ts";
 import { SchemaPropertyCache } from "../../schema/schema-property.ts";
@@ -10,7 +11,8 @@ import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { markCopy } from "./other-copies.ts";
 
 export interface ReplaySettings {
-  readonly context: ConsumerContext;
+  /** From `internalsOf()`. */
+  readonly context: ClientContext;
   readonly signal: AbortSignal;
   readonly retryTopic: string;
   /** The retry topic's schemas. */
@@ -38,7 +40,9 @@ export class ReplayProducer {
   #previous: Promise<unknown> = Promise.resolve();
 
   constructor(settings: ReplaySettings) {
-    const { context, signal, retryTopic: topic } = settings;
+    const { signal, retryTopic: topic } = settings;
+    // A client has one context, which its consumers get too.
+    const context = settings.context as ConsumerContext;
     this.#settings = settings;
     const options = { topic, batchingEnabled: false, chunkingEnabled: true };
     this.#producer = new DeadLetterProducer({ context, signal, options }, undefined, undefined);

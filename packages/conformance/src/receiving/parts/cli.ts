@@ -13,7 +13,12 @@ function running(command: string, ...flags: string[]): Part["open"] {
 }
 
 export const cliParts: readonly Part[] = [
-  { name: "pulsewire consume", kind: "durable", hasFixedUrl: true, open: running("consume", "--subscription", "cli") },
+  {
+    name: "pulsewire consume",
+    kind: "durable",
+    hasFixedUrl: true,
+    open: running("consume", "--subscription", "cli", "--yes"),
+  },
   {
     name: "pulsewire read --follow",
     kind: "reader",

@@ -70,7 +70,7 @@ onEachBroker("pulsewire administration", (behaviour) => {
     await run("create", "--from", "earliest");
     expect(await run("backlog")).toEqual([{ subscription: "a b", backlog: 2 }]);
     expect(await run("clear", "--yes")).toMatchObject([{ backlog: 0 }]);
-    expect(await run("seek", String(last))).toMatchObject([{ backlog: 1 }]);
+    expect(await run("seek", String(last), "--yes")).toMatchObject([{ backlog: 1 }]);
     expect(await run("seek", "1h")).toMatchObject([{ backlog: 2 }]);
     await run("delete", "--yes");
     expect(await admin.topics.getSubscriptions(topic)).toEqual(["keeper"]);

@@ -13,7 +13,7 @@ async function otherCluster(context: CliContext): Promise<EmbeddedBroker> {
 }
 
 onEachBroker("pulsewire with two clusters", (behaviour) => {
-  behaviour("refuses or warns when the variables name one each", async (context) => {
+  behaviour("refuses when the variables name one each", async (context) => {
     const { admin, connect, topic } = context;
     const other = await otherCluster(context);
     await admin.topics.createPartitionedTopic(topic, 2);
@@ -22,7 +22,29 @@ onEachBroker("pulsewire with two clusters", (behaviour) => {
     expect(await run("dead-letters", "replay", topic)).toMatchObject({ code: 2, stderr: different });
     await keepMessages(connect({ serviceUrl: other.serviceUrl }), topic);
     expect(await run("doctor", topic)).toMatchObject({ code: 2, stdout: different });
-    expect(await run("topics", "delete", topic, "--yes")).toMatchObject({ code: 0, stderr: different });
+    await admin.topics.createSubscription(topic, "s", "earliest");
+    for (const args of [
+      ["topics", "delete", topic],
+      ["subscriptions", "delete", topic, "s"],
+      ["subscriptions", "seek", topic, "s", "earliest"],
+      ["permissions", "revoke", topic, "billing"],
+      ["consume", topic, "-s", "s"],
+    ]) {
+      expect(await run(...args, "--yes"), args.join(" ")).toMatchObject({ code: 2, stderr: different });
+    }
+    expect(await admin.topics.getSubscriptions(topic)).toEqual(["s"]);
+  });
+
+  behaviour("changes a namespace only once the admin URL alone names the cluster", async (context) => {
+    const { admin, broker, namespace } = context;
+    const env = { PULSAR_SERVICE_URL: (await otherCluster(context)).serviceUrl };
+    const set = ["policies", "set", namespace, "message-ttl", "1h", "--yes"];
+    expect(await runCli(context, set, { env })).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(`may be different clusters.*pass --service-url ${broker.adminUrl}`),
+    });
+    expect(await admin.namespaces.getNamespaceMessageTTL(namespace)).toBeUndefined();
+    expect(await runCli(context, [...set, "--service-url", broker.adminUrl], { env })).toMatchObject({ code: 0 });
   });
 
   behaviour("prefers a named context to the variables, and warns when its token goes elsewhere", async (context) => {

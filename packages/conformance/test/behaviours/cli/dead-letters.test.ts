@@ -111,7 +111,7 @@ onEachBroker("pulsewire dead-letters", (behaviour) => {
       await producer.send({ value: Buffer.from("a"), properties: { REAL_TOPIC } });
     }
     expect(await runCli(context, ["dead-letters", "replay", topic, "--to", missing])).toMatchObject({ code: 4 });
-    const { code, stderr } = await runCli(context, ["dead-letters", "replay", topic]);
+    const { code, stderr } = await runCli(context, ["dead-letters", "replay", topic, "--all-subscriptions"]);
     expect(code).toBe(1);
     expect(stderr).toMatch(
       /does not exist.*no durable.*partition-1 has no durable.*non-persistent.*2 messages replayed/s,
@@ -132,7 +132,7 @@ onEachBroker("pulsewire dead-letters", (behaviour) => {
     expect(await cliJson(context, ...replay, archive)).toMatchObject([{ replayed: 1 }]);
     const reader = await connect().createReader({ topic: archive, startMessageId: "earliest", schema: Schema.string });
     expect((await reader.readNext()).value).toBe("a");
-    expect(await cliJson(context, ...replay, newTopic(), "--force")).toMatchObject([{ replayed: 1 }]);
+    expect(await cliJson(context, ...replay, newTopic(), "--force", "--yes")).toMatchObject([{ replayed: 1 }]);
   });
 
   behaviour("keeps a dead letter whose target loses its subscription during the replay", async (context) => {

@@ -42,7 +42,7 @@ async function createDamagedTopic(context: CliContext): Promise<[string, string,
 }
 
 onEachBroker("pulsewire commands that discard messages", (behaviour) => {
-  behaviour("counts what a seek discards, and asks only on a terminal", async (context) => {
+  behaviour("counts what a seek discards, and asks only about a loss", async (context) => {
     const { admin, connect, topic } = context;
     await admin.topics.createNonPartitionedTopic(topic);
     for (const name of ["a b", "keeper"]) await admin.topics.createSubscription(topic, name, "earliest");
@@ -66,7 +66,7 @@ onEachBroker("pulsewire commands that discard messages", (behaviour) => {
     expect(await cliJson(context, ...seek(String(time), "--dry-run"))).toMatchObject([{ dryRun: true, ...entries(2) }]);
     expect(await backlogs(context, topic)).toEqual([4]);
     // The seek also restores the last entry, so the backlog shrinks by less than it discards.
-    const [moved] = await cliJson(context, ...seek(String(ids[4])));
+    const [moved] = await cliJson(context, ...seek(String(ids[4]), "--yes"));
     expect(moved).toMatchObject({ backlog: 2, cluster: expect.any(String) });
     expect(moved?.["discarded"]).toEqual({ count: 3, unit: "entries" });
     expect(await runCli(context, seek("earliest"), { isTerminal: true })).toMatchObject({
@@ -103,7 +103,7 @@ onEachBroker("pulsewire commands that discard messages", (behaviour) => {
     });
     expect(jsonLines((await run("skip", "1", "--partition", "3", "--yes")).stdout)).toMatchObject([entries(1)]);
     expect(await backlogs(context, ...partitions)).toEqual([undefined, "NOT_FOUND", 2, 2]);
-    const { stdout, stderr } = await run("seek", "latest");
+    const { stdout, stderr } = await run("seek", "latest", "--yes");
     expect(jsonLines(stdout)).toMatchObject([{ backlog: 0, missingPartitions: [0, 1], ...entries(4) }]);
     expect(stderr).toContain("is missing on partitions 0, 1");
     await publish(context, partitions[2], 1);

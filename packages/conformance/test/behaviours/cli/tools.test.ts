@@ -59,8 +59,7 @@ onEachBroker("pulsewire perf", (behaviour) => {
     expect(created).toMatchObject({ code: 0, stderr: expect.stringMatching(/^Created subscription "load"/) });
     expect(dryRun).toMatchObject([{ dryRun: true, discarded: { count: 4 } }]);
     expect(declined).toMatchObject({ code: 1, stderr: expect.stringContaining("backlog of 4 entries") });
-    const { stdout, stderr } = await runCli(context, consume("billing"));
-    expect(stderr).toMatch(/^warning: .* backlog of 4 entries/);
+    const { stdout } = await runCli(context, [...consume("billing"), "--yes"]);
     expect(jsonLines(stdout).at(-1)).toMatchObject({ period: "total", discarded: { count: 4 } });
   });
 
@@ -70,10 +69,13 @@ onEachBroker("pulsewire perf", (behaviour) => {
     await using firewall = createServer(() => {}).listen(0, "127.0.0.1");
     await once(firewall, "listening");
     const env = { PULSAR_ADMIN_URL: `http://127.0.0.1:${(firewall.address() as AddressInfo).port}` };
-    expect(await runCli(context, ["perf", "consume", topic, "-s", "s", "--duration", "1ms"], { env })).toMatchObject({
-      code: 0,
-      stderr: expect.stringMatching(/discards any backlog.*cannot check: the admin API timed out/s),
-    });
+    const consume = ["perf", "consume", topic, "-s", "s", "--duration", "1ms"];
+    expect(
+      await Promise.all([consume, [...consume, "--yes"]].map((args) => runCli(context, args, { env }))),
+    ).toMatchObject([
+      { code: 2, stderr: expect.stringMatching(/discards any backlog.*--yes/) },
+      { code: 0, stderr: expect.stringContaining("cannot check: the admin API timed out") },
+    ]);
   });
 });
 

@@ -9,6 +9,7 @@ import type { OwnBroker } from "../../../../src/broker/broker-adapter.ts";
 import { runCli } from "../../../../src/cli/run-cli.ts";
 import { readEvents } from "../../../../src/express/event-stream.ts";
 import { post, serve } from "../../../../src/express/serve.ts";
+import { backlogOf } from "../../../../src/suite/backlog.ts";
 import { connectNestClient, squaresController, startNestService } from "../../../../src/suite/nest-service.ts";
 import type { DeclareBehaviour } from "../../../../src/suite/on-each-broker.ts";
 import { connectWebSocket } from "../../../../src/suite/web-socket.ts";
@@ -204,4 +205,29 @@ export function integrationRows(behaviour: DeclareBehaviour<OwnBroker>): void {
       },
     };
   });
+
+  behaviour(
+    "replays dead letters only with the documented grants, and never to other subscriptions",
+    async (context) => {
+      const scene = new Scene(context, await Scene.createNamespace(context));
+      const { subscription } = scene;
+      const topic = scene.topic("orders");
+      const [retries, holder] = [`${topic}-${subscription}-RETRY`, `${topic}-${subscription}-DLQ`];
+      await scene.create({ topic: holder, subscription, grants: ["consume"] });
+      await scene.create({ topic: retries, subscription });
+      await scene.create({ topic, subscription });
+      await scene.create({ topic, subscription: `${scene.role}-other` });
+      const producer = await context.connect(scene.settings("admin")).createProducer({ topic: holder });
+      await producer.send({ value: Buffer.from("tea"), properties: { REAL_TOPIC: topic } });
+      const replay = () => command(scene, "dead-letters", "replay", holder);
+      await expect(replay()).rejects.toThrow(/cannot check which subscriptions.*--all-subscriptions/u);
+      await scene.create({ topic, grants: ["consume"] });
+      await expect(replay()).rejects.toThrow(/needs produce and consume on the retry topic.*--all-subscriptions/u);
+      await scene.create({ topic: retries, grants: ["consume"] });
+      await expect(replay()).rejects.toThrow(/grant .*"produce"/u);
+      await scene.create({ topic: retries, grants: ["produce", "consume"] });
+      expect(await replay()).toContain('"replayed":1');
+      expect(await backlogOf(context, retries, subscription)).toBe(1);
+    },
+  );
 }
