@@ -33,7 +33,7 @@ export interface ClientConfigBase {
   tlsCertificateFilePath?: string | undefined;
   /** PEM file of the client certificate's private key. */
   tlsPrivateKeyFilePath?: string | undefined;
-  /** Verifies that the broker's certificate matches its hostname. Default false; enabling it is recommended. */
+  /** Verifies that the broker's certificate matches its hostname. Default true, unlike in the official client. */
   tlsValidateHostname?: boolean | undefined;
   /** Accepts any certificate. Default false. */
   tlsAllowInsecureConnection?: boolean | undefined;

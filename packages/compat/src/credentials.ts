@@ -47,7 +47,8 @@ export function toCredentials(serviceUrl: string, options: CredentialOptions): C
     ca,
     cert: text(options.tlsCertificateFilePath),
     key: text(options.tlsPrivateKeyFilePath),
-    hostnameVerification: flag(options.tlsValidateHostname) ?? false,
+    // The official client checks no name by default, and so gives its credentials to any host with a trusted certificate.
+    hostnameVerification: flag(options.tlsValidateHostname) ?? true,
     allowInsecureConnection: flag(options.tlsAllowInsecureConnection),
   };
   return { authentication, tls };

@@ -59,6 +59,17 @@ it("maps every option and ignores invalid values", () => {
   ]);
 });
 
+it.each([
+  [undefined, true],
+  ["false", true],
+  [false, false],
+])("with tlsValidateHostname %j, verifies the hostname of brokers and HTTPS lookups: %j", (given, expected) => {
+  for (const serviceUrl of ["pulsar+ssl://localhost", "https://localhost"]) {
+    const config = { serviceUrl, tlsTrustCertsFilePath: "ca", tlsValidateHostname: given as never };
+    expect(toClientOptions(config).tls).toMatchObject({ hostnameVerification: expected });
+  }
+});
+
 it("ignores TLS options for a plaintext URL", async () => {
   const authentication = new AuthenticationTls({ certificatePath: "cert", privateKeyPath: "key" });
   const options = toClientOptions({ serviceUrl, authentication, tlsTrustCertsFilePath: "ca" });

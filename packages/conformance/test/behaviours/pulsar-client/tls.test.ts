@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TlsOptions } from "node:tls";
 import { createTlsFiles, type TlsFiles, type TlsFilesOptions } from "@pulsewire/apache-pulsar";
-import type { ClientConfigBase } from "@pulsewire/pulsar-client";
+import Pulsar, { type ClientConfigBase } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../../src/broker/broker-adapter.ts";
 import { connectClient } from "../../../src/pulsar-client/connect-client.ts";
@@ -14,6 +14,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 /** Terminates TLS in front of the broker, like a proxy or a service mesh. */
 interface TlsProxy {
   readonly files: TlsFiles;
+  readonly serviceUrl: string;
   /** Connects a client through the proxy and returns the partitions of the test's topic. */
   readonly partitions: (config: Partial<ClientConfigBase>) => Promise<string[]>;
 }
@@ -34,21 +35,29 @@ async function startTlsProxy(
   context.onEnd(() => proxy.close());
   const partitions = (config: Partial<ClientConfigBase>): Promise<string[]> =>
     connectClient(context, { serviceUrl: proxy.serviceUrl, ...config }).getPartitionsForTopic(context.topic);
-  return { files, partitions };
+  return { files, serviceUrl: proxy.serviceUrl, partitions };
 }
 
 onEachBroker("pulsar-client: TLS", (behaviour) => {
-  behaviour("verifies the hostname only with tlsValidateHostname, like the official client", async (context) => {
+  behaviour("verifies the hostname unless tlsValidateHostname is false", async (context) => {
     const { files, partitions } = await startTlsProxy(context, { hostNames: ["pulsar.example"] });
     const tlsTrustCertsFilePath = files.caFile;
-    expect(await partitions({ tlsTrustCertsFilePath })).toEqual([context.topic]);
+    expect(await partitions({ tlsTrustCertsFilePath, tlsValidateHostname: false })).toEqual([context.topic]);
     expect(await partitions({ tlsAllowInsecureConnection: true })).toEqual([context.topic]);
-    for (const config of [{ tlsTrustCertsFilePath, tlsValidateHostname: true }, {}]) {
+    for (const config of [{ tlsTrustCertsFilePath }, { tlsValidateHostname: false }]) {
       await expect(partitions(config)).rejects.toMatchObject({
         message: "Failed to GetPartitionsForTopic: ConnectError",
         code: "TLS",
       });
     }
+  });
+
+  behaviour("verifies the hostname of a failover's clusters", async (context) => {
+    const { files, serviceUrl } = await startTlsProxy(context, { hostNames: ["pulsar.example"] });
+    const serviceUrlProvider = { primary: serviceUrl, secondary: [serviceUrl] };
+    const client = new Pulsar.Client({ serviceUrlProvider, tlsTrustCertsFilePath: files.caFile });
+    context.onEnd(() => client.close());
+    await expect(client.getPartitionsForTopic(context.topic)).rejects.toMatchObject({ code: "TLS" });
   });
 
   behaviour("presents a client certificate without TLS authentication", async (context) => {
