@@ -1,4 +1,4 @@
-import { type ArgumentsHost, HttpException } from "@nestjs/common";
+import type { ArgumentsHost } from "@nestjs/common";
 import { BaseRpcExceptionFilter, RpcException } from "@nestjs/microservices";
 import { RpcExceptionsHandler } from "@nestjs/microservices/exceptions/rpc-exceptions-handler.js";
 import { controlOf, isError } from "@pulsewire/client/internal";
@@ -7,6 +7,7 @@ import { filterOutsideTransaction } from "../context/handler-transaction.ts";
 import { isPulsarContext } from "../context/is-pulsar-context.ts";
 import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext } from "../context/pulsar-context.ts";
+import { CaughtError, INTERNAL_ERROR, isInternal } from "../outcomes/caught-error.ts";
 import { EventTrail } from "../outcomes/hidden-errors.ts";
 import { FilteredError, replyOf } from "../outcomes/outcome.ts";
 import { failureLogs } from "../outcomes/server-reports.ts";
@@ -74,6 +75,7 @@ function filtered(
   runFilter: () => unknown,
   defaultFilter: (error: unknown) => Observable<unknown>,
 ): Observable<unknown> {
+  const caught = new CaughtError(exception);
   let thrown = exception;
   let returned: unknown;
   const noteControl = (error: unknown): void => {
@@ -89,7 +91,7 @@ function filtered(
     mergeMap((result) => (isObservable(result) ? result : result ? of(result) : defaultFilter(exception))),
     // Filters for GraphQL return the error instead of throwing it.
     mergeMap((value) => {
-      if (!isFailure(value, exception)) return of(value);
+      if (!isFailure(value, exception)) return of(caught.redact(value));
       returned = value;
       return throwError(() => value);
     }),
@@ -98,39 +100,22 @@ function filtered(
     catchError((reply: unknown) => {
       noteControl(reply);
       // Nest 12 lets the Error in `new RpcException(error)` through.
-      const safe = isInternal(reply) ? { status: "error", message: "Internal server error" } : reply;
-      return throwError(() => new FilteredError(thrown, withFieldsOf(returned, safe)));
+      const safe = isInternal(reply) ? INTERNAL_ERROR : reply;
+      return throwError(() => new FilteredError(thrown, caught.redact(withFieldsOf(returned, replyOf(safe), caught))));
     }),
   );
 }
 
-/** An error that a filter returns is meant for the caller, who may need its `status` or `code`. */
-function withFieldsOf(returned: unknown, reply: unknown): unknown {
+/** A caller may need the `status` or `code` of an error that a filter returns. */
+function withFieldsOf(returned: unknown, reply: unknown, caught: CaughtError): unknown {
   // The reply to an RpcException is already its content.
   if (!isError(returned) || returned instanceof RpcException || controlOf(returned) !== undefined) return reply;
-  // An HttpException repeats its cause in `options`.
-  const hidden = ["message", "stack", "cause", ...(returned instanceof HttpException ? ["options"] : [])];
-  const fields = Object.entries(returned).filter(([name, value]) => !hidden.includes(name) && isSendable(value));
-  return { ...Object(replyOf(reply)), ...Object.fromEntries(fields) };
-}
-
-/** A circular field, such as an HTTP client's request, must not cost the caller the other fields. */
-function isSendable(value: unknown): boolean {
-  try {
-    return JSON.stringify(value, (_, each) => (typeof each === "bigint" ? 0 : each)) !== undefined;
-  } catch {
-    return false;
-  }
+  return { ...Object(reply), ...Object.fromEntries(caught.replyFieldsOf(returned)) };
 }
 
 /** A thrown value need not be an Error: a failed request to another service throws a plain object. */
 function isFailure(value: unknown, exception: unknown): boolean {
   return value === exception || isError(value) || controlOf(value) !== undefined;
-}
-
-/** The message of an HttpException is written for callers. */
-function isInternal(error: unknown): boolean {
-  return isError(error) && !(error instanceof HttpException);
 }
 
 interface ExceptionsHandler {

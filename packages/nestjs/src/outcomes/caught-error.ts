@@ -1,0 +1,107 @@
+import { HttpException } from "@nestjs/common";
+import { RpcException } from "@nestjs/microservices";
+import { controlOf, isError } from "@pulsewire/client/internal";
+
+type Field = [name: string, value: unknown];
+
+/** These classify an error, and a caller may need them. Other fields are its author's diagnostics. */
+const PUBLIC_FIELDS = ["status", "statusCode", "code"];
+/** An HttpException writes these for callers. */
+const HTTP_FIELDS = ["name", "message", "response"];
+/** Where database libraries put the failed statement. */
+const QUERY_FIELDS = ["query", "sql"];
+const MAX_NESTED_ERRORS = 16;
+
+export const INTERNAL_ERROR = { status: "error", message: "Internal server error" } as const;
+
+/** The message of an HttpException is written for callers, unless the exception took it from a wrapped error. */
+export function isInternal(error: unknown): boolean {
+  return isError(error) && (!(error instanceof HttpException) || isError(error.getResponse()));
+}
+
+/** Remembers an error as a filter received it, to tell what the filter has built from what it only passes on. */
+export class CaughtError {
+  /** The private fields of the error, and of the errors that it holds. */
+  readonly #fields: Map<unknown, ReadonlyMap<string, unknown>> = new Map();
+
+  constructor(error: unknown) {
+    const errors = new Set([error]);
+    for (const each of errors) {
+      if (!isError(each)) continue;
+      const fields = new Map(fieldsOf(each));
+      this.#fields.set(each, fields);
+      for (const held of [Object.getOwnPropertyDescriptor(each, "cause")?.value, ...fields.values()])
+        if (isError(held) && errors.size <= MAX_NESTED_ERRORS) errors.add(held);
+      if (each instanceof HttpException) for (const name of HTTP_FIELDS) fields.delete(name);
+    }
+  }
+
+  /** Returns the fields that the caller gets of an error that the filter has returned. */
+  replyFieldsOf(error: Error): Field[] {
+    // An HttpException repeats its cause in `options`.
+    const hidden = ["message", "stack", "cause", ...(error instanceof HttpException ? ["options"] : [])];
+    const before = this.#fields.get(error);
+    const isSetByFilter = ([name, value]: Field): boolean => !before?.has(name) || !Object.is(before.get(name), value);
+    return fieldsOf(error).filter(
+      (field) => !hidden.includes(field[0]) && (isPublic(field) || isSetByFilter(field)) && isSendable(field[1]),
+    );
+  }
+
+  /** Removes the private fields of each error inside a reply, and of each copy of a database error. Never throws. */
+  redact(reply: unknown): unknown {
+    try {
+      return this.#redact(reply, new Map());
+    } catch {
+      return INTERNAL_ERROR;
+    }
+  }
+
+  /** Returns the same value if it has nothing to remove, because a reply's schema may need its class. */
+  #redact(value: unknown, seen: Map<object, unknown>): unknown {
+    if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return value;
+    if (seen.has(value)) return seen.get(value);
+    if (!isError(value) && "toJSON" in value) return value;
+    seen.set(value, value);
+    const fields = Object.entries(value);
+    const kept = this.#keptOf(value, fields).map(([name, held]): Field => [name, this.#redact(held, seen)]);
+    const isSame = kept.length === fields.length && kept.every(([, held], at) => Object.is(held, fields[at]?.[1]));
+    if (isSame && !isError(value)) return value;
+    seen.set(value, Array.isArray(value) ? kept.map(([, held]) => held) : Object.fromEntries(kept));
+    return seen.get(value);
+  }
+
+  #keptOf(value: object, fields: Field[]): Field[] {
+    if (value instanceof HttpException) return this.replyFieldsOf(value);
+    if (isError(value) && !(value instanceof RpcException) && controlOf(value) === undefined)
+      return fields.filter(isPublic);
+    // An object with an error's query is a spread or a clone. One that picks other fields was built for the caller.
+    const originals = [...this.#fields.values()].filter((original) =>
+      fields.some(([name, held]) => QUERY_FIELDS.includes(name) && held !== undefined && original.get(name) === held),
+    );
+    const isCopied = ([name, held]: Field): boolean =>
+      originals.some((original) => original.has(name) && (typeof held === "object" || original.get(name) === held));
+    return fields.filter((field) => isPublic(field) || !isCopied(field));
+  }
+}
+
+function isPublic([name, value]: Field): boolean {
+  return PUBLIC_FIELDS.includes(name) && (typeof value === "string" || typeof value === "number");
+}
+
+/** A getter may throw. */
+function fieldsOf(error: object): Field[] {
+  try {
+    return Object.entries(error);
+  } catch {
+    return [];
+  }
+}
+
+/** A circular field, such as an HTTP client's request, must not cost the caller the other fields. */
+function isSendable(value: unknown): boolean {
+  try {
+    return JSON.stringify(value, (_, each) => (typeof each === "bigint" ? 0 : each)) !== undefined;
+  } catch {
+    return false;
+  }
+}
