@@ -3,6 +3,9 @@ import { util } from "../util/on-demand.cjs";
 /** Why a message's listener failed, for its dead letter. */
 export const listenerFailures: WeakMap<object, string> = new WeakMap();
 
+/** Records why a message was dead-lettered. */
+export const REASON_PROPERTY = "pw-reason";
+
 const MAX_REASON_LENGTH = 1000;
 const MAX_CAUSES = 8;
 /** Keeps a long message, such as a whole SQL query, from pushing its causes out of the reason. */
@@ -14,7 +17,7 @@ type DetailsOf = (error: object) => string | undefined;
 /** Returns the property that records why a message was dead-lettered. */
 export function reasonProperty(reason: string | undefined): Readonly<Record<string, string>> {
   // The cut may split a surrogate pair, which the round trip replaces.
-  return reason === undefined ? {} : { "pw-reason": Buffer.from(reason.slice(0, MAX_REASON_LENGTH)).toString() };
+  return reason === undefined ? {} : { [REASON_PROPERTY]: Buffer.from(reason.slice(0, MAX_REASON_LENGTH)).toString() };
 }
 
 /** Describes any thrown value and its causes. Never throws, since that would leave the message unsettled. */

@@ -286,6 +286,17 @@ export class MessageDispatch implements Dispatch {
     return typeof expired === "boolean" ? answer(expired) : expired.then(answer);
   }
 
+  /** The error becomes the reply. Replies are not encrypted, so it must not quote an encrypted request. */
+  #decodeRequest(message: Message<unknown>): unknown {
+    try {
+      return this.#decode(message);
+    } catch (cause) {
+      if (message.encryptionContext === undefined) throw cause;
+      this.#services.reports.onUnhandled(message, `failed to decode the payload: ${reasonOf(cause)}`);
+      throw new Error("the encrypted request is invalid, and the reason is only in the service's log", { cause });
+    }
+  }
+
   #answer(request: EventRegistration, message: Message<unknown>, delivery: Delivery): Promise<Outcome> {
     const { replies, reports, maxPendingReplies, controlTopic, deadlines } = this.#services;
     const { attempt } = delivery;
@@ -309,7 +320,7 @@ export class MessageDispatch implements Dispatch {
               if (this.#plan.definition === undefined) this.#checkReply(value);
               return onValue(value);
             };
-            await runHandler(request.callback, this.#decode(message), context, running, onReply, onOpen);
+            await runHandler(request.callback, this.#decodeRequest(message), context, running, onReply, onOpen);
             end();
           } catch (error) {
             end(failureOf(error));
