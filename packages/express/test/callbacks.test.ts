@@ -5,7 +5,7 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import express, { type Request } from "express";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type ExpressPulsarOptions, HttpProblem } from "../src/index.ts";
-import { EXPRESS_VERSIONS, post, pulsarFor, read, serve } from "./serve.ts";
+import { EXPRESS_VERSIONS, ONE_CALLER, post, pulsarFor, read, serve } from "./serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const never = (): Promise<never> => new Promise(() => {});
@@ -34,8 +34,8 @@ async function serveRoutes(framework = express, options: Partial<ExpressPulsarOp
   const callEach = (hook: () => Promise<never>) =>
     Promise.all([
       ...HOOKS.map((name) => publish({ [name]: hook, onError: hook })),
-      publish({ idempotency: { scope: hook } }),
-      publish({ idempotency: { store: { add: hook } } }),
+      publish({ idempotency: { match: "request", scope: hook } }),
+      publish({ idempotency: { ...ONE_CALLER, store: { add: hook } } }),
       pull({ authorize: hook }),
       call(pulsar.readiness({ showTopics: hook })),
     ]);
@@ -65,7 +65,9 @@ it("responds with 503 and logs the name of a callback that never settles", async
 
 it("reports success if the store hangs after the message is stored", async () => {
   const { publish } = await serveRoutes(express, { callbackTimeoutMs: 1 });
-  expect((await publish({ idempotency: { store: { add: async () => {}, set: never } } })).status).toBe(202);
+  expect((await publish({ idempotency: { ...ONE_CALLER, store: { add: async () => {}, set: never } } })).status).toBe(
+    202,
+  );
 });
 
 it.each([
@@ -87,7 +89,7 @@ it.each([
 it.each([
   ["verify", { verify: () => "yes" }, 401],
   ["validate", { validate: () => true }, 500],
-  ["idempotency.store.add", { idempotency: { store: { add: async () => "OK" } } }, 500],
+  ["idempotency.store.add", { idempotency: { ...ONE_CALLER, store: { add: async () => "OK" } } }, 500],
 ])("logs a wrong result of %s", async (name, options, status) => {
   const { logs, publish } = await serveRoutes();
   expect((await publish(options)).status).toBe(status);

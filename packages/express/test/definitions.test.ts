@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import { z } from "zod";
 import { hmac, losslessJson } from "../src/index.ts";
-import { EXPRESS_VERSIONS, post, pulsarFor, read, serve } from "./serve.ts";
+import { EXPRESS_VERSIONS, ONE_CALLER, post, pulsarFor, read, serve } from "./serve.ts";
 import { EventClient } from "./sse/event-client.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
@@ -45,7 +45,7 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
   it("publishes a body's dates and bigints, with the key of the validated value", async () => {
     const { pulsar, app, orders, url, stored } = await setUp();
     app.post("/", json, pulsar.publish({ topic: orders, maxBytes: 100 }));
-    app.get("/", pulsar.readiness());
+    app.get("/", pulsar.readiness({ showTopics: true }));
     expect(await read(await post(url, body))).toMatchObject({ status: 202, body: { topic: orders.name } });
     expect((await post(url, { ...body, customer: "a".repeat(100) })).status).toBe(413);
     expect(await stored()).toEqual([{ key: "zoë", value: order }]);
@@ -99,7 +99,11 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
   it("recognizes a retry whose value has a random default", async () => {
     const { pulsar, app, url } = await setUp();
     const validator = z.object({ n: z.number(), id: z.string().default(() => randomUUID()) });
-    app.post("/", json, pulsar.publish({ topic: defineTopic({ name: broker.topic(), validator }), idempotency: {} }));
+    app.post(
+      "/",
+      json,
+      pulsar.publish({ topic: defineTopic({ name: broker.topic(), validator }), idempotency: ONE_CALLER }),
+    );
     const send = (n: number) => post(url, { n }, { "Idempotency-Key": "k" });
     await send(1);
     expect((await send(1)).headers.get("idempotent-replayed")).toBe("true");

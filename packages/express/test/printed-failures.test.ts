@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { type ExpressPulsar, HttpProblem } from "../src/index.ts";
 import { printedLines, SOON } from "./operator.ts";
-import { addCleanup, post, pulsarFor, serve } from "./serve.ts";
+import { addCleanup, ONE_CALLER, post, pulsarFor, serve } from "./serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const Order = z.object({ id: z.int() });
@@ -61,7 +61,7 @@ const store = { add: async () => undefined, set: async () => fail(), delete: asy
 it.each<[string, Route]>([
   ["key", (pulsar, topic) => pulsar.publish({ topic, key: fail })],
   ["location", (pulsar, topic) => pulsar.publish({ topic, location: fail })],
-  ["the idempotency store", (pulsar, topic) => pulsar.publish({ topic, idempotency: { store } })],
+  ["the idempotency store", (pulsar, topic) => pulsar.publish({ topic, idempotency: { ...ONE_CALLER, store } })],
   ["a definition's key", (pulsar) => pulsar.publish({ topic: defined("other", { key: fail }) })],
   ["a validator", (pulsar) => pulsar.publish({ topic: defined("other", { validator: throwingValidator }) })],
   ["a stream's authorize", (pulsar, topic) => pulsar.sse({ topic, authorize: fail })],

@@ -51,3 +51,6 @@ export function post(url: string, body: unknown, headers: Readonly<Record<string
 export async function read(response: Response): Promise<{ readonly status: number; readonly body: unknown }> {
   return { status: response.status, body: await response.json() };
 }
+
+/** The idempotency options of a route that has a single caller. */
+export const ONE_CALLER = { match: "request", scope: (): string => "ada" } as const;

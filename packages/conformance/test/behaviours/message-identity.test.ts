@@ -165,7 +165,7 @@ onEachBroker("a message's identity", (behaviour) => {
     const store = { add: async () => undefined, set: async () => {}, delete: async () => {} };
     const route = pulsar.publish({
       topic,
-      idempotency: { store, scope: (request) => request.get("user") },
+      idempotency: { match: "request", store, scope: (request) => request.get("user") },
       properties: (request) => JSON.parse(request.get("properties") ?? "{}"),
     });
     const server = express().post("/", express.json(), route).listen(0, "127.0.0.1");

@@ -16,6 +16,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { CLI } from "../../src/cli/run-cli.ts";
 
 const topic = "orders";
+const idempotency = { match: "request", scope: (): string => "ada" } as const;
 const unstored = "non-persistent://public/default/orders";
 const value = new Uint8Array(1);
 const folder = mkdtempSync(join(tmpdir(), "pulsewire-wrong-input-"));
@@ -71,7 +72,7 @@ const UNKNOWN: readonly Row[] = [
   ["createPulsar()", meant("maxTopics"), () => createPulsar(js({ serviceUrl, maxTopic: 1 }))],
   ["the routes' producer", meant("sendTimeoutMs"), () => createPulsar({ serviceUrl, producer: js({ sendTimeout: 1 }) })],
   ["publish()", meant("validate"), () => pulsar.publish(js({ topic, validator: {} }))],
-  ["idempotency", meant("ttlMs"), () => pulsar.publish({ topic, idempotency: js({ ttl: 1 }) })],
+  ["idempotency", meant("ttlMs"), () => pulsar.publish({ topic, idempotency: js({ ...idempotency, ttl: 1 }) })],
   ["hmac()", meant("prefix"), () => hmac(js({ header: "h", secret: "s", prefx: "p" }))],
   ["sse()", meant("authorize"), () => pulsar.sse(js({ topic, authorise: () => true }))],
   ["sse.shared()", meant("channels"), () => pulsar.sse.shared(js({ topic, channel: {} }))],
@@ -160,7 +161,11 @@ const CANNOT_WORK: readonly Row[] = [
   ["a prefix for a header", "list each header", () => pulsar.publish({ topic, propagate: ["ce-"] })],
   ["an expression for a header", "list each header", () => publishTopics({ topic, propagate: ["^ce-.+"] })],
   ["two headers in one", "one header name", () => pulsar.publish({ topic, propagate: ["traceparent, tracestate"] })],
-  ["a header with a colon", 'got "Key:"', () => pulsar.publish({ topic, idempotency: { header: "Key:" } })],
+  ["a header with a colon", 'got "Key:"', () => pulsar.publish({ topic, idempotency: { ...idempotency, header: "Key:" } })],
+  ["idempotency without a scope", "one user or one guest's session, never an account", () => pulsar.publish({ topic, idempotency: js({ match: "request" }) })],
+  ["a scope that is a string", "a constant is safe only if keys are random", () => pulsar.publish({ topic, idempotency: js({ ...idempotency, scope: "shop" }) })],
+  ["idempotency without match", 'match must be "request"', () => pulsar.publish({ topic, idempotency: js({ scope: idempotency.scope }) })],
+  ["another match", 'match must be "request"', () => pulsar.publish({ topic, idempotency: js({ ...idempotency, match: "payload" }) })],
   ["a CGI variable", '"x-signature"', () => hmac({ header: "HTTP_X_SIGNATURE", secret: "s" })],
   ["a signature of more than the body", "its library", () => pulsar.publish({ topic, verify: hmac({ header: "Stripe-Signature", secret: "s" }) })],
   ["a pattern in allowTopics", "list each topic", () => pulsar.publish({ topic: () => topic, allowTopics: ["orders-*"] })],
@@ -280,7 +285,7 @@ describe("input that is accepted", () => {
 
   it("values that can work", () => {
     expect(() => {
-      pulsar.publish({ topic, propagate: ["X-Trace", "ce_id", ":authority"], idempotency: {} });
+      pulsar.publish({ topic, propagate: ["X-Trace", "ce_id", ":authority"], idempotency });
       pulsar.publish({ topic, timeoutMs: 10_000, sequenceId: () => 1, producerName: "p", deliverAfterMs: () => 1 });
       pulsar.publish({ topic: () => topic, allowTopics: [topic, unstored], deliverAfterMs: () => undefined });
       pulsar.sse({ topic: [topic, unstored], from: "earliest" });

@@ -1,29 +1,23 @@
 import type { Request } from "express";
-import type { MessageOptions, PublishResult } from "../broker/publisher.ts";
+import type { PublishResult } from "../broker/publisher.ts";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { isObject, OptionReader } from "../option-reader.ts";
 import { checkHeaderName } from "../unmatchable-options.ts";
-import { InferredRetries } from "./inferred-retries/inferred-retries.ts";
 import { hashOf, type IdempotentResult, type Key, KeyRecords } from "./key-records.ts";
 import { MemoryIdempotencyStore } from "./memory-idempotency-store.ts";
+import { payloadFingerprintOf } from "./payload-records.ts";
 import { isRequestFingerprint, requestFingerprintOf, wholeBodyOf } from "./request-hash.ts";
 
 /** The stored state of an idempotent request. */
 export interface IdempotencyRecord {
-  /** Hash of the payload, or of the request. */
+  /** Identifies the request that first used the key. */
   readonly fingerprint: string;
   /** Undefined while the first request is in progress. */
   readonly result?: PublishResult | undefined;
 }
 
-/**
- * Storage for idempotency records. Share it between processes so that any of them can detect a retry.
- *
- * Without `match`, a route with a `body` function, `validate` or a validating `schema` stores a second record for each
- * request. That record's key starts with "request ", its `result.messageId` holds up to 10 KiB of hashes, and it expires
- * just after `ttlMs`.
- */
+/** Storage for idempotency records. Share it between processes so that any of them can detect a retry. */
 export interface IdempotencyStore {
   /** Atomically stores a record if absent (like Redis `SET NX`). Resolves with the existing record, if any. */
   add(key: string, record: IdempotencyRecord, ttlMs: number): Promise<IdempotencyRecord | undefined>;
@@ -45,22 +39,17 @@ export interface IdempotencyOptions {
   /** Header carrying the key. Requests without it are not tracked. Default `Idempotency-Key`. */
   readonly header?: string | undefined;
   /**
-   * With `request`, a request is a retry if it has the same scope, key, method, URL and body. Nothing else is compared.
-   * A retry builds no message, so `respond` and `location` must not rely on what `body` has done. Requires `scope`.
-   *
-   * By default, the route infers a retry from the payload, the headers and the connection.
+   * A request is a retry if it has the same scope, key, method, URL and body. Nothing else is compared. A retry builds no
+   * message, so `respond` and `location` must not rely on what `body` has done.
    */
-  readonly match?: "request" | undefined;
+  readonly match: "request";
   /**
-   * Identifies the caller, e.g. by account id, so that callers can use the same key independently. By default all callers
-   * of a topic share its keys.
+   * Names one user or one guest's session, never an account. Callers with the same scope share their keys, so the second
+   * one's request would pass for a retry. A constant is safe only if keys are random.
    *
-   * With `match`, it must return a non-empty string, or the request fails with a 500.
-   *
-   * Without `match`, callers for which it returns undefined share one scope. A record without a scope then matches any
-   * caller's request with the same key and payload, so such retries stay safe while you deploy this option.
+   * Unless it returns a non-empty string, a request with a key fails with a 500, and nothing is published.
    */
-  readonly scope?: ((request: Request) => string | undefined | Promise<string | undefined>) | undefined;
+  readonly scope: (request: Request) => string | undefined | Promise<string | undefined>;
   /** Defaults to an in-memory store of up to 10 000 records. */
   readonly store?: IdempotencyStore | undefined;
   /** Record lifetime in milliseconds. Default 86 400 000 (one day), minimum 1. */
@@ -74,8 +63,6 @@ export interface IdempotencyOptions {
 
 /** The message that a route has built for a request. */
 export interface Draft {
-  readonly value: unknown;
-  readonly message: MessageOptions;
   /** Returns the payload, before a definition adds its defaults. */
   readonly bytes: () => Promise<Uint8Array>;
   readonly publish: (messageIdentity?: string) => Promise<PublishResult>;
@@ -85,40 +72,34 @@ export interface Draft {
 export interface Publication {
   readonly request: Request;
   readonly topic: string;
-  /** Whether a retry may get another payload, such as with a new id or the current time. */
-  readonly mayVary: boolean;
   /** Runs the route's callbacks. */
   readonly build: () => Promise<Draft>;
 }
 
 const KEY = /^[\x21-\x7e]{1,255}$/;
+const SCOPE =
+  "a function that names one user or one guest's session, never an account (a constant is safe only if keys are random)";
 
 /** Publishes once per key. */
 export class Idempotency {
   readonly header: string;
-  readonly #match: IdempotencyOptions["match"];
   readonly #scope: IdempotencyOptions["scope"];
   readonly #keys: KeyRecords;
-  readonly #inferred: InferredRetries;
   readonly #callbacks: Callbacks;
 
   /** @throws InvalidConfigurationError */
   constructor(options: IdempotencyOptions, callbacks: Callbacks) {
     const read = new OptionReader("idempotency options", options);
     this.header = read.text("header") ?? "Idempotency-Key";
-    this.#match = read.checked("match", (value) => value === "request", '"request"');
-    this.#scope = read.callback("scope");
-    if (this.#match !== undefined && !read.has("scope")) read.reject("scope", 'a function when match is "request"');
+    read.required("match", "request", (value): value is string => value === "request", '"request"');
+    this.#scope = read.required("scope", () => undefined, isScope, SCOPE);
     const given = read.anyObject("store");
     const ttlMs = read.int32("ttlMs", 86_400_000);
     const leaseMs = read.int32("leaseMs", 30_000);
     read.finish();
     checkHeaderName("idempotency.header", this.header);
-    const shared = given && checkedStore(given, callbacks);
-    const store = shared ?? new MemoryIdempotencyStore();
+    const store = given === undefined ? new MemoryIdempotencyStore() : checkedStore(given, callbacks);
     this.#keys = new KeyRecords({ header: this.header, store, ttlMs, leaseMs }, callbacks);
-    // In memory, the records of requests must not evict those of the keys.
-    this.#inferred = new InferredRetries(this.#keys, shared ?? new MemoryIdempotencyStore(), this.#scope !== undefined);
     this.#callbacks = callbacks;
   }
 
@@ -129,8 +110,6 @@ export class Idempotency {
   async once(givenKey: string, publication: Publication): Promise<IdempotentResult> {
     const { request } = publication;
     const body = wholeBodyOf(request);
-    if (this.#match === undefined)
-      return this.#inferred.once(publication, body, () => this.#keyOf(givenKey, publication));
     const key = await this.#keyOf(givenKey, publication);
     let draft: Promise<Draft> | undefined;
     const build = (): Promise<Draft> => (draft ??= publication.build());
@@ -139,8 +118,8 @@ export class Idempotency {
     const known = await this.#keys.claim(key, fingerprint);
     if (known === undefined) return this.#keys.publish(key, fingerprint, async (id) => (await build()).publish(id));
     if (isRequestFingerprint(known.fingerprint)) return this.#keys.replay(known, fingerprint);
-    // The key was used before the route had `match`. An upload cannot be read again.
-    return this.#inferred.once(draft === undefined ? publication : { ...publication, build }, body, async () => key);
+    const payload = await (await build()).bytes();
+    return this.#keys.replay(known, await payloadFingerprintOf(this.#keys, known, { key, request, body, payload }));
   }
 
   async #keyOf(value: string, { request, topic }: Publication): Promise<Key> {
@@ -149,17 +128,19 @@ export class Idempotency {
     return { value, topic, scope };
   }
 
-  /** Returns the caller's scope, if the route has scopes. It is hashed because it may be a credential. */
-  async #scopeOf(request: Request): Promise<string | undefined> {
-    if (this.#scope === undefined) return undefined;
+  /** Returns the caller's scope. It is hashed because it may be a credential. */
+  async #scopeOf(request: Request): Promise<string> {
     const scope: unknown = await this.#callbacks.wait("idempotency.scope", this.#scope(request));
     if (typeof scope === "string" && scope !== "") return hashOf(scope);
-    // With `match`, callers who shared a scope would get each other's responses.
-    if (this.#match === undefined && (scope ?? "") === "") return hashOf("");
-    if (scope === "") throw new TypeError('idempotency.scope must return a non-empty string when match is "request"');
-    const expected = this.#match === undefined ? "a string or undefined" : 'a non-empty string when match is "request"';
+    // Callers who shared a scope would get each other's responses.
+    const expected = "a non-empty string, such as the id of the user or of a guest's session";
+    if (scope === "") throw new TypeError(`idempotency.scope must return ${expected}, got an empty string`);
     throw new TypeError(wrongResult("idempotency.scope", expected, scope));
   }
+}
+
+function isScope(value: unknown): value is IdempotencyOptions["scope"] {
+  return typeof value === "function";
 }
 
 /** Adds timeouts to the application's store, and checks its records. */

@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { identityOfKey } from "@pulsewire/client/internal";
-import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import type { PublishResult } from "../broker/publisher.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
@@ -12,8 +11,8 @@ import { withRenewal } from "./with-renewal.ts";
 export interface Key {
   readonly value: string;
   readonly topic: string;
-  /** The hash of the caller's scope, if the route has scopes. */
-  readonly scope: string | undefined;
+  /** The hash of the caller's scope. */
+  readonly scope: string;
 }
 
 export interface IdempotentResult {
@@ -41,9 +40,11 @@ export class KeyRecords {
     this.#callbacks = callbacks;
   }
 
-  /** How long a record lasts, including its first lease. */
-  get lifetimeMs(): number {
-    return Math.min(this.#settings.ttlMs + this.#settings.leaseMs, MAX_TIMER_MS);
+  /** Reads a record by its name. A store can only be read through `add`, so a missing record is added and deleted again. */
+  async find(name: string, topic: string, fingerprint: string): Promise<IdempotencyRecord | undefined> {
+    const known = await this.#settings.store.add(name, { fingerprint }, this.#settings.leaseMs);
+    if (known === undefined) await this.#release(name, topic);
+    return known;
   }
 
   /** Takes the lease on an unused key. Otherwise resolves with the key's record. */
@@ -66,17 +67,17 @@ export class KeyRecords {
       const renew = (): Promise<void> =>
         store
           .set(nameOf(key), { fingerprint }, leaseMs)
-          .catch((error: unknown) => this.onStoreFailed(`renew an idempotency key for ${topic}`, error));
+          .catch((error: unknown) => this.#onStoreFailed(`renew an idempotency key for ${topic}`, error));
       result = await withRenewal(() => publish(id), renew, leaseMs / 3);
     } catch (error) {
-      await this.release(key);
+      await this.#release(nameOf(key), topic);
       throw error;
     }
     try {
       await store.set(nameOf(key), { fingerprint, result }, ttlMs);
     } catch (error) {
       // The message is stored, so report success. Retries get a 409 until the lease expires.
-      this.onStoreFailed(`store an idempotency record for ${topic}`, error);
+      this.#onStoreFailed(`store an idempotency record for ${topic}`, error);
     }
     return { result, isReplay: false };
   }
@@ -95,22 +96,22 @@ export class KeyRecords {
   }
 
   /** Never rejects, so that the publish error is not masked. On failure the key expires with its lease. */
-  async release(key: Key): Promise<void> {
+  async #release(name: string, topic: string): Promise<void> {
     try {
-      await this.#settings.store.delete(nameOf(key));
+      await this.#settings.store.delete(name);
     } catch (error) {
-      this.onStoreFailed(`release an idempotency key for ${key.topic}`, error);
+      this.#onStoreFailed(`release an idempotency key for ${topic}`, error);
     }
   }
 
-  onStoreFailed(action: string, error: unknown): void {
+  #onStoreFailed(action: string, error: unknown): void {
     this.#callbacks.log.failure("store failure", "PULSEWIRE_CALLBACK_FAILED", `failed to ${action}`, error);
   }
 }
 
 /** Returns the name of a key's record in the store. */
 export function nameOf({ topic, value, scope }: Key): string {
-  return scope === undefined ? `${topic} ${value}` : `${topic} ${value} ${scope}`;
+  return `${topic} ${value} ${scope}`;
 }
 
 export function hashOf(data: string | Uint8Array): string {

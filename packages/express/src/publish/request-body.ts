@@ -30,16 +30,6 @@ export function declaredLength(request: Request): number | undefined {
   return length === undefined || encoding.toLowerCase() !== "identity" ? undefined : Number(length);
 }
 
-/** Copies arrays and plain objects. Unlike `structuredClone()`, it keeps Buffers and class instances, and never throws. */
-export function copyOfBody(body: unknown, depth = 32, seen: Set<unknown> = new Set()): unknown {
-  if (typeof body !== "object" || body === null || depth === 0 || seen.has(body)) return body;
-  seen.add(body);
-  const copy = (child: unknown) => copyOfBody(child, depth - 1, seen);
-  if (Array.isArray(body)) return body.map(copy);
-  if (![Object.prototype, null].includes(Object.getPrototypeOf(body))) return body;
-  return Object.fromEntries(Object.entries(body).map(([name, child]) => [name, copy(child)]));
-}
-
 export function isEmptyObject(body: unknown): boolean {
   return typeof body === "object" && body !== null && !Buffer.isBuffer(body) && Object.keys(body).length === 0;
 }

@@ -4,16 +4,16 @@ import type { Request } from "express";
 import { knownBytes } from "./raw-body.ts";
 import { parsedBody } from "./request-body.ts";
 
-/** Starts a fingerprint of `match: "request"`. Other fingerprints are Base64url, so they never have it. */
+/** Starts a request's fingerprint. The stored hash of a payload is Base64url, so it never has this. */
 const MARK = "~";
 
-/** Hashes a request's method and URL with a body and any headers. Stored records depend on this format. */
-export function hashOfRequest(request: Request, body: Uint8Array | string, headers: readonly unknown[] = []): string {
-  const head = JSON.stringify([request.method, request.originalUrl, headers]);
+/** Hashes a request's method and URL with a body. Stored records depend on this format, including its empty array. */
+export function hashOfRequest(request: Request, body: Uint8Array | string): string {
+  const head = JSON.stringify([request.method, request.originalUrl, []]);
   return createHash("sha256").update(head).update(body).digest("base64url");
 }
 
-/** Returns the fingerprint of `match: "request"`. It is as long as the others, so it fits the same column. */
+/** Returns a request's fingerprint. It is as long as the hash of a payload, so it fits the same column. */
 export function requestFingerprintOf(request: Request, body: Uint8Array | string): string {
   return MARK + hashOfRequest(request, body).slice(MARK.length);
 }

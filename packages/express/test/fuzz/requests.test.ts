@@ -11,7 +11,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { hmac } from "../../src/index.ts";
-import { EXPRESS_VERSIONS, post, pulsarFor, serve } from "../serve.ts";
+import { EXPRESS_VERSIONS, ONE_CALLER, post, pulsarFor, serve } from "../serve.ts";
 import { inHeader, inUrl, joined, jsonNear, near, problemsOf, queryNear } from "./inputs.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
@@ -57,7 +57,7 @@ async function serveAll(framework: typeof express): Promise<{ readonly url: stri
   app.post(
     "/publish/:topic",
     framework.json(),
-    pulsar.publish({ topic: chosen, idempotency: {}, propagate: ["traceparent"] }),
+    pulsar.publish({ topic: chosen, idempotency: ONE_CALLER, propagate: ["traceparent"] }),
   );
   app.post("/webhook", framework.raw({ type: "*/*" }), pulsar.publish({ topic: "orders", verify }));
   app.get("/events/:topic", pulsar.sse({ topic: chosen }));

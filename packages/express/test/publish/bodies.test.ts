@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from "node:net";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import express from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { addCleanup, post, pulsarFor, read, serve } from "../serve.ts";
+import { addCleanup, ONE_CALLER, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
@@ -68,7 +68,7 @@ it("copies each header verbatim into a single property", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().use(express.json());
-  app.post("/", pulsar.publish({ topic, propagate: ["X-Trace"], idempotency: { header: "X-Key" } }));
+  app.post("/", pulsar.publish({ topic, propagate: ["X-Trace"], idempotency: { ...ONE_CALLER, header: "X-Key" } }));
   const { url } = await serve(app);
   const headers = { "X-Trace": 'a, key=b; "c" \\n', "X-Key": "k" };
   expect((await post(url, {}, headers)).status).toBe(202);

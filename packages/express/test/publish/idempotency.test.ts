@@ -3,6 +3,7 @@ import type { PublishResult } from "../../src/broker/publisher.ts";
 import { Callbacks } from "../../src/http/callbacks.ts";
 import { Idempotency, type IdempotencyStore, type Publication } from "../../src/publish/idempotency.ts";
 import { MemoryIdempotencyStore } from "../../src/publish/memory-idempotency-store.ts";
+import { ONE_CALLER } from "../serve.ts";
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -18,8 +19,7 @@ const never = (): Promise<PublishResult> => new Promise(() => {});
 const publishing = (publish: () => Promise<PublishResult>): Publication => ({
   request: { method: "POST", originalUrl: "/", body: payload } as never,
   topic: "t",
-  mayVary: false,
-  build: async () => ({ value: payload, message: {}, bytes: async () => payload, publish }),
+  build: async () => ({ bytes: async () => payload, publish }),
 });
 
 it("releases a key when a crashed process's lease expires", async () => {
@@ -29,8 +29,8 @@ it("releases a key when a crashed process's lease expires", async () => {
     set: () => Promise.resolve(),
     delete: () => Promise.resolve(),
   };
-  void new Idempotency({ store: crashedStore }, callbacks).once("k", publishing(never));
-  const idempotency = new Idempotency({ store }, callbacks);
+  void new Idempotency({ ...ONE_CALLER, store: crashedStore }, callbacks).once("k", publishing(never));
+  const idempotency = new Idempotency({ ...ONE_CALLER, store }, callbacks);
   const again = () =>
     idempotency.once(
       "k",
@@ -48,7 +48,7 @@ it("reports the publish error even if the store also fails", async () => {
   const store = new MemoryIdempotencyStore();
   vi.spyOn(store, "delete").mockRejectedValue(new Error("the store is away"));
   const publishError = new Error("the broker is away");
-  const once = new Idempotency({ store }, callbacks).once(
+  const once = new Idempotency({ ...ONE_CALLER, store }, callbacks).once(
     "k",
     publishing(() => Promise.reject(publishError)),
   );
@@ -56,7 +56,7 @@ it("reports the publish error even if the store also fails", async () => {
 });
 
 it("renews the lease while the request is in progress", async () => {
-  const idempotency = new Idempotency({ leaseMs: 300 }, callbacks);
+  const idempotency = new Idempotency({ ...ONE_CALLER, leaseMs: 300 }, callbacks);
   let store: (result: PublishResult) => void = () => {};
   const first = idempotency.once(
     "k",
@@ -90,7 +90,7 @@ it("does not overwrite the result with an in-flight lease renewal", async () => 
     delete: () => Promise.resolve(),
   };
   let publish: (result: PublishResult) => void = () => {};
-  const once = new Idempotency({ store, leaseMs: 300 }, callbacks).once(
+  const once = new Idempotency({ ...ONE_CALLER, store, leaseMs: 300 }, callbacks).once(
     "k",
     publishing(() => {
       return new Promise((resolve) => {

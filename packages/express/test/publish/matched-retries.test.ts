@@ -4,8 +4,7 @@ import { identityOf } from "@pulsewire/client";
 import type express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { z } from "zod";
-import type { IdempotencyOptions, PublishOptions } from "../../src/index.ts";
-import { pulsarFor } from "../serve.ts";
+import type { IdempotencyOptions } from "../../src/index.ts";
 import { ordersOn, TEA, tableStore } from "./orders.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
@@ -43,10 +42,12 @@ it("refuses a used key with another method, URL or body, even if the message wou
   expect(await send()).toBe("replay");
 });
 
-it("keeps the keys of two callers apart", async () => {
-  const { send } = await serveOrders({}, matched);
+it("keeps the keys of two callers apart, without storing their scopes", async () => {
+  const store = tableStore();
+  const { send } = await serveOrders({}, { ...matched, store });
   const as = (user: string) => send(TEA, { "X-User": user });
-  expect([await as("ada"), await as("bob"), await as("bob")]).toEqual([202, 202, "replay"]);
+  expect([await as("lovelace"), await as("bob"), await as("bob")]).toEqual([202, 202, "replay"]);
+  expect(JSON.stringify([...store.rows])).not.toContain("lovelace");
 });
 
 it("authorizes a retry before it replays", async () => {
@@ -54,18 +55,13 @@ it("authorizes a retry before it replays", async () => {
   expect([await send(TEA, { Authorization: "valid" }), await send(TEA, { Authorization: "old" })]).toEqual([202, 403]);
 });
 
-it("requires a scope", () => {
-  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
-  const route = (idempotency: object) => () => pulsar.publish({ topic: "orders", idempotency });
-  expect(route({ match: "request" })).toThrow(/scope.*a function when match is "request"/);
-  expect(route({ match: "payload", scope })).toThrow(/match.*"request"/);
-});
-
 it.each([undefined, null, ""])("publishes nothing for a caller whose scope is %j", async (result) => {
   const [body, onError] = [vi.fn(() => "tea"), vi.fn()];
   const { send } = await serveOrders({ body, onError }, { ...matched, scope: () => result as never });
   expect(await send()).toBe(500);
-  expect(onError.mock.calls[0]?.[0].message).toContain("idempotency.scope must return a non-empty string");
+  expect(onError.mock.calls[0]?.[0].message).toMatch(
+    /idempotency.scope must return a non-empty string.*guest's session/,
+  );
   expect(body).not.toHaveBeenCalled();
 });
 
@@ -101,26 +97,9 @@ it("gives a retry the same context.id on an instance that has no record of it", 
   expect(await idOf(one.send(TEA, { "Idempotency-Key": "l" }))).not.toBe(first);
 });
 
-it.each<[string, Partial<PublishOptions>, Record<string, string>]>([
-  ["the body", {}, {}],
-  ["a new id", withId, {}],
-  ["a changed request", { body: ({ body }) => Object.assign(body, { id: randomUUID() }) }, {}],
-  ["an unparsed body", readStream, TEXT],
-])("replays between instances with and without match, if the payload is %s", async (_, route, headers) => {
-  const store = tableStore();
-  const before = await serveOrders(route, { scope, store });
-  const after = await serveOrders({ ...route, topic: before.topic }, { ...matched, store });
-  for (const [first, second, key] of [
-    [before, after, "k"],
-    [after, before, "l"],
-  ] as const) {
-    const given = { ...headers, "Idempotency-Key": key };
-    expect([
-      await first.send(TEA, given),
-      await second.send(TEA, given),
-      await second.send("[]", given),
-      await first.send(TEA, given),
-    ]).toEqual([202, "replay", 422, "replay"]);
-  }
-  expect(await broker.topics.get(before.topic).messages()).toHaveLength(2);
+it("compares the payloads of uploads, whose files are not in the body", async () => {
+  const authorize = (request: express.Request) => Boolean(Object.assign(request, { body: { title: "a photo" } }));
+  const { send } = await serveOrders({ ...readStream, authorize }, matched);
+  const upload = (file: string) => send(file, { "Content-Type": "multipart/form-data" });
+  expect([await upload("a"), await upload("a"), await upload("b")]).toEqual([202, "replay", 422]);
 });

@@ -16,7 +16,7 @@ export function tableStore(): IdempotencyStore & { readonly rows: Map<string, Id
 
 /** Returns a function that serves an idempotent route until the test ends. */
 export function ordersOn(broker: ReturnType<typeof useEmbeddedBroker>) {
-  return async (route: Partial<PublishOptions>, idempotency: IdempotencyOptions = {}) => {
+  return async (route: Partial<PublishOptions>, idempotency: IdempotencyOptions) => {
     const topic = typeof route.topic === "string" ? route.topic : broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = express().all("/:shop", express.json(), pulsar.publish({ topic, idempotency, ...route }));

@@ -2,7 +2,7 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient, Schema } from "@pulsewire/client";
 import express from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { addCleanup, post, pulsarFor, read, serve } from "../serve.ts";
+import { addCleanup, ONE_CALLER, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll }, { config: { schemaValidationEnforced: true } });
 const definition = {
@@ -20,7 +20,7 @@ it("publishes records when schema validation is enforced", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().use(express.json());
   const body = ({ body: { id, at } }: express.Request) => ({ id, at: new Date(at) });
-  app.post("/", pulsar.publish({ topic, schema, body, maxBytes: 20, idempotency: {} }));
+  app.post("/", pulsar.publish({ topic, schema, body, maxBytes: 20, idempotency: ONE_CALLER }));
   app.post("/bytes", pulsar.publish({ topic }));
   const { url } = await serve(app);
   const at = "2030-01-31T12:00:00.000Z";

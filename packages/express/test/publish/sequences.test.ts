@@ -11,7 +11,7 @@ async function serveCounted(topic: string): Promise<string> {
   const sequenceId = ({ headers }: express.Request): bigint => BigInt(String(headers["x-sequence"]));
   const app = express().use(express.json());
   app.post("/", pulsar.publish({ topic, producerName: "till-3", sequenceId }));
-  app.get("/readyz", pulsar.readiness());
+  app.get("/readyz", pulsar.readiness({ showTopics: true }));
   return (await serve(app)).url;
 }
 

@@ -3,7 +3,7 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import type { Request } from "express";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type HmacOptions, hmac, type PublishOptions } from "../../src/index.ts";
-import { addCleanup, EXPRESS_VERSIONS, post, pulsarFor, serve } from "../serve.ts";
+import { addCleanup, EXPRESS_VERSIONS, ONE_CALLER, post, pulsarFor, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const body = '{ "id": 7 }';
@@ -81,7 +81,7 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
   }
 
   it("treats all spellings as one idempotency key", async () => {
-    expect(await replay({ idempotency: { header: "X-Signature" } })).toEqual([202]);
+    expect(await replay({ idempotency: { ...ONE_CALLER, header: "X-Signature" } })).toEqual([202]);
   });
 
   it("shows authorize one spelling", async () => {

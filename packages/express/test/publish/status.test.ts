@@ -7,7 +7,7 @@ import { PulsarClient } from "@pulsewire/client";
 import express from "express";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { PublishOptions } from "../../src/index.ts";
-import { addCleanup, EXPRESS_VERSIONS, post, pulsarFor, read, serve } from "../serve.ts";
+import { addCleanup, EXPRESS_VERSIONS, ONE_CALLER, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
@@ -118,7 +118,13 @@ it("returns 503 when timeoutMs expires during producer creation", async () => {
 
 it("rejects options that need a receipt when wait is none", () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
-  const options = { topic: "t", wait: "none", idempotency: {}, location: () => "/", respond: () => {} } as const;
+  const options = {
+    topic: "t",
+    wait: "none",
+    idempotency: ONE_CALLER,
+    location: () => "/",
+    respond: () => {},
+  } as const;
   const problems = ["idempotency", "location", "respond"].map(
     (option) => expect.objectContaining({ option }) as unknown,
   );

@@ -1,15 +1,64 @@
+import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import type express from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { IdempotencyOptions } from "../../src/index.ts";
+import type { IdempotencyRecord, PublishOptions } from "../../src/index.ts";
 import { ordersOn, TEA, tableStore } from "./orders.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const serveOrders = ordersOn(broker);
-
-// Release d66ce8c4 wrote these values for a request with HEADERS and the request id 1. In the records of 6a6260e7, a
-// request has no `result`.
 const topic = "persistent://public/default/orders";
+const scope = (request: express.Request) => request.get("X-User") ?? "ada";
+const withId = { body: ({ body }: express.Request) => ({ ...body, id: randomUUID() }) };
+
+type Rows = Record<string, IdempotencyRecord>;
+
+/** What release 0.2.0 stored for each route below, after "ada" had posted TEA to /a with the key "k". */
+const RECORDED: Record<string, Rows> = JSON.parse(
+  readFileSync(new URL("data/records-0.2.0.json", import.meta.url), "utf8"),
+);
+
+async function serveWith(rows: Rows | undefined, route: Partial<PublishOptions>) {
+  const store = tableStore();
+  for (const [name, record] of Object.entries(rows ?? {})) store.rows.set(name, record);
+  return { store, ...(await serveOrders({ ...route, topic }, { match: "request", scope, store })) };
+}
+
+it.each<[string, Partial<PublishOptions>, Record<string, string>?]>([
+  ["the body", {}],
+  ["a new id", withId],
+  [
+    "an unparsed body",
+    { body: async (request) => Buffer.concat(await request.toArray()) },
+    { "Content-Type": "text/plain" },
+  ],
+  ["a new id, with match", withId],
+])("finds the records of 0.2.0 whose payload is %s", async (name, route, headers = {}) => {
+  const { send, store } = await serveWith(RECORDED[name], route);
+  expect([await send(TEA, headers), await send("[]", headers), await send(TEA, headers)]).toEqual([
+    "replay",
+    422,
+    "replay",
+  ]);
+  expect(Object.fromEntries(store.rows)).toEqual(RECORDED[name]);
+  expect(await send(TEA, { ...headers, "X-User": "bob" })).toBe(202);
+});
+
+it("answers 409 while an instance of 0.2.0 holds the key", async () => {
+  const leases = Object.entries(RECORDED["the body"] ?? {}).map(([name, { fingerprint }]) => [name, { fingerprint }]);
+  expect(await (await serveWith(Object.fromEntries(leases), {})).send()).toBe(409);
+});
+
+it("writes the name and fingerprint that 0.2.0 reads", async () => {
+  const { send, store } = await serveWith({}, withId);
+  await send();
+  const withoutResults = (rows: Rows = {}) =>
+    Object.entries(rows).map(([name, { fingerprint }]) => [name, fingerprint]);
+  expect(withoutResults(Object.fromEntries(store.rows))).toEqual(withoutResults(RECORDED["a new id, with match"]));
+});
+
+// Build d66ce8c4 wrote these values. In the records of 6a6260e7, a request has no `result`.
 const fingerprint = "WBGWf1QNMA0kmrMK5oE1mngV_bXT3HGpS-HUkQBqayc";
 const SENDER = "EqXbNlzGdy2SzxgfL6nVJs7ay_KOpbfbPK2z93KaIXA";
 const SCOPED = {
@@ -17,53 +66,12 @@ const SCOPED = {
   key: `${topic} k _e5DDUC9V97qwYbNl5ADPQ8G-QmogG585ucXq3x9UCk`,
   hashes: `${SENDER} =Q7ogWQzr 4V-Rh7a6 c6I10L02 EcWA0GS9 ntVSjI7x XdRHveOx b6hspDEe`,
 };
-const UNSCOPED = {
-  request: "request xKaebz6JM0z7Kst1PTWGK5XALAsnj6bW3RS090n2Btc",
-  key: `${topic} k`,
-  hashes: `${SENDER} =Cg1jIAA6 uFAVc8wP Z_gHzWYh gKdZ0Yln QXUdPn6w TUyKzar6 psm9PWHW`,
-};
-const HEADERS = {
-  host: "shop.example.com",
-  "content-type": "application/json",
-  "content-length": "14",
-  connection: "close",
-  authorization: "ada",
-  "x-forwarded-for": "203.0.113.7",
-  "idempotency-key": "k",
-};
-const scope = () => "ada";
 
-/** Replaces the headers, because those of `fetch()` depend on the port and the version of Node. */
-const routeFor = (requestId: string) => ({
-  topic,
-  authorize: (request: express.Request) => {
-    const headers = { ...HEADERS, "x-request-id": requestId };
-    return Boolean(Object.assign(request, { headers, rawHeaders: Object.entries(headers).flat() }));
-  },
-  body: (request: express.Request) => ({ id: request.get("x-request-id") }),
-});
-
-const modes: [string, IdempotencyOptions, typeof SCOPED][] = [
-  ["no scope", {}, UNSCOPED],
-  ["a scope", { scope }, SCOPED],
-  ["match", { scope, match: "request" }, SCOPED],
-];
-
-it.each(modes)("replays stored records with no sender hash or only one, with %s", async (_, options, recorded) => {
-  for (const result of [undefined, { topic, messageId: recorded.hashes }]) {
-    const store = tableStore();
-    store.rows.set(recorded.request, { fingerprint, result });
-    store.rows.set(recorded.key, { fingerprint, result: { topic, messageId: "1:0:-1" } });
-    const { send } = await serveOrders(routeFor("2"), { ...options, store });
-    expect([await send(TEA), await send("[]")]).toEqual(["replay", 422]);
-  }
-});
-
-it.each(modes.slice(0, 2))("writes the stored names and hashes with %s", async (_, options, recorded) => {
-  const store = tableStore();
-  await (await serveOrders(routeFor("1"), { ...options, store })).send();
-  expect([...store.rows.keys()]).toEqual([recorded.request, recorded.key]);
-  const hashes = store.rows.get(recorded.request)?.result?.messageId.split(" ") ?? [];
-  expect([hashes[0], ...hashes.slice(2)].join(" ")).toBe(recorded.hashes);
-  expect(store.rows.get(recorded.key)?.fingerprint).toBe(fingerprint);
+it.each([undefined, { topic, messageId: SCOPED.hashes }])("finds the records of earlier builds", async (result) => {
+  const rows = {
+    [SCOPED.request]: { fingerprint, result },
+    [SCOPED.key]: { fingerprint, result: { topic, messageId: "1:0:-1" } },
+  };
+  const { send } = await serveWith(rows, withId);
+  expect([await send(TEA), await send("[]")]).toEqual(["replay", 422]);
 });

@@ -55,8 +55,7 @@ describe.each(EXPRESS_VERSIONS)("a body function on Express $version", ({ framew
   it.each([
     ["a definition", { topic: defineTopic({ name: "users", validator: z.object({ user: z.string() }) }) }],
     ['wait: "none"', { wait: "none" }],
-    ["inferred retries", { idempotency: {} }],
-    ["matched retries", { idempotency: { match: "request", scope: () => "ada" } }],
+    ["idempotency", { idempotency: { match: "request", scope: () => "ada" } }],
   ] as const)("gets that 415 with %s", async (_, options) => {
     const { url } = await setUp(withUser, options);
     expect(await read(await post(url, {}, { ...AS_TEXT, "Idempotency-Key": "k" }))).toMatchObject(NOT_READ);

@@ -3,7 +3,7 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import express from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { hmac } from "../../src/index.ts";
-import { post, pulsarFor, read, serve } from "../serve.ts";
+import { ONE_CALLER, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const body = '{ "kept" : "as it is" }';
@@ -48,7 +48,7 @@ it("publishes once for each idempotency key", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
-  app.post("/", express.json(), pulsar.publish({ topic, idempotency: {} }));
+  app.post("/", express.json(), pulsar.publish({ topic, idempotency: ONE_CALLER }));
   const { url } = await serve(app);
   const key = { "Idempotency-Key": "k 1".replace(" ", "-") };
   const first = await read(await post(url, { n: 1 }, key));
@@ -66,7 +66,7 @@ it("returns 409 while the first request is in progress and releases the key on f
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
-  app.post("/", express.json(), pulsar.publish({ topic, idempotency: {} }));
+  app.post("/", express.json(), pulsar.publish({ topic, idempotency: ONE_CALLER }));
   const { url } = await serve(app);
   const key = { "Idempotency-Key": "k" };
   const refusal = broker.faults.incoming("PRODUCER", { topic });
@@ -88,7 +88,7 @@ it("reports success if the idempotency store fails after publishing", async () =
   };
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
-  app.post("/", express.json(), pulsar.publish({ topic: broker.topic(), idempotency: { store } }));
+  app.post("/", express.json(), pulsar.publish({ topic: broker.topic(), idempotency: { ...ONE_CALLER, store } }));
   const { url } = await serve(app);
   expect((await post(url, {}, { "Idempotency-Key": "k1" })).status).toBe(202);
 });
