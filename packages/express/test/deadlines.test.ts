@@ -52,7 +52,7 @@ async function serveAll(options: Partial<ExpressPulsarOptions>, framework = expr
   app.all("/sse", pulsar.sse({ topic }));
   app.all("/shared", pulsar.sse.shared({ topic, from: "earliest" }));
   app.post("/livez", pulsar.liveness());
-  app.post("/readyz", pulsar.readiness());
+  app.post("/readyz", pulsar.readiness({ showTopics: true }));
   app.use("/pull", pulsar.pull({ allow: [{ topic, subscription: "jobs" }] }));
   const { url, server } = await serve(app.use(pulsar.errorHandler()));
   pulsar.websocket().attach(server);

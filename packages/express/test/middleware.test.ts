@@ -98,23 +98,26 @@ it("suggests the nearest name for a misspelled route option", () => {
   expect(() => pulsar.sse.shared(shared)).toThrow('did you mean "maxHistoryMessages"');
 });
 
-it.each(EXPRESS_VERSIONS)("lets readiness hide topic names (Express $version)", async ({ framework }) => {
-  const topic = broker.topic();
-  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
-  const app = framework().get("/", pulsar.publish({ topic, body: () => "m" }));
-  app.get("/default", pulsar.readiness());
-  app.get("/hidden", pulsar.readiness({ showTopics: false }));
-  app.get("/:role", pulsar.readiness({ showTopics: async ({ path }) => path === "/admin" }));
-  const { url } = await serve(app);
-  await fetch(url);
-  const showsTopic = async (path: string) => (await (await fetch(`${url}/${path}`)).text()).includes(topic);
-  expect(await Promise.all(["default", "hidden", "admin", "guest"].map(showsTopic))).toEqual([
-    true,
-    false,
-    true,
-    false,
-  ]);
-});
+it.each(EXPRESS_VERSIONS)(
+  "names topics in readiness only with showTopics (Express $version)",
+  async ({ framework }) => {
+    const topic = broker.topic();
+    const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
+    const app = framework().get("/", pulsar.publish({ topic, body: () => "m" }));
+    app.get("/default", pulsar.readiness());
+    app.get("/shown", pulsar.readiness({ showTopics: true }));
+    app.get("/:role", pulsar.readiness({ showTopics: async ({ path }) => path === "/admin" }));
+    const { url } = await serve(app);
+    await fetch(url);
+    const showsTopic = async (path: string) => (await (await fetch(`${url}/${path}`)).text()).includes(topic);
+    expect(await Promise.all(["default", "shown", "admin", "guest"].map(showsTopic))).toEqual([
+      false,
+      true,
+      true,
+      false,
+    ]);
+  },
+);
 
 it("publishes what a buffer and properties held at the call, while the producer connects", async () => {
   const topic = broker.topic();

@@ -1,5 +1,5 @@
 import { AlreadyClosedError, type PulsarError, type ReadinessReport } from "@pulsewire/client";
-import { explainFault, type OperatorLog } from "@pulsewire/client/internal";
+import { findingsOf, type OperatorLog, readinessReport } from "@pulsewire/client/internal";
 import type { ClientPool } from "./clients/client-pool.ts";
 import type { Credentials } from "./clients/credentials.ts";
 import { usesOwnCredentials } from "./clients/own-credentials.ts";
@@ -46,7 +46,7 @@ export class Readiness {
       .lease(ANONYMOUS, () => {}, AbortSignal.timeout(FACTORY_TIMEOUT_MS))
       .catch(() => undefined);
     try {
-      const error = (await lease?.client.checkReadiness?.())?.clusterError;
+      const error = lease && (await findingsOf(lease.client)).clusterError;
       // A broker that demands credentials has answered, and the callers bring theirs.
       return error?.code === "AUTHENTICATION" && !this.#hasOwnCredentials ? undefined : error;
     } finally {
@@ -56,6 +56,5 @@ export class Readiness {
 }
 
 function reportOf(clusterError: PulsarError | undefined): ReadinessReport {
-  const problems = clusterError === undefined ? [] : [explainFault(clusterError)];
-  return { isReady: clusterError === undefined, problems, clusterError };
+  return readinessReport(clusterError === undefined ? [] : [clusterError.code], clusterError);
 }

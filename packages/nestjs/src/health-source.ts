@@ -1,4 +1,5 @@
 import type { PulsarClient } from "@pulsewire/client";
+import type { Reason } from "@pulsewire/client/internal";
 
 /** A global symbol, because a server or proxy may come from another copy of the package. */
 export const HEALTH: unique symbol = Symbol.for("pulsewire.nestjs.healthSource");
@@ -10,7 +11,7 @@ export interface HealthSource {
   /** Undefined while a proxy is closed or unused. */
   client(): PulsarClient | undefined;
   /** Returns each reason why it cannot do its job. A moving or lost topic is not one. */
-  problems(timeoutMs: number | undefined): Promise<readonly string[]>;
+  problems(timeoutMs: number | undefined): Promise<readonly Reason[]>;
 }
 
 /** Returns undefined unless the value is a `PulsarServer` or `PulsarClientProxy`. */

@@ -221,7 +221,7 @@ it.for(["PRODUCER", "SUBSCRIBE"] as const)(
       .refuse("AuthorizationError");
     const { client, logger } = connect(test, { checkRoutes: [request], replyTopic });
     await expect.poll(() => logger.error.mock.calls.join()).toContain(topic);
-    await expect.poll(async () => (await client.checkReadiness()).problems).toEqual([expect.stringContaining(topic)]);
+    await expect.poll(async () => (await client.checkReadiness()).problems).toEqual(["AUTHORIZATION"]);
     fault.remove();
     await expect.poll(async () => (await client.checkReadiness()).isReady).toBe(true);
   },

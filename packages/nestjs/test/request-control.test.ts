@@ -123,7 +123,7 @@ it("is not ready with atMostOnce while the control topic is not permitted", asyn
   pulsar.faults.incoming("SUBSCRIBE", { topic: controlTopic, times: ALWAYS }).refuse("AuthorizationError");
   const server = createServer(test, { client: connect(test), controlTopic, atMostOnce: true }, pulsar.topic(), () => 1);
   await listen(server);
-  expect(String(await healthOf(server)?.problems(undefined))).toContain("atMostOnce needs the control topic");
+  expect(JSON.stringify(await healthOf(server)?.problems(undefined))).toContain("atMostOnce needs the control topic");
 });
 
 it("runs a request once where non-persistent topics are disabled", async (test) => {

@@ -72,8 +72,7 @@ it("reports readiness and liveness to @nestjs/terminus", async () => {
   const failed = new Promise((resolve) => server.on("consumerFailed", resolve));
   refusal.remove();
   await failed;
-  const problem = "persistent://public/default/orders, billing: failed";
-  expect(await probe("live")).toEqual([503, "error", { status: "down", problems: [problem] }]);
+  expect(await probe("live")).toEqual([503, "error", { status: "down", problems: ["CANNOT_CONSUME"] }]);
   deleted.remove();
   await app.close();
 });

@@ -89,6 +89,6 @@ onEachBroker("a route check on a full backlog", (behaviour) => {
   behaviour("reports a full reply topic before its producer times out", async (context) => {
     await fill(context, "producer_request_hold", context.topic);
     const ready = await startNest(context, { replyTopic: context.topic });
-    await expect.poll(ready, WAIT).toMatch(/^replies on .* are refused: .*raise its quota/u);
+    await expect.poll(ready, WAIT).toBe("PRODUCER_BLOCKED_QUOTA_EXCEEDED");
   });
 });

@@ -1,11 +1,13 @@
 import type { Logger, PulsarClient } from "@pulsewire/client";
+import { findingsOf } from "@pulsewire/client/internal";
 import { silentLogger } from "@pulsewire/protocol/internal";
 
 export const WAIT = { timeout: 20_000, interval: 10 } as const;
 export const QUICK_BACKOFF = { initialMs: 10, maxMs: 50 } as const;
 
+/** Returns the reasons that a probe would log. */
 export async function problemsOf(client: PulsarClient): Promise<readonly string[]> {
-  return (await client.checkReadiness()).problems;
+  return (await findingsOf(client)).reasons.map(({ text }) => text);
 }
 
 /** Collects warnings and errors, each as its code and its text. */

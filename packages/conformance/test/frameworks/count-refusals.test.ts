@@ -49,7 +49,7 @@ it.each<[string, (service: Service) => unknown, object?]>([
 
   const counted = async (countRefusals?: boolean) => [
     !(await client.checkHealth({ countRefusals })).isHealthy,
-    JSON.stringify(await health.isHealthy("pulsar", { countRefusals })).includes("is stuck on a dead letter"),
+    JSON.stringify(await health.isHealthy("pulsar", { countRefusals })).includes("CANNOT_CONSUME"),
   ];
   await expect.poll(() => counted(true), { timeout: 20_000, interval: 10 }).toEqual([true, true]);
   expect(await counted()).toEqual([false, false]);

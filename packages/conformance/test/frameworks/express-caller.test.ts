@@ -58,7 +58,7 @@ it("is not ready while the broker refuses the reply topic", async (test) => {
     .incoming("SUBSCRIBE", { topic: replyTopic, times: Number.POSITIVE_INFINITY })
     .refuse("AuthorizationError");
   const { get } = await serve(test, { replyTopic });
-  await expect.poll(() => get("ready")).toMatchObject([503, { problems: [`AUTHORIZATION ${replyTopic}`] }]);
+  await expect.poll(() => get("ready")).toMatchObject([503, { problems: ["AUTHORIZATION"] }]);
   fault.remove();
   await expect.poll(() => get("ready")).toMatchObject([200, {}]);
 });

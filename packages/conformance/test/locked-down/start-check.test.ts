@@ -67,7 +67,7 @@ it("names in one warning what two workers need only later, and is ready once the
     `the subscription "billing" on ${NS}/refunds-billing-DLQ`,
   ];
   await expect.poll(named, WAIT).toEqual([missing]);
-  expect((await client.checkReadiness()).problems).toEqual(missing.map((text) => `the cluster lacks ${text}`));
+  expect((await client.checkReadiness()).problems).toEqual(["AUTHORIZATION", "SUBSCRIPTION_NOT_FOUND"]);
 
   await admin.topics.grantPermission("orders-billing-RETRY", "billing", ["produce", "consume"]);
   await admin.topics.createSubscription("refunds-billing-DLQ", "billing", "earliest");
@@ -113,7 +113,7 @@ it("is not ready while the broker gives no answer, and checks again by itself", 
   await admin.topics.grantPermission("orders-billing-DLQ", "billing", ["consume"]);
   const fault = broker.faults.refuseLookups({ topic: "orders-billing-DLQ", times: Number.POSITIVE_INFINITY });
   await client.createWorker({ ...billing, handler });
-  expect((await client.checkReadiness()).problems.join()).toContain("orders-billing-DLQ is not checked yet");
+  expect((await client.checkReadiness()).problems).toEqual(["UNCHECKED"]);
   // Another probe would start the next check.
   await expect.poll(() => internalsOf(client)?.startCheck.problems()[0]?.text, WAIT).toContain("not checked yet: ");
   fault.remove();
@@ -157,7 +157,7 @@ it("checks a NestJS server's dead letter topic and its proxy's topics", async ()
     .toEqual([
       [`the grant "produce" on ${NS}/invoices`, `the grants "produce" and "consume" on ${NS}/orders-billing-DLQ`],
     ]);
-  expect((await app.get(PulsarHealthIndicator).isReady())["pulsar"]?.problems?.join()).toContain("orders-billing-DLQ");
+  expect((await app.get(PulsarHealthIndicator).isReady())["pulsar"]?.problems).toContain("AUTHORIZATION");
 });
 
 it.for(["a worker", "a NestJS server"])("sends no probe while %s is still subscribing", async (part) => {
@@ -205,7 +205,7 @@ it("counts in Express's readiness only with checkRoutes", async () => {
   await using pulsar = createPulsar({ client });
   const app = express();
   app.post("/:kind", pulsar.publish({ topic: ({ params }) => String(params["kind"]), allowTopics: ["returns"] }));
-  app.get("/released", pulsar.readiness()).get("/strict", pulsar.readiness({ checkRoutes: true }));
+  app.get("/released", pulsar.readiness()).get("/strict", pulsar.readiness({ checkRoutes: true, showTopics: true }));
   const server = app.listen(0, "127.0.0.1");
   onTestFinished(() => server.close().closeAllConnections());
   await new Promise((resolve) => server.once("listening", resolve));

@@ -1,5 +1,5 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
-import { retriedRefusalOf } from "@pulsewire/client/internal";
+import { ProbeAnswers, retriedRefusalOf } from "@pulsewire/client/internal";
 import { isFunction, isIssuerOutage } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
@@ -37,7 +37,7 @@ export interface ReadinessOptions {
    * reports its result.
    */
   readonly checkRoutes?: boolean | undefined;
-  /** Whether the response names topics. A function decides per request. Default true. */
+  /** Whether the response names topics. A function decides per request. Default false: only the log names them. */
   readonly showTopics?: boolean | ((request: Request) => boolean | Promise<boolean>) | undefined;
 }
 
@@ -47,11 +47,11 @@ export interface Readiness {
   readonly phase: LifecyclePhase;
   /** Number of open broker connections, 0 before first use. */
   readonly connections: number;
-  /** State of the routes' producers, by topic. Empty if `showTopics` hides them. */
+  /** State of the routes' producers, by topic. Empty without `showTopics`. */
   readonly producers: Readonly<Record<string, Producer<Uint8Array>["state"]>>;
   /**
-   * What keeps the instance from using the cluster, if anything: error codes such as `AUTHENTICATION`, each followed by
-   * its topic if it has one. The log has the reasons.
+   * What keeps the instance from using the cluster, if anything: error codes such as `AUTHENTICATION`. With
+   * `showTopics`, each is followed by its topic if it has one. The log has the reasons.
    */
   readonly problems?: readonly string[] | undefined;
 }
@@ -69,11 +69,12 @@ export function createLiveness({ client, lifecycle }: HealthSources): RequestHan
 export function createReadiness(options: ReadinessOptions, sources: HealthSources): RequestHandler {
   const read = new OptionReader("readiness options", options);
   const isChoice = (value: unknown): boolean => typeof value === "boolean" || isFunction(value);
-  const showTopics = read.checked("showTopics", isChoice, "true or false or a function") ?? true;
+  const showTopics = read.checked("showTopics", isChoice, "true or false or a function") ?? false;
   const checkRoutes = read.boolean("checkRoutes", false);
   read.finish();
   const { client, availability, producers, lifecycle, callbacks, checks } = sources;
   if (checkRoutes) checks.start();
+  const probe = new ProbeAnswers("the instance is not ready", callbacks.log);
   const serve = async (request: Request, response: Response): Promise<void> => {
     const shown =
       typeof showTopics === "function" ? await callbacks.wait("showTopics", showTopics(request)) : showTopics;
@@ -82,9 +83,10 @@ export function createReadiness(options: ReadinessOptions, sources: HealthSource
       ? await Promise.all([clusterErrorOf(sources, checkRoutes), checks.problems(checkRoutes)])
       : [];
     if (error !== undefined) callbacks.log.report({ name: "the readiness check" }, unavailable(error));
+    const codes = probe.answer(failed);
     const problems = [
       ...(error === undefined && !availability.isUnreachable ? [] : [error?.code ?? "CONNECT"]),
-      ...failed.map(({ topic, code }) => (shown === true ? `${code} ${topic}` : code)),
+      ...(shown === true ? failed.map(({ topic, code }) => `${code} ${topic}`) : codes),
     ];
     const isReady = isOpen() && problems.length === 0;
     if (isReady && checkRoutes) checks.finish();

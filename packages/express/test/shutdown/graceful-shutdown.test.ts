@@ -87,7 +87,7 @@ it("stays ready when a topic is terminated", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
   app.post("/", express.json(), pulsar.publish({ topic }));
-  app.get("/readyz", pulsar.readiness());
+  app.get("/readyz", pulsar.readiness({ showTopics: true }));
   const { url } = await serve(app);
   expect((await post(url, {})).status).toBe(202);
   await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl });

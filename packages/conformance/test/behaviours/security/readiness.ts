@@ -14,8 +14,9 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
       expect(await client.checkReadiness({ timeoutMs: 20_000 })).toMatchObject({
         isReady: false,
         clusterError: { code: "AUTHENTICATION" },
-        problems: [expect.stringContaining("credentials that the cluster accepts")],
+        problems: ["AUTHENTICATION"],
       });
+      expect(await problemsOf(client)).toEqual([expect.stringContaining("credentials that the cluster accepts")]);
       token = broker.token("guest");
       await expect.poll(() => problemsOf(client), WAIT).toEqual([]);
     }
@@ -79,9 +80,8 @@ export function readiness(behaviour: DeclareBehaviour<OwnBroker>): void {
     const lacking = ["produce", "consume"].map(
       (action) => `the cluster lacks the grant "${action}" on ${deadLetterTopic}`,
     );
-    await expect
-      .poll(() => client.checkReadiness(), WAIT)
-      .toEqual({ isReady: false, problems: [problem, ...lacking], clusterError: undefined });
+    await expect.poll(() => problemsOf(client), WAIT).toEqual([problem, ...lacking]);
+    expect(await client.checkReadiness()).toEqual({ isReady: false, problems: ["CANNOT_CONSUME", "AUTHORIZATION"] });
     expect(await client.checkHealth({ countRefusals: true })).toMatchObject({
       isHealthy: false,
       attachments: [{ isHealthy: true }, { isHealthy: false, state: "ready", problem }],
