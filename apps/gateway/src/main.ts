@@ -4,7 +4,7 @@ import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar } from "@pulsewire/express";
 import { sharedTopics } from "@pulsewire/messages";
 import { createApp } from "./app.ts";
-import { allowTopics, mayOpen } from "./web-socket-access.ts";
+import { allowTopics } from "./web-socket-access.ts";
 
 const {
   PORT: port = "3000",
@@ -29,7 +29,7 @@ if (adminUrl) {
 const caller = createCaller({ client: pulsar.client, replyTopic, requestTimeoutMs: 3000 });
 
 const server = createApp(pulsar, caller).listen(Number(port), host);
-pulsar.websocket({ allowTopics, authorize: mayOpen }).attach(server);
+pulsar.websocket({ allowTopics }).attach(server);
 pulsar.gracefulShutdown(server, { signals: ["SIGTERM", "SIGINT"], timeoutMs: 2000 });
 
 server.once("listening", () => {

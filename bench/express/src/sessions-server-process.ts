@@ -16,7 +16,7 @@ const options = {
 };
 const app = express().get("/sse/:topic", pulsar.sse(options)).get("/sse.shared/:topic", pulsar.sse.shared(options));
 const server = app.listen(0, "127.0.0.1");
-pulsar.websocket().attach(server);
+pulsar.websocket({ allowTopics: "any" }).attach(server);
 await once(server, "listening");
 
 process.on("message", () => {

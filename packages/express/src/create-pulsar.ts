@@ -140,7 +140,7 @@ export interface ExpressPulsar extends AsyncDisposable {
    */
   pull(options: PullOptions<string | TopicDefinition>): RequestHandler;
   /** Creates a gateway for Pulsar's WebSocket API. Call `.attach(server)` on it. @throws InvalidConfigurationError */
-  websocket(options?: WebSocketOptions): ExpressGateway;
+  websocket(options: WebSocketOptions): ExpressGateway;
   /** Creates a liveness probe, which responds with 200 unless the process needs a restart. */
   liveness(): RequestHandler;
   /**
@@ -282,8 +282,9 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
       shared: (given: SharedSseOptions<RouteTopic, never>) => createSseRoute(resolveSharedSseOptions(given), sse),
     }),
     pull: (given) => createPullRoute(given, pull),
-    websocket: (given = {}) =>
-      new ExpressGateway(given, {
+    websocket: (given) =>
+      // Without options, the error must name the one that is required.
+      new ExpressGateway(given ?? {}, {
         client: clientWithDeadlines(client, availability),
         lifecycle,
         logger,

@@ -1,6 +1,6 @@
 // Setup
 
-export { type GatewaySessions, gatewayTopics } from "@pulsewire/gateway";
+export { type AllowedTopic, type AllowTopics, gatewayTopics } from "@pulsewire/gateway";
 export type { MessageOptions, PublishCallOptions, PublishResult } from "./broker/publisher.ts";
 export type { RouteProducerOptions } from "./broker/route-producers.ts";
 export type { CreateSse, ExpressPulsar, ExpressPulsarOptions } from "./create-pulsar.ts";

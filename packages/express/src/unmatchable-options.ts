@@ -33,7 +33,7 @@ export function checkSignatureHeader(name: string): void {
 
 export function checkOrigin(origin: string): void {
   if (origin.includes("*")) {
-    const remedy = 'list each origin, or omit "origins" and check request.headers.origin in "authorize"';
+    const remedy = 'list each origin, or pass "any" and check request.headers.origin in "authorize"';
     refuseOption("origins", origin, `exact origins, not patterns (${remedy})`);
   }
   const address = origin.includes("://") ? origin.replace(/^ws/i, "http") : `https://${origin}`;

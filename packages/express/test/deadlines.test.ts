@@ -55,7 +55,7 @@ async function serveAll(options: Partial<ExpressPulsarOptions>, framework = expr
   app.post("/readyz", pulsar.readiness({ showTopics: true }));
   app.use("/pull", pulsar.pull({ allow: [{ topic, subscription: "jobs" }] }));
   const { url, server } = await serve(app.use(pulsar.errorHandler()));
-  pulsar.websocket().attach(server);
+  pulsar.websocket({ allowTopics: "any" }).attach(server);
 
   /** A successful upgrade counts as 200. */
   const statusOf = async (path: string): Promise<number | undefined> => {

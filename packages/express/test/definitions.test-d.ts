@@ -65,7 +65,7 @@ pulsar.sse({ topic: price });
 // @ts-expect-error a request is not a topic
 pulsar.pull({ allow: [{ topic: price, subscription: "a" }] });
 // @ts-expect-error the gateway does not validate, so it takes only names
-pulsar.websocket({ mapTopic: () => orders });
+pulsar.websocket({ allowTopics: "any", mapTopic: () => orders });
 pulsar.websocket({ allowTopics: [orders, clicks, "other"] });
 
 export const wrapper: CreateSse["shared"] = (options) => pulsar.sse.shared(options);

@@ -265,9 +265,9 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     expect((await (await EventClient.connect(url)).next())?.data).toBe(data);
   });
 
-  it("lets a gateway without allowTopics store a message that contradicts the definition", async () => {
+  it("lets a gateway that allows any topic store a message that contradicts the definition", async () => {
     const { pulsar, orders, url, server } = await setUp();
-    pulsar.websocket().attach(server);
+    pulsar.websocket({ allowTopics: "any" }).attach(server);
     const reader = await pulsar.client.createReader({ topic: orders, startMessageId: "earliest" });
     const socket = new WebSocket(`${url.replace("http", "ws")}/ws/v2/producer/${orders.name.replace(":/", "")}`);
     socket.on("open", () => socket.send(JSON.stringify({ payload: btoa("{}"), key: "other" })));

@@ -42,7 +42,7 @@ async function setUp() {
   app.get("/own", pulsar.sse({ topic, filter: ({ value }) => value.amount === 5 }));
   app.get("/shared", pulsar.sse.shared({ topic, filter: ({ value }) => value.amount === 5 }));
   const { url, server } = await serve(app);
-  pulsar.websocket({ allowTopics: [topic] }).attach(server);
+  pulsar.websocket({ allowTopics: [{ topic, publish: true }] }).attach(server);
   const sendFromPage = async (value: object): Promise<string> => {
     const socket = new WebSocket(`${url.replace("http", "ws")}/ws/v2/producer/${topic.name.replace("://", "/")}`);
     await once(socket, "open");

@@ -24,7 +24,7 @@ const allowTopics = [
   defineTopic({ name: "hashed", schema: Schema.string, key: (text) => text, hashingScheme: "BoostHash" }),
   defineTopic({ name: "pairs", schema: Schema.keyValue(Schema.string, Schema.string, "SEPARATED") }),
   defineTopic({ name: "auto", schema: Schema.autoProduceBytes }),
-];
+].map((topic) => ({ topic, publish: true, subscriptions: "any" as const }));
 
 /** Returns the status of an upgrade, and checks that a refused one opened nothing. Every topic has two partitions. */
 async function statusOf(path: string, options: Partial<GatewayOptions> = {}): Promise<number> {
@@ -125,9 +125,9 @@ it.each([
   expect(await statusOf(`v2/producer/${SCOPE}/${target}`, { cryptoKeyReader })).toBe(status);
 });
 
-it("refuses every topic with an empty list, and none without a list", async () => {
+it("refuses every topic with an empty list, and none with any", async () => {
   expect(await statusOf(`v2/reader/${SCOPE}/news`, { allowTopics: [] })).toBe(403);
-  expect(await statusOf(`v2/reader/${SCOPE}/payments-partition-9`, { allowTopics: undefined })).toBe(101);
+  expect(await statusOf(`v2/reader/${SCOPE}/payments-partition-9`, { allowTopics: "any" })).toBe(101);
 });
 
 it("lets authorize refuse a caller first", async () => {
@@ -139,7 +139,7 @@ it("rejects an invalid list at the start, and warns of a pattern", () => {
   const options = { client: new FakeClient().client };
   const create = (list: unknown) => () => new WebSocketGateway({ ...options, allowTopics: list as string[] });
   const validator = { "~standard": { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) } } as const;
-  for (const list of ["news", null, [""], [5]]) expect(create(list)).toThrow("an array of non-empty strings");
+  for (const list of ["news", null, [""], [5]]) expect(create(list)).toThrow("an array of the topics");
   for (const name of ["a/b", "news-partition-0", "topic://public/default/news"]) {
     expect(create([name])).toThrow("persistent or non-persistent topics");
   }
@@ -156,7 +156,9 @@ it("prints a failed partition lookup", async () => {
 });
 
 it("does not batch derived keys on a non-persistent topic", async () => {
-  const { connect, fake } = await serveGateway({ allowTopics: [keyed.named("non-persistent://public/default/t")] });
+  const { connect, fake } = await serveGateway({
+    allowTopics: [{ topic: keyed.named("non-persistent://public/default/t"), publish: true }],
+  });
   const createProducer = vi.spyOn(fake.client, "createProducer");
   await connect("/ws/v2/producer/non-persistent/public/default/t?batchingEnabled=true");
   expect(createProducer.mock.calls[0]?.[0]).toMatchObject({ batchingEnabled: false });
@@ -175,7 +177,10 @@ it("lets a refused message use up its sequence id, but not a heartbeat", async (
 it("counts the bytes that a definition adds toward the session's buffer", async () => {
   const schema = { ...Schema.string, encode: () => new Uint8Array(10_000) };
   const padded = defineTopic({ name: "padded", schema });
-  const { connect, fake } = await serveGateway({ allowTopics: [padded], maxBufferedBytes: 30_000 });
+  const { connect, fake } = await serveGateway({
+    allowTopics: [{ topic: padded, publish: true }],
+    maxBufferedBytes: 30_000,
+  });
   const receipt = new Deferred<MessageId>();
   fake.onSend = () => receipt.promise;
   const webSocket = await connect(`/ws/v2/producer/${SCOPE}/padded`, { perMessageDeflate: false });

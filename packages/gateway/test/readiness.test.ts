@@ -11,7 +11,11 @@ it("serves a probe that ignores sessions, hides its reason and fails during the 
   const report: ReadinessReport = { isReady: false, problems: ["a consumer has failed"], clusterError: undefined };
   const checkReadiness = vi.fn(async () => report);
   const logger = { ...silentLogger, error: vi.fn() };
-  const gateway = new WebSocketGateway({ client: { ...new FakeClient().client, checkReadiness }, logger });
+  const gateway = new WebSocketGateway({
+    client: { ...new FakeClient().client, checkReadiness },
+    allowTopics: [],
+    logger,
+  });
   const server = await listen(gateway, { host: "127.0.0.1", port: 0, tls: undefined });
   onTestFinished(() => server.close().closeAllConnections());
   const probe = async (): Promise<unknown> => {
@@ -44,6 +48,6 @@ it("is not ready without a broker, even if it has no credentials of its own", as
 });
 
 it("is ready if its factory refuses a call without credentials", async () => {
-  await using gateway = new WebSocketGateway({ client: () => Promise.reject(new Error("no token")) });
+  await using gateway = new WebSocketGateway({ client: () => Promise.reject(new Error("no token")), allowTopics: [] });
   expect(await gateway.checkReadiness()).toEqual({ isReady: true, problems: [], clusterError: undefined });
 });

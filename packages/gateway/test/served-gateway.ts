@@ -28,7 +28,7 @@ export interface ServedGateway {
 /** Starts a gateway that is closed after the test. */
 export async function serveGateway(options: Partial<GatewayOptions> = {}): Promise<ServedGateway> {
   const fake = new FakeClient();
-  const gateway = new WebSocketGateway({ client: fake.client, ...options });
+  const gateway = new WebSocketGateway({ client: fake.client, allowTopics: "any", ...options });
   const server = createServer((request, response) => gateway.handleRequest(request, response));
   server.on("upgrade", (request, socket, head) => gateway.handleUpgrade(request, socket, head));
   server.listen(0, "127.0.0.1");

@@ -64,7 +64,7 @@ async function setUpExpress(allowed: readonly string[]) {
   const authorize = vi.fn((_: unknown, { topics }: { topics: readonly string[] }) =>
     topics.every((topic) => allowed.map(full).includes(topic)),
   );
-  pulsar.websocket({ authorize }).attach(setup.server);
+  pulsar.websocket({ allowTopics: "any", authorize }).attach(setup.server);
   return { ...setup, authorize };
 }
 
@@ -119,7 +119,7 @@ describe("Express", () => {
 it("calls the gateway's authorize once for a consumer with dead letter topics", async () => {
   const { client, server, url, expectDeadLetters } = await setUp();
   const authorize = vi.fn(() => undefined);
-  await using gateway = new WebSocketGateway({ client, authorize, logger });
+  await using gateway = new WebSocketGateway({ client, allowTopics: "any", authorize, logger });
   server.on("upgrade", (request, socket, head) => gateway.handleUpgrade(request, socket, head));
   await expectDeadLetters(url, { topic: "p" });
   expect(authorize).toHaveBeenCalledOnce();

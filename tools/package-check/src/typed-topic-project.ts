@@ -66,7 +66,7 @@ app.use(express.static("."));
 app.post("/orders", express.raw({ type: "json" }), losslessJson(), pulsar.publish({ topic: orders }));
 app.get("/receipts", pulsar.sse({ topic: receipts, from: "earliest", filter: ({ value }) => value.cents > 0n }));
 const server = app.listen(0, "127.0.0.1", () => process.send?.(server.address()));
-pulsar.websocket({ authorize: (_request, { kind }) => kind === "reader" }).attach(server);
+pulsar.websocket({ allowTopics: [receipts] }).attach(server);
 `;
 
 const page = `

@@ -50,7 +50,7 @@ const programs: Readonly<Record<string, readonly [program: string, output: strin
     `const { PulsarClient } = await import("@pulsewire/client");
     const { WebSocket } = await import("ws");
     const client = new PulsarClient({ serviceUrl });
-    const gateway = new lib.WebSocketGateway({ client });
+    const gateway = new lib.WebSocketGateway({ client, allowTopics: "any" });
     const server = (await import("node:http")).createServer().on("upgrade", (...args) => gateway.handleUpgrade(...args));
     await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
     const socket = new WebSocket("ws://127.0.0.1:" + server.address().port + "/ws/v2/producer/persistent/public/default/t");

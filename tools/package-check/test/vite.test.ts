@@ -9,6 +9,7 @@ import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { openBrowser, skipNote } from "../src/chromium.ts";
 import { createOutsideFolder } from "../src/outside-folder.ts";
 import { npm } from "../src/package-managers.ts";
+import { readerOutcome } from "../src/reader-outcome.ts";
 import { documentedBlock } from "../src/readme.ts";
 import { freePort, ShellCommand, shell } from "../src/shell.ts";
 
@@ -47,9 +48,7 @@ it.skipIf(skipped !== "")(`connects that component under vite dev, with the guid
   const pulsar = createPulsar({ serviceUrl: broker.serviceUrl });
   const app = express().get("/token", (_request, response) => response.json({ token: "ada" }));
   const server = app.listen(0, "127.0.0.1");
-  pulsar
-    .websocket({ allowTopics: ["live-orders"], authorize: (_request, { kind }) => kind === "reader" })
-    .attach(server);
+  pulsar.websocket({ allowTopics: ["live-orders"] }).attach(server);
   onTestFinished(async () => {
     await pulsar.close();
     server.close();
@@ -71,4 +70,10 @@ it.skipIf(skipped !== "")(`connects that component under vite dev, with the guid
   const producer = await pulsar.client.createProducer({ topic: "live-orders" });
   await producer.send({ value: Buffer.from('{"id":"A-1","cents":450}') });
   await expect.poll(() => page.locator("li").allTextContents(), { timeout: 60_000 }).toEqual(["A-1"]);
+
+  // The proxy passes on both headers that tell the server's own page from another site's.
+  await page.goto(`http://localhost:${port}/`);
+  const openAt = (host: string) => page.evaluate(readerOutcome(`http://${host}:${port}`, "live-orders"));
+  expect(await openAt("localhost")).toBe("open");
+  expect(await openAt("127.0.0.1")).toContain(`4403 origins needs "http://localhost:${port}"`);
 });

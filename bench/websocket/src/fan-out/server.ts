@@ -12,7 +12,7 @@ const client = new PulsarClient({ serviceUrl });
 const server = createServer().listen(0, "127.0.0.1");
 await once(server, "listening");
 if (kind === "gateway") {
-  const gateway = new WebSocketGateway({ client });
+  const gateway = new WebSocketGateway({ client, allowTopics: "any" });
   server.on("upgrade", (request, socket, head) => gateway.handleUpgrade(request, socket, head));
 } else {
   const io = new Server(server);

@@ -50,7 +50,7 @@ function streams(count: number, route: Route): Part {
 function sessions(count: number, kind: "reader" | "consumer" | "producer"): Part {
   return async (stage) => {
     const { pulsar, server } = serve(stage);
-    pulsar.websocket({ allowTopics: [orders] }).attach(server);
+    pulsar.websocket({ allowTopics: [{ topic: orders, publish: true, subscriptions: [SUBSCRIPTION] }] }).attach(server);
     const path = `/ws/v2/${kind}/persistent/public/default/orders${kind === "consumer" ? `/${SUBSCRIPTION}` : ""}`;
     for (let page = 0; page < count; page++) {
       const socket = new WebSocket(`ws://127.0.0.1${path}`, { createConnection: () => connectTo(server) });

@@ -66,7 +66,7 @@ function worker(error: Error, copies: string): Sender {
 async function webSocketProducer(gatewayClient: PulsarClient, connect: (server: Server) => Socket): ReturnType<Sender> {
   const server = createServer();
   createPulsar({ client: gatewayClient })
-    .websocket({ allowTopics: [readings] })
+    .websocket({ allowTopics: [{ topic: readings, publish: true }] })
     .attach(server);
   const agent = Object.assign(new Agent(), { createConnection: () => connect(server) });
   const client = new PulsarWebSocketClient({ serviceUrl: "ws://127.0.0.1", agent });

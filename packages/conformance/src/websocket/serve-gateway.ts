@@ -10,9 +10,9 @@ export interface ServedGateway {
   readonly close: () => Promise<void>;
 }
 
-/** Serves a gateway on a free port. */
+/** Serves a gateway on a free port. Without `allowTopics`, it allows everything. */
 export async function serveGateway(options: GatewayOptions): Promise<ServedGateway> {
-  const gateway = new WebSocketGateway(options);
+  const gateway = new WebSocketGateway({ allowTopics: "any", ...options });
   const server = createServer((request, response) => gateway.handleRequest(request, response));
   server.on("upgrade", (request, socket, head) => gateway.handleUpgrade(request, socket, head));
   server.listen(0, "127.0.0.1");

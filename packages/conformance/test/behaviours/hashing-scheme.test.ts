@@ -50,7 +50,7 @@ onEachBroker("a definition's hashingScheme", (behaviour) => {
     );
     await context.admin.topics.createPartitionedTopic(topic.name, PARTITIONS);
     await keepMessages(client, topic.name);
-    const gateway = await serveGateway({ client, allowTopics: [topic] });
+    const gateway = await serveGateway({ client, allowTopics: [{ topic, publish: true }] });
     context.onEnd(gateway.close);
     const page = await connectWebSocket(context, { serviceUrl: gateway.url }).createProducer({ topic });
     const producer = await client.createProducer({ topic });
@@ -110,7 +110,10 @@ onEachBroker("a definition's hashingScheme", (behaviour) => {
       [define(name, "BoostHash"), ["open", no, "open", no]],
       [define(name, "BoostHash", 8), ["open", "open", "open", "open"]],
     ] as const) {
-      const gateway = listed === undefined ? undefined : await serveGateway({ client, allowTopics: [listed] });
+      const gateway =
+        listed === undefined
+          ? undefined
+          : await serveGateway({ client, allowTopics: [{ topic: listed, publish: true }] });
       if (gateway !== undefined) context.onEnd(gateway.close);
       const options = gateway === undefined ? {} : { serviceUrl: gateway.url };
       expect(await Promise.all(pages.map((topic) => outcomeOf(options, topic)))).toEqual(expected);

@@ -126,7 +126,7 @@ onEachBroker("key groups", (behaviour) => {
     const url = await serve(context, (app, pulsar) => void app.post("/", express.json(), pulsar.publish({ topic })));
     expect((await post(url, { customer, n: 1 })).status).toBe(202);
     await lastValueFrom(connectNestClient(context).emit(topic, { customer, n: 2 }));
-    const gateway = await serveGateway({ client, allowTopics: [topic] });
+    const gateway = await serveGateway({ client, allowTopics: [{ topic, publish: true }] });
     context.onEnd(gateway.close);
     const page = connectWebSocket(context, { serviceUrl: gateway.url });
     await (await page.createProducer({ topic })).send({ value: { customer, n: 3 } });
@@ -145,7 +145,7 @@ onEachBroker("key groups", (behaviour) => {
 
   behaviour("are refused at once by a WebSocket service that cannot set them", async (context) => {
     const [client, topic] = [context.connect(), define(context.topic, 16)];
-    const gateway = await serveGateway({ client, allowTopics: [define(topic.name)] });
+    const gateway = await serveGateway({ client, allowTopics: [{ topic: define(topic.name), publish: true }] });
     context.onEnd(gateway.close);
     for (const options of [{}, { serviceUrl: gateway.url }]) {
       const page = connectWebSocket(context, { ...options, operationTimeoutMs: 600_000 });

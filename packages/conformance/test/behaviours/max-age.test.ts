@@ -37,7 +37,7 @@ class Access {
 async function connectToGateway(context: BehaviourContext<BrokerUnderTest>, maxSessionAgeMs = 300) {
   const access = new Access();
   const serviceUrl = await serve(context, (_app, pulsar, server) => {
-    pulsar.websocket({ maxSessionAgeMs, authorize: access.authorize }).attach(server);
+    pulsar.websocket({ allowTopics: "any", maxSessionAgeMs, authorize: access.authorize }).attach(server);
   });
   return { access, client: connectWebSocket(context, { serviceUrl }) };
 }
@@ -208,7 +208,7 @@ onEachBroker("a WebSocket session with a maximum age", (behaviour) => {
       throw new HttpProblem(403, "FORBIDDEN", "The tenant is suspended.");
     };
     const serviceUrl = await serve(context, (_app, pulsar, server) => {
-      pulsar.websocket({ maxSessionAgeMs: 300, mapTopic }).attach(server);
+      pulsar.websocket({ allowTopics: "any", maxSessionAgeMs: 300, mapTopic }).attach(server);
     });
     const reader = await connectWebSocket(context, { serviceUrl }).createReader({ topic: context.topic });
     isAllowed = false;

@@ -249,7 +249,7 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     await client.createWorker({ topic: foos, subscription: "worker", handler: () => {} });
     await client.createReader({ topic: foos, startMessageId: "earliest" });
     await client.subscribe({ topic, subscription: "untyped", schema: Schema.json() });
-    const gateway = await serveGateway({ client, allowTopics: [foos] });
+    const gateway = await serveGateway({ client, allowTopics: [{ topic: foos, subscriptions: ["page"] }] });
     const page = new PulsarWebSocketClient({ serviceUrl: gateway.url.replace("http", "ws") });
     await page.createReader({ topic: foos });
     await page.subscribe({ topic: foos, subscription: "page" });

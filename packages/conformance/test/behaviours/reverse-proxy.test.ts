@@ -83,7 +83,7 @@ onEachBroker("a WebSocket client behind a reverse proxy", (behaviour) => {
   behaviour("names a missing Upgrade header", async (context) => {
     const { broker, topic } = context;
     const app = await serve(context, (_app, pulsar, server) =>
-      pulsar.websocket({ logger: { ...silentLogger } }).attach(server),
+      pulsar.websocket({ allowTopics: "any", logger: { ...silentLogger } }).attach(server),
     );
     for (const target of [broker.adminUrl, app]) {
       const proxy = await startReverseProxy(context, target, { dropsUpgrade: true });

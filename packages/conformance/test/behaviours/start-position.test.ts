@@ -33,7 +33,10 @@ const NON_DURABLE = { subscriptionMode: "NonDurable" } as const;
 const parse = (data: Uint8Array): unknown => JSON.parse(Buffer.from(data).toString());
 const firstOf = (own: { receive(): Promise<{ data: Uint8Array }> }) => async () => parse((await own.receive()).data);
 const gatewayOf = (context: Context): Promise<string> =>
-  serve(context, (_app, pulsar, server) => void pulsar.websocket({ authorize: () => true }).attach(server));
+  serve(
+    context,
+    (_app, pulsar, server) => void pulsar.websocket({ allowTopics: "any", authorize: () => true }).attach(server),
+  );
 const serviceOf = async ({ broker }: Context): Promise<string> => broker.adminUrl;
 
 const statsOf = ({ admin, topic }: Context) =>

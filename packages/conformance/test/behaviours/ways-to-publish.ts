@@ -104,7 +104,7 @@ export async function setUp(
     /** Returns a page whose gateway has the definition. */
     page: (topic: TopicDefinition) => {
       const path = `/${++paths}/ws`;
-      pulsar.websocket({ allowTopics: [topic], authorize: () => true, path }).attach(server);
+      pulsar.websocket({ allowTopics: [{ topic, publish: true }], path }).attach(server);
       return connectWebSocket(context, { serviceUrl: `${origin}/${paths}` });
     },
 

@@ -70,7 +70,7 @@ function setUp(context: CliContext, subscription: string) {
       app.get("/ready", pulsar.readiness({ checkRoutes }));
       const server = app.listen(0, "127.0.0.1");
       context.onEnd(async () => server.close().closeAllConnections());
-      pulsar.websocket({ allowTopics: [topic], authorize: () => true }).attach(server);
+      pulsar.websocket({ allowTopics: [{ topic, publish: true, subscriptions: "any" }] }).attach(server);
       await once(server, "listening");
       return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     },

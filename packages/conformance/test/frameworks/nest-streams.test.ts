@@ -55,9 +55,9 @@ it.for([{}, { isOwnClient: true }, { isHybrid: true }])(
 
 it.for(["express", "gateway"])("closes the sessions of the %s package with code 1001", async (name, test) => {
   const { app, url, client, pulsar } = await start(test);
-  if (name === "express") pulsar.websocket().attach(app.getHttpServer());
+  if (name === "express") pulsar.websocket({ allowTopics: "any" }).attach(app.getHttpServer());
   else {
-    const gateway = new WebSocketGateway({ client });
+    const gateway = new WebSocketGateway({ client, allowTopics: "any" });
     app.getHttpServer().on("upgrade", gateway.handleUpgrade.bind(gateway));
   }
   const page = new WebSocket(`${url}${READER}`);
@@ -83,7 +83,7 @@ it("streams what a shutdown hook publishes", async (test) => {
 
 it("drops a page that does not confirm the close, and sends later pages away", async (test) => {
   const { app, url, pulsar } = await start(test);
-  pulsar.websocket().attach(app.getHttpServer());
+  pulsar.websocket({ allowTopics: "any" }).attach(app.getHttpServer());
   const stalled = connect(Number(new URL(url).port), "127.0.0.1");
   test.onTestFinished(() => void stalled.destroy());
   const key = "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13";

@@ -62,7 +62,7 @@ export function createShop(namespace: string) {
   const worker = { topic: orders, subscription: "billing", retry, maxCrashes: 3 };
   const caller = { replyTopic: `${namespace}/api-replies`, checkRoutes: [ticks], requestTimeoutMs: 600_000 };
   const pull = { allow: [{ topic: audit, subscription: "export" }] };
-  const gateway = { allowTopics: [chat] };
+  const gateway = { allowTopics: [{ topic: chat, publish: true }] };
   const consumer = { topic: legacy, subscription: "old", deadLetterPolicy: { maxRedeliverCount: 1 } };
   const pattern = {
     topicsPattern: `persistent://${namespace}/legac.`,

@@ -31,7 +31,7 @@ const server = express()
   .post("/request", async ({ body }, response) => response.json(await caller.requestFrom(check, body)))
   .use(pulsar.errorHandler())
   .listen(0, "127.0.0.1");
-pulsar.websocket({ allowTopics: [comments] }).attach(server);
+pulsar.websocket({ allowTopics: [{ topic: comments, publish: true }] }).attach(server);
 await once(server, "listening");
 const host = `127.0.0.1:${server.address().port}`;
 

@@ -15,7 +15,7 @@ async function start() {
   const server = createServer();
   if (kind === "express") {
     const pulsar = (await import("@pulsewire/express")).createPulsar({ client, logger });
-    pulsar.websocket({ authorize: () => true }).attach(server);
+    pulsar.websocket({ allowTopics: "any", authorize: () => true }).attach(server);
     const app = (await import("express")).default();
     const allow = ["full", "unfit", "huge"].map((topic) => ({
       topic,
@@ -26,7 +26,7 @@ async function start() {
     app.get("/stream/:topic", pulsar.sse({ topic: ({ params }) => params.topic, from: "earliest" }));
     server.on("request", app);
   } else {
-    const gateway = new (await import("@pulsewire/gateway")).WebSocketGateway({ client, logger });
+    const gateway = new (await import("@pulsewire/gateway")).WebSocketGateway({ client, allowTopics: "any", logger });
     server.on("upgrade", (...upgrade) => gateway.handleUpgrade(...upgrade));
   }
   await once(server.listen(0, "127.0.0.1"), "listening");

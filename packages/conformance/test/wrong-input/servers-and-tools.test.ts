@@ -115,7 +115,9 @@ const UNKNOWN: readonly Row[] = [
   ["producerTopics()", meant("initialSubscriptionName"), () => producerTopics(js({ topic, initialSubscription: "s" }))],
   ["readerTopics()", meant("schema"), () => readerTopics({ topic, shema: {} })],
   ["tableViewTopics()", meant("requireCompaction"), () => tableViewTopics(js({ topic, requireCompation: false }))],
-  ["gatewayTopics()", "in the second argument", () => gatewayTopics({ allowTopics: [topic], actions: ["consume"] })],
+  ["gatewayTopics()", "in each entry", () => gatewayTopics({ allowTopics: [topic], actions: ["consume"] })],
+  ["a second argument of gatewayTopics()", "in each entry", () => untyped(gatewayTopics)({ allowTopics: [topic] }, { subscriptions: ["s"] })],
+  ["an entry of allowTopics", meant("subscriptions"), () => pulsar.websocket(js({ allowTopics: [{ topic, subscription: "s" }] }))],
   ["a quota's other limit", meant("limitTime"), () => admin.namespaces.setBacklogQuota("public/default", js({ ...quota, limitTimeSeconds: 60 }))],
   ["a field of an incomplete quota", 'unknown option "ttl"', () => admin.namespaces.setBacklogQuota("public/default", js({ ...quota, ttl: 60 }))],
   ["a unit beside a complete quota", meant("limitTime"), () => admin.namespaces.setBacklogQuota("public/default", js({ ...quota, limitTime: -1, limitTimeInSeconds: 60 }))],
@@ -174,11 +176,18 @@ const CANNOT_WORK: readonly Row[] = [
   ["a pattern in pull()", "name each topic", () => pulsar.pull({ allow: [{ topic: "orders.*", subscription: "s" }] })],
   ["a pattern in a gateway", "list each topic", () => new WebSocketGateway({ client, allowTopics: ["orders-*"] })],
   ["a pattern in gatewayTopics()", "list each topic", () => gatewayTopics({ allowTopics: ["orders-*"] })],
-  ["a pattern for an origin", "list each origin", () => pulsar.websocket({ origins: ["*"] })],
-  ["a URL for an origin", '"https://a.example"', () => pulsar.websocket({ origins: ["https://A.example:443/"] })],
-  ["a host for an origin", '"https://b.example"', () => pulsar.websocket({ origins: ["b.example"] })],
-  ["a WebSocket URL for an origin", '"https://c.example"', () => pulsar.websocket({ origins: ["wss://c.example"] })],
-  ["a path with a parameter", "a fixed prefix", () => pulsar.websocket({ path: "/:tenant/ws" })],
+  ["any topic in gatewayTopics()", "list the namespace", () => gatewayTopics({ allowTopics: "any" })],
+  ["websocket() without options", "allowTopics must be", () => untyped(pulsar.websocket)()],
+  ["an entry without a topic", "a name or a definition", () => pulsar.websocket(js({ allowTopics: [{ publish: true }] }))],
+  ["a string for publish", "true or false", () => pulsar.websocket(js({ allowTopics: [{ topic, publish: "false" }] }))],
+  ["a string for subscriptions", "an array of names", () => pulsar.websocket(js({ allowTopics: [{ topic, subscriptions: "s" }] }))],
+  ["a pattern in subscriptions", '"any"', () => pulsar.websocket({ allowTopics: [{ topic, subscriptions: ["tab-*"] }] })],
+  ["a string for origins", "an array of origins", () => pulsar.websocket(js({ allowTopics: [], origins: "https://a.example" }))],
+  ["a pattern for an origin", "list each origin", () => pulsar.websocket({ allowTopics: "any", origins: ["*"] })],
+  ["a URL for an origin", '"https://a.example"', () => pulsar.websocket({ allowTopics: "any", origins: ["https://A.example:443/"] })],
+  ["a host for an origin", '"https://b.example"', () => pulsar.websocket({ allowTopics: "any", origins: ["b.example"] })],
+  ["a WebSocket URL for an origin", '"https://c.example"', () => pulsar.websocket({ allowTopics: "any", origins: ["wss://c.example"] })],
+  ["a path with a parameter", "a fixed prefix", () => pulsar.websocket({ allowTopics: "any", path: "/:tenant/ws" })],
   ["another client for websocket()", "createPulsar()", () => pulsar.websocket(js({ client }))],
   ["statistics in Express", "standalone gateway", () => pulsar.websocket(js({ servesStatistics: true }))],
   ["a route's long timeout", "producer.sendTimeoutMs", () => pulsar.publish({ topic, timeoutMs: 10_001 })],
@@ -197,7 +206,7 @@ const CANNOT_WORK: readonly Row[] = [
   ["history without storage", "no earlier messages", () => pulsar.sse({ topic: unstored, from: "earliest" })],
   ["shared history without storage", "no earlier messages", () => pulsar.sse.shared({ topic: unstored, from: "earliest" })],
   ["a signal's short name", '"SIGTERM"', () => pulsar.gracefulShutdown(createServer(), { signals: [js("TERM")] })],
-  ["pings after the idle timeout", "at most sessionIdleTimeoutMs", () => new WebSocketGateway({ client, pingIntervalMs: 600_000 })],
+  ["pings after the idle timeout", "at most sessionIdleTimeoutMs", () => new WebSocketGateway({ client, allowTopics: "any", pingIntervalMs: 600_000 })],
   ["an ack timeout without storage", "omitted for a non-persistent topic", () => socket.subscribe({ topic: unstored, subscription: "s", ackTimeoutMs: 1000 })],
   ["dead letters without storage", "deadLetterPolicy must be omitted", () => socket.subscribe({ topic: unstored, subscription: "s", subscriptionType: "Shared", deadLetterPolicy: { maxRedeliverCount: 1 } })],
   ["dead letters of no subscription", "subscription must be a name", () => broker.deadLetters(topic, js(undefined))],
@@ -246,7 +255,7 @@ describe("input that is accepted", () => {
         await own.createProducer({ topic: other }),
         own,
         createPulsar({ serviceUrl }),
-        new WebSocketGateway({ client }),
+        new WebSocketGateway({ client, allowTopics: "any" }),
         new PulsarAdmin({ serviceUrl: webServiceUrl }),
       ];
       for (const each of closables) await expect(untyped(each.close.bind(each))(given)).resolves.toBeUndefined();
@@ -289,8 +298,12 @@ describe("input that is accepted", () => {
       pulsar.publish({ topic, timeoutMs: 10_000, sequenceId: () => 1, producerName: "p", deliverAfterMs: () => 1 });
       pulsar.publish({ topic: () => topic, allowTopics: [topic, unstored], deliverAfterMs: () => undefined });
       pulsar.sse({ topic: [topic, unstored], from: "earliest" });
-      pulsar.websocket({ path: "/", origins: ["http://[::1]:5173", "capacitor://localhost", "file://", "null"] });
-      pulsar.websocket({ clientAddress: () => "a", maxSessionsPerAddress: undefined });
+      pulsar.websocket({
+        allowTopics: "any",
+        path: "/",
+        origins: ["http://[::1]:5173", "capacitor://localhost", "file://", "null"],
+      });
+      pulsar.websocket({ allowTopics: "any", clientAddress: () => "a", maxSessionsPerAddress: undefined });
     }).not.toThrow();
   });
 

@@ -70,7 +70,7 @@ async function serveAll(framework: typeof express): Promise<{ readonly url: stri
   );
   app.use(showError);
   const { url, server } = await serve(app);
-  pulsar.websocket({ authorize: () => true, mapTopic: (name) => name }).attach(server);
+  pulsar.websocket({ allowTopics: "any", authorize: () => true, mapTopic: (name) => name }).attach(server);
   await post(`${url}/publish/orders`, {});
   return { url, errors };
 }

@@ -31,7 +31,7 @@ async function start(framework = express) {
   app.get("/events", pulsar.sse({ topic }));
   app.use("/pull", pulsar.pull({ allow: [{ topic, subscription: "jobs", subscriptionInitialPosition: "Earliest" }] }));
   const { url, server } = await serve(app);
-  pulsar.websocket().attach(server);
+  pulsar.websocket({ allowTopics: "any" }).attach(server);
   const release = (): void => {
     for (const next of held.splice(0)) next();
   };

@@ -14,7 +14,7 @@ const app = express();
 app.get("/stream", pulsar.sse({ topic: "wide" }));
 app.get("/shared", pulsar.sse.shared({ topic: "wide" }));
 const server = app.listen(0, "127.0.0.1", () => process.send(server.address().port));
-pulsar.websocket().attach(server);
+pulsar.websocket({ allowTopics: "any" }).attach(server);
 process.on("message", (length) => {
   globalThis.cache = Array.from({ length }, () => Array(128 * 1024).fill(0.5));
   process.send(length);

@@ -32,7 +32,7 @@ async function serveGateway(options: WebSocketOptions) {
 async function serveProducer(definition: TopicDefinition | undefined, query = "") {
   const name = randomUUID();
   const error = vi.fn();
-  const allowTopics = [definition?.named(name) ?? name];
+  const allowTopics = [{ topic: definition?.named(name) ?? name, publish: true }];
   const { client, open } = await serveGateway({ allowTopics, logger: { ...silentLogger, error } });
   const socket = await open("producer", `${name}?${query}`);
   const reader = await client.createReader({ topic: name, startMessageId: "earliest" });
@@ -47,7 +47,10 @@ async function serveProducer(definition: TopicDefinition | undefined, query = ""
 
 it("checks the mapped name, and applies its definition", async () => {
   const mapTopic = (topic: string): string => topic.replace("default/", "default/acme-");
-  const { open } = await serveGateway({ allowTopics: ["acme-news", "payments", chat.named("acme-chat")], mapTopic });
+  const { open } = await serveGateway({
+    allowTopics: ["acme-news", "payments", { topic: chat.named("acme-chat"), publish: true }],
+    mapTopic,
+  });
   await open("reader", "news");
   await expect(open("reader", "payments")).rejects.toThrow("403");
   await expect(open("reader", "news-partition-0")).rejects.toThrow("404");
@@ -57,13 +60,14 @@ it("checks the mapped name, and applies its definition", async () => {
 it("rejects a name that no request can have", () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   expect(() => pulsar.websocket({ allowTopics: ["news, sport"] })).toThrow("without whitespace");
+  expect(() => pulsar.websocket({ allowTopics: [{ topic: "news, sport" }] })).toThrow("without whitespace");
 });
 
 it("stores the validator's output under the derived key, without reserved properties", async () => {
   const { publish, reader } = await serveProducer(chat, "producerName=billing");
   const reserved = { "pw-kind": "req", "pw-reply-to": "payments", RECONSUMETIMES: "9", PULSEWIRE_PUBLISHED: "1" };
   await publish('{"room":" lobby ","isAdmin":true}', {
-    properties: { ...reserved, REAL_TOPIC: "payments", own: "1" },
+    properties: { ...reserved, REAL_TOPIC: "payments", traceparent: "1", own: "1" },
     eventTime: "2030-01-31T12:00:00Z",
     orderingKey: "eA==",
     sequenceId: 99,
@@ -175,9 +179,9 @@ it.each([
   expect(second.messageId.entryId).not.toBe(first.messageId.entryId);
 });
 
-it("stores anything on a topic that is listed by name", async () => {
+it("stores any payload and key on a topic that is listed by name, but no reserved property", async () => {
   const { publish, reader } = await serveProducer(undefined, "producerName=billing");
-  await publish("{", { key: "any", properties: { "pw-kind": "req" } });
+  await publish("{", { key: "any", properties: { "pw-kind": "req", own: "1" } });
   const { key, properties, producerName } = await reader.readNext();
-  expect([key, properties, producerName]).toEqual(["any", { "pw-kind": "req" }, "billing"]);
+  expect([key, properties, producerName]).toEqual(["any", { own: "1" }, "websocket-billing"]);
 });

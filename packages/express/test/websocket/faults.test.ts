@@ -22,7 +22,9 @@ async function start(options: WebSocketOptions = {}) {
   const log = (message: string): void => void lines.push(message);
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger: { ...silentLogger, error: log } });
   const { server, url } = await serve(express());
-  pulsar.websocket({ ...options, logger: { ...silentLogger, warn: log, error: log } }).attach(server);
+  pulsar
+    .websocket({ allowTopics: "any", ...options, logger: { ...silentLogger, warn: log, error: log } })
+    .attach(server);
   addCleanup(() => broker.faults.clear());
   const open = async (kind: string, rest: string): Promise<WebSocket> => {
     const webSocket = new WebSocket(`${url.replace("http", "ws")}/ws/v2/${kind}/persistent/public/default/${rest}`);

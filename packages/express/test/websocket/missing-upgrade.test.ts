@@ -8,7 +8,7 @@ it.each(EXPRESS_VERSIONS)("names a missing Upgrade header on Express $version", 
   const warn = vi.fn();
   const pulsar = pulsarFor({ serviceUrl: "pulsar://127.0.0.1:1", logger: { ...silentLogger, warn } });
   const { server, url } = await serve(framework().use((_request, response) => void response.send("home")));
-  const detach = pulsar.websocket({ path: "/live" }).attach(server);
+  const detach = pulsar.websocket({ allowTopics: "any", path: "/live" }).attach(server);
   const handshake = (path: string): Promise<string> =>
     new Promise((resolve) => {
       get(url + path, { headers: { "Sec-WebSocket-Key": "key" } }, (response) => resolve(text(response)));
@@ -25,7 +25,7 @@ it.each(EXPRESS_VERSIONS)("names a missing Upgrade header on Express $version", 
 it("passes requests to instrumentation that starts later, and restores the server when detached", () => {
   const pulsar = pulsarFor({ serviceUrl: "pulsar://127.0.0.1:1" });
   const server = new Server();
-  const detach = pulsar.websocket().attach(server);
+  const detach = pulsar.websocket({ allowTopics: "any" }).attach(server);
   const emit = vi.spyOn(Server.prototype, "emit");
   onTestFinished(() => emit.mockRestore());
   const request = { headers: {} };

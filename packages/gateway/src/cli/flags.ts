@@ -16,6 +16,8 @@ const FLAGS = {
   "tls-trust-certs": { type: "string" },
   token: { type: "string" },
   "allow-topic": { type: "string", multiple: true },
+  "allow-publish": { type: "string", multiple: true },
+  "allow-subscription": { type: "string", multiple: true },
   "geo-replication": { type: "string" },
   port: { type: "string" },
   host: { type: "string" },
@@ -36,7 +38,7 @@ const FLAGS = {
 
 export type FlagValues = ParsedFlags<typeof FLAGS>;
 
-type TextFlag = Exclude<keyof typeof FLAGS, "help" | "version" | "statistics" | "allow-topic" | `crypto-${string}`>;
+type TextFlag = Exclude<keyof typeof FLAGS, "help" | "version" | "statistics" | `allow-${string}` | `crypto-${string}`>;
 
 /** @throws UsageError for an unknown flag or a missing value */
 export function readFlags(args: readonly string[]): FlagValues {

@@ -6,8 +6,12 @@ Pulsar connection
   --service-url URL        pulsar:// or pulsar+ssl:// URL with comma-separated hosts (required)
   --tls-trust-certs FILE   PEM certificates for verifying brokers (default: Node's root certificates)
   --token TOKEN            token, file:PATH, env:NAME or data: URL, for sessions that send no credentials
-  --allow-topic NAME       a topic that sessions may use; repeatable (default: every topic)
   --geo-replication MODE   standby or independent, if the topics are replicated to other clusters
+
+Allowed topics (repeatable; --token needs at least one, and without it the default is every topic)
+  --allow-topic NAME                 a topic that sessions may use, but with --token only read; '*' allows everything
+  --allow-publish NAME               let sessions that use --token also publish: { topic, publish: true }
+  --allow-subscription TOPIC=NAME    let them also consume a subscription, or '*' for any: { topic, subscriptions }
 
 Listener
   --port N                 port to listen on; 0 picks a free one (default: 8080)

@@ -4,6 +4,7 @@ import { UsageError } from "@pulsewire/protocol/internal";
 import { type PassCredentialsOptions, passCredentials } from "../clients/pass-credentials.ts";
 import type { GatewayOptions } from "../options/gateway-options.ts";
 import { keyReaderFromFiles } from "../options/key-files.ts";
+import { allowTopicsFromFlags } from "./allow-flags.ts";
 import { type FlagValues, integerFlag, pemFlag } from "./flags.ts";
 import type { ListenOptions } from "./listen.ts";
 
@@ -21,7 +22,7 @@ export function settingsFromFlags(flags: FlagValues, logger: Logger): Settings {
   return {
     gateway: {
       client: passCredentials(clientOptions(flags, logger)),
-      allowTopics: flags["allow-topic"],
+      allowTopics: allowTopicsFromFlags(flags),
       maxSessions: integerFlag(flags, "max-sessions", 1, MAX_INT32),
       maxTextFrameSizeBytes: integerFlag(flags, "max-text-frame", 1, MAX_INT32),
       sessionIdleTimeoutMs: integerFlag(flags, "idle-timeout", 1, MAX_INT32),

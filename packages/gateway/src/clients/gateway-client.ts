@@ -14,5 +14,8 @@ export interface ClientEvents {
   readonly onRefused: () => void;
 }
 
-/** Creates the client for a set of credentials. If it rejects, the upgrade is rejected. */
+/**
+ * Creates the client for a set of credentials. If it rejects, the upgrade is rejected. The gateway cannot tell whose
+ * credentials your own factory uses, so it limits those sessions as it does for a shared client.
+ */
 export type ClientFactory = (credentials: Credentials, events: ClientEvents) => GatewayClient | Promise<GatewayClient>;

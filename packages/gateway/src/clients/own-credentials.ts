@@ -17,3 +17,8 @@ export function usesOwnCredentials(client: GatewayClient | ClientFactory, { auth
   if (typeof client !== "function") return true;
   return authorization === undefined && (client as Marked)[PASSES_CREDENTIALS]?.hasOwnCredentials === true;
 }
+
+/** Whether the broker is known to check the caller itself. An application's factory may lend the server's credentials. */
+export function forwardsCredentials(client: GatewayClient | ClientFactory, credentials: Credentials): boolean {
+  return typeof client === "function" && passesCredentials(client) && !usesOwnCredentials(client, credentials);
+}

@@ -17,8 +17,10 @@ export type PassCredentialsOptions = ClientSettings & {
 
 /**
  * Returns a factory that forwards each session's `Bearer` or `Basic` credentials to the broker. Anonymous sessions use
- * `options.authentication`, if set. A session closes when the broker rejects its credentials (an expired token, for
- * example), because only the WebSocket client can refresh them.
+ * `options.authentication`, if set, and may then do only what `allowTopics` allows.
+ *
+ * A session closes when the broker rejects its credentials (an expired token, for example), because only the WebSocket
+ * client can refresh them.
  *
  * @throws InvalidConfigurationError listing every invalid option
  */

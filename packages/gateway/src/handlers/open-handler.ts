@@ -20,6 +20,8 @@ export interface OpenHandlerOptions {
   /** Encrypts and decrypts on behalf of WebSocket clients. */
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
   readonly allowTopics: AllowedTopics | undefined;
+  /** Whether the broker checks the caller's own credentials. */
+  readonly isForwarded: boolean;
   /** Aborted when the WebSocket client disconnects, to cancel opening. */
   readonly signal: AbortSignal;
   /** Aborted to close without waiting for the broker. */

@@ -2,6 +2,7 @@ import { MEMORY_ACCOUNT, OPENS_PARTLY, placeholderEncryption } from "@pulsewire/
 import { parseEncryptionKeys } from "@pulsewire/protocol/internal";
 import { parseProducerParameters } from "@pulsewire/protocol/websocket";
 import { checkDefinedProducer, definedProducerOptions } from "../topics/defined-producer.ts";
+import { callerProducerName } from "../topics/reserved-fields.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
 import { toDataKeys } from "./client-encryption.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
@@ -14,7 +15,7 @@ const MAX_KEY_NAMES = 100;
 /** Creates a session's producer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openProducer(
   topic: string,
-  { client, faults, query, memory, cryptoKeyReader, allowTopics, signal, forceClose }: OpenHandlerOptions,
+  { client, faults, query, memory, cryptoKeyReader, allowTopics, isForwarded, signal, forceClose }: OpenHandlerOptions,
 ): Promise<ProducerHandler> {
   const given = parseProducerParameters(query);
   const definition = allowTopics?.definitionOf(topic);
@@ -38,7 +39,7 @@ export async function openProducer(
   const options = {
     topic,
     [MEMORY_ACCOUNT]: memory.account,
-    name: given.producerName,
+    name: isForwarded && definition === undefined ? given.producerName : callerProducerName(given.producerName),
     // A name that is in use on any partition must fail the handshake.
     ...(given.producerName === undefined ? { [OPENS_PARTLY]: true } : {}),
     sendTimeoutMs: given.sendTimeoutMillis,
@@ -62,6 +63,7 @@ export async function openProducer(
     account: memory.account,
     wrappedKeys,
     definition,
+    isForwarded,
     initialSequenceId: options.initialSequenceId,
     forceClose,
     faults,

@@ -8,6 +8,7 @@ import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 import { confirmsProbe } from "../topics/defined-producer.ts";
 import { definedPublish } from "../topics/defined-publish.ts";
+import { withoutReservedProperties } from "../topics/reserved-fields.ts";
 import { readEncryption, type WrappedKeys } from "./client-encryption.ts";
 import { definitionMismatchText, javaExceptionText } from "./java-exception.ts";
 import type { SessionHandler } from "./session-handler.ts";
@@ -25,6 +26,8 @@ export interface ProducerHandlerOptions {
   readonly wrappedKeys: WrappedKeys | undefined;
   /** Validates each publish. */
   readonly definition: DefinitionParts | undefined;
+  /** Whether the broker checks the caller's own credentials. Otherwise the caller cannot set reserved properties. */
+  readonly isForwarded: boolean;
   /** The sequence id before the first publish, if the client chose it. */
   readonly initialSequenceId: bigint | undefined;
   /** Aborted to close without waiting for pending messages. */
@@ -42,6 +45,7 @@ export class ProducerHandler implements SessionHandler {
   readonly #account: MemoryAccount;
   readonly #wrappedKeys: WrappedKeys | undefined;
   readonly #definition: DefinitionParts | undefined;
+  readonly #isForwarded: boolean;
   readonly #keyGroups: number;
   readonly #forceClose: AbortSignal;
   readonly #faults: ClientFaults;
@@ -56,11 +60,12 @@ export class ProducerHandler implements SessionHandler {
   readonly #onSettled: (() => void)[] = [];
 
   constructor(options: ProducerHandlerOptions) {
-    const { producer, account, wrappedKeys, definition, initialSequenceId, forceClose, faults } = options;
+    const { producer, account, wrappedKeys, definition, isForwarded, initialSequenceId, forceClose, faults } = options;
     this.#producer = producer;
     this.#account = account;
     this.#wrappedKeys = wrappedKeys;
     this.#definition = definition;
+    this.#isForwarded = isForwarded;
     this.#keyGroups = keyGroupsOn(producer.topic, definition);
     this.#lastSequenceId = initialSequenceId;
     this.#forceClose = forceClose;
@@ -146,7 +151,8 @@ export class ProducerHandler implements SessionHandler {
       this.#isPaused = true;
       peer.pause();
     }
-    this.#producer.send(toMessage(publish, encryption, sequenceId, this.#keyGroups)).then(
+    const properties = this.#isForwarded ? publish.properties : withoutReservedProperties(publish.properties);
+    this.#producer.send(toMessage(publish, properties, encryption, sequenceId, this.#keyGroups)).then(
       (messageId) => {
         this.#published += 1;
         this.#reply(peer, formatReceipt(messageId.toBase64(), context), size);
@@ -179,11 +185,12 @@ function heldBytesOf({ properties, replicationClusters }: Publish, text: string)
 
 function toMessage(
   publish: Publish,
+  properties: Publish["properties"],
   encryptionContext: ValueEncryption | undefined,
   sequenceId: bigint | undefined,
   keyGroups: number,
 ): ProducerMessage<Uint8Array> {
-  const { payload, key, properties, eventTimeMs, deliverAfterMs = 0, deliverAt = 0, replicationClusters } = publish;
+  const { payload, key, eventTimeMs, deliverAfterMs = 0, deliverAt = 0, replicationClusters } = publish;
   return {
     value: payload,
     key,

@@ -2,18 +2,17 @@ import { InvalidConfigurationError } from "@pulsewire/client";
 import { adaptPino, OperatorLog, schemaOfDefinition } from "@pulsewire/client/internal";
 import {
   BaseOptionReader,
-  isDefinition,
   isFunction,
-  isText,
   MAX_TIMER_MS,
   type OptionProblem,
-  partsOf,
   type Resolved,
   safeLogger,
   silentLogger,
 } from "@pulsewire/protocol/internal";
+import { forwardsCredentials } from "../clients/own-credentials.ts";
 import { AllowedTopics } from "../topics/allowed-topics.ts";
-import type { GatewayOptions } from "./gateway-options.ts";
+import { isTopic, isTopicList, readTopicEntries } from "../topics/topic-entries.ts";
+import type { AllowTopics, GatewayOptions } from "./gateway-options.ts";
 
 export type ResolvedGatewayOptions = Resolved<
   Omit<GatewayOptions, "allowTopics">,
@@ -63,24 +62,29 @@ export function resolveGatewayOptions(given: GatewayOptions): ResolvedGatewayOpt
     const expected = `at most sessionIdleTimeoutMs (${resolved.sessionIdleTimeoutMs}), which would close a quiet session first`;
     options.reject("pingIntervalMs", expected);
   }
-  const topics = options.value(
-    "allowTopics",
-    undefined,
-    isTopicList,
-    "an array of non-empty strings or topic definitions",
-  );
+  const list = readAllowTopics(options, resolved.client);
   // Rejects unknown options. A misspelt `authorize` would disable authorisation.
   options.finish();
-  const allowTopics =
-    topics && new AllowedTopics(topics, (problem) => new InvalidConfigurationError(SUBJECT, [problem]));
+  const entries = list === undefined || list === "any" ? undefined : readTopicEntries(list, SUBJECT);
   // An unusable validator must fail the start, not the first producer.
-  for (const topic of topics ?? []) if (isDefinition(topic)) schemaOfDefinition(partsOf(topic));
+  for (const { definition } of entries?.values() ?? []) if (definition !== undefined) schemaOfDefinition(definition);
+  const allowTopics = entries && new AllowedTopics(entries);
   const operatorLog = new OperatorLog("the WebSocket gateway", resolved.logger);
   return Object.freeze({ ...resolved, allowTopics, operatorLog });
 }
 
-function isTopicList(value: unknown): value is Option<"allowTopics"> {
-  return Array.isArray(value) && value.every((topic) => isText(topic) || isDefinition(topic));
+function readAllowTopics(options: OptionReader, client: Option<"client">): AllowTopics | undefined {
+  const expected =
+    'an array of the topics that sessions may read, such as ["news", { topic: "chat", publish: true }], or "any" if "authorize" checks each topic';
+  const isValid = (value: unknown): value is AllowTopics => value === "any" || isTopicList(value);
+  if (!forwardsCredentials(client, { authorization: undefined })) {
+    return options.required("allowTopics", [], isValid, expected);
+  }
+  const list = options.value("allowTopics", undefined, isValid, expected);
+  if (Array.isArray(list) && !list.every(isTopic)) {
+    options.reject("allowTopics", "names or definitions, because the broker's grants decide what each caller may do");
+  }
+  return list;
 }
 
 function isSize(value: unknown): value is number {

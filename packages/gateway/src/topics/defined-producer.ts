@@ -4,9 +4,6 @@ import { type DefinitionParts, partitionOf, probeContextOf } from "@pulsewire/pr
 import type { ProducerParameters } from "@pulsewire/protocol/websocket";
 import { RefusedError } from "../upgrade/refusal.ts";
 
-/** Keeps callers from taking a service's producer name, or from advancing its sequence ids. */
-const NAME_PREFIX = "websocket-";
-
 /** @throws RefusedError 400 for a producer whose messages could not be validated, or would leave their key's partition */
 export function checkDefinedProducer(topic: string, given: ProducerParameters, definition: DefinitionParts): void {
   const refused = (what: string): RefusedError =>
@@ -29,7 +26,6 @@ export function definedProducerOptions(
   definition: DefinitionParts,
 ): Partial<ProducerOptions> {
   return {
-    name: options.name === undefined ? undefined : `${NAME_PREFIX}${options.name}`,
     schema: forEncodedValues(schemaOfDefinition(definition)),
     // Every page sends a hashingScheme, so it is only a default.
     ...definedRouting(options.topic, definition, options),

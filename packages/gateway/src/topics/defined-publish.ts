@@ -1,15 +1,9 @@
-import {
-  encodePublisherInput,
-  hasValidator,
-  type RefusedInput,
-  withoutFailureProperties,
-} from "@pulsewire/client/internal";
+import { encodePublisherInput, hasValidator, type RefusedInput } from "@pulsewire/client/internal";
 import { type DefinitionParts, reasonOf } from "@pulsewire/protocol/internal";
 import type { Publish } from "@pulsewire/protocol/websocket";
 import { exceededJsonLimit } from "./json-items.ts";
+import { withoutOwnProperties } from "./reserved-fields.ts";
 
-/** Our workers and NestJS handlers act on these, for example by replying to the topic that one names. */
-const RESERVED_PROPERTY = /^(?:pw-|PULSEWIRE_)/;
 /** A custom schema's error may have any length. */
 const MAX_REASON_LENGTH = 1000;
 
@@ -43,7 +37,7 @@ export function definedPublish(
   if (result.refusal !== undefined) return reasonOfRefusal(result);
   // The caller's key is not compared, because the validator may generate the key's field on each run.
   const key = definition.encodeWithKey === undefined ? publish.key : result.key;
-  return { ...publish, payload: result.payload, key, properties: withoutReserved(publish.properties) };
+  return { ...publish, payload: result.payload, key, properties: withoutOwnProperties(publish.properties) };
 }
 
 function reasonOfRefusal({ refusal, cause }: RefusedInput): string {
@@ -51,9 +45,4 @@ function reasonOfRefusal({ refusal, cause }: RefusedInput): string {
   // Any other error may reveal internals.
   const isSchemasOwn = cause instanceof TypeError && "issues" in cause;
   return isSchemasOwn ? reasonOf(cause).slice(0, MAX_REASON_LENGTH) : REASONS.invalid;
-}
-
-function withoutReserved(properties: Publish["properties"]): Publish["properties"] {
-  const entries = Object.entries(withoutFailureProperties(properties));
-  return Object.fromEntries(entries.filter(([name]) => !RESERVED_PROPERTY.test(name)));
 }

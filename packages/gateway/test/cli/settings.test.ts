@@ -25,11 +25,23 @@ it("takes the maximum session age from a flag", () => {
   expect(settingsFromFlags(flags, silentLogger).gateway.maxSessionAgeMs).toBe(60_000);
 });
 
-it("takes the allowed topics from a repeated flag, and has no list without it", () => {
+it("takes the allowed topics from repeated flags, which only --token requires", () => {
   const listOf = (...args: string[]) =>
     settingsFromFlags(readFlags(["--service-url", "pulsar://a", ...args]), silentLogger).gateway.allowTopics;
   expect(listOf("--allow-topic", "news", "--allow-topic", "orders")).toEqual(["news", "orders"]);
   expect(listOf()).toBeUndefined();
+  expect(listOf("--token=a", "--allow-topic=*")).toBe("any");
+  const wider = ["--allow-publish=chat", "--allow-subscription=a/b=c/jobs=s", "--allow-subscription=open=*"];
+  expect(listOf("--token=a", "--allow-topic=news", ...wider)).toEqual([
+    "news",
+    { topic: "chat", publish: true },
+    { topic: "a/b=c/jobs", subscriptions: ["s"] },
+    { topic: "open", subscriptions: "any" },
+  ]);
+  expect(() => listOf("--token=a")).toThrow("add --allow-topic NAME");
+  expect(() => listOf("--allow-publish=chat")).toThrow("need --token");
+  expect(() => listOf("--token=a", "--allow-subscription=jobs")).toThrow("must be TOPIC=NAME");
+  expect(() => listOf("--allow-topic=*", "--allow-topic=news")).toThrow("omit the other");
 });
 
 it("gives --geo-replication to the client of a session", async () => {
@@ -62,7 +74,8 @@ it.each(["token:a.b.c", "env:GATEWAY_TOKEN", `data:;base64,${btoa("a.b.c")}`])(
     const server = createServer().listen(0, "127.0.0.1");
     await once(server, "listening");
     const url = `pulsar://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const create = settingsFromFlags({ "service-url": url, token }, silentLogger).gateway.client as ClientFactory;
+    const create = settingsFromFlags({ "service-url": url, token, "allow-topic": ["news"] }, silentLogger).gateway
+      .client as ClientFactory;
     const client = await create({ authorization: undefined }, { onRefused: () => {} });
     onTestFinished(async () => {
       vi.unstubAllEnvs();

@@ -6,7 +6,7 @@ import { resolveGatewayOptions } from "../../src/options/resolve-gateway-options
 const client = {} as GatewayClient;
 
 it("defaults to the limits of Pulsar's WebSocket service", () => {
-  expect(resolveGatewayOptions({ client })).toMatchObject({
+  expect(resolveGatewayOptions({ client, allowTopics: [] })).toMatchObject({
     maxTextFrameSizeBytes: 1_048_576,
     sessionIdleTimeoutMs: 300_000,
     pingIntervalMs: 0,
@@ -20,7 +20,7 @@ it("lists every invalid or unknown option", () => {
   expect(() => resolveGatewayOptions(wrong)).toThrow(
     expect.objectContaining({
       code: "INVALID_CONFIGURATION",
-      problems: ["client", "authorize", "maxSessions", "pingIntervalMs", "authorise"].map((option) =>
+      problems: ["client", "authorize", "maxSessions", "pingIntervalMs", "allowTopics", "authorise"].map((option) =>
         expect.objectContaining({ option }),
       ),
     }),
@@ -28,5 +28,5 @@ it("lists every invalid or unknown option", () => {
 });
 
 it("buffers 16 MiB for a session by default", () => {
-  expect(resolveGatewayOptions({ client }).maxBufferedBytes).toBe(16 * 1024 ** 2);
+  expect(resolveGatewayOptions({ client, allowTopics: [] }).maxBufferedBytes).toBe(16 * 1024 ** 2);
 });

@@ -31,7 +31,7 @@ async function startSite() {
   app.get("/page.js", (_, response) => response.type("js").send(outputFiles[0]?.text));
   app.get("/news", pulsar.sse({ topic: "news" }));
   const server = app.listen(0, "127.0.0.1");
-  pulsar.websocket({ authorize: () => true }).attach(server);
+  pulsar.websocket({ allowTopics: "any" }).attach(server);
   await once(server, "listening");
   const shutDown = pulsar.gracefulShutdown(server, { signals: [], timeoutMs: 1000 });
   onTestFinished(() => shutDown());

@@ -24,6 +24,12 @@ export const deliberateBreaks: readonly DeliberateBreak[] = [
     before: "createTableView({ topic })",
     after: "createTableView({ topic, requireCompaction: false })",
   },
+  {
+    step: "Say in `allowTopics` what pages may do.",
+    file: "apps/gateway/src/web-socket-access.ts",
+    before: "[telemetryTopic, alertsTopic,",
+    after: "[telemetryTopic, { topic: alertsTopic, publish: true, subscriptions: [onCall] },",
+  },
 ];
 
 /** Returns the text of a file after the upgrade step. Throws unless the changelog has that step. */

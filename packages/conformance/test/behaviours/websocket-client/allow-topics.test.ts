@@ -18,7 +18,7 @@ onEachBroker("a gateway with allowTopics", (behaviour) => {
     const chat = base.named(topic);
     await admin.topics.createPartitionedTopic(topic, 3);
     const client = connect();
-    const { url, close } = await serveGateway({ client, allowTopics: [chat] });
+    const { url, close } = await serveGateway({ client, allowTopics: [{ topic: chat, publish: true }] });
     context.onEnd(close);
     const page = connectWebSocket(context, { serviceUrl: url });
     const reader = await page.createReader({ topic: chat });
@@ -54,7 +54,10 @@ onEachBroker("a gateway with allowTopics", (behaviour) => {
     const { admin, connect, topic, newTopic, namespace } = context;
     const [chat, other] = [base.named(topic), newTopic()];
     const client = connect();
-    const { url, close } = await serveGateway({ client, allowTopics: [chat, `${topic}-s-DLQ`] });
+    const { url, close } = await serveGateway({
+      client,
+      allowTopics: [{ topic: chat, publish: true, subscriptions: ["s", "eu"] }, `${topic}-s-DLQ`],
+    });
     context.onEnd(close);
     const page = connectWebSocket(context, { serviceUrl: url });
     const settings = { topic: chat, subscription: "s", subscriptionType: "Shared" } as const;

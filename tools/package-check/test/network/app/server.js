@@ -27,5 +27,5 @@ const server = app.listen(Number(PORT), "127.0.0.1", (error) => {
   if (error) throw error;
   console.log("listening");
 });
-pulsar.websocket({ authorize }).attach(server);
+pulsar.websocket({ allowTopics: "any", authorize }).attach(server);
 pulsar.gracefulShutdown(server);
