@@ -3,6 +3,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { identityOf, type Message, type ProducerOptions } from "@pulsewire/client";
 import { createPulsar } from "@pulsewire/express";
+import { passCredentials } from "@pulsewire/gateway";
 import { systemClock } from "@pulsewire/protocol/internal";
 import Pulsar from "@pulsewire/pulsar-client";
 import express from "express";
@@ -151,7 +152,8 @@ onEachBroker("a generated producer name", (behaviour) => {
       return producer.name;
     };
     const name = await sendOnce(await sendOnce());
-    const { url, close } = await serveGateway({ client });
+    // With the server's credentials, the name would get a prefix.
+    const { url, close } = await serveGateway({ client: passCredentials({ serviceUrl: context.broker.serviceUrl }) });
     context.onEnd(close);
     const path = `producer/${topic.replace("://", "/")}?producerName=${name}&initialSequenceId=-1`;
     await (await JsonSession.open(url, path)).publish(value.toString());

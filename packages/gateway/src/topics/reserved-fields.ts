@@ -4,6 +4,8 @@ import type { Publish } from "@pulsewire/protocol/websocket";
 
 type Properties = Publish["properties"];
 
+const NAME_PREFIX = "websocket-";
+
 /** Workers and NestJS handlers act on these, for example by replying to the topic that one names. */
 const OWN_PROPERTY = /^(?:pw-|PULSEWIRE_)/;
 
@@ -25,7 +27,7 @@ export function withoutReservedProperties(properties: Properties): Properties {
 
 /** Keeps a caller from taking a service's producer name, and with it the service's sequence ids and message ids. */
 export function callerProducerName(name: string | undefined): string | undefined {
-  return name === undefined ? undefined : `websocket-${name}`;
+  return name === undefined ? undefined : `${NAME_PREFIX}${name}`;
 }
 
 function without(properties: Properties, pattern: RegExp): Properties {
