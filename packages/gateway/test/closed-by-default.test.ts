@@ -162,6 +162,7 @@ describe.each<[string, (fake: FakeClient) => GatewayOptions["client"], string, b
       "PULSEWIRE_ID PULSEWIRE_PUBLISHED PULSEWIRE_COPY",
       "REAL_TOPIC REAL_SUBSCRIPTION ORIGIN_MESSAGE_ID ORIGIN_MESSAGE_IDY_TIME RECONSUMETIMES DELAY_TIME",
       "traceparent tracestate baggage b3 x-b3-sampled uber-trace-id uberctx-user sentry-trace X-Amzn-Trace-Id",
+      "ot-tracer-traceid ot-baggage-user x-datadog-trace-id x-instana-t x-cloud-trace-context",
     ].flatMap((names) => names.split(" "));
     const own = { room: "1", "baggage-tag": "1" };
     const properties = { ...Object.fromEntries(reserved.map((name) => [name, "1"])), ...own };
@@ -170,6 +171,18 @@ describe.each<[string, (fake: FakeClient) => GatewayOptions["client"], string, b
     expect(fake.sent[0]?.properties).toEqual(isLimited ? own : properties);
     expect(createProducer.mock.calls[0]?.[0].name).toBe(isLimited ? "websocket-billing" : "billing");
   });
+});
+
+it("keeps only the trace context of a caller with its own credentials on a topic with a definition", async () => {
+  const fake = new FakeClient();
+  const createProducer = vi.spyOn(fake.client, "createProducer");
+  const defined = defineTopic({ name: "t", schema: Schema.string });
+  const { connect } = await serveGateway({ client: passing(fake), allowTopics: [defined] });
+  const socket = await connect(`/ws/${path("producer", "t")}?producerName=billing&token=ada`);
+  socket.send(JSON.stringify({ payload: "", properties: { "pw-kind": "req", REAL_TOPIC: "a", traceparent: "1" } }));
+  await nextJson(socket);
+  expect(fake.sent[0]?.properties).toEqual({ traceparent: "1" });
+  expect(createProducer.mock.calls[0]?.[0].name).toBe("websocket-billing");
 });
 
 it("refuses an entry that the broker's grants would override", () => {

@@ -17,7 +17,7 @@ const fail = (): never => {
   throw new Error("bug");
 };
 
-async function start(options: WebSocketOptions = {}) {
+async function start(options: Partial<WebSocketOptions> = {}) {
   const lines: string[] = [];
   const log = (message: string): void => void lines.push(message);
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger: { ...silentLogger, error: log } });
@@ -35,7 +35,7 @@ async function start(options: WebSocketOptions = {}) {
   return { pulsar, lines, open };
 }
 
-it.each<[string, WebSocketOptions]>([
+it.each<[string, Partial<WebSocketOptions>]>([
   ["authorize", { authorize: fail }],
   ["mapTopic", { mapTopic: fail }],
   ["clientAddress", { clientAddress: fail, maxSessionsPerAddress: 1 }],

@@ -42,7 +42,7 @@ describe.skipIf(skipped !== "")(`the origin of a page${skipped}`, () => {
   }
 
   async function connect(from: string, to: string): Promise<unknown> {
-    await using page = await browser.newPage();
+    const page = await browser.newPage();
     await page.goto(from);
     return await page.evaluate(readerOutcome(to, "news"));
   }
