@@ -93,7 +93,7 @@ it("suggests the nearest name for a misspelled route option", () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const withToken = { serviceUrl: "pulsar://localhost", token: "secret" };
   expect(() => createPulsar(withToken)).toThrow('did you mean "clientOptions.authentication"');
-  expect(() => pulsar.websocket({ origin: [] } as object)).toThrow('did you mean "origins"');
+  expect(() => pulsar.websocket({ origin: [] } as never)).toThrow('did you mean "origins"');
   const shared = { topic: "t", maxHistoryMessage: 1 };
   expect(() => pulsar.sse.shared(shared)).toThrow('did you mean "maxHistoryMessages"');
 });

@@ -194,19 +194,23 @@ it("plans the grants and subscriptions of each entry", () => {
   // A definition takes no dead letters.
   const defined = defineTopic({ name: "tasks-s-DLQ", schema: Schema.string });
   const planned = gatewayTopics({ allowTopics: [...allowTopics, ticks, defined] }).map(
-    ({ topic, actions, subscriptions = [], needsRetention }) =>
-      `${topic.split("/").at(-1)}: ${actions} [${subscriptions}]${needsRetention ? " retained" : ""}`,
+    ({ topic, actions, subscriptions = [], needsRetention = false }) => [
+      topic.split("/").at(-1),
+      actions?.join(),
+      subscriptions,
+      needsRetention,
+    ],
   );
   expect(planned).toEqual([
-    "news: consume [] retained",
-    "chat: produce,consume [] retained",
-    "jobs: consume [s,bare]",
-    "tasks: consume [s]",
-    "open: consume [] retained",
-    "jobs-s-DLQ: produce,consume [s]",
-    "open-s-DLQ: consume [] retained",
-    "parked: produce,consume [s]",
-    "ticks: consume []",
-    "tasks-s-DLQ: consume [] retained",
+    ["news", "consume", [], true],
+    ["chat", "produce,consume", [], true],
+    ["jobs", "consume", ["s", "bare"], false],
+    ["tasks", "consume", ["s"], false],
+    ["open", "consume", [], true],
+    ["jobs-s-DLQ", "produce,consume", ["s"], false],
+    ["open-s-DLQ", "consume", [], true],
+    ["parked", "produce,consume", ["s"], false],
+    ["ticks", "consume", [], false],
+    ["tasks-s-DLQ", "consume", [], true],
   ]);
 });
