@@ -55,7 +55,7 @@ async function serveTopic(context: Context, topic: Definition, rows: unknown[] =
       app.get("/own", pulsar.sse({ topic, from: "earliest" }));
       app.get("/shared", pulsar.sse.shared({ topic, from: "earliest", snapshot: () => rows }));
       app.use("/pull", express.json(), pulsar.pull({ allow: [{ topic, subscription: "pull" }] }));
-      pulsar.websocket({ allowTopics: [topic] }).attach(server);
+      pulsar.websocket({ allowTopics: [{ topic, subscriptions: ["page"] }] }).attach(server);
     },
     { logger: silent },
   );
@@ -126,7 +126,8 @@ onEachBroker("the fields that a page gets", (behaviour) => {
     const topics = [avro.name, json.name, context.topic];
     await context.admin.topics.createPartitionedTopic(json.name, 2);
     const url = await serve(context, (_, pulsar, server) => {
-      pulsar.websocket({ allowTopics: [avro, json, context.topic] }).attach(server);
+      const allowTopics = [avro, json, context.topic].map((topic) => ({ topic, subscriptions: ["page"] }));
+      pulsar.websocket({ allowTopics }).attach(server);
     });
     const client = new PulsarWebSocketClient({ serviceUrl: url });
     context.onEnd(() => client.close());
