@@ -24,6 +24,14 @@ interface Halves<K, V> {
   readonly value: SchemaDecoder<V>;
 }
 
+/** Spreading a schema keeps it, and all copies of the package share it. */
+const HALVES = Symbol.for("pulsewire.halves");
+
+/** Returns the two schemas of a key/value schema. */
+export function halvesOf(schema: Schema<unknown>): Readonly<Record<"key" | "value", Schema<unknown>>> | undefined {
+  return Reflect.get(schema, HALVES);
+}
+
 /**
  * Creates a key/value schema. INLINE puts both in the payload. SEPARATED uses the key as the message key, so it
  * controls routing and compaction.
@@ -51,6 +59,7 @@ export function keyValueSchema<K, V>(
   };
   const schema: Schema<KeyValue<K, V>> = {
     ...keyValueDecoder({ key, value }, encodingType),
+    ...{ [HALVES]: { key, value } },
     info,
     encode: (pair) => packKeyValue(split(pair)),
     ...(encodingType === "SEPARATED" ? { split } : {}),

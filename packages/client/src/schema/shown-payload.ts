@@ -1,5 +1,6 @@
 // Decides what an event stream, a pull route and the gateway send of a message whose topic has a definition.
 import { isDeepStrictEqual } from "node:util";
+import type { MessageId } from "@pulsewire/protocol";
 import {
   asBuffer,
   formatJson,
@@ -11,6 +12,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import { hasValidator, isJsonSchema } from "./is-schema.ts";
 import { declaredPart } from "./json/declared-part.ts";
+import { halvesOf } from "./key-value-schema.ts";
 import { exposedValidatorOf } from "./publishing/exposed-validator.ts";
 import type { Schema } from "./schema.ts";
 
@@ -20,52 +22,65 @@ const UNKNOWN_FIELDS = ["$unknown", "$unknowns", "_unknownFields", Symbol.for("p
 const MAX_RECENT_BYTES = 1024 * 1024;
 const ENTRY_BYTES = 256;
 
-/** The latest results for JSON, by stored text. Clients that have a reader each get the same messages at about the same time. */
-const recent = new Map<string, { readonly schema: Schema<unknown>; readonly changed: Buffer | undefined }>();
+interface Result {
+  readonly schema: Schema<unknown>;
+  /** A default may differ between two messages with the same text. */
+  readonly id: MessageId;
+  readonly changed: Buffer | undefined;
+}
+
+/** By stored JSON. Clients that have a reader each get the same messages at about the same time. */
+const recent = new Map<string, Result>();
 let recentBytes = 0;
 
 /**
- * Returns a payload with only the fields that a schema knows.
+ * Returns a message's payload with only the fields that a schema knows.
  *
  * @param value what the schema has read from `stored`
  * @throws if a page could not read the same value from such a payload
  */
-export function shownPayload(schema: Schema<unknown>, value: unknown, stored: Buffer): Buffer {
-  if (isJsonSchema(schema)) return shownJson(schema, value, stored);
+export function shownPayload(schema: Schema<unknown>, value: unknown, stored: Buffer, id: MessageId): Buffer {
+  if (isJsonSchema(schema)) return shownJson(schema, value, stored, id);
   // Only an object has fields, and `autoConsume` knows all of them.
   if (!isContainer(value) || value instanceof Uint8Array || schema.info?.type === "AUTO_CONSUME") return stored;
-  dropUnknownFields(schema, value);
-  return asBuffer(schema.split === undefined ? schema.encode(value) : (schema.split(value).value ?? new Uint8Array()));
+  const shown = shownValue(schema, value);
+  return asBuffer(schema.split === undefined ? schema.encode(shown) : (schema.split(shown).value ?? new Uint8Array()));
 }
 
-/** Returns the JSON that a page gets of a snapshot's row. @param encoded the row as the JSON schema writes it */
-export function shownRow(schema: Schema<unknown>, row: unknown, encoded: Buffer): string {
-  const text = encoded.toString();
-  const fields = parseJson(text, "unsafe");
-  const shown = hasValidator(schema) ? fields : declaredPart(schema, fields);
-  // The row of an ORM keeps its columns elsewhere.
-  const columns: unknown = Object(row).toJSON?.() ?? row;
-  return (shown === fields ? text : formatJson(shown)) + hiddenFieldsMark(columns, shown);
-}
-
-/** Removes what a Protobuf library has kept of the fields that its type lacks, in place. */
-export function dropUnknownFields({ info }: Schema<unknown>, value: unknown): void {
-  if (info?.type === "AVRO") return;
+/** Returns a decoded value without the fields that its schema lacks. It may change the given one. */
+export function shownValue(schema: Schema<unknown>, value: unknown): unknown {
+  if (hasValidator(schema) || schema.info?.type === "AVRO") return value;
+  if (isJsonSchema(schema)) return declaredPart(schema, value);
+  const halves = halvesOf(schema);
+  if (halves !== undefined && isContainer(value)) {
+    return { key: shownValue(halves.key, value["key"]), value: shownValue(halves.value, value["value"]) };
+  }
   const pending = new Set([value]);
   for (const part of pending) {
     if (!isContainer(part) || ArrayBuffer.isView(part)) continue;
     for (const key of UNKNOWN_FIELDS) if (key in part) Reflect.deleteProperty(part, key);
     for (const child of Object.values(part)) if (isContainer(child)) pending.add(child);
   }
+  return value;
 }
 
-function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer): Buffer {
+/** Returns the JSON that a page gets of a snapshot's row. @param encoded the row as the JSON schema writes it */
+export function shownRow(schema: Schema<unknown>, row: unknown, encoded: Buffer): string {
+  const text = encoded.toString();
+  const fields = parseJson(text, "unsafe");
+  const shown = shownValue(schema, fields);
+  // The row of an ORM keeps its columns elsewhere.
+  const columns: unknown = Object(row).toJSON?.() ?? row;
+  return (shown === fields ? text : formatJson(shown)) + hiddenFieldsMark(columns, shown);
+}
+
+function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer, id: MessageId): Buffer {
   const text = stored.toString();
   const known = recent.get(text);
-  if (known?.schema === schema) return known.changed ?? stored;
+  if (known?.schema === schema && known.id.equals(id)) return known.changed ?? stored;
   const changed = changedJson(schema, value, text);
   recentBytes += ENTRY_BYTES + 2 * text.length + (changed?.length ?? 0);
-  if (recentBytes <= MAX_RECENT_BYTES) recent.set(text, { schema, changed });
+  if (recentBytes <= MAX_RECENT_BYTES) recent.set(text, { schema, id, changed });
   else {
     recent.clear();
     recentBytes = 0;
@@ -75,7 +90,7 @@ function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer): Buf
 
 /** Returns undefined if the stored JSON can be sent as it is. */
 function changedJson(schema: Schema<unknown>, value: unknown, text: string): Buffer | undefined {
-  const shown = hasValidator(schema) ? value : declaredPart(schema, value);
+  const shown = shownValue(schema, value);
   const json = formatJson(shown);
   if (json === text) return undefined;
   const fields = parseJson(text, "unsafe");

@@ -11,6 +11,7 @@ import { expect } from "vitest";
 import { WebSocket } from "ws";
 import { z } from "zod";
 import { post, serve } from "../../src/express/serve.ts";
+import { startReverseProxy } from "../../src/network-proxies/reverse-proxy.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
@@ -81,7 +82,7 @@ async function serveTopic(context: Context, topic: Definition, rows: unknown[] =
   return { url, client, pull, follow };
 }
 
-onEachBroker("the fields that a page gets", (behaviour) => {
+onEachBroker("a server with a definition", (behaviour) => {
   const formats: Record<string, () => [shown: object, stored: Schema<unknown>]> = {
     "a validator": () => [{ validator: Order, avroDefinition: false }, Schema.json()],
     "a JSON schema with a validator": () => [{ schema: Schema.json({ validator: Order }) }, Schema.json()],
@@ -93,7 +94,7 @@ onEachBroker("the fields that a page gets", (behaviour) => {
     Protobuf: () => [{ schema: protobufOf(false) }, protobufOf(true)],
   };
   for (const [format, create] of Object.entries(formats)) {
-    behaviour(`are only those of ${format}, in every way to receive`, async (context) => {
+    behaviour(`sends only the fields of ${format}, in every way to receive`, async (context) => {
       const [options, schema] = create();
       const topic: Definition = defineTopic({ name: context.topic, ...options } as never);
       const { client, pull, follow } = await serveTopic(context, topic, [STORED]);
@@ -120,7 +121,7 @@ onEachBroker("the fields that a page gets", (behaviour) => {
     });
   }
 
-  behaviour("follow each topic's own definition in a consumer of several topics", async (context) => {
+  behaviour("follows each topic's own definition in a consumer of several topics", async (context) => {
     const avro = defineTopic({ name: `${context.topic}-avro`, schema: Schema.avro(recordOf(false)) });
     const json = defineTopic({ name: `${context.topic}-json`, validator: Order, avroDefinition: false });
     const topics = [avro.name, json.name, context.topic];
@@ -152,7 +153,7 @@ onEachBroker("the fields that a page gets", (behaviour) => {
     null: z.string().nullable(),
   };
   for (const [kind, currency] of Object.entries(newerFields)) {
-    behaviour(`never include a newer page's ${kind} in place of a hidden one`, async (context) => {
+    behaviour(`keeps a newer page from showing its ${kind} for a hidden field`, async (context) => {
       const define = (validator: z.ZodType): Definition =>
         defineTopic({ name: context.topic, validator, avroDefinition: false });
       const topic = define(z.object({ lines: z.array(z.object({ id: z.int() })) }));
@@ -179,13 +180,61 @@ onEachBroker("the fields that a page gets", (behaviour) => {
           newer.parse(text);
       const ways = [() => reader.readNext().then(read), () => consumer.receive().then(read), () => pull().then(parse)];
       for (const next of ways) {
-        expect(await next()).toThrow(`the server's definition lacks "currency"`);
+        expect(await next()).toThrow(`the server's definition hides all or part of "currency"`);
         expect((await next())()).toEqual(filled);
       }
     });
   }
 
-  behaviour("are none of an invalid value, which is a gap or can be settled", async (context) => {
+  for (const format of ["Avro", "Protobuf"]) {
+    behaviour(`keeps a page with a newer ${format} schema from misreading a changed payload`, async (context) => {
+      const [options, schema] = formats[format]?.() ?? [];
+      const topic: Definition = defineTopic({ name: context.topic, ...options } as never);
+      const { client } = await serveTopic(context, topic);
+      await schema?.load?.();
+      const reader = await client.createReader({ topic: topic.name, schema, startMessageId: "earliest" });
+      await (await context.connect().createProducer({ topic: topic.name, schema })).send({ value: STORED });
+      const message = await reader.readNext();
+      expect(() => message.value).toThrow("the server's definition has another schema");
+    });
+  }
+
+  for (const encoding of ["INLINE", "SEPARATED"] as const) {
+    behaviour(`hides the fields of a key/value schema's JSON half (${encoding})`, async (context) => {
+      const schema = Schema.keyValue(Schema.string, Schema.json({ definition: recordOf(false) }), encoding);
+      const topic: Definition = defineTopic({ name: context.topic, schema });
+      const { client, pull, follow } = await serveTopic(context, topic);
+      const consumer = await client.subscribe({ topic: topic.name, subscription: "page" });
+      await (await context.connect().createProducer({ topic })).send({ value: { key: "k", value: STORED } });
+      const [seen, { text, data }] = [follow("/own"), await pull()];
+      await expect.poll(() => seen, WAIT).toEqual([text]);
+      expect(JSON.parse(text)).toEqual({ key: "k", value: SHOWN });
+      for (const payload of [Buffer.from(data, "base64"), Buffer.from((await consumer.receive()).data)]) {
+        expect(payload.toString().endsWith(JSON.stringify(SHOWN))).toBe(true);
+      }
+    });
+  }
+
+  behaviour("lets a reader resume after an invalid value, without another gap", async (context) => {
+    const topic = defineTopic({ name: context.topic, validator: Order, avroDefinition: false });
+    const proxy = await startReverseProxy(context, (await serveTopic(context, topic)).url);
+    const client = new PulsarWebSocketClient({ serviceUrl: proxy.url });
+    context.onEnd(() => client.close());
+    const reader = await client.createReader({ topic, startMessageId: "earliest" });
+    const events: string[] = [];
+    reader.on("gap", ({ code }) => void events.push(code));
+    reader.on("stateChange", ({ state }) => void (state === "ready" && events.push(state)));
+    const producer = await context.connect().createProducer({ topic: topic.name, schema: Schema.json() });
+    await producer.send({ value: { card: CARD } });
+    await expect.poll(() => events, WAIT).toEqual(["INVALID_VALUE"]);
+    proxy.restart();
+    await expect.poll(() => events, WAIT).toContain("ready");
+    await producer.sendMany([{ value: STORED }, { value: STORED }]);
+    for (const _ of [1, 2]) await reader.readNext();
+    expect(events).toEqual(["INVALID_VALUE", "ready"]);
+  });
+
+  behaviour("withholds an invalid value, which is a gap or can be settled", async (context) => {
     const topic = defineTopic({ name: context.topic, validator: Order, avroDefinition: false });
     const { url, client, pull } = await serveTopic(context, topic);
     const consumer = await client.subscribe({ topic: topic.name, subscription: "page" });
@@ -224,7 +273,7 @@ onEachBroker("the fields that a page gets", (behaviour) => {
     expect(JSON.parse(String(frame))).toMatchObject({ payload: "", isInvalid: true });
   });
 
-  behaviour("are all of a payload that the server cannot decrypt", async (context) => {
+  behaviour("passes on a payload that it cannot decrypt", async (context) => {
     const topic = defineTopic({ name: context.topic, validator: Order, avroDefinition: false });
     const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
     const key = Buffer.from(publicKey.export({ type: "spki", format: "pem" }));

@@ -16,8 +16,8 @@ export class PacedGapsFeed implements StreamFeed {
   #gap: "none" | "waiting" | "due" = "none";
   #timer: NodeJS.Timeout | undefined;
   #wake: (() => void) | undefined;
-  /** A read that the gap has overtaken, and the source's id before it. */
-  #reading: { readonly item: Promise<FeedItem | undefined>; readonly id: string } | undefined;
+  /** A read that the gap may overtake. */
+  #reading: Promise<FeedItem | undefined> | undefined;
 
   private constructor(source: StreamFeed, owesGap: boolean) {
     this.#source = source;
@@ -34,11 +34,12 @@ export class PacedGapsFeed implements StreamFeed {
   }
 
   get id(): string {
-    return (this.#reading?.id ?? this.#source.id) + (this.#gap === "none" ? "" : OWES_GAP);
+    return this.#source.id + (this.#gap === "none" ? "" : OWES_GAP);
   }
 
+  /** Also true while nobody awaits an overtaken read, because the id may then include its message. */
   get isAtGap(): boolean {
-    return this.#source.isAtGap === true;
+    return this.#source.isAtGap === true || (this.#reading !== undefined && this.#wake === undefined);
   }
 
   /** Call in place of sending the gap for a message without a channel. */
@@ -72,11 +73,11 @@ export class PacedGapsFeed implements StreamFeed {
 
   async #nextOrGap(): Promise<FeedItem | undefined> {
     if (this.#gap !== "due") {
-      this.#reading ??= { id: this.#source.id, item: this.#source.next() };
+      this.#reading ??= this.#source.next();
       const woken = new Promise<undefined>((resolve) => {
         this.#wake = () => resolve(undefined);
       });
-      const item = await Promise.race([this.#reading.item, woken]);
+      const item = await Promise.race([this.#reading, woken]);
       this.#wake = undefined;
       // The gap also comes before the end of the topic, after which the page does not reconnect.
       if (item !== undefined || this.#gap === "none") {

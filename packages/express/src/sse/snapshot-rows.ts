@@ -7,6 +7,7 @@ import {
   isJsonSchema,
   schemaOfDefinition,
   shownRow,
+  shownValue,
   toJsonText,
 } from "@pulsewire/client/internal";
 import {
@@ -44,7 +45,7 @@ export function nameOfRow(row: unknown, index: number, definition: DefinitionPar
 
 function definedRow(row: unknown, definition: DefinitionParts): unknown {
   const schema = schemaOfDefinition(definition);
-  if (!isJsonSchema(schema)) return schema.decode(schema.encode(row));
+  if (!isJsonSchema(schema)) return shownValue(schema, schema.decode(schema.encode(row)));
   return shownRow(schema, row, asBuffer(encodedRow(row, definition, schema)));
 }
 

@@ -109,7 +109,7 @@ export interface SseChannels<Received = Message<Uint8Array>> {
   readonly of: (message: Received) => ChannelNames | undefined;
   /**
    * Takes the place of `of` for a message that has a key but no valid value, such as a deletion. Return an empty list
-   * if no page needs it. Without a result, a deletion is a gap for every page.
+   * for a deletion that no page needs. Without a result, a deletion is a gap for every page.
    */
   readonly ofKey?: ((key: string, message: Message<unknown>) => ChannelNames | undefined) | undefined;
   /**

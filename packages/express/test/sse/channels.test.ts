@@ -70,7 +70,7 @@ it.each([
   expect(lines).toEqual([expect.stringMatching(`found no channel for a message.*${reason}`)]);
 });
 
-it("prints a message without a valid value, and tells every page, unless it names a channel", async () => {
+it("prints a message without a valid value, and sends every page a gap, unless it names a channel", async () => {
   const topic = broker.topic();
   const [plain, keyed] = [await start({}, topic), await start({ channels: { of, ofKey, for: usersOf } }, topic)];
   const pages = await Promise.all([plain.connect("ada"), keyed.connect("ada"), keyed.connect("bob")]);

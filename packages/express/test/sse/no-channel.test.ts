@@ -21,7 +21,7 @@ it.each<[string, string | null, Omit<NonNullable<Options["channels"]>, "for">]>(
   ["text that is not JSON", "secret", { of }],
   ["an invalid value without an owner", '{"card":"secret"}', { of }],
   ["a valid value for which channels.of throws", '{"user":"secret","n":1}', { of: fail }],
-])("tells every page of %s, and sends none its data", async (_name, text, rules) => {
+])("sends every page a gap in place of %s", async (_name, text, rules) => {
   const { connect, publishRaw, url } = await start({
     channels: { ...rules, for: usersOf },
     snapshot: () => [],
@@ -38,7 +38,7 @@ it.each<[string, string | null, Omit<NonNullable<Options["channels"]>, "for">]>(
   expect(await nextEvents(withSnapshots, 1)).toEqual(["snapshot "]);
 });
 
-it("tells no page of a deletion for which ofKey returns an empty list", async () => {
+it("sends no event for a deletion for which ofKey returns an empty list", async () => {
   const { connect, publish, publishRaw } = await start({ channels: { of, ofKey: () => [], for: usersOf } });
   const page = await connect("ada");
   await publishRaw("nobody/1", null);
@@ -46,7 +46,7 @@ it("tells no page of a deletion for which ofKey returns an empty list", async ()
   expect(await nextEvents(page, 1)).toEqual(["ada 1"]);
 });
 
-it("tells every page of a deletion without a channel on a route without a definition", async () => {
+it("sends a gap for a deletion without a channel on a route without a definition", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger: printedLines().logger });
   const route = pulsar.sse.shared({

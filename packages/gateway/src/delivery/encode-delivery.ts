@@ -7,6 +7,7 @@ import {
   formatTimestamp,
 } from "@pulsewire/protocol/websocket";
 import type { Fragments } from "../peer/peer.ts";
+import type { ShownPayload } from "../topics/defined-reading.ts";
 
 /** A multiple of 3, so that base64 pads only the last fragment. */
 const FRAGMENT_BYTES = 3 * 64 * 1024;
@@ -18,20 +19,16 @@ type Extras = Pick<DeliveryJson, "skipped" | "isNull">;
 /** The messages of a batch share their publish time, which is costly to format. */
 let published = { time: Number.NaN, text: "" };
 
-/**
- * Returns a message's JSON. A large payload is encoded in fragments, so it never becomes one string on the heap.
- *
- * @param payload undefined for an invalid value
- */
+/** Returns a message's JSON. A large payload is encoded in fragments, so it never becomes one string on the heap. */
 export function encodeDelivery(
   message: Message<Uint8Array>,
   messageId: string,
-  payload: Buffer | undefined,
+  payload: ShownPayload,
   extras: Extras = {},
 ): string | Fragments {
-  const data = payload ?? Buffer.alloc(0);
+  const { data } = payload;
   // Base64 needs no escaping, and JSON.stringify() would scan all of it.
-  const text = toText(message, messageId, extras, payload === undefined);
+  const text = toText(message, messageId, payload, extras);
   const split = text.indexOf(PAYLOAD_START) + PAYLOAD_START.length;
   if (data.length <= FRAGMENT_BYTES) return text.slice(0, split) + data.toString("base64") + text.slice(split);
   // A small part of a batch would keep the rest alive.
@@ -50,8 +47,8 @@ function toFragments(text: string, split: number, data: Buffer): Fragments {
 function toText(
   message: Message<Uint8Array>,
   messageId: string,
+  payload: ShownPayload,
   { skipped, isNull }: Extras,
-  isInvalid: boolean,
 ): string {
   const { properties, publishTime, redeliveryCount, eventTime, key, encryptionContext } = message;
   if (publishTime !== published.time) published = { time: publishTime, text: formatTimestamp(publishTime) };
@@ -61,7 +58,8 @@ function toText(
     messageId,
     payload: "",
     isNull,
-    isInvalid: isInvalid || undefined,
+    isInvalid: payload.isInvalid,
+    schemaHash: payload.schemaHash,
     properties: withoutIdentity(properties),
     publishTime: published.text,
     redeliveryCount,

@@ -63,7 +63,7 @@ export class ReaderDelivery {
   #send(message: Message<Uint8Array>): Promise<void> | undefined {
     const { own, source } = this.#reader;
     const payload = payloadOf(message, source.reading);
-    if (payload === undefined && this.#reader.reportsGaps) return this.#sendGap(message.messageId);
+    if (payload.isInvalid && this.#reader.reportsGaps) return this.#sendGap(message.messageId);
     this.#count();
     const skipped = own?.skippedIds.length ? own.skippedIds.splice(0) : undefined;
     const isNull = (source.reportsNull && message.isNull) || undefined;

@@ -1,11 +1,21 @@
 import { type Message, Schema } from "@pulsewire/client";
-import { acceptingAnySchema, schemaOfDefinition, shownPayload } from "@pulsewire/client/internal";
+import { acceptingAnySchema, isJsonSchema, schemaOfDefinition, shownPayload } from "@pulsewire/client/internal";
 import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
+import { schemaHashOf } from "@pulsewire/protocol/internal";
 import type { ClientFaults } from "../faults/client-faults.ts";
 import type { AllowedTopics } from "./allowed-topics.ts";
 
 /** Returns the decoder for one message, given the schema of its topic's definition. */
 type DecoderOf = (schema: Schema<unknown>) => SchemaDecoder<unknown>;
+
+/** What a session gets of a message's payload. */
+export interface ShownPayload {
+  readonly data: Buffer;
+  readonly isInvalid?: true;
+  readonly schemaHash?: number | undefined;
+}
+
+const INVALID: ShownPayload = { data: Buffer.alloc(0), isInvalid: true };
 
 /** Limits what a session reads to the fields of its topics' definitions. */
 export class DefinedReading {
@@ -43,17 +53,21 @@ export class DefinedReading {
     return allowTopics && schemas.size > 0 ? new DefinedReading([...schemas], allowTopics, faults) : undefined;
   }
 
-  payloadOf(message: Message<unknown>): Buffer | undefined {
+  payloadOf(message: Message<unknown>): ShownPayload {
     const { data } = message;
     const schema = this.#schemaOf(message.topic);
-    if (schema === undefined || message.isNull || message.encryptionContext?.isDecryptionFailed) return data;
+    // An empty payload has no fields, and may stand for a deletion.
+    if (schema === undefined || data.length === 0 || message.encryptionContext?.isDecryptionFailed) return { data };
     try {
       const decoder = (message.value as DecoderOf)(schema);
       const value = decoder.join ? decoder.join({ key: message.keyBytes ?? null, value: data }) : decoder.decode(data);
-      return shownPayload(schema, value, data);
+      const shown = shownPayload(schema, value, data, message.messageId);
+      return isJsonSchema(schema) || shown.equals(data)
+        ? { data: shown }
+        : { data: shown, schemaHash: schemaHashOf(schema) };
     } catch (error) {
       this.#faults.onInvalidValue(message, error);
-      return undefined;
+      return INVALID;
     }
   }
 
@@ -66,9 +80,8 @@ export class DefinedReading {
   }
 }
 
-/** Returns the payload that a session gets, or undefined for an invalid value. */
-export function payloadOf(message: Message<unknown>, reading: DefinedReading | undefined): Buffer | undefined {
-  return reading === undefined ? message.data : reading.payloadOf(message);
+export function payloadOf(message: Message<unknown>, reading: DefinedReading | undefined): ShownPayload {
+  return reading === undefined ? { data: message.data } : reading.payloadOf(message);
 }
 
 /** The writer's schema belongs to one of the topics, so it need not fit the definitions of the others. */

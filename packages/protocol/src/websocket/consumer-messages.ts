@@ -28,6 +28,8 @@ export interface DeliveryJson {
   readonly isNull?: boolean | undefined;
   /** True if the topic's definition rejects the value, so the payload is empty. Only the Pulsewire gateway sends it. */
   readonly isInvalid?: boolean | undefined;
+  /** Identifies the binary schema with which the Pulsewire gateway has changed the payload, as to hide a field. */
+  readonly schemaHash?: number | undefined;
   readonly properties: Readonly<Record<string, string>>;
   /** ISO date-time with offset. */
   readonly publishTime: string;
@@ -160,7 +162,15 @@ export function parseSessionMessage(text: string): SessionMessage {
 }
 
 function deliveryOf(json: JsonObject): DeliveryJson {
-  const { messageId, payload, publishTime, redeliveryCount = 0, eventTime, key } = json as Record<string, unknown>;
+  const {
+    messageId,
+    payload,
+    publishTime,
+    redeliveryCount = 0,
+    eventTime,
+    key,
+    schemaHash,
+  } = json as Record<string, unknown>;
   if (typeof messageId !== "string") throw missing("messageId");
   if (typeof payload !== "string") throw missing("payload");
   if (typeof publishTime !== "string") throw missing("publishTime");
@@ -173,6 +183,7 @@ function deliveryOf(json: JsonObject): DeliveryJson {
     redeliveryCount: typeof redeliveryCount === "number" ? redeliveryCount : 0,
     ...(json["isNull"] === true ? { isNull: true } : {}),
     ...(json["isInvalid"] === true ? { isInvalid: true } : {}),
+    ...(typeof schemaHash === "number" ? { schemaHash } : {}),
     ...(typeof eventTime === "string" ? { eventTime } : {}),
     ...(context === undefined ? {} : { encryptionContext: encryptionContextOf(context) }),
     ...(typeof key === "string" ? { key } : {}),

@@ -5,6 +5,7 @@ import {
   printedValue,
   readFields,
   reasonOf,
+  schemaHashOf,
   toJsonValue,
 } from "@pulsewire/protocol/internal";
 import { type DeliveryJson, type EncryptionContextJson, parseTimestamp } from "@pulsewire/protocol/websocket";
@@ -163,7 +164,11 @@ export class ReceivedMessage<T> implements Message<T> {
 
   #decode(): T {
     try {
-      if (this.arrival.delivery.isInvalid) throw new TypeError("the server's definition rejects it");
+      const { isInvalid, schemaHash } = this.arrival.delivery;
+      if (isInvalid) throw new TypeError("the server's definition rejects it");
+      if (schemaHash && schemaHash !== (schemaHashOf(this.#schema) ?? schemaHash)) {
+        throw new TypeError("the server's definition has another schema");
+      }
       return decodeShown(this.#schema, this.data);
     } catch (cause) {
       if (this.isNull) return null as T;

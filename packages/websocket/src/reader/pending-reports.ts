@@ -19,8 +19,12 @@ export class PendingReports {
 
   /** @param queued the number of unread messages */
   add(report: ReaderReport, queued: number): void {
+    const dueAt = this.#taken + queued;
+    const last = this.#pending.at(-1);
+    // The window does not limit invalid values, so one report stands for a run of them.
+    const isRepeat = report.gap === "INVALID_VALUE" && last?.report.gap === report.gap && last.dueAt === dueAt;
     if (queued === 0) this.#apply(report);
-    else this.#pending.push({ report, dueAt: this.#taken + queued });
+    else if (!isRepeat) this.#pending.push({ report, dueAt });
   }
 
   /** Call just before a message is returned. */

@@ -4,7 +4,11 @@ import type { Schema } from "../schema.ts";
 
 const definitions = new WeakMap<object, AvroSchema>();
 
-/** Returns a copy of a JSON value with only the fields of its schema's Avro definition, if it has one. */
+/**
+ * Returns a copy of a JSON value with only the fields of its schema's Avro definition, if it has one.
+ *
+ * @throws TypeError for a string in place of a record
+ */
 export function declaredPart({ info }: Schema<unknown>, value: unknown): unknown {
   if (info === undefined) return value;
   const definition = definitions.get(info) ?? parseOwnDefinition(info);
@@ -14,8 +18,13 @@ export function declaredPart({ info }: Schema<unknown>, value: unknown): unknown
 
 /** JSON does not name a union's branch, so a field of any branch counts. */
 function partOf(declared: readonly AvroSchema[], value: unknown): unknown {
-  if (!isContainer(value)) return value;
+  if (!isContainer(value) && typeof value !== "string") return value;
   const types = declared.flatMap((type) => (type.type === "union" ? type.types : [type]));
+  if (typeof value === "string") {
+    // JSON that was encoded twice would pass with all its fields.
+    if (types.some(({ type }) => !["record", "array", "map", "null"].includes(type))) return value;
+    throw new TypeError("the value has a string where its definition has none");
+  }
   if (Array.isArray(value)) {
     const items = types.flatMap((type) => (type.type === "array" ? [type.items] : []));
     return value.map((item) => partOf(items, item));

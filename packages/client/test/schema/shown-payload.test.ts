@@ -1,0 +1,89 @@
+import { randomUUID } from "node:crypto";
+import { MessageId } from "@pulsewire/protocol";
+import { decodeShown, partsOf } from "@pulsewire/protocol/internal";
+import { defineTopic } from "@pulsewire/protocol/topics";
+import { expect, it } from "vitest";
+import { z } from "zod";
+import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
+import { Schema } from "../../src/schema/schema.ts";
+import { shownPayload } from "../../src/schema/shown-payload.ts";
+
+const define = (validator: z.ZodType, whenMissing?: object) =>
+  defineTopic({ name: "t", validator, avroDefinition: false, whenMissing } as never);
+const schemaOf = (validator: z.ZodType) => schemaOfDefinition(partsOf(define(validator)));
+
+function show(schema: Schema<unknown>, text: string, entry = 0): string {
+  const stored = Buffer.from(text);
+  return shownPayload(schema, schema.decode(stored), stored, new MessageId(1, entry, -1)).toString();
+}
+
+it("sends JSON without hidden fields as it is stored", () => {
+  const text = '{ "n": 1.10000000000000000001, "at": "1970-01-01T00:00:00.000Z" }';
+  expect(show(schemaOf(z.object({ at: z.date(), n: z.number() })), text)).toBe(text);
+});
+
+it("sends what a transform leaves of a field, and refuses a value that a page would transform again", () => {
+  const masked = schemaOf(z.object({ card: z.string().transform((card) => card.slice(-4)) }));
+  expect(show(masked, '{"card":"4111 1234"}')).toBe('{"card":"1234"}');
+  const divided = schemaOf(z.object({ n: z.number().transform((n) => n / 100) }));
+  expect(() => show(divided, '{"n":500}')).toThrow("would transform n again");
+});
+
+it("keeps the results of two schemas, and of two messages with the same text, apart", () => {
+  const text = '{"id":1,"card":"4111"}';
+  expect(show(schemaOf(z.looseObject({})), text)).toBe(text);
+  expect(show(schemaOf(z.object({ id: z.int() })), text).trimEnd()).toBe('{"id":1}');
+  const generating = schemaOf(z.object({ id: z.string().default(() => randomUUID()) }));
+  expect(show(generating, "{}", 1)).not.toBe(show(generating, "{}", 2));
+});
+
+it("forgets earlier results once they take a mebibyte", () => {
+  const schema = schemaOf(z.object({ id: z.string().default(() => randomUUID()) }));
+  const first = show(schema, "{}");
+  show(schema, JSON.stringify({ padding: "x".repeat(600_000) }));
+  expect(show(schema, "{}")).not.toBe(first);
+});
+
+it("follows an Avro definition of JSON through arrays, maps and unions", () => {
+  const line = { type: "record", name: "Line", fields: [{ name: "n", type: "int" }] };
+  const fields = [
+    { name: "list", type: { type: "array", items: line } },
+    { name: "map", type: ["null", { type: "map", values: "Line" }] },
+  ];
+  const schema: Schema<unknown> = Schema.json({ definition: { type: "record", name: "Order", fields } });
+  const text = '{"list":[{"n":1,"card":"4111"}],"map":{"a":{"n":2,"card":"4111"}}}';
+  expect(show(schema, text).trimEnd()).toBe('{"list":[{"n":1}],"map":{"a":{"n":2}}}');
+  expect(() => show(schema, JSON.stringify(text))).toThrow("has a string where its definition has none");
+});
+
+const line = z.object({ id: z.int() });
+const sent = (stored: object) =>
+  show(schemaOf(z.object({ amount: z.int(), lines: z.array(line) })), JSON.stringify(stored));
+const STORED = { amount: 5, cents: 5, lines: [{ id: 1, unit: "kg" }] };
+
+it.each<[string, z.ZodRawShape, object?]>([
+  ["a fallback for a list", { lines: z.array(line.extend({ unit: z.string() })).catch([]) }],
+  ["a fallback for an object", { lines: z.array(line.extend({ unit: z.string() }).nullable().catch(null)) }],
+  ["a constant from whenMissing", { cents: z.int() }, { cents: () => 0 }],
+])("makes a page reject %s in place of a hidden field", (_name, shape, whenMissing) => {
+  expect(() => define(z.object(shape), whenMissing).parse(sent(STORED))).toThrow("the server's definition hides");
+});
+
+it("lets a page compute a renamed field, leave out an optional one, and default one that was not stored", () => {
+  const names = ["currency", "priority", "kind", "note", "tags", "region", "source", "version"];
+  const defaults = Object.fromEntries(names.map((name) => [name, z.int().default(0)]));
+  const validator = z.object({ cents: z.int(), card: z.string().optional(), ...defaults });
+  const page = define(validator, { cents: (stored: typeof STORED) => stored.amount });
+  const hidden = Object.fromEntries(
+    ["card", "email", "phone", "address", "iban", "ip", "hash"].map((name) => [name, "x"]),
+  );
+  expect(page.parse(sent({ ...STORED, ...hidden }))).toEqual({ cents: 5, ...z.object(defaults).parse({}) });
+});
+
+it("takes no text or bytes that end in tabs for a mark", () => {
+  for (const text of [`a${"\t".repeat(40)}`, sent(STORED)]) {
+    expect(decodeShown(Schema.bytes, Buffer.from(text))).toEqual(Buffer.from(text));
+  }
+  for (const text of [`a${"\t".repeat(40)}`, sent(STORED)])
+    expect(decodeShown(Schema.string, Buffer.from(text))).toBe(text);
+});
