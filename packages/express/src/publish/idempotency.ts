@@ -77,8 +77,8 @@ export interface Publication {
 }
 
 const KEY = /^[\x21-\x7e]{1,255}$/;
-const SCOPE =
-  "a function that names one user or one guest's session, never an account (a constant is safe only if keys are random)";
+const SCOPE_RULE =
+  "names one user or one guest's session, never an account (a constant is safe only if keys are random)";
 
 /** Publishes once per key. */
 export class Idempotency {
@@ -91,8 +91,10 @@ export class Idempotency {
   constructor(options: IdempotencyOptions, callbacks: Callbacks) {
     const read = new OptionReader("idempotency options", options);
     this.header = read.text("header") ?? "Idempotency-Key";
-    read.required("match", "request", (value): value is string => value === "request", '"request"');
-    this.#scope = read.required("scope", () => undefined, isScope, SCOPE);
+    // A route that only adds `match` must check its scope too. Without a scope, the next problem says so.
+    const match = isScope(options.scope) ? `"request", with a scope that ${SCOPE_RULE}` : '"request"';
+    read.required("match", "request", (value): value is string => value === "request", match);
+    this.#scope = read.required("scope", () => undefined, isScope, `a function that ${SCOPE_RULE}`);
     const given = read.anyObject("store");
     const ttlMs = read.int32("ttlMs", 86_400_000);
     const leaseMs = read.int32("leaseMs", 30_000);
