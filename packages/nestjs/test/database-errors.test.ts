@@ -19,6 +19,22 @@ class QueryFailedError extends Error {
   override readonly message = `failed query: ${this.query}`;
 }
 
+/** Like pg's, for a statement that failed in a trigger. */
+const pgError = (): Error =>
+  Object.assign(new Error("null value"), {
+    code,
+    where: 'SQL statement "INSERT INTO audit"',
+    routine: "ExecConstraints",
+  });
+
+class InvalidSearch extends RpcException {
+  readonly query = "tea";
+
+  constructor() {
+    super({ query: "tea", message: "too short" });
+  }
+}
+
 const code = "23505";
 const INTERNAL = { status: "error", message: "Internal server error" };
 const fail = (reply: unknown) => throwError(() => reply);
@@ -28,7 +44,7 @@ const raise = (error: unknown): never => {
 const built = (fields: object) => Object.assign(new Error("secret"), fields);
 
 // biome-ignore format: one row a line
-const FILTERS: Readonly<Record<string, readonly [filter: (error: QueryFailedError) => unknown, reply: object]>> = {
+const FILTERS: Readonly<Record<string, readonly [filter: (error: QueryFailedError) => unknown, reply: object, thrown?: () => Error]>> = {
   "returns it": [(error) => error, { error: { ...INTERNAL, code } }],
   "emits it": [(error) => of(error), { error: { ...INTERNAL, code } }],
   "rethrows it": [raise, { error: INTERNAL }],
@@ -47,19 +63,25 @@ const FILTERS: Readonly<Record<string, readonly [filter: (error: QueryFailedErro
   "spreads it into an RpcException": [(error) => new RpcException({ ...error }), { error: { code } }],
   "makes it an HttpException's response": [(error) => new BadRequestException(error), { error: { ...INTERNAL, name: "BadRequestException", status: 400, response: { code } } }],
   "makes it an HttpException's cause": [(cause) => new ConflictException({ message: "taken" }, { cause }), { error: { message: "taken", name: "ConflictException", status: 409, response: { message: "taken" } } }],
+  "nests an RpcException that wraps it": [(error) => fail({ error: new RpcException(error) }), { error: { error: {} } }],
+  "returns one error of several": [(error) => Reflect.get(error, "errors")[0], { error: { ...INTERNAL, code } }, () => new AggregateError([new QueryFailedError()])],
+  "returns the error of its own query": [() => built({ code, sql: "INSERT INTO audit" }), { error: { ...INTERNAL, code } }],
+  "spreads PostgreSQL's error": [(error) => fail({ ...error }), { error: { code } }, pgError],
+  "passes on an RpcException that has a query": [() => undefined, { error: { query: "tea", message: "too short" } }, () => new InvalidSearch()],
   "picks its fields": [({ code, constraint }) => fail({ code, constraint }), { error: { code, constraint: "users_email" } }],
   "has a query of its own": [() => fail({ query: "tea", at: new Date(0) }), { error: { query: "tea", at: new Date(0).toJSON() } }],
 };
 
 it("gives a caller what a filter builds, but not the query of the error that it passes on", async () => {
   let current = (error: QueryFailedError): unknown => error;
+  let create = (): Error => new QueryFailedError();
 
   @Controller()
   @UseFilters({ catch: (error: QueryFailedError) => current(error) })
   class Accounts {
     @PulsarRequest("accounts")
     create(@Payload() isStream: boolean): Observable<unknown> {
-      return isStream ? concat(of(1), fail(new QueryFailedError())) : raise(new QueryFailedError());
+      return isStream ? concat(of(1), fail(create())) : raise(create());
     }
   }
   @Module({ controllers: [Accounts] })
@@ -67,8 +89,9 @@ it("gives a caller what a filter builds, but not the query of the error that it 
   const strategy = new PulsarServer({ client: pulsar.client, subscription: "s" });
   const app = await NestFactory.createMicroservice(AppModule, { strategy, logger: false });
   await app.listen();
-  for (const [name, [filter, expected]] of Object.entries(FILTERS)) {
+  for (const [name, [filter, expected, thrown]] of Object.entries(FILTERS)) {
     current = filter;
+    create = thrown ?? (() => new QueryFailedError());
     for (const isStream of [false, true]) {
       const reply = await pulsar.send("accounts", isStream).then(
         (value) => ({ value }),

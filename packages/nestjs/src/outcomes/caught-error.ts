@@ -8,8 +8,8 @@ type Field = [name: string, value: unknown];
 const PUBLIC_FIELDS = ["status", "statusCode", "code"];
 /** An HttpException writes these for callers. */
 const HTTP_FIELDS = ["name", "message", "response"];
-/** Where database libraries put the failed statement. */
-const QUERY_FIELDS = ["query", "sql"];
+/** Libraries put the failed statement in `query` or `sql`. PostgreSQL's errors have `routine`, and quote statements and rows. */
+const DATABASE_FIELDS = ["query", "sql", "routine"];
 const MAX_NESTED_ERRORS = 16;
 
 export const INTERNAL_ERROR = { status: "error", message: "Internal server error" } as const;
@@ -29,7 +29,8 @@ export class CaughtError {
     for (const each of errors) {
       if (!isError(each)) continue;
       const fields = new Map(fieldsOf(each));
-      this.#fields.set(each, fields);
+      // An RpcException's content is written for callers, even if it repeats a field.
+      if (!(each instanceof RpcException)) this.#fields.set(each, fields);
       for (const held of [Object.getOwnPropertyDescriptor(each, "cause")?.value, ...fields.values()])
         if (isError(held) && errors.size <= MAX_NESTED_ERRORS) errors.add(held);
       if (each instanceof HttpException) for (const name of HTTP_FIELDS) fields.delete(name);
@@ -40,9 +41,13 @@ export class CaughtError {
   replyFieldsOf(error: Error): Field[] {
     // An HttpException repeats its cause in `options`.
     const hidden = ["message", "stack", "cause", ...(error instanceof HttpException ? ["options"] : [])];
+    const fields = fieldsOf(error);
     const before = this.#fields.get(error);
+    // The filter may have taken this one from an AggregateError, or from a query of its own.
+    if (before === undefined && !(error instanceof HttpException) && fields.some(isDatabaseField))
+      return fields.filter(isPublic);
     const isSetByFilter = ([name, value]: Field): boolean => !before?.has(name) || !Object.is(before.get(name), value);
-    return fieldsOf(error).filter(
+    return fields.filter(
       (field) => !hidden.includes(field[0]) && (isPublic(field) || isSetByFilter(field)) && isSendable(field[1]),
     );
   }
@@ -72,11 +77,13 @@ export class CaughtError {
 
   #keptOf(value: object, fields: Field[]): Field[] {
     if (value instanceof HttpException) return this.replyFieldsOf(value);
-    if (isError(value) && !(value instanceof RpcException) && controlOf(value) === undefined)
-      return fields.filter(isPublic);
+    // An RpcException takes the message of an error that it wraps.
+    const isForCallers = value instanceof RpcException && !isError(value.getError());
+    if (isError(value) && !isForCallers && controlOf(value) === undefined) return fields.filter(isPublic);
     // An object with an error's query is a spread or a clone. One that picks other fields was built for the caller.
+    const marks = fields.filter(isDatabaseField);
     const originals = [...this.#fields.values()].filter((original) =>
-      fields.some(([name, held]) => QUERY_FIELDS.includes(name) && held !== undefined && original.get(name) === held),
+      marks.some(([name, held]) => original.get(name) === held),
     );
     const isCopied = ([name, held]: Field): boolean =>
       originals.some((original) => original.has(name) && (typeof held === "object" || original.get(name) === held));
@@ -86,6 +93,10 @@ export class CaughtError {
 
 function isPublic([name, value]: Field): boolean {
   return PUBLIC_FIELDS.includes(name) && (typeof value === "string" || typeof value === "number");
+}
+
+function isDatabaseField([name, value]: Field): boolean {
+  return DATABASE_FIELDS.includes(name) && value !== undefined;
 }
 
 /** A getter may throw. */
