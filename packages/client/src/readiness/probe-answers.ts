@@ -14,13 +14,17 @@ export interface Reason {
 /** Every instance passes through these, so only one that stays there is worth a line. */
 const PASSING = ["UNCHECKED", "STARTING"];
 const PASSING_MS = 5000;
+/** The log's limit on repeats may have dropped the last line, and nothing else has the reasons. */
+const REPEAT_MS = 60_000;
+/** One fault can affect every topic of an instance. */
+const MAX_LOGGED_REASONS = 20;
 
-/** Answers one probe. Anyone may call it, so the answer has only codes, and each change of the reasons is logged. */
+/** Answers one probe. Anyone may call it, so the answer has only codes, and the log gets the reasons. */
 export class ProbeAnswers {
   readonly #failure: string;
   readonly #log: OperatorLog;
   readonly #clock: Clock;
-  #printed: string | undefined;
+  #printed: { readonly text: string; readonly untilMs: number } | undefined;
   #failingSinceMs: number | undefined;
 
   /** @param failure starts the line, such as "the instance is not ready" */
@@ -40,9 +44,11 @@ export class ProbeAnswers {
     const nowMs = this.#clock.monotonicNow();
     this.#failingSinceMs ??= nowMs;
     const isPassing = codes.every((code) => PASSING.includes(code)) && nowMs < this.#failingSinceMs + PASSING_MS;
-    const text = [...new Set(reasons.map((reason) => reason.text))].join("; ");
-    if (isPassing || text === this.#printed) return codes;
-    this.#printed = text;
+    const texts = [...new Set(reasons.map((reason) => reason.text))];
+    const omitted = texts.splice(MAX_LOGGED_REASONS).length;
+    const text = [...texts, ...(omitted > 0 ? [`and ${omitted} more`] : [])].join("; ");
+    if (isPassing || (text === this.#printed?.text && nowMs < this.#printed.untilMs)) return codes;
+    this.#printed = { text, untilMs: nowMs + REPEAT_MS };
     this.#log.failure("failed probe", "PULSEWIRE_NOT_READY", this.#failure, text, { level: "warn" });
     return codes;
   }

@@ -6,8 +6,9 @@ import { ProbeAnswers } from "../../src/readiness/probe-answers.ts";
 function createProbe() {
   const lines: string[] = [];
   const time = { nowMs: 0 };
-  const log = new OperatorLog("the probe", { ...silentLogger, warn: (text) => void lines.push(text) });
-  return { lines, time, probe: new ProbeAnswers("not ready", log, { ...systemClock, monotonicNow: () => time.nowMs }) };
+  const clock = { ...systemClock, monotonicNow: () => time.nowMs };
+  const log = new OperatorLog("the probe", { ...silentLogger, warn: (text) => void lines.push(text) }, clock);
+  return { lines, time, probe: new ProbeAnswers("not ready", log, clock) };
 }
 
 it("answers with each code once, and logs the reasons when they change", () => {
@@ -29,4 +30,21 @@ it.each(["UNCHECKED", "STARTING"])("logs %s only after 5 seconds", (code) => {
     return lines.length;
   };
   expect([1000, 5999, 6000, 7000].map(linesAt)).toEqual([0, 0, 1, 1]);
+});
+
+it("logs a lasting reason that the limit on repeats has dropped", () => {
+  const { probe, lines, time } = createProbe();
+  for (let i = 0; i < 10; i++) probe.answer([{ code: "CONNECT", text: `attempt ${i}` }]);
+  const counts = [0, 59_999, 60_000, 60_001].map((nowMs) => {
+    time.nowMs = nowMs;
+    probe.answer([{ code: "AUTHORIZATION", text: "orders" }]);
+    return lines.filter((line) => line === "not ready: orders").length;
+  });
+  expect(counts).toEqual([0, 0, 1, 1]);
+});
+
+it("logs the first 20 reasons, and counts the others", () => {
+  const { probe, lines } = createProbe();
+  probe.answer(Array.from({ length: 200 }, (_, i) => ({ code: "CANNOT_CONSUME", text: `shop-${i}` })));
+  expect(lines).toEqual([expect.stringMatching(/^not ready: shop-0; .*; shop-19; and 180 more$/u)]);
 });
