@@ -92,5 +92,5 @@ it.each<[string, keyof typeof FAULTS, Probe]>([
   const answers: string[] = [];
   await expect.poll(async () => answers[answers.push(JSON.stringify(await probe())) - 1], WAIT).toContain(code);
   expect(answers.join()).not.toMatch(/persistent:|127\.0\.0\.1|internal/u);
-  expect(lines.filter((line) => /NOT_READY|readiness check/u.test(line)).join()).toContain(name);
+  expect(lines.filter((line) => line.includes("PULSEWIRE_NOT_READY")).join()).toContain(name);
 });

@@ -1,15 +1,16 @@
 import type { Producer, PulsarClient, PulsarError } from "@pulsewire/client";
-import { ProbeAnswers, retriedRefusalOf } from "@pulsewire/client/internal";
+import { explainFault, ProbeAnswers, type Reason, retriedRefusalOf } from "@pulsewire/client/internal";
 import { isFunction, isIssuerOutage } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { Callbacks } from "../http/callbacks.ts";
 import { handle } from "../http/handlers.ts";
-import { unavailable } from "../http/problem-of.ts";
 import { OptionReader } from "../option-reader.ts";
 import type { Lifecycle, LifecyclePhase } from "../shutdown/lifecycle.ts";
 import type { RouteChecks } from "./route-checks.ts";
+
+const UNREACHABLE: Reason = { code: "CONNECT", text: "no broker has answered within connectTimeoutMs" };
 
 export interface HealthSources {
   readonly client: PulsarClient;
@@ -82,12 +83,13 @@ export function createReadiness(options: ReadinessOptions, sources: HealthSource
     const [error, failed = []] = isOpen()
       ? await Promise.all([clusterErrorOf(sources, checkRoutes), checks.problems(checkRoutes)])
       : [];
-    if (error !== undefined) callbacks.log.report({ name: "the readiness check" }, unavailable(error));
-    const codes = probe.answer(failed);
-    const problems = [
-      ...(error === undefined && !availability.isUnreachable ? [] : [error?.code ?? "CONNECT"]),
-      ...(shown === true ? failed.map(({ topic, code }) => `${code} ${topic}`) : codes),
-    ];
+    const ofCluster = error === undefined ? [] : [{ code: error.code, text: explainFault(error) }];
+    const reasons = error === undefined && availability.isUnreachable ? [UNREACHABLE] : ofCluster;
+    const codes = probe.answer([...reasons, ...failed]);
+    const problems =
+      shown === true
+        ? [...reasons.map(({ code }) => code), ...failed.map(({ topic, code }) => `${code} ${topic}`)]
+        : codes;
     const isReady = isOpen() && problems.length === 0;
     if (isReady && checkRoutes) checks.finish();
     const readiness: Readiness = {
