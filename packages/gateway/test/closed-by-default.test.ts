@@ -193,7 +193,7 @@ it("plans the grants and subscriptions of each entry", () => {
   const ticks = { topic: "non-persistent://public/default/ticks", subscriptions: ["s"] };
   // A definition takes no dead letters.
   const defined = defineTopic({ name: "tasks-s-DLQ", schema: Schema.string });
-  const planned = gatewayTopics({ allowTopics: [...allowTopics, ticks, defined] }).map(
+  const planned = gatewayTopics({ allowTopics: [...allowTopics, "jobs-partition-1-s-DLQ", ticks, defined] }).map(
     ({ topic, actions, subscriptions = [], needsRetention = false }) => [
       topic.split("/").at(-1),
       actions?.join(),
@@ -210,6 +210,7 @@ it("plans the grants and subscriptions of each entry", () => {
     ["jobs-s-DLQ", "produce,consume", ["s"], false],
     ["open-s-DLQ", "consume", [], true],
     ["parked", "produce,consume", ["s"], false],
+    ["jobs-partition-1-s-DLQ", "produce,consume", ["s"], false],
     ["ticks", "consume", [], false],
     ["tasks-s-DLQ", "consume", [], true],
   ]);

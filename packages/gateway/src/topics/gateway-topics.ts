@@ -1,8 +1,8 @@
 import type { TopicDeclaration } from "@pulsewire/client";
 import { BOTH, OptionReader, pageNeed, topicNeed } from "@pulsewire/client/internal";
-import { deadLetterTopicOf, isNonPersistent } from "@pulsewire/protocol/internal";
+import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { GatewayOptions } from "../options/gateway-options.ts";
-import { isTopicList, readTopicEntries, type TopicEntry } from "./topic-entries.ts";
+import { deadLetterSubscriptionOf, isTopicList, readTopicEntries, type TopicEntry } from "./topic-entries.ts";
 
 const SUBJECT = "gatewayTopics() arguments";
 
@@ -43,7 +43,7 @@ function needOf(name: string, entry: TopicEntry, retainers: readonly string[]): 
 /** Returns the subscriptions whose default dead letter topic is `name`. */
 function retainersOf(name: string, entries: ReadonlyMap<string, TopicEntry>): string[] {
   return [...entries].flatMap(([source, entry]) =>
-    namedSubscriptions(entry).filter((subscription) => deadLetterTopicOf(source, subscription) === name),
+    namedSubscriptions(entry).filter((subscription) => subscription === deadLetterSubscriptionOf(name, source)),
   );
 }
 

@@ -61,6 +61,11 @@ export function readTopicEntries(list: TopicList, subject: string): ReadonlyMap<
   return entries;
 }
 
+/** Returns the subscription of `source`, or of one of its partitions, whose default dead letter topic is `name`. */
+export function deadLetterSubscriptionOf(name: string, source: string): string | undefined {
+  return name.startsWith(source) ? /^(?:-partition-\d+)?-(.+)-DLQ$/s.exec(name.slice(source.length))?.[1] : undefined;
+}
+
 /** Returns undefined for an invalid name, and for a scalable topic or segment. */
 export function fullNameOf(topic: string): string | undefined {
   return unlessThrown(() => TopicName.parse(topic).toString());
