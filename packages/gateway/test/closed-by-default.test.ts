@@ -99,6 +99,23 @@ describe("a session with the server's credentials", () => {
     expect(await outcomeOf(target)).toBe(outcome);
   });
 
+  const orders = defineTopic({ name: "orders", schema: Schema.string });
+  const needsDefault = '"orders" has a definition, so it needs a default dead letter topic of its own';
+  it.each([
+    ["its default topic", `orders/s?${DEAD}`, "open"],
+    ["its default topic by name", `orders/s?${DEAD}&deadLetterTopic=orders-s-DLQ`, "open"],
+    ["an unlisted default topic", `orders/x?${DEAD}`, forDeadLetters(publishing("orders-x-DLQ"))],
+    ["a topic that shows every field", `orders/s?${DEAD}&deadLetterTopic=chat`, needsDefault],
+    ["the topic of another definition", `orders/eu-s?${DEAD}`, needsDefault],
+  ])("decides on a definition's dead letters in %s", async (_, target, outcome) => {
+    const entries: AllowTopics = [
+      { topic: orders, subscriptions: "any" },
+      { topic: defineTopic({ name: "orders-eu", schema: Schema.bytes }), subscriptions: ["s"] },
+      ...["orders-s-DLQ", "orders-eu-s-DLQ", "chat"].map((topic) => ({ topic, publish: true })),
+    ];
+    expect(await outcomeOf(path("consumer", target), () => ({ allowTopics: entries }))).toBe(outcome);
+  });
+
   it("takes no other topic or subscription from the URL", async () => {
     const { connect, fake } = await serveGateway({ allowTopics });
     const spies = (["createReader", "createProducer", "subscribe"] as const).map((name) => vi.spyOn(fake.client, name));

@@ -45,6 +45,29 @@ async function serveProducer(definition: TopicDefinition | undefined, query = ""
   return { send, publish, reader, error };
 }
 
+it.each([
+  ["a topic", 0, ""],
+  ["a partition", 1, "-partition-0"],
+])("hides a definition's other fields in the dead letters of %s", async (_, partitions, suffix) => {
+  const name = randomUUID();
+  if (partitions > 0) broker.broker.createPartitionedTopic(name, partitions);
+  const topic = defineTopic({ name, validator: z.object({ id: z.string() }) });
+  const deadLetters = `${name}${suffix}-s-DLQ`;
+  const { client, open } = await serveGateway({
+    allowTopics: [{ topic, subscriptions: ["s"] }, `${name}-s-DLQ`, deadLetters],
+    logger: silentLogger,
+  });
+  const query = "subscriptionType=Shared&maxRedeliverCount=1&negativeAckRedeliveryDelay=0";
+  const consumer = await open("consumer", `${name}/s?${query}`);
+  consumer.on("message", (data) => {
+    consumer.send(JSON.stringify({ type: "negativeAcknowledge", messageId: JSON.parse(String(data)).messageId }));
+  });
+  const read = once(await open("reader", deadLetters), "message");
+  await (await client.createProducer({ topic: name })).send({ value: Buffer.from('{"id":"1","card":"4111"}') });
+  const { payload } = JSON.parse(String((await read)[0]));
+  expect(JSON.parse(atob(payload))).toEqual({ id: "1" });
+});
+
 it("checks the mapped name, and applies its definition", async () => {
   const mapTopic = (topic: string): string => topic.replace("default/", "default/acme-");
   const { open } = await serveGateway({

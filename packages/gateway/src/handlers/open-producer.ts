@@ -18,7 +18,7 @@ export async function openProducer(
   { client, faults, query, memory, cryptoKeyReader, allowTopics, isForwarded, signal, forceClose }: OpenHandlerOptions,
 ): Promise<ProducerHandler> {
   const given = parseProducerParameters(query);
-  const definition = allowTopics?.definitionOf(topic);
+  const definition = allowTopics?.listedDefinitionOf(topic);
   if (definition !== undefined) checkDefinedProducer(topic, given, definition);
   const encryption = given.encryptionKeys === undefined ? undefined : parseEncryptionKeys(given.encryptionKeys);
   if (encryption?.kind === "names" && cryptoKeyReader === undefined) {
