@@ -144,7 +144,7 @@ it("rejects an invalid list at the start, and warns of a pattern", () => {
   for (const name of ["a/b", "news-partition-0", "topic://public/default/news"]) {
     expect(create([name])).toThrow("persistent or non-persistent topics");
   }
-  expect(create([keyed, "public/default/keyed"])).toThrow("twice");
+  expect(create([keyed, defineTopic({ name: "public/default/keyed", validator })])).toThrow("twice");
   expect(create([defineRequest({ name: "sum", validator, reply: validator })])).toThrow("a request");
   expect(create([keyed, keyed])).not.toThrow();
 });

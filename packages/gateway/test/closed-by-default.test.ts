@@ -65,7 +65,8 @@ describe("a session with the server's credentials", () => {
     ["a reader of a wider entry", path("reader", "jobs"), "open"],
     ["a reader of an unlisted topic", path("reader", "payroll"), needs('"payroll"')],
     ["a reader of a retry topic", path("reader", "jobs-s-RETRY"), needs('"jobs-s-RETRY"')],
-    ["a reader in another namespace", "v2/reader/persistent/a/b/news", needs('"persistent://a/b/news"')],
+    ["a reader in another namespace", "v2/reader/persistent/a/b/news", needs('"a/b/news"')],
+    ["a non-persistent reader", "v2/reader/non-persistent/a/b/news", needs('"non-persistent://a/b/news"')],
     ["a producer", path("producer", "chat"), "open"],
     ["a producer on a plain entry", path("producer", "news"), publishing("news")],
     ["a producer on an unlisted topic", path("producer", "payroll"), publishing("payroll")],
@@ -142,6 +143,16 @@ describe("a session with the server's credentials", () => {
     const entries = [{ topic: "t", publish: true }, { topic: "t", subscriptions: ["s"] }, "t"];
     for (const target of [path("producer", "t"), path("consumer", "t/s")]) {
       expect(await outcomeOf(target, () => ({ allowTopics: entries }))).toBe("open");
+    }
+  });
+
+  it("keeps a topic's definition when an entry with its name allows more", async () => {
+    const entries = [defineTopic({ name: "t", schema: Schema.string }), { topic: "public/default/t", publish: true }];
+    for (const list of [entries, entries.toReversed()]) {
+      const { connect } = await serveGateway({ allowTopics: list });
+      const socket = await connect(`/ws/${path("producer", "t")}`);
+      socket.send(JSON.stringify({ payload: "", deliverAfterMs: 1 }));
+      expect(await nextJson(socket)).toMatchObject({ errorMsg: expect.stringContaining("definition refuses") });
     }
   });
 });

@@ -55,7 +55,9 @@ export function readTopicEntries(list: TopicList, subject: string): ReadonlyMap<
     }
     if (entry.definition?.reply !== undefined) throw invalid("a request", "names, or definitions from defineTopic()");
     const earlier = entries.get(name) ?? entry;
-    if (earlier.definition !== entry.definition) throw invalid(`${name} twice`, "a list with one entry for each topic");
+    if (earlier.definition && entry.definition && earlier.definition !== entry.definition) {
+      throw invalid(`${name} twice`, "a list with one definition for each topic");
+    }
     entries.set(name, merge(earlier, entry));
   }
   return entries;
@@ -90,5 +92,7 @@ function merge(first: TopicEntry, second: TopicEntry): TopicEntry {
     first.subscriptions === "any" || second.subscriptions === "any"
       ? "any"
       : [...new Set([...first.subscriptions, ...second.subscriptions])];
-  return { ...first, publish: first.publish || second.publish, subscriptions };
+  // A refusal shows only the topic's name, and pasting that entry must not switch off validation.
+  const defined = first.definition === undefined ? second : first;
+  return { ...defined, publish: first.publish || second.publish, subscriptions };
 }
