@@ -107,12 +107,19 @@ describe("a session with the server's credentials", () => {
     ["its default topic by name", `orders/s?${DEAD}&deadLetterTopic=orders-s-DLQ`, "open"],
     ["an unlisted default topic", `orders/x?${DEAD}`, forDeadLetters(publishing("orders-x-DLQ"))],
     ["a topic that shows every field", `orders/s?${DEAD}&deadLetterTopic=chat`, needsDefault],
+    ["a second default topic", `orders-s-DLQ/s?${DEAD}`, "open"],
+    [
+      "a second topic that shows every field",
+      `orders-s-DLQ/s?${DEAD}&deadLetterTopic=chat`,
+      needsDefault.replace("orders", "orders-s-DLQ"),
+    ],
     ["the topic of another definition", `orders/eu-s?${DEAD}`, needsDefault],
   ])("decides on a definition's dead letters in %s", async (_, target, outcome) => {
     const entries: AllowTopics = [
       { topic: orders, subscriptions: "any" },
       { topic: defineTopic({ name: "orders-eu", schema: Schema.bytes }), subscriptions: ["s"] },
-      ...["orders-s-DLQ", "orders-eu-s-DLQ", "chat"].map((topic) => ({ topic, publish: true })),
+      { topic: "orders-s-DLQ", subscriptions: ["s"] },
+      ...["orders-s-DLQ", "orders-s-DLQ-s-DLQ", "orders-eu-s-DLQ", "chat"].map((topic) => ({ topic, publish: true })),
     ];
     expect(await outcomeOf(path("consumer", target), () => ({ allowTopics: entries }))).toBe(outcome);
   });
