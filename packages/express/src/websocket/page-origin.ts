@@ -9,6 +9,9 @@ export function checkPageOrigin(
   const { origin } = headers;
   if (origin === undefined || origins === "any") return undefined;
   if (origins === undefined ? isOwnHost(origin, headers) : origins.includes(origin)) return undefined;
+  // Any site can send this origin from a sandboxed frame, so listing it is no remedy.
+  if (origin === "null")
+    return { status: 403, reason: "the page has no origin: serve it over HTTP, without a sandbox" };
   const remedy = origins === undefined ? ", or a proxy must pass on the Host header" : "";
   return { status: 403, reason: `origins needs ${JSON.stringify(origin)}${remedy}` };
 }

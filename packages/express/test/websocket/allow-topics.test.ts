@@ -20,8 +20,10 @@ async function serveGateway(options: WebSocketOptions) {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const { server, url } = await serve(express());
   pulsar.websocket(options).attach(server);
-  const open = (kind: string, target: string): Promise<WebSocket> => {
-    const socket = new WebSocket(`${url.replace("http", "ws")}/ws/v2/${kind}/persistent/public/default/${target}`);
+  const open = (kind: string, target: string, origin?: string): Promise<WebSocket> => {
+    const socket = new WebSocket(`${url.replace("http", "ws")}/ws/v2/${kind}/persistent/public/default/${target}`, {
+      origin,
+    });
     addCleanup(() => socket.terminate());
     return new Promise((resolve, reject) => socket.on("open", () => resolve(socket)).on("error", reject));
   };
@@ -66,6 +68,15 @@ it.each([
   await (await client.createProducer({ topic: name })).send({ value: Buffer.from('{"id":"1","card":"4111"}') });
   const { payload } = JSON.parse(String((await read)[0]));
   expect(JSON.parse(atob(payload))).toEqual({ id: "1" });
+});
+
+it.each([
+  ["https://shop.example", 'origins needs "https://shop.example", or a proxy must pass on the Host header'],
+  ["null", "the page has no origin: serve it over HTTP, without a sandbox"],
+])("names a safe remedy for a page from %s", async (origin, reason) => {
+  const { open } = await serveGateway({ allowTopics: ["news"] });
+  const [code, text] = await once(await open("reader", "news?rejectWithCloseCode=true", origin), "close");
+  expect([code, String(text)]).toEqual([4403, reason]);
 });
 
 it("checks the mapped name, and applies its definition", async () => {
