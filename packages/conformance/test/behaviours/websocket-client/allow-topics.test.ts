@@ -71,7 +71,8 @@ onEachBroker("a gateway with allowTopics", (behaviour) => {
       subscription: "eu",
       deadLetterPolicy: { ...elsewhere, deadLetterTopic: undefined },
     });
-    await expect(unlisted).rejects.toMatchObject({ ...denied, message: expect.stringContaining(`${topic}-eu-DLQ`) });
+    const entry = `needs { topic: "${topic.replace("persistent://", "")}-eu-DLQ"`;
+    await expect(unlisted).rejects.toMatchObject({ ...denied, message: expect.stringContaining(entry) });
     const missing = page.createProducer({ topic: `${topic}-partition-7` });
     await expect(missing).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
 
