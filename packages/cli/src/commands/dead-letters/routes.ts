@@ -35,6 +35,8 @@ export interface Route {
 /** A replay would, or might, reach more than the subscription that failed. */
 export class ReachError extends CommandError {}
 
+type Search = { readonly topic: string } | { readonly obstacle?: string | undefined };
+
 const OR_ALL = "pass --all-subscriptions";
 
 /** Decides once for each origin, subscription and dead letter topic. */
@@ -59,69 +61,82 @@ export class Routes {
     const failure = failureOf(message);
     const topic = to ?? failure.origin;
     if (topic === null) throw new CommandError("it does not name its origin; pass --to");
-    if (failure.origin === null || (to === undefined && allSubscriptions)) return { topic };
+    if (to === undefined && allSubscriptions) return { topic };
 
-    const origin = to === undefined ? fullName(topic) : unlessThrown(() => fullName(failure.origin ?? ""));
-    if (origin === undefined) return { topic };
-    const [whole, holder] = [parentTopicOf(origin), parentTopicOf(message.topic)];
+    const target = parentTopicOf(fullName(topic));
+    const origin = unlessThrown(() => fullName(failure.origin ?? ""));
+    const [whole, holder] = [parentTopicOf(origin ?? target), parentTopicOf(message.topic)];
     // Not every client records the subscription.
     const subscription = failure.subscription ?? subscriptionInCopyTopic(holder, whole) ?? sourceSubscription;
-    if (to !== undefined) {
-      const target = parentTopicOf(fullName(to));
-      if (subscription !== undefined && target.endsWith(retryTopicOf("", subscription))) {
-        return { topic: target, retryOf: { origin, subscription } };
-      }
-      if (allSubscriptions || classicNameOf(target) !== classicNameOf(whole)) return { topic };
+    const retryOf = origin === undefined || subscription === undefined ? undefined : { origin, subscription };
+    const once = (decide: () => Promise<string | undefined>): Promise<string | undefined> => {
+      const key = JSON.stringify([whole, subscription, holder]);
+      const choice = this.#retryTopics.get(key) ?? decide();
+      this.#retryTopics.set(key, choice);
+      return choice;
+    };
+    if (retryOf !== undefined && to !== undefined && target.endsWith(retryTopicOf("", retryOf.subscription))) {
+      if (!allSubscriptions) await once(() => this.#confirm(target, whole, retryOf.subscription));
+      return { topic: target, retryOf };
     }
-    const key = JSON.stringify([whole, subscription, holder]);
-    const choice = this.#retryTopics.get(key) ?? this.#choose(whole, subscription, holder);
-    this.#retryTopics.set(key, choice);
-    const retryTopic = await choice;
-    if (retryTopic === undefined || subscription === undefined) return { topic };
-    return { topic: retryTopic, retryOf: { origin, subscription } };
+    if (allSubscriptions) return { topic };
+    const isOrigin = classicNameOf(target) === classicNameOf(whole);
+    const retryTopic = await once(() => this.#choose(target, isOrigin, subscription, holder));
+    return retryTopic === undefined || retryOf === undefined ? { topic } : { topic: retryTopic, retryOf };
   }
 
-  /** Returns the retry topic, or undefined if the origin reaches only the subscription. */
-  async #choose(origin: string, subscription: string | undefined, holder: string): Promise<string | undefined> {
-    const state = await unlessMissing(inspectTopic(this.#context, origin)).catch((error: unknown) => {
-      if (exitCodeOf(error) !== EXIT.denied) throw error;
-      const problem = `cannot check which subscriptions of ${origin} a replay would reach: ${reasonOf(error)}`;
-      throw new ReachError(`${problem}; use a role with the consume permission on it, or ${OR_ALL}`, EXIT.denied);
-    });
+  /** Returns the target's retry topic, or undefined if the copies may go to the target itself. */
+  async #choose(
+    target: string,
+    isOrigin: boolean,
+    subscription: string | undefined,
+    holder: string,
+  ): Promise<string | undefined> {
+    const state = await this.#inspect(target);
     if (state === undefined) return undefined;
+    // A topic that the subscription reads may be a retry topic with a custom name, which others can share.
+    if (!isOrigin && (subscription === undefined || ownOf(state, subscription) === undefined)) return undefined;
 
     let obstacle: string;
     if (this.#flags.to !== undefined) obstacle = "--to names it";
     else if (subscription === undefined) obstacle = "a dead letter does not name the subscription that failed";
     else {
-      const found = await this.#findRetryTopic(state, subscription, holder);
+      const found = await this.#findRetryTopic(state, subscription, retryTopicsOf(state, subscription, holder));
       if ("topic" in found) return found.topic;
-      obstacle = found.obstacle;
+      obstacle = found.obstacle ?? `"${subscription}" has no retry topic named after it (--to can name another one)`;
     }
     const others = othersOf(state, subscription);
     if (others.length === 0) return undefined;
-    const problem = `a replay to ${origin} would also reach ${others.join(", ")}, after any newer messages`;
+    const problem = `a replay to ${target} would also reach ${others.join(", ")}, after any newer messages`;
     throw new ReachError(`${problem}. It has to go there because ${obstacle}. To accept that, ${OR_ALL}`, EXIT.usage);
   }
 
-  async #findRetryTopic(
-    origin: TopicState,
-    subscription: string,
-    holder: string,
-  ): Promise<{ readonly topic: string } | { readonly obstacle: string }> {
-    const own = subscriptionIn({ subscriptions: subscriptionsOf(origin) }, subscription);
-    if (own === undefined) return { obstacle: `it has no subscription "${subscription}"` };
+  /** Rejects unless the retry topic that --to names reaches exactly the subscription's consumers. */
+  async #confirm(retryTopic: string, origin: string, subscription: string): Promise<string> {
+    const state = await this.#inspect(origin);
+    const found: Search = state === undefined ? {} : await this.#findRetryTopic(state, subscription, [retryTopic]);
+    if ("topic" in found) return found.topic;
+    const obstacle = found.obstacle ?? `${state === undefined ? origin : retryTopic} does not exist`;
+    throw new ReachError(`${obstacle}; omit or correct --to`, EXIT.usage);
+  }
+
+  #inspect(topic: string): Promise<TopicState | undefined> {
+    return unlessMissing(inspectTopic(this.#context, topic)).catch((error: unknown) => {
+      if (exitCodeOf(error) !== EXIT.denied) throw error;
+      const problem = `cannot check which subscriptions of ${topic} a replay would reach: ${reasonOf(error)}`;
+      throw new ReachError(`${problem}; use a role with the consume permission on it, or ${OR_ALL}`, EXIT.denied);
+    });
+  }
+
+  /** Returns no obstacle if none of the candidates exists. */
+  async #findRetryTopic(origin: TopicState, subscription: string, candidates: readonly string[]): Promise<Search> {
+    const own = ownOf(origin, subscription);
+    if (own === undefined) return { obstacle: `${origin.topic} has no subscription "${subscription}"` };
     if (isScalable(origin.topic) || isNonPersistent(origin.topic)) {
       return { obstacle: "only a persistent:// topic's retry topic can be used" };
     }
-    // A consumer of several topics names both its retry and its dead letter topic after the first. But unrelated
-    // handlers can share a dead letter topic too, so only connected consumers can show that it is theirs.
-    const besideHolder =
-      own.consumers.length > 0 && holder.endsWith(`-${subscription}-${DEAD_LETTER_SUFFIX}`)
-        ? [holder.slice(0, -DEAD_LETTER_SUFFIX.length) + RETRY_SUFFIX]
-        : [];
     let obstacle: string | undefined;
-    for (const topic of new Set([retryTopicOf(origin.topic, subscription), ...besideHolder])) {
+    for (const topic of new Set(candidates)) {
       try {
         const state = await unlessMissing(inspectTopic(this.#context, topic));
         if (state === undefined) continue;
@@ -138,14 +153,28 @@ export class Routes {
         obstacle ??= `the role needs produce and consume on the retry topic ${topic}, if there is one`;
       }
     }
-    return { obstacle: obstacle ?? `"${subscription}" has no retry topic named after it (--to can name another one)` };
+    return { obstacle };
   }
+}
+
+/** Returns the names that the subscription's retry topic can have by default. */
+function retryTopicsOf(origin: TopicState, subscription: string, holder: string): string[] {
+  const named = retryTopicOf(origin.topic, subscription);
+  // A consumer of several topics names both its retry and its dead letter topic after the first. But unrelated
+  // handlers can share a dead letter topic too, so only connected consumers can show that it is theirs.
+  const isConnected = Boolean(ownOf(origin, subscription)?.consumers?.length);
+  if (!isConnected || !holder.endsWith(`-${subscription}-${DEAD_LETTER_SUFFIX}`)) return [named];
+  return [named, holder.slice(0, -DEAD_LETTER_SUFFIX.length) + RETRY_SUFFIX];
+}
+
+function ownOf(state: TopicState, subscription: string): SubscriptionStats | undefined {
+  return subscriptionIn({ subscriptions: subscriptionsOf(state) }, subscription);
 }
 
 /** Returns why a copy in the retry topic would not reach exactly the consumers of `own`. */
 function problemOf(retries: TopicState, name: string, own: SubscriptionStats): string | undefined {
   const subscriptions = subscriptionsOf(retries);
-  const retrying = subscriptionIn({ subscriptions }, name);
+  const retrying = ownOf(retries, name);
   if (retrying === undefined || retries.partitions.some(({ stats }) => subscriptionIn(stats, name) === undefined)) {
     return `${retries.topic} lacks the subscription "${name}"`;
   }

@@ -63,6 +63,12 @@ async function expectRefusal(context: CliContext, reason: RegExp, ...flags: stri
   expect(stderr).toContain("--all-subscriptions");
 }
 
+async function expectRefusedRetryTopic(context: CliContext, reason: RegExp): Promise<void> {
+  const { code, stderr } = await runCli(context, replay(context, "--to", `${context.topic}-mailer-RETRY`));
+  expect([code, stderr]).toEqual([2, expect.stringMatching(reason)]);
+  expect(stderr).toContain("omit or correct --to");
+}
+
 async function expectSecondCall(calls: readonly Call[]): Promise<Call> {
   await eventually(async () => expect(calls).toHaveLength(2));
   const [first, second] = calls as [Call, Call];
@@ -139,6 +145,7 @@ onEachBroker("the reach of a dead letter's replay", (behaviour) => {
       await addBilling(context);
       const mailer = await startMailer(context, options, false);
       await expectRefusal(context, /no longer read \S+-RETRY/);
+      await expectRefusedRetryTopic(context, /no longer read/);
       if (change === "ordering") {
         await mailer.worker.close();
         await expectRefusal(context, /no longer read \S+-RETRY/);
@@ -156,6 +163,41 @@ onEachBroker("the reach of a dead letter's replay", (behaviour) => {
     await addBilling(context);
     await context.admin.topics.createSubscription(`${context.topic}-mailer-RETRY`, "audit", "latest");
     await expectRefusal(context, /RETRY also has the subscription "audit"/);
+    await expectRefusedRetryTopic(context, /also has the subscription "audit"/);
+  });
+
+  long("is refused if --to names a custom retry topic that another subscription shares", async (context) => {
+    const { admin, connect, topic, newTopic } = context;
+    const retryLetterTopic = newTopic();
+    const subscribe = (subscription: string) =>
+      connect().subscribe({
+        topic,
+        subscription,
+        subscriptionType: "Shared",
+        retryEnable: true,
+        deadLetterPolicy: { maxRedeliverCount: 3, retryLetterTopic },
+      });
+    const [mailer, billing] = [await subscribe("mailer"), await subscribe("billing")];
+    await (await connect().createProducer({ topic })).send({ value: Buffer.from("placed") });
+    await mailer.deadLetter(await mailer.receive());
+    await expectRefusal(context, /subscription "billing"/, "--to", retryLetterTopic);
+    await billing.close();
+    await admin.topics.deleteSubscription(retryLetterTopic, "billing");
+    await cliJson(context, ...replay(context, "--to", retryLetterTopic));
+    expect(String((await mailer.receive()).data)).toBe("placed");
+  });
+
+  long("is checked on the target of --to if a dead letter names no origin", async (context) => {
+    const { admin, connect, topic } = context;
+    const holder = `${topic}-mailer-DLQ`;
+    await admin.declareTopics([
+      { topic, subscriptions: ["mailer", "billing"] },
+      { topic: holder, subscriptions: ["mailer"] },
+    ]);
+    await (await connect().createProducer({ topic: holder })).send({ value: Buffer.from("placed") });
+    await expectRefusal(context, /reach subscription "billing",/, "--to", topic);
+    await cliJson(context, ...replay(context, "--to", topic, "--all-subscriptions"));
+    expect(await backlogOf(context, topic, "billing")).toBe(1);
   });
 
   long("includes a stopped worker, which gets all its attempts again", async (context) => {
