@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { PulsarAdmin } from "@pulsewire/admin";
-import { PulsarClient } from "@pulsewire/client";
+import { PulsarClient, type TopicHealth } from "@pulsewire/client";
 import { temporarySubscription } from "@pulsewire/client/internal";
 import { NamespaceName, parseServiceUrl } from "@pulsewire/protocol";
 import { anySignal, classicNameOf, silentLogger } from "@pulsewire/protocol/internal";
@@ -22,9 +22,7 @@ export function lookupTopicOf({ topic, namespace = "public/default" }: Target): 
 /** `doubtful` means that lookups reach different addresses. One broker can have several, such as one for each listener. */
 export type Comparison = "same" | "different" | "doubtful" | "unknown";
 
-/**
- * Finds out whether two URLs name one cluster. Needs no more than a grant on the topic, and creates nothing.
- */
+/** Finds out whether two URLs name one cluster. Needs no more than a grant on the topic, and creates nothing. */
 export async function compareClusters(
   settings: Settings & Readonly<Record<UrlName, string>>,
   topic: string,
@@ -38,15 +36,17 @@ export async function compareClusters(
   const proxyUrl = usesTls ? settings.proxyUrl : undefined;
   const httpClient = new PulsarClient({ ...clientOptionsFor(settings.adminUrl, { ...settings, proxyUrl }), logger });
   const admin = new PulsarAdmin({ ...optionsFor(settings.adminUrl, settings), logger });
-  const brokerOf = async (each: PulsarClient): Promise<string | undefined> => {
-    const { topics } = await each.checkHealth({ topics: [topic], allowMissingTopics: true, timeoutMs, signal: stop });
-    // Clusters behind proxies can have equal internal addresses, so only a broker that was reached counts.
-    return topics[0]?.error === undefined ? topics[0]?.broker : undefined;
-  };
+  const lookUp = async (each: PulsarClient): Promise<TopicHealth | undefined> =>
+    (await each.checkHealth({ topics: [topic], allowMissingTopics: true, timeoutMs, signal: stop })).topics[0];
   try {
-    const [first, second] = await Promise.all([brokerOf(client), brokerOf(httpClient)]);
-    if (first === undefined) return "unknown";
-    if (first === second) return "same";
+    const found = await Promise.all([lookUp(client), lookUp(httpClient)]);
+    // Clusters behind proxies can have equal internal addresses, so only a broker that was reached counts.
+    const [first, second] = found.map((each) => (each?.error === undefined ? each?.broker : undefined));
+    if (first === undefined) {
+      // A missing topic still has a broker, so this error means that the service's cluster lacks the namespace.
+      if (found[0]?.error?.code !== "TOPIC_NOT_FOUND") return "unknown";
+      if (second !== undefined) return "different";
+    } else if (first === second) return "same";
     const signal = anySignal(stop, AbortSignal.timeout(timeoutMs));
     const isShared = await isTopicShared(client, admin, topic, signal).catch(() => undefined);
     stop.throwIfAborted();

@@ -47,6 +47,42 @@ onEachBroker("pulsewire with two clusters", (behaviour) => {
     expect(await runCli(context, [...set, "--service-url", broker.adminUrl], { env })).toMatchObject({ code: 0 });
   });
 
+  behaviour("refuses when only the admin URL's cluster has the namespace", async (context) => {
+    const { admin, namespace, topic } = context;
+    const other = await EmbeddedBroker.start();
+    context.onEnd(() => other.close());
+    await admin.topics.createSubscription(topic, "s", "earliest");
+    const run = (...args: string[]) => runCli(context, args, { env: { PULSAR_SERVICE_URL: other.serviceUrl } });
+    const refusal = { code: 2, stderr: expect.stringContaining("are different clusters") };
+    expect(await run("subscriptions", "clear", topic, "s", "--yes")).toMatchObject(refusal);
+    expect(await run("policies", "set", namespace, "message-ttl", "1h", "--yes")).toMatchObject(refusal);
+  });
+
+  behaviour("accepts two addresses of one cluster, with or without the namespace", async (context) => {
+    const { namespace, topic } = context;
+    const env = { PULSAR_SERVICE_URL: (await context.startProxy()).serviceUrl };
+    for (const args of [
+      ["topics", "create", topic],
+      ["namespaces", "create", `${namespace}-new`],
+      ["namespaces", "delete", `${namespace}-new`, "--yes"],
+    ]) {
+      expect(await runCli(context, args, { env }), args.join(" ")).toMatchObject({ code: 0 });
+    }
+  });
+
+  behaviour("keeps a selected context, and so its credentials, in the remedy", async (context) => {
+    const { broker, namespace } = context;
+    const urls = ["--service-url", (await otherCluster(context)).serviceUrl, "--admin-url", broker.adminUrl];
+    await cliJson(context, "context", "add", "mixed", ...urls);
+    const env = { PULSAR_SERVICE_URL: "", PULSAR_ADMIN_URL: "", PULSEWIRE_CONTEXT: "mixed" };
+    const set = ["policies", "set", namespace, "message-ttl", "1h", "--yes"];
+    const { stderr } = await runCli(context, set, { env });
+    const remedy = stderr.trim().split("pass ")[1]?.split(" ") ?? [];
+    expect(jsonLines((await runCli(context, [...set, ...remedy], { env })).stdout)).toMatchObject([
+      { cluster: `mixed (${broker.adminUrl})` },
+    ]);
+  });
+
   behaviour("prefers a named context to the variables, and warns when its token goes elsewhere", async (context) => {
     const { broker, topic } = context;
     const other = await otherCluster(context);
