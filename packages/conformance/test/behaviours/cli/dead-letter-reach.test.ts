@@ -3,6 +3,7 @@ import { Controller } from "@nestjs/common";
 import { Ctx, Payload } from "@nestjs/microservices";
 import { namespacePath } from "@pulsewire/admin";
 import { DeadLetterError, MemoryCryptoKeyReader, type Message, Schema } from "@pulsewire/client";
+import { ReceivedMessage } from "@pulsewire/client/internal";
 import { type PulsarContext, PulsarEvent } from "@pulsewire/nestjs";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
@@ -164,6 +165,28 @@ onEachBroker("the reach of a dead letter's replay", (behaviour) => {
     await context.admin.topics.createSubscription(`${context.topic}-mailer-RETRY`, "audit", "latest");
     await expectRefusal(context, /RETRY also has the subscription "audit"/);
     await expectRefusedRetryTopic(context, /also has the subscription "audit"/);
+  });
+
+  long("is refused if a partition of the retry topic lacks the subscription", async (context) => {
+    const retries = `${context.topic}-mailer-RETRY`;
+    await context.admin.declareTopics([{ topic: retries, partitions: 2 }]);
+    const { worker } = await startMailer(context);
+    await failOne(context);
+    await worker.close();
+    await addBilling(context);
+    await context.admin.topics.deleteSubscription(`${retries}-partition-1`, "mailer");
+    await expectRefusal(context, /RETRY lacks the subscription "mailer"/);
+  });
+
+  long("is only this cluster if the dead letter was not replicated", async (context) => {
+    const { admin, connect, topic } = context;
+    const [retries, holder] = [`${topic}-mailer-RETRY`, `${topic}-mailer-DLQ`];
+    await admin.declareTopics([topic, retries, holder].map((each) => ({ topic: each, subscriptions: ["mailer"] })));
+    const producer = await connect().createProducer({ topic: holder });
+    await producer.send({ value: Buffer.from("placed"), properties: { REAL_TOPIC: topic }, disableReplication: true });
+    await cliJson(context, ...replay(context));
+    const copy = await (await connect().subscribe({ topic: retries, subscription: "mailer" })).receive();
+    expect(ReceivedMessage.entryOf(copy)?.metadata.replicateTo).toEqual(["__local__"]);
   });
 
   long("is refused if --to names a custom retry topic that another subscription shares", async (context) => {
