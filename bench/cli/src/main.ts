@@ -33,7 +33,7 @@ for (const count of values.lines.split(",").map(Number)) {
   const peaks = [
     await peakMb(["produce", ...common], lines(count)),
     await peakMb(["read", ...common]),
-    await peakMb(["consume", ...common, "--subscription", "s", "--yes", "--count", String(count)]),
+    await peakMb(["consume", ...common, "--subscription", "s", "--count", String(count)]),
   ];
   console.log(`| ${count} | ${peaks.join(" | ")} |`);
 }

@@ -5,7 +5,6 @@ import type { Context } from "./context.ts";
 import { codeOf, TwoClustersError } from "./errors.ts";
 import { askAdmin } from "./messages/optional-admin.ts";
 import { existingPartitions, fullName, unlessMissing } from "./messages/receiving.ts";
-import { counted } from "./terminal/text.ts";
 import { type AnySubscriptionStats, inspectTopic, subscriptionIn } from "./topic-stats.ts";
 
 interface SubscriptionCheck {
@@ -13,13 +12,6 @@ interface SubscriptionCheck {
   readonly backlog: number | "missing" | "unknown";
   /** The notes to print once the consumer has subscribed. */
   readonly creations: readonly string[];
-}
-
-/** Describes what the other consumers of a subscription lose to a command. Undefined for a new subscription. */
-export function describeTaken(backlog: SubscriptionCheck["backlog"]): string | undefined {
-  if (backlog === "missing") return undefined;
-  const amount = backlog === "unknown" ? "any backlog" : `its backlog of ${counted(backlog, "entry", "entries")}`;
-  return `${amount} and new messages`;
 }
 
 export async function checkSubscription(

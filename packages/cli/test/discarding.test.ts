@@ -13,7 +13,6 @@ const BIN = fileURLToPath(new URL("../bin/pulsewire.mjs", import.meta.url));
 
 /** The arguments with which a command discards messages, or makes them unreadable. */
 const DISCARDING: Readonly<Record<string, string>> = {
-  consume: "orders --subscription billing --count 1",
   "perf consume": "orders --subscription billing --count 1",
   "dead-letters replay": "orders --to nowhere --force",
   "topics delete": "orders",
@@ -30,7 +29,8 @@ const DISCARDING: Readonly<Record<string, string>> = {
 const MIGRATE = "topics migrate";
 
 const KEEPING: Readonly<Record<string, string>> = {
-  "": "produce read plan apply status doctor broker gateway",
+  // `consume` acknowledges only what it has printed, like any consumer.
+  "": "produce read consume plan apply status doctor broker gateway",
   "dead-letters": "list",
   topics: "list show create add-partitions split merge",
   subscriptions: "list show create backlog",

@@ -15,7 +15,7 @@ const COMMANDS = [
   ["topics create origin", "public/default/origin"],
   ["subscriptions create origin s", '"subscription":"s"'],
   ["dead-letters replay t", '"replayed":1'],
-  ["consume origin --subscription s --from earliest --count 1 --yes", '"value":"hello"'],
+  ["consume origin --subscription s --from earliest --count 1", '"value":"hello"'],
   ["perf produce load --count 10", '"messages":10'],
   ["doctor t", "may produce and consume"],
   ["plan cluster.ts --offline", "--role=billing"],

@@ -3,8 +3,8 @@ import { isNonPersistent } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { WRITER_CODECS } from "../messages/codec.ts";
 import { Printer } from "../messages/printer.ts";
-import { fullName, receiveGroup } from "../messages/receiving.ts";
-import { checkSubscription, describeTaken } from "../subscription-check.ts";
+import { receiveGroup } from "../messages/receiving.ts";
+import { checkSubscription } from "../subscription-check.ts";
 
 interface Flags {
   readonly subscription: string;
@@ -17,12 +17,7 @@ interface Flags {
 export async function consume(context: Context, topic: string, flags: Flags): Promise<void> {
   const { subscription, count = Number.POSITIVE_INFINITY } = flags;
   const { terminal, signal, cluster } = context;
-  const { backlog, creations } = await checkSubscription(context, topic, subscription, flags.from);
-  const loss = describeTaken(backlog);
-  if (loss !== undefined) {
-    const action = `Consume subscription "${subscription}" of ${fullName(topic)}`;
-    await context.confirm(`${action} (takes ${loss} from its other consumers)`, cluster);
-  }
+  const { creations } = await checkSubscription(context, topic, subscription, flags.from);
   const consumer = await context.client.subscribe(
     {
       topic,

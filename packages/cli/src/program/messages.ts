@@ -88,14 +88,10 @@ On a scalable topic, each key stays in order across segments. Message ids and
 
   define(program, "consume <topic>", "print and acknowledge the messages of a subscription", {
     run: async () => (await import("../commands/consume.ts")).consume,
-    examples: ["consume orders -s audit", "consume orders -s audit --from earliest --count 100 --yes > orders.jsonl"],
+    examples: ["consume orders -s audit", "consume orders -s audit --from earliest --count 100 > orders.jsonl"],
     notes: `
 Mixes the partitions, and runs until --count or Ctrl-C. It says so when it
-creates the topic or subscription.
-
-The subscription's other consumers never get the messages that it prints. So it
-asks first, or needs --yes in a script, if the subscription exists or the admin
-API cannot tell. To look without taking, use "read".
+creates the topic or subscription, or cannot check that without the admin API.
 
 A message is acknowledged only after the operating system has accepted all of
 its output. The command fails unless the broker confirms. A pipe accepts more

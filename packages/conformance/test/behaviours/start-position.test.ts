@@ -127,7 +127,7 @@ const dropIn: Open = async (context) => {
 };
 
 const consume: Open = async (context) => {
-  const result = runCli(context, ["consume", context.topic, "-s", subscription, "--yes", "--count", "1", "--raw"]);
+  const result = runCli(context, ["consume", context.topic, "-s", subscription, "--count", "1", "--raw"]);
   await statsOf(context);
   return async () => JSON.parse((await result).stdout);
 };

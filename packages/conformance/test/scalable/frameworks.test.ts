@@ -170,7 +170,7 @@ onEachBroker(
       await context.admin.scalableTopics.splitSegment(topic, 0);
       await produce(range(24, 36));
       expect(await print("read", topic)).toEqual(byKey(range(0, 36)));
-      expect(await print("consume", topic, "-s", "a b", "--yes", "--count", "24")).toEqual(byKey(range(12, 36)));
+      expect(await print("consume", topic, "-s", "a b", "--count", "24")).toEqual(byKey(range(12, 36)));
       expect(await subscription("seek", "earliest")).toMatchObject([{ backlog: 36 }]);
       expect(await subscription("clear", "--yes")).toMatchObject([{ backlog: 0 }]);
       await subscription("delete", "--yes");

@@ -3,11 +3,13 @@ import { InvalidConfigurationError } from "@pulsewire/client";
 import { OptionReader } from "@pulsewire/client/internal";
 import { TopicName } from "@pulsewire/protocol";
 import {
+  DEAD_LETTER_SUFFIX,
   type DefinitionParts,
   isDefinition,
   isRecord,
   isText,
   partsOf,
+  subscriptionInCopyTopic,
   topicNameOf,
   unlessThrown,
   withoutPartitionSuffix,
@@ -65,7 +67,7 @@ export function readTopicEntries(list: TopicList, subject: string): ReadonlyMap<
 
 /** Returns the subscription of `source`, or of one of its partitions, whose default dead letter topic is `name`. */
 export function deadLetterSubscriptionOf(name: string, source: string): string | undefined {
-  return name.startsWith(source) ? /^(?:-partition-\d+)?-(.+)-DLQ$/s.exec(name.slice(source.length))?.[1] : undefined;
+  return name.endsWith(DEAD_LETTER_SUFFIX) ? subscriptionInCopyTopic(name, source) : undefined;
 }
 
 /** Returns undefined for an invalid name, and for a scalable topic or segment. */

@@ -136,7 +136,7 @@ export function isRetryTopic(name: string, subscription: string): boolean {
 /** Returns the subscription, if `name` is a default retry or dead letter topic of `origin` or one of its partitions. */
 export function subscriptionInCopyTopic(name: string, origin: string): string | undefined {
   // Built here, so that browser bundles can leave it out.
-  const ending = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`);
+  const ending = new RegExp(`^(?:-partition-\\d+)?-(.+)-(?:${RETRY_SUFFIX}|${DEAD_LETTER_SUFFIX})$`, "s");
   return name.startsWith(origin) ? ending.exec(name.slice(origin.length))?.[1] : undefined;
 }
 

@@ -13,12 +13,7 @@ function running(command: string, ...flags: string[]): Part["open"] {
 }
 
 export const cliParts: readonly Part[] = [
-  {
-    name: "pulsewire consume",
-    kind: "durable",
-    hasFixedUrl: true,
-    open: running("consume", "--subscription", "cli", "--yes"),
-  },
+  { name: "pulsewire consume", kind: "durable", hasFixedUrl: true, open: running("consume", "--subscription", "cli") },
   {
     name: "pulsewire read --follow",
     kind: "reader",

@@ -52,10 +52,7 @@ onEachBroker("pulsewire read", (behaviour) => {
     await fill(context, "test");
     await (await connect().createProducer({ topic, schema: Schema.int32 })).send({ value: 5 });
     expect(await values(context, "read", topic)).toEqual(["test", 5]);
-    expect(await values(context, "consume", topic, "--subscription", "keeper", "--yes", "--count", "2")).toEqual([
-      "test",
-      5,
-    ]);
+    expect(await values(context, "consume", topic, "--subscription", "keeper", "--count", "2")).toEqual(["test", 5]);
   });
 
   behaviour("does not create a missing topic", async (context) => {
@@ -177,8 +174,8 @@ onEachBroker("pulsewire consume", (behaviour) => {
   behaviour("acknowledges the messages that it prints, and no others", async (context) => {
     const { topic } = context;
     await fill(context, "a", "b", "c");
-    expect(await values(context, "consume", topic, "-s", "keeper", "--yes", "--count", "2")).toEqual(["a", "b"]);
-    const { child, result } = startCli(context, ["consume", topic, "-s", "keeper", "--yes"]);
+    expect(await values(context, "consume", topic, "-s", "keeper", "--count", "2")).toEqual(["a", "b"]);
+    const { child, result } = startCli(context, ["consume", topic, "-s", "keeper"]);
     await once(child.stdout, "data");
     child.kill("SIGINT");
     const { code, stdout } = await result;
@@ -194,7 +191,7 @@ onEachBroker("pulsewire consume", (behaviour) => {
     await admin.topics.createSubscription(`${topic}-partition-0`, "s", "earliest");
     await admin.topics.delete(`${topic}-partition-2`);
     const notes = [missing, plain, topic].map(async (name) => {
-      const { child, result } = startCli(context, ["consume", name, "-s", "s", "--yes"]);
+      const { child, result } = startCli(context, ["consume", name, "-s", "s"]);
       await once(child.stderr, "data");
       child.kill("SIGINT");
       return (await result).stderr.replaceAll(broker.serviceUrl, "CLUSTER");
@@ -218,9 +215,7 @@ onEachBroker("pulsewire consume", (behaviour) => {
     await Promise.all(["a", "b"].map((text) => producer.send({ value: Buffer.from(text) })));
     // No admin URL can be derived from the proxy's port.
     const env = { PULSAR_SERVICE_URL: (await context.startProxy()).serviceUrl, PULSAR_ADMIN_URL: "" };
-    expect(
-      await runCli(context, ["consume", topic, "-s", "keeper", "--yes", "-n", "1", "--raw"], { env }),
-    ).toMatchObject({
+    expect(await runCli(context, ["consume", topic, "-s", "keeper", "-n", "1", "--raw"], { env })).toMatchObject({
       code: 0,
       stdout: "a\n",
       stderr: expect.stringMatching(/cannot check.*warning: stopped inside a batch/s),
@@ -232,16 +227,14 @@ onEachBroker("pulsewire consume", (behaviour) => {
     const proxy = await context.startProxy();
     proxy.onFrame(({ type }) => (type === "ACK" ? { kind: "drop" } : pass));
     const urls = ["--service-url", proxy.serviceUrl, "--admin-url", context.broker.adminUrl, "--timeout", "2s"];
-    expect((await runCli(context, ["consume", context.topic, "-s", "keeper", "--yes", "-n", "1", ...urls])).code).toBe(
-      3,
-    );
+    expect((await runCli(context, ["consume", context.topic, "-s", "keeper", "-n", "1", ...urls])).code).toBe(3);
   });
 
   behaviour(
     "exits quietly when its output is closed, and keeps a message that was only partly written",
     async (context) => {
       await fill(context, "x".repeat(4_000_000));
-      const { child, result } = startCli(context, ["consume", context.topic, "-s", "keeper", "--yes"]);
+      const { child, result } = startCli(context, ["consume", context.topic, "-s", "keeper"]);
       child.stdout.once("data", () => child.stdout.destroy());
       expect(await result).toMatchObject({ code: 0, stderr: "" });
       expect(await backlogOf(context, context.topic, "keeper")).toBe(1);

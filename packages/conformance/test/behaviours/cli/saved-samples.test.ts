@@ -41,9 +41,7 @@ onEachBroker("pulsewire schemas generate --samples", (behaviour) => {
           await producer.send({ ...message, schema: versioned.some((at) => at === index) ? schema : Schema.bytes });
         // The two commands share their printer, so each topic needs only one of them.
         const print =
-          versioned.length > 0
-            ? ["read", topic]
-            : ["consume", topic, "-s", "s", "--yes", "-n", String(messages.length)];
+          versioned.length > 0 ? ["read", topic] : ["consume", topic, "-s", "s", "-n", String(messages.length)];
         const [expected, printed] = await Promise.all([
           runCli(context, ["schemas", "generate", topic]),
           runCli(context, [...print, "--json"]),

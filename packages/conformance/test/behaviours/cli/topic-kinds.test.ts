@@ -43,7 +43,7 @@ onEachBroker("pulsewire gives the same results", (behaviour) => {
           [["schemas", "show", topic], [{ version: 0, type: "STRING" }]],
           [["read", topic, "--id", String(id)], [{ value: "old" }]],
           [["read", topic, "--compacted"], [{ value: "new" }]],
-          [["consume", topic, "-s", "t", "--yes", "--count", "1"], [{ value: "old" }]],
+          [["consume", topic, "-s", "t", "--count", "1"], [{ value: "old" }]],
           [["namespaces", "show", namespace], [{ replication_clusters: [expect.any(String)] }]],
         ];
         for (const [args, expected] of results) {
