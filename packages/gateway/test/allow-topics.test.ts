@@ -93,6 +93,7 @@ it.each([
   [101, `v2/consumer/${SCOPE}/news/s?${DEAD}&deadLetterTopic=failed`],
   [403, `v2/consumer/${SCOPE}/keyed/s?${DEAD}&deadLetterTopic=failed`],
   [101, `v3/consumer/s?topics=news,keyed&${DEAD}`],
+  [403, `v3/consumer/s?topics=news,keyed&${DEAD}&deadLetterTopic=failed`],
   [403, `v2/consumer/${SCOPE}/news/eu-billing?${DEAD}`],
   [403, `v3/consumer/s?topics=news,unkeyed&${DEAD}`],
   [403, `v2/reader/${SCOPE}/news-partition-0-s-DLQ`],

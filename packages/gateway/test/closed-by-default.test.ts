@@ -101,7 +101,7 @@ describe("a session with the server's credentials", () => {
   });
 
   const orders = defineTopic({ name: "orders", schema: Schema.string });
-  const needsDefault = '"orders" has a definition, so it needs a default dead letter topic of its own';
+  const needsDefault = '"orders" has a definition, so it needs a dead letter topic of its own: omit deadLetterTopic';
   it.each([
     ["its default topic", `orders/s?${DEAD}`, "open"],
     ["its default topic by name", `orders/s?${DEAD}&deadLetterTopic=orders-s-DLQ`, "open"],

@@ -59,7 +59,6 @@ export function keyValueSchema<K, V>(
   };
   const schema: Schema<KeyValue<K, V>> = {
     ...keyValueDecoder({ key, value }, encodingType),
-    ...{ [HALVES]: { key, value } },
     info,
     encode: (pair) => packKeyValue(split(pair)),
     ...(encodingType === "SEPARATED" ? { split } : {}),
@@ -70,6 +69,7 @@ export function keyValueSchema<K, V>(
       ? {}
       : { forWriter: (writer) => decoderForWriter(key, value, writer) }),
   };
+  Reflect.set(schema, HALVES, { key, value });
   return markUndescribed(schema, whyUndescribed(key) ?? whyUndescribed(value));
 }
 

@@ -6,10 +6,13 @@ import {
   formatJson,
   hiddenFieldsMark,
   isContainer,
+  isNonPersistent,
   parseJson,
   planOf,
   readsBack,
+  unlessThrown,
 } from "@pulsewire/protocol/internal";
+import type { Message } from "../message.ts";
 import { hasValidator, isJsonSchema } from "./is-schema.ts";
 import { declaredPart } from "./json/declared-part.ts";
 import { halvesOf } from "./key-value-schema.ts";
@@ -21,6 +24,8 @@ const UNKNOWN_FIELDS = ["$unknown", "$unknowns", "_unknownFields", Symbol.for("p
 
 const MAX_RECENT_BYTES = 1024 * 1024;
 const ENTRY_BYTES = 256;
+
+type Source = Pick<Message<unknown>, "topic" | "messageId">;
 
 interface Result {
   readonly schema: Schema<unknown>;
@@ -39,8 +44,8 @@ let recentBytes = 0;
  * @param value what the schema has read from `stored`
  * @throws if a page could not read the same value from such a payload
  */
-export function shownPayload(schema: Schema<unknown>, value: unknown, stored: Buffer, id: MessageId): Buffer {
-  if (isJsonSchema(schema)) return shownJson(schema, value, stored, id);
+export function shownPayload(schema: Schema<unknown>, value: unknown, stored: Buffer, message: Source): Buffer {
+  if (isJsonSchema(schema)) return shownJson(schema, value, stored, message);
   // Only an object has fields, and `autoConsume` knows all of them.
   if (!isContainer(value) || value instanceof Uint8Array || schema.info?.type === "AUTO_CONSUME") return stored;
   const shown = shownValue(schema, value);
@@ -74,11 +79,13 @@ export function shownRow(schema: Schema<unknown>, row: unknown, encoded: Buffer)
   return (shown === fields ? text : formatJson(shown)) + hiddenFieldsMark(columns, shown);
 }
 
-function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer, id: MessageId): Buffer {
+function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer, { topic, messageId: id }: Source): Buffer {
   const text = stored.toString();
   const known = recent.get(text);
   if (known?.schema === schema && known.id.equals(id)) return known.changed ?? stored;
   const changed = changedJson(schema, value, text);
+  // All messages of such a topic have the same id.
+  if (isNonPersistent(topic)) return changed ?? stored;
   recentBytes += ENTRY_BYTES + 2 * text.length + (changed?.length ?? 0);
   if (recentBytes <= MAX_RECENT_BYTES) recent.set(text, { schema, id, changed });
   else {
@@ -97,12 +104,10 @@ function changedJson(schema: Schema<unknown>, value: unknown, text: string): Buf
   const mark = hiddenFieldsMark(fields, shown);
   // A caller in another language may need all the digits of a decimal.
   if (mark === "" && isDeepStrictEqual(fields, parseJson(json, "unsafe"))) return undefined;
-  return Buffer.from((hasValidator(schema) ? readableJson(schema, shown, json) : json) + mark);
-}
-
-/** A page runs the validator again. `encode` throws if that would change the value. */
-function readableJson(schema: Schema<unknown>, output: unknown, json: string): string {
   const validator = exposedValidatorOf(schema)?.validation.validator;
-  const isReadable = validator !== undefined && readsBack(output, json, planOf(validator), schema);
-  return isReadable ? json : asBuffer(schema.encode(output)).toString();
+  if (!hasValidator(schema) || (validator && readsBack(shown, json, planOf(validator), schema)))
+    return Buffer.from(json + mark);
+  // A page runs the validator again, and `encode` throws if that would change the value.
+  const encode = (): Buffer => Buffer.concat([schema.encode(shown), Buffer.from(mark)]);
+  return mark === "" ? unlessThrown(encode) : encode();
 }

@@ -6,15 +6,18 @@ import { expect, it } from "vitest";
 import { z } from "zod";
 import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { shownPayload } from "../../src/schema/shown-payload.ts";
+import { shownPayload, shownValue } from "../../src/schema/shown-payload.ts";
 
 const define = (validator: z.ZodType, whenMissing?: object) =>
   defineTopic({ name: "t", validator, avroDefinition: false, whenMissing } as never);
 const schemaOf = (validator: z.ZodType) => schemaOfDefinition(partsOf(define(validator)));
 
-function show(schema: Schema<unknown>, text: string, entry = 0): string {
+function show(schema: Schema<unknown>, text: string, entry = 0, topic = "persistent://a/b/c"): string {
   const stored = Buffer.from(text);
-  return shownPayload(schema, schema.decode(stored), stored, new MessageId(1, entry, -1)).toString();
+  return shownPayload(schema, schema.decode(stored), stored, {
+    topic,
+    messageId: new MessageId(1, entry, -1),
+  }).toString();
 }
 
 it("sends JSON without hidden fields as it is stored", () => {
@@ -22,11 +25,12 @@ it("sends JSON without hidden fields as it is stored", () => {
   expect(show(schemaOf(z.object({ at: z.date(), n: z.number() })), text)).toBe(text);
 });
 
-it("sends what a transform leaves of a field, and refuses a value that a page would transform again", () => {
+it("sends what a transform leaves of a field, unless a page would transform that again", () => {
   const masked = schemaOf(z.object({ card: z.string().transform((card) => card.slice(-4)) }));
   expect(show(masked, '{"card":"4111 1234"}')).toBe('{"card":"1234"}');
   const divided = schemaOf(z.object({ n: z.number().transform((n) => n / 100) }));
-  expect(() => show(divided, '{"n":500}')).toThrow("would transform n again");
+  expect(show(divided, '{"n":500}')).toBe('{"n":500}');
+  expect(() => show(divided, '{"n":500,"card":"4111"}')).toThrow("would transform n again");
 });
 
 it("keeps the results of two schemas, and of two messages with the same text, apart", () => {
@@ -35,6 +39,9 @@ it("keeps the results of two schemas, and of two messages with the same text, ap
   expect(show(schemaOf(z.object({ id: z.int() })), text).trimEnd()).toBe('{"id":1}');
   const generating = schemaOf(z.object({ id: z.string().default(() => randomUUID()) }));
   expect(show(generating, "{}", 1)).not.toBe(show(generating, "{}", 2));
+  expect(show(generating, "{}", 0, "non-persistent://a/b/c")).not.toBe(
+    show(generating, "{}", 0, "non-persistent://a/b/c"),
+  );
 });
 
 it("forgets earlier results once they take a mebibyte", () => {
@@ -64,6 +71,11 @@ const STORED = { amount: 5, cents: 5, lines: [{ id: 1, unit: "kg" }] };
 it.each<[string, z.ZodRawShape, object?]>([
   ["a fallback for a list", { lines: z.array(line.extend({ unit: z.string() })).catch([]) }],
   ["a fallback for an object", { lines: z.array(line.extend({ unit: z.string() }).nullable().catch(null)) }],
+  [
+    "a default with the name of a computed field",
+    { lines: z.array(line.extend({ unit: z.string().default("g") })) },
+    { unit: (stored: typeof STORED) => stored.amount },
+  ],
   ["a constant from whenMissing", { cents: z.int() }, { cents: () => 0 }],
 ])("makes a page reject %s in place of a hidden field", (_name, shape, whenMissing) => {
   expect(() => define(z.object(shape), whenMissing).parse(sent(STORED))).toThrow("the server's definition hides");
@@ -78,6 +90,25 @@ it("lets a page compute a renamed field, leave out an optional one, and default 
     ["card", "email", "phone", "address", "iban", "ip", "hash"].map((name) => [name, "x"]),
   );
   expect(page.parse(sent({ ...STORED, ...hidden }))).toEqual({ cents: 5, ...z.object(defaults).parse({}) });
+});
+
+it("makes a page reject an empty object in place of one with a hidden field", () => {
+  const text = show(schemaOf(z.object({ lines: z.record(z.string(), line) })), '{"lines":{"a":{"id":1,"unit":"kg"}}}');
+  const page = define(z.object({ lines: z.record(z.string(), line.extend({ unit: z.string() })).catch({}) }));
+  expect(() => page.parse(text)).toThrow('hides all or part of "lines"');
+});
+
+it("lets a page transform a field that has no hidden part", () => {
+  const page = define(z.object({ lines: z.array(line).transform((lines) => lines.length) }));
+  expect(page.parse(sent({ ...STORED, lines: [{ id: 1 }] }))).toEqual({ lines: 1 });
+});
+
+it("hides the fields of a key, and keeps all of a Java Object", () => {
+  const any = { type: "record", name: "Object", namespace: "java.lang", fields: [] };
+  const half = Schema.json({ definition: { type: "record", name: "Key", fields: [{ name: "meta", type: any }] } });
+  const [key, value] = [{ meta: { a: 1 } }, { meta: "[text]" }];
+  const pair = { key: { ...key, card: "4111" }, value };
+  expect(shownValue(Schema.keyValue(half, half) as Schema<unknown>, pair)).toEqual({ key, value });
 });
 
 it("takes no text or bytes that end in tabs for a mark", () => {

@@ -44,8 +44,8 @@ export const STREAM_FAULTS: readonly Fault[] = [
   {
     name: "a page's position passes a gap before it has the new snapshot",
     file: "express/src/sse/event-stream.ts",
-    find: "return this.#feed.id;",
-    replace: "return id;",
+    find: "without that snapshot.\n      return this.#feed.id;",
+    replace: "without that snapshot.\n      return id;",
     caughtBy: SNAPSHOTS,
   },
   {

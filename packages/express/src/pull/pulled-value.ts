@@ -16,7 +16,7 @@ export function pulledValue(message: Message<unknown>, schema: Schema<unknown>, 
   try {
     const text = definedData(message, schema);
     if (text instanceof Gap) return unsent(text);
-    const data = isJsonSchema(schema) ? text : shownPayload(schema, message.value, message.data, message.messageId);
+    const data = isJsonSchema(schema) ? text : shownPayload(schema, message.value, message.data, message);
     return { data, text: text.toString() };
   } catch (error) {
     if (!message.isNull) log.skippedMessage("a pull route withheld an invalid message", message, error);

@@ -61,7 +61,7 @@ it.each([
   });
   const query = "subscriptionType=Shared&maxRedeliverCount=1&negativeAckRedeliveryDelay=0";
   const consumer = await open("consumer", `${name}/s?${query}`);
-  consumer.on("message", (data) => {
+  consumer.on("message", (data: Buffer) => {
     consumer.send(JSON.stringify({ type: "negativeAcknowledge", messageId: JSON.parse(String(data)).messageId }));
   });
   const read = once(await open("reader", deadLetters), "message");

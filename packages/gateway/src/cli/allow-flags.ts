@@ -2,7 +2,7 @@ import { UsageError } from "@pulsewire/protocol/internal";
 import type { AllowedTopic, AllowTopics } from "../options/gateway-options.ts";
 import type { FlagValues } from "./flags.ts";
 
-/** Returns `allowTopics` for the `--allow-*` flags. @throws UsageError */
+/** Returns `allowTopics` for the flags that allow topics. @throws UsageError */
 export function allowTopicsFromFlags(flags: FlagValues): AllowTopics | undefined {
   const { "allow-topic": read = [], "allow-publish": published = [], "allow-subscription": consumed = [] } = flags;
   const wider = [...published.map((topic) => ({ topic, publish: true })), ...consumed.map(subscriptionEntry)];
@@ -16,7 +16,7 @@ export function allowTopicsFromFlags(flags: FlagValues): AllowTopics | undefined
     throw new UsageError(`--token lends its permissions to anonymous callers, so say what they may do: ${remedy}`);
   }
   if (!read.includes("*")) return entries.length === 0 ? undefined : entries;
-  if (entries.length > 1) throw new UsageError("--allow-topic '*' allows everything, so omit the other --allow flags");
+  if (entries.length > 1) throw new UsageError("--allow-topic '*' allows everything, so omit the other topics");
   return "any";
 }
 

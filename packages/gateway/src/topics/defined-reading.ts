@@ -34,11 +34,12 @@ export class DefinedReading {
     this.#allowTopics = allowTopics;
     this.#faults = faults;
     const reading: Schema<unknown> = {
-      info: undefined,
-      encode: Schema.bytes.encode as Schema<unknown>["encode"],
+      ...Schema.bytes,
       decode: (): DecoderOf => (schema) => schema,
       load: () => Promise.all(schemas.map(async (schema) => schema.load?.())),
-      ...(schemas.some(({ forWriter }) => forWriter) && { forWriter: (writer) => forWriter(schemas, writer) }),
+      ...(schemas.some((schema) => schema.forWriter !== undefined) && {
+        forWriter: (writer) => forWriter(schemas, writer),
+      }),
     };
     this.schema = acceptingAnySchema(reading as Schema<Uint8Array>);
   }
@@ -61,7 +62,7 @@ export class DefinedReading {
     try {
       const decoder = (message.value as DecoderOf)(schema);
       const value = decoder.join ? decoder.join({ key: message.keyBytes ?? null, value: data }) : decoder.decode(data);
-      const shown = shownPayload(schema, value, data, message.messageId);
+      const shown = shownPayload(schema, value, data, message);
       return isJsonSchema(schema) || shown.equals(data)
         ? { data: shown }
         : { data: shown, schemaHash: schemaHashOf(schema) };

@@ -29,10 +29,14 @@ export class CaughtError {
     for (const each of errors) {
       if (!isError(each)) continue;
       const fields = new Map(fieldsOf(each));
-      // An RpcException's content is written for callers, even if it repeats a field.
-      if (!(each instanceof RpcException)) this.#fields.set(each, fields);
-      for (const held of [Object.getOwnPropertyDescriptor(each, "cause")?.value, ...fields.values()])
+      this.#fields.set(each, fields);
+      const linked = ["cause", "errors"].map((name) => Object.getOwnPropertyDescriptor(each, name)?.value);
+      for (const held of [...linked, ...fields.values()].flat())
         if (isError(held) && errors.size <= MAX_NESTED_ERRORS) errors.add(held);
+      // An RpcException's content is written for callers, even if it repeats a field.
+      if (each instanceof RpcException) {
+        for (const name of ["error", "message", ...Object.keys(Object(each.getError()))]) fields.delete(name);
+      }
       if (each instanceof HttpException) for (const name of HTTP_FIELDS) fields.delete(name);
     }
   }
@@ -87,7 +91,10 @@ export class CaughtError {
     );
     const isCopied = ([name, held]: Field): boolean =>
       originals.some((original) => original.has(name) && (typeof held === "object" || original.get(name) === held));
-    return fields.filter((field) => isPublic(field) || !isCopied(field));
+    // A spread of an exception has the message of the error that it wraps.
+    const isWrapped = ([name, held]: Field): boolean =>
+      name === "message" && fields.some(([, other]) => isInternal(other) && Object(other).message === held);
+    return fields.filter((field) => isPublic(field) || !(isCopied(field) || isWrapped(field)));
   }
 }
 

@@ -7,54 +7,75 @@ import { parseJson } from "../internal/json.ts";
 import { unlessThrown } from "../internal/unless-thrown.ts";
 import type { Schema, SchemaDecoder } from "../schema-info/schema.ts";
 import { isContainer } from "../validation/fields.ts";
+import type { WhenMissing } from "../validation/when-missing.ts";
 import { decoder } from "./unregistered-schema.ts";
 
 const BITS = 12;
 const TAB = 9;
 
 export interface PageDecoder<T> extends SchemaDecoder<T> {
-  /** The fields that `whenMissing` computes from others, as after a rename. They are right even if they were hidden. */
-  readonly computedFields?: readonly string[];
+  readonly whenMissing?: WhenMissing | undefined;
 }
 
 /** Returns the mark for the fields of `stored` that `shown` lacks, or "" if there are none. */
 export function hiddenFieldsMark(stored: unknown, shown: unknown): string {
   const names = new Set<string>();
-  compare(stored, shown, (name, isLacking) => isLacking && names.add(name));
+  // Items go by the name of their list, which is empty for the value itself.
+  if (addHidden(stored, shown, names) && Array.isArray(stored)) names.add(".");
   return names.size === 0 ? "" : `${[...new Set(Array.from(names, codeOf))].join("")}\t`;
+}
+
+/** Adds the hidden names, and those of the fields that hold them with a dot. Returns whether there are any. */
+function addHidden(stored: unknown, shown: unknown, names: Set<string>): boolean {
+  if (!isContainer(stored) || !isContainer(shown) || stored instanceof Uint8Array) return false;
+  let hasHidden = false;
+  for (const name of Object.keys(stored)) {
+    const isShown = Object.hasOwn(shown, name);
+    if (isShown ? !addHidden(stored[name], shown[name], names) : stored[name] === undefined) continue;
+    hasHidden = true;
+    if (!Array.isArray(stored)) names.add(isShown ? `${name}.` : name);
+  }
+  return hasHidden;
 }
 
 /** Decodes what a server has sent. @throws TypeError if the schema fills in a field that the server has hidden */
 export function decodeShown<T>(schema: PageDecoder<T>, data: Uint8Array): T {
   const value = schema.decode(data);
-  if (data.at(-1) !== TAB || typeof value === "string" || value instanceof Uint8Array) return value;
+  if (data.at(-1) !== TAB || !isContainer(value) || value instanceof Uint8Array) return value;
   const text = decoder.decode(data);
   const codes = text.slice(text.trimEnd().length).match(/.{12}/g);
+  const check = (own: unknown, sent: unknown, rules: unknown, parent: string): void => {
+    if (!isContainer(sent)) return;
+    const names = isContainer(own) ? Object.keys(own) : [];
+    // A fallback has replaced an object or a list that lacked a hidden field.
+    if (Array.isArray(sent) ? names.length < sent.length : names.length === 0 && Object.keys(sent).length > 0) {
+      refuseIfHidden(`${parent}.`, parent);
+    }
+    for (const name of names) {
+      const field: unknown = Object(own)[name];
+      const isItem = Array.isArray(own);
+      const rule: unknown = isItem
+        ? rules
+        : Object.hasOwn(Object(rules), name)
+          ? Object(rules)[name]
+          : Object(rules)["*"];
+      // A function that takes the stored object computes its field, as after a rename. Any other is a default.
+      const isComputed = typeof rule === "function" && rule.length > 0;
+      if (Object.hasOwn(sent, name)) check(field, sent[name], rule, isItem ? parent : name);
+      else if (field !== undefined && !isComputed) refuseIfHidden(name, name);
+    }
+  };
+  const refuseIfHidden = (key: string, name: string): void => {
+    if (codes?.includes(codeOf(key))) throw new TypeError(`the server's definition hides all or part of "${name}"`);
+  };
   // A binary payload may end like a mark.
-  const sent = codes && unlessThrown(() => parseJson(text));
-  compare({ value }, { value: sent }, (name, isLacking) => {
-    if (isLacking && (!codes?.includes(codeOf(name)) || schema.computedFields?.includes(name))) return;
-    throw new TypeError(`the server's definition hides all or part of "${name}"`);
-  });
+  check(value, codes && unlessThrown(() => parseJson(text)), schema.whenMissing, "");
   return value;
 }
 
 /** Identifies a binary schema. A payload that the gateway has encoded again is right only for the same one. */
 export function schemaHashOf({ info }: Pick<Schema<unknown>, "info">): number | undefined {
   return info && hashOf(decoder.decode(info.schemaData));
-}
-
-/** Visits each field of `value`, at any depth, that `other` lacks, or where a fallback has replaced a part of `other`. */
-function compare(value: unknown, other: unknown, visit: (name: string, isLacking: boolean) => unknown): void {
-  if (!isContainer(value) || !isContainer(other) || value instanceof Uint8Array) return;
-  for (const name of Object.keys(value)) {
-    const [own, others] = [value[name], other[name]];
-    if (own === undefined) continue;
-    if (!Object.hasOwn(other, name)) visit(name, true);
-    else if (isContainer(others) && (!isContainer(own) || Number(own["length"]) < Number(others["length"])))
-      visit(name, false);
-    else compare(own, others, visit);
-  }
 }
 
 function codeOf(name: string): string {

@@ -13,10 +13,11 @@ export function unregisteredSchema(
   validation: Validation,
   planOf?: Planner,
   whenMissing?: WhenMissing,
-): Schema<unknown> {
+): Schema<unknown> & { readonly whenMissing: WhenMissing | undefined } {
   const parse = validatingParser(validation, "unsafe", undefined, planOf);
   return {
     info: undefined,
+    whenMissing,
     encode: validatingEncode(validation, parse, (json) => encoder.encode(json), planOf),
     decode: (data) => parse(decoder.decode(data), whenMissing),
   };

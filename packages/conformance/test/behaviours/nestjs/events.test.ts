@@ -201,7 +201,8 @@ onEachBroker("a Nest event handler", (behaviour) => {
     const consumer = await client.subscribe({ ...dead, schema, cryptoKeyReader });
     const deadLetter = await consumer.receive({ timeoutMs: 20_000 });
     expect([deadLetter.value, deadLetter.key, deadLetter.eventTime]).toEqual([{ id: 7 }, "ada", 77]);
-    expect(deadLetter.properties).toMatchObject({ source: "shop", "pw-reason": "no order 7", REAL_TOPIC: topic });
+    const reason = expect.stringContaining("the message is encrypted");
+    expect(deadLetter.properties).toMatchObject({ source: "shop", "pw-reason": reason, REAL_TOPIC: topic });
     expect([...(deadLetter.encryptionContext?.keys.keys() ?? [])]).toEqual(["us"]);
     expect(deadLetter.schemaVersion).toBeDefined();
   });

@@ -44,7 +44,7 @@ export function adminClient(behaviour: DeclareBehaviour<OwnBroker>): void {
     expect(await declareAs("declaring-consumer", topics)).toEqual([]);
     expect(await declareAs("declaring-producer", [{ topic, partitions: 2 }])).toEqual([]);
     const growing = declareAs("declaring-consumer", [{ topic, partitions: 3 }]);
-    await expect(growing).rejects.toMatchObject({ code: "AUTHORIZATION" });
+    await expect(growing).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
   });
 
   behaviour("lets a consumer manage its subscription with the admin client", async ({ broker, admin, topic }) => {
