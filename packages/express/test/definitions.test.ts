@@ -208,6 +208,18 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     expect(orders.parse(data)).toEqual(order);
   });
 
+  it("applies each route's filter and map to a message that another stream has just sent", async () => {
+    const { pulsar, app, orders, url, sendRaw } = await setUp();
+    const options = { topic: orders, from: "earliest" } as const;
+    app.get("/", pulsar.sse(options));
+    app.get("/filter", pulsar.sse({ ...options, filter: ({ value }) => value.id > 1n }));
+    app.get("/map", pulsar.sse({ ...options, map: ({ value }) => value.customer }));
+    await sendRaw(withId(1n), withId(2n));
+    const first = async (path: string) => (await (await EventClient.connect(url + path)).take(1))[0]?.data ?? "";
+    for (const path of ["/", "/"]) expect(orders.parse(await first(path))).toEqual({ ...order, id: 1n });
+    expect([orders.parse(await first("/filter")).id, await first("/map")]).toEqual([2n, "zoë"]);
+  });
+
   it("reads a topic that has messages but no schema", async () => {
     const { pulsar, app, orders, url, sendRaw } = await setUp();
     app.get("/", pulsar.sse({ topic: orders, from: "earliest" }));

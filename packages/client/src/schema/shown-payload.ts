@@ -45,7 +45,7 @@ let recentBytes = 0;
  * @throws if a page could not read the same value from such a payload
  */
 export function shownPayload(schema: Schema<unknown>, value: unknown, stored: Buffer, message: Source): Buffer {
-  if (isJsonSchema(schema)) return shownJson(schema, value, stored, message);
+  if (isJsonSchema(schema)) return recentPayload(schema, stored, message) ?? shownJson(schema, value, stored, message);
   // Only an object has fields, and `autoConsume` knows all of them.
   if (!isContainer(value) || value instanceof Uint8Array || schema.info?.type === "AUTO_CONSUME") return stored;
   const shown = shownValue(schema, value);
@@ -79,13 +79,17 @@ export function shownRow(schema: Schema<unknown>, row: unknown, encoded: Buffer)
   return (shown === fields ? text : formatJson(shown)) + hiddenFieldsMark(columns, shown);
 }
 
+/** Returns what {@link shownPayload} has just made of the same message, which is therefore valid and not null. */
+export function recentPayload(schema: Schema<unknown>, stored: Buffer, { messageId }: Source): Buffer | undefined {
+  const known = stored.length < MAX_RECENT_BYTES && isJsonSchema(schema) ? recent.get(stored.toString()) : undefined;
+  return known?.schema === schema && known.id.equals(messageId) ? (known.changed ?? stored) : undefined;
+}
+
 function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer, { topic, messageId: id }: Source): Buffer {
   const text = stored.toString();
-  const known = recent.get(text);
-  if (known?.schema === schema && known.id.equals(id)) return known.changed ?? stored;
   const changed = changedJson(schema, value, text);
-  // All messages of such a topic have the same id.
-  if (isNonPersistent(topic)) return changed ?? stored;
+  // All messages of a non-persistent topic have the same id.
+  if (value === null || isNonPersistent(topic)) return changed ?? stored;
   recentBytes += ENTRY_BYTES + 2 * text.length + (changed?.length ?? 0);
   if (recentBytes <= MAX_RECENT_BYTES) recent.set(text, { schema, id, changed });
   else {

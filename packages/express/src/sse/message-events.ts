@@ -4,7 +4,7 @@ import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import type { Callbacks } from "../http/callbacks.ts";
 import { hasNoChannel, NO_CHANNEL } from "./channels.ts";
-import { dataToMap, definedData, hasNullValue, isRejected, mappedData, payloadData } from "./event-data.ts";
+import { dataToMap, definedData, hasNullValue, isRejected, mappedData, payloadData, recentData } from "./event-data.ts";
 import { formatEvent, formatNull } from "./event-text.ts";
 import { Gap } from "./gaps.ts";
 import { type HeldBytes, holdBytes } from "./held-bytes.ts";
@@ -45,6 +45,8 @@ export class MessageEvents {
     if (hasNoChannel(message)) return NO_CHANNEL;
     const event = eventProperty === undefined ? undefined : message.properties[eventProperty];
     this.hold(message.data);
+    const known = schema && !(filter ?? map ?? options.history) && recentData(message, schema);
+    if (known) return formatEvent({ id, event, data: known });
     this.#limitValue(message);
     if (schema !== undefined && isRejected(message, (error) => this.#printInvalid(message, error))) {
       return new Gap("INVALID_VALUE");

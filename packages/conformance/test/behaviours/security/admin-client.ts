@@ -43,8 +43,8 @@ export function adminClient(behaviour: DeclareBehaviour<OwnBroker>): void {
     await admin.topics.grantPermission(topic, "declaring-producer", ["produce"]);
     expect(await declareAs("declaring-consumer", topics)).toEqual([]);
     expect(await declareAs("declaring-producer", [{ topic, partitions: 2 }])).toEqual([]);
-    const growing = declareAs("declaring-consumer", [{ topic, partitions: 3 }]);
-    await expect(growing).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
+    const creating = declareAs("declaring-consumer", [{ topic: `${topic}-new`, partitions: 3 }]);
+    await expect(creating).rejects.toMatchObject({ code: "AUTHORIZATION" });
   });
 
   behaviour("lets a consumer manage its subscription with the admin client", async ({ broker, admin, topic }) => {
