@@ -10,7 +10,6 @@ import {
   parseJson,
   planOf,
   readsBack,
-  unlessThrown,
 } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
 import { hasValidator, isJsonSchema } from "./is-schema.ts";
@@ -23,6 +22,8 @@ import type { Schema } from "./schema.ts";
 const UNKNOWN_FIELDS = ["$unknown", "$unknowns", "_unknownFields", Symbol.for("protobuf-ts/unknown")];
 
 const MAX_RECENT_BYTES = 1024 * 1024;
+/** A validator may depend on the time. */
+const MAX_RECENT_MS = 1000;
 const ENTRY_BYTES = 256;
 
 type Source = Pick<Message<unknown>, "topic" | "messageId">;
@@ -37,6 +38,7 @@ interface Result {
 /** By stored JSON. Clients that have a reader each get the same messages at about the same time. */
 const recent = new Map<string, Result>();
 let recentBytes = 0;
+let timer: NodeJS.Timeout | undefined;
 
 /**
  * Returns a message's payload with only the fields that a schema knows.
@@ -74,9 +76,7 @@ export function shownRow(schema: Schema<unknown>, row: unknown, encoded: Buffer)
   const text = encoded.toString();
   const fields = parseJson(text, "unsafe");
   const shown = shownValue(schema, fields);
-  // The row of an ORM keeps its columns elsewhere.
-  const columns: unknown = Object(row).toJSON?.() ?? row;
-  return (shown === fields ? text : formatJson(shown)) + hiddenFieldsMark(columns, shown);
+  return (shown === fields ? text : formatJson(shown)) + hiddenFieldsMark(row, shown);
 }
 
 /** Returns what {@link shownPayload} has just made of the same message, which is therefore valid and not null. */
@@ -91,12 +91,17 @@ function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer, { to
   // All messages of a non-persistent topic have the same id.
   if (value === null || isNonPersistent(topic)) return changed ?? stored;
   recentBytes += ENTRY_BYTES + 2 * text.length + (changed?.length ?? 0);
-  if (recentBytes <= MAX_RECENT_BYTES) recent.set(text, { schema, id, changed });
-  else {
-    recent.clear();
-    recentBytes = 0;
-  }
+  recent.set(text, { schema, id, changed });
+  timer ??= setTimeout(forgetRecent, MAX_RECENT_MS).unref();
+  if (recentBytes > MAX_RECENT_BYTES) forgetRecent();
   return changed ?? stored;
+}
+
+function forgetRecent(): void {
+  clearTimeout(timer);
+  timer = undefined;
+  recent.clear();
+  recentBytes = 0;
 }
 
 /** Returns undefined if the stored JSON can be sent as it is. */
@@ -112,6 +117,5 @@ function changedJson(schema: Schema<unknown>, value: unknown, text: string): Buf
   if (!hasValidator(schema) || (validator && readsBack(shown, json, planOf(validator), schema)))
     return Buffer.from(json + mark);
   // A page runs the validator again, and `encode` throws if that would change the value.
-  const encode = (): Buffer => Buffer.concat([schema.encode(shown), Buffer.from(mark)]);
-  return mark === "" ? unlessThrown(encode) : encode();
+  return Buffer.concat([schema.encode(shown), Buffer.from(mark)]);
 }

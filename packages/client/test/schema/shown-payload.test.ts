@@ -29,8 +29,9 @@ it("sends what a transform leaves of a field, unless a page would transform that
   const masked = schemaOf(z.object({ card: z.string().transform((card) => card.slice(-4)) }));
   expect(show(masked, '{"card":"4111 1234"}')).toBe('{"card":"1234"}');
   const divided = schemaOf(z.object({ n: z.number().transform((n) => n / 100) }));
-  expect(show(divided, '{"n":500}')).toBe('{"n":500}');
-  expect(() => show(divided, '{"n":500,"card":"4111"}')).toThrow("would transform n again");
+  expect(() => show(divided, '{"n":500}')).toThrow("would transform n again");
+  const reduced = schemaOf(z.object({ owner: z.object({ id: z.int() }).transform(({ id }) => id) }));
+  expect(() => show(reduced, '{"owner":{"id":1,"card":"4111"}}')).toThrow("owner");
 });
 
 it("keeps the results of two schemas, and of two messages with the same text, apart", () => {
@@ -96,6 +97,23 @@ it("makes a page reject an empty object in place of one with a hidden field", ()
   const text = show(schemaOf(z.object({ lines: z.record(z.string(), line) })), '{"lines":{"a":{"id":1,"unit":"kg"}}}');
   const page = define(z.object({ lines: z.record(z.string(), line.extend({ unit: z.string() })).catch({}) }));
   expect(() => page.parse(text)).toThrow('hides all or part of "lines"');
+});
+
+it("makes a page reject a fallback for the whole value", () => {
+  const page = define(z.object({ cents: z.int() }).nullable().catch(null));
+  expect(() => page.parse(sent(STORED))).toThrow('hides all or part of "value"');
+});
+
+it("lets a page with the same definition read a class that has toJSON", () => {
+  const validator = z.object({ price: z.object({ n: z.int() }).transform(({ n }) => ({ toJSON: () => ({ n }) })) });
+  const text = show(schemaOf(validator), '{"price":{"n":5,"card":"4111"}}');
+  expect(JSON.stringify(define(validator).parse(text))).toBe('{"price":{"n":5}}');
+});
+
+it("validates a message again after a second", async () => {
+  const schema = schemaOf(z.object({ id: z.string().default(() => randomUUID()) }));
+  const first = show(schema, "{}");
+  await expect.poll(() => show(schema, "{}"), { timeout: 10_000 }).not.toBe(first);
 });
 
 it("lets a page transform a field that has no hidden part", () => {

@@ -10,7 +10,7 @@ const PUBLIC_FIELDS = ["status", "statusCode", "code"];
 const HTTP_FIELDS = ["name", "message", "response"];
 /** Libraries put the failed statement in `query` or `sql`. PostgreSQL's errors have `routine`, and quote statements and rows. */
 const DATABASE_FIELDS = ["query", "sql", "routine"];
-const MAX_NESTED_ERRORS = 16;
+const MAX_NESTED_ERRORS = 10_000;
 
 export const INTERNAL_ERROR = { status: "error", message: "Internal server error" } as const;
 

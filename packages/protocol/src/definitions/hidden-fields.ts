@@ -20,14 +20,16 @@ export interface PageDecoder<T> extends SchemaDecoder<T> {
 /** Returns the mark for the fields of `stored` that `shown` lacks, or "" if there are none. */
 export function hiddenFieldsMark(stored: unknown, shown: unknown): string {
   const names = new Set<string>();
-  // Items go by the name of their list, which is empty for the value itself.
-  if (addHidden(stored, shown, names) && Array.isArray(stored)) names.add(".");
+  // The value itself has an empty name, and items go by the name of their list.
+  if (addHidden(stored, shown, names)) names.add(".");
   return names.size === 0 ? "" : `${[...new Set(Array.from(names, codeOf))].join("")}\t`;
 }
 
 /** Adds the hidden names, and those of the fields that hold them with a dot. Returns whether there are any. */
-function addHidden(stored: unknown, shown: unknown, names: Set<string>): boolean {
-  if (!isContainer(stored) || !isContainer(shown) || stored instanceof Uint8Array) return false;
+function addHidden(given: unknown, output: unknown, names: Set<string>): boolean {
+  if (!isContainer(given) || given instanceof Uint8Array) return false;
+  const [stored, shown] = [asJson(given), asJson(output)];
+  if (!isContainer(stored) || !isContainer(shown)) return false;
   let hasHidden = false;
   for (const name of Object.keys(stored)) {
     const isShown = Object.hasOwn(shown, name);
@@ -41,15 +43,16 @@ function addHidden(stored: unknown, shown: unknown, names: Set<string>): boolean
 /** Decodes what a server has sent. @throws TypeError if the schema fills in a field that the server has hidden */
 export function decodeShown<T>(schema: PageDecoder<T>, data: Uint8Array): T {
   const value = schema.decode(data);
-  if (data.at(-1) !== TAB || !isContainer(value) || value instanceof Uint8Array) return value;
+  if (data.at(-1) !== TAB || typeof value === "string" || value instanceof Uint8Array) return value;
   const text = decoder.decode(data);
   const codes = text.slice(text.trimEnd().length).match(/.{12}/g);
-  const check = (own: unknown, sent: unknown, rules: unknown, parent: string): void => {
+  const check = (output: unknown, sent: unknown, rules: unknown, parent: string): void => {
     if (!isContainer(sent)) return;
+    const own = asJson(output);
     const names = isContainer(own) ? Object.keys(own) : [];
     // A fallback has replaced an object or a list that lacked a hidden field.
     if (Array.isArray(sent) ? names.length < sent.length : names.length === 0 && Object.keys(sent).length > 0) {
-      refuseIfHidden(`${parent}.`, parent);
+      refuseIfHidden(`${parent}.`, parent || "value");
     }
     for (const name of names) {
       const field: unknown = Object(own)[name];
@@ -76,6 +79,11 @@ export function decodeShown<T>(schema: PageDecoder<T>, data: Uint8Array): T {
 /** Identifies a binary schema. A payload that the gateway has encoded again is right only for the same one. */
 export function schemaHashOf({ info }: Pick<Schema<unknown>, "info">): number | undefined {
   return info && hashOf(decoder.decode(info.schemaData));
+}
+
+/** An instance of a class, such as an ORM's row, may keep its fields elsewhere. */
+function asJson(value: unknown): unknown {
+  return isContainer(value) && typeof value["toJSON"] === "function" ? value["toJSON"]() : value;
 }
 
 function codeOf(name: string): string {

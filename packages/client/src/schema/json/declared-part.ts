@@ -7,7 +7,7 @@ const definitions = new WeakMap<object, AvroSchema>();
 /**
  * Returns a copy of a JSON value with only the fields of its schema's Avro definition, if it has one.
  *
- * @throws TypeError for JSON text in place of a record
+ * @throws TypeError for a string in place of a record
  */
 export function declaredPart({ info }: Schema<unknown>, value: unknown): unknown {
   if (info === undefined) return value;
@@ -24,8 +24,7 @@ function partOf(declared: readonly AvroSchema[], value: unknown): unknown {
   if (types.some((type) => type.type === "record" && type.fullName === "java.lang.Object")) return value;
   if (typeof value === "string") {
     // JSON that was encoded twice would pass with all its fields.
-    const isText = types.some(({ type }) => !["record", "array", "map", "null"].includes(type));
-    if (isText || !/^\s*[[{]/.test(value)) return value;
+    if (types.some(({ type }) => !["record", "array", "map", "null"].includes(type))) return value;
     throw new TypeError("the value has a string where its definition has none");
   }
   if (Array.isArray(value)) {
