@@ -9,8 +9,12 @@ const maxShown = 5;
 export async function showDeadLetters(client: PulsarWebSocketClient): Promise<void> {
   const list = element("dead-letters", HTMLUListElement);
   const reader = await client.createReader({ topic: deadAlertsTopic, startMessageId: "earliest" });
-  for await (const message of reader) {
-    list.prepend(createAlertCard(message));
+  const show = (card: HTMLLIElement): void => {
+    list.prepend(card);
     if (list.childElementCount > maxShown) list.lastElementChild?.remove();
-  }
+  };
+  reader.on("gap", ({ code }) => {
+    if (code === "INVALID_VALUE") show(createAlertCard());
+  });
+  for await (const message of reader) show(createAlertCard(message));
 }

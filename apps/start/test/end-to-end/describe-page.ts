@@ -154,11 +154,11 @@ export function describePage(
         .click();
     });
 
-    it("shows the payload of an invalid alert", async () => {
+    it("lets the user acknowledge an invalid alert", async () => {
       await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
       const producer = await client.createProducer({ topic: alertsTopic.name });
       await producer.send({ value: Buffer.from('{"text":404}') });
-      await card("on-call", '{"text":404}').getByText("Acknowledge").click();
+      await card("on-call", "Invalid alert").getByText("Acknowledge").click();
     });
 
     it("replays from a chosen time", async () => {
