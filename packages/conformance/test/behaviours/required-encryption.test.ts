@@ -116,7 +116,10 @@ onEachBroker("maxCrashes where encryption is required", (behaviour) => {
         for (let count = 0; count < 4; count++) results.push(await crashes(context, kind));
         expect(results).toEqual([true, true, true, false]);
         const { data, properties } = await deadLetters.receive();
-        expect([String(data), properties["pw-reason"]]).toEqual(["!", expect.stringContaining("the message is encrypted")]);
+        expect([String(data), properties["pw-reason"]]).toEqual([
+          "!",
+          expect.stringContaining("the message is encrypted"),
+        ]);
       },
     );
   }
