@@ -30,7 +30,7 @@ export function schemaOfDefinition(parts: DefinitionParts): Schema<unknown> {
     const validation = { validator, maxValidationBytes };
     schema =
       avroDefinition === false
-        ? acceptingAnySchema(exposingValidator(unregisteredSchema(validation, planOf, whenMissing), { validation }))
+        ? acceptingAnySchema(exposingValidator(unregisteredSchema(validation, planOf, whenMissing), validation))
         : jsonSchema({ ...validation, definition: avroDefinition as JsonSchemaOptions["definition"] }, whenMissing);
     schemas.set(parts, schema);
   }

@@ -1,5 +1,5 @@
 import type { Message } from "@pulsewire/client";
-import { type DefinitionParts, fillMissing, parseJson, planOf } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, fillMissing, parseJson, restoreScalars } from "@pulsewire/protocol/internal";
 import { payloadData } from "./event-data.ts";
 import { Gap } from "./gaps.ts";
 
@@ -19,5 +19,5 @@ function storedValue(message: Message<unknown>, { validator, whenMissing }: Defi
   const data = payloadData(message);
   if (data instanceof Gap) throw new RangeError(data.detail);
   const value = fillMissing(parseJson(data.toString(), "unsafe"), whenMissing);
-  return (validator && planOf(validator).restore?.(value)) ?? value;
+  return validator ? restoreScalars({ validator }, value) : value;
 }

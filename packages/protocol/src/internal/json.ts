@@ -40,7 +40,7 @@ export function parseJson(text: string, bigints: JsonBigints = "lossy"): unknown
 }
 
 /** Looks for 16 digits in a row that start neither a fraction nor a string. Reads about one character in 16. */
-function mayHaveLong(text: string): boolean {
+export function mayHaveLong(text: string): boolean {
   for (let at = MIN_UNSAFE_DIGITS - 1; at < text.length; at += MIN_UNSAFE_DIGITS) {
     if (!isDigit(text.charCodeAt(at))) continue;
     // Such a run reaches half its length to one side. Most numbers are shorter.

@@ -1,3 +1,4 @@
+import { formatValue } from "../internal/format-value.ts";
 import { formatJson } from "../internal/json.ts";
 import type { Schema } from "../schema-info/schema.ts";
 import { type JsonPlan, survives } from "./json-plan.ts";
@@ -18,7 +19,7 @@ export function payloadOfOutput(
   schema: Pick<Schema<unknown>, "decode">,
 ): Uint8Array | undefined {
   try {
-    const json = formatJson(output);
+    const json = formatValue(output);
     if (json.length > MAX_UNPROVEN_LENGTH) return undefined;
     // If the JSON is unchanged, a consumer would parse exactly what was just validated.
     return json === source || readsBack(output, json, plan, schema) ? encoder.encode(json) : undefined;

@@ -1,6 +1,6 @@
 // The subset of https://standardschema.dev used here. Zod, Valibot, ArkType and others implement it.
 import { isPromise } from "../internal/is-promise.ts";
-import { TooCostlyError, validateWithinLimit } from "./cost/validation-limit.ts";
+import { type SharedLimit, TooCostlyError, validateWithinLimit } from "./cost/validation-limit.ts";
 import { invalidValue, type ValidationIssue } from "./issues.ts";
 import { ownException } from "./own-exceptions.ts";
 
@@ -73,12 +73,13 @@ export function resultOf<Output>(
   validator: StandardValidator<unknown, Output>,
   value: unknown,
   maxBytes?: number,
+  shared?: SharedLimit,
 ): ValidationResult<Output> {
   const standard = validator["~standard"];
   const { vendor } = standard;
   let hint = "";
   try {
-    const result = validateWithinLimit(validator, value, maxBytes);
+    const result = validateWithinLimit(validator, value, maxBytes, shared);
     if (!isPromise(result)) return result;
     result.catch(() => {});
     if (vendor === "zod") {

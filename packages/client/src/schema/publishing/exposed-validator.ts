@@ -1,11 +1,13 @@
-import type { Validation } from "@pulsewire/protocol/internal";
-import type { JsonDefaults } from "../json/json-defaults.ts";
+import { type JsonBigints, type Validation, validatingParser, type WhenMissing } from "@pulsewire/protocol/internal";
 import type { Schema } from "../schema.ts";
 
-/** The validator and the Avro defaults of a JSON schema. */
+/** The validator of a JSON schema. */
 export interface ExposedValidator {
   readonly validation: Validation;
-  readonly defaults?: Pick<JsonDefaults, "repair" | "refusesNullsIn"> | undefined;
+  /** Reads a publisher's JSON. Unlike `decode`, it adds no Avro default or null, because a field may be misspelt. */
+  readonly readInput: (json: string, whenMissing?: WhenMissing) => unknown;
+  /** Returns the payload for the JSON of the validator's output. @throws TypeError if `validate: true` refuses it */
+  readonly toBytes: (json: string) => Uint8Array;
 }
 
 /** A property of `decode`, so that a copy of the schema with another `decode` does not keep it. */
@@ -14,19 +16,17 @@ const VALIDATOR: unique symbol = Symbol.for("pulsewire.exposedValidator");
 type Decode = Schema<unknown>["decode"] & { [VALIDATOR]?: ExposedValidator };
 
 /** Lets a publisher's JSON be validated by other rules than those of `decode`, which are for stored messages. */
-export function exposingValidator<T>(schema: Schema<T>, exposed: ExposedValidator): Schema<T> {
-  (schema.decode as Decode)[VALIDATOR] = exposed;
+export function exposingValidator<T>(
+  schema: Schema<T>,
+  validation: Validation,
+  integers: JsonBigints = "unsafe",
+  toBytes: ExposedValidator["toBytes"] = (json) => Buffer.from(json),
+): Schema<T> {
+  const readInput = validatingParser({ ...validation, isInput: true }, integers);
+  (schema.decode as Decode)[VALIDATOR] = { validation, readInput, toBytes };
   return schema;
 }
 
 export function exposedValidatorOf(schema: Schema<unknown>): ExposedValidator | undefined {
   return (schema.decode as Decode)[VALIDATOR];
-}
-
-/** A derived definition can give a required field the default null, as it does after a transform in ArkType. */
-export function withoutNullDefaults(defaults: JsonDefaults): ExposedValidator["defaults"] {
-  return {
-    repair: (value, issues) => defaults.repair(value, issues, false),
-    refusesNullsIn: (value) => defaults.refusesNullsIn(value),
-  };
 }

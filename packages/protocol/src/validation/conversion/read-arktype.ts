@@ -1,0 +1,44 @@
+// Reads one level of an ArkType validator.
+import { addLiteral, addPipe, addType, container, type Place, partsOf } from "./structure.ts";
+
+export function isArkType(schema: unknown): schema is object {
+  return Array.isArray(Object(schema).branches);
+}
+
+export function addArkType(place: Place, root: object): void {
+  const add = (inner: object): void => addArkType(place, inner);
+  for (const node of Object(root).branches) {
+    const { kind, inner, structure } = node;
+    const proto = inner.proto?.proto ?? inner.proto;
+    if (kind === "alias") add(node.resolution);
+    // ArkType 3 has the input among the morphs.
+    else if (kind === "morph") addPipe(place, [inner.in ?? [], node.morphs].flat(), isArkType, add);
+    else if (kind === "unit") addLiteral(place, inner.unit);
+    else if (structure?.sequence) {
+      const { prefix = [], defaultables = [], optionals = [], variadic, postfix } = structure.sequence;
+      const items = [...prefix, ...defaultables.map(([item]: unknown[]) => item), ...optionals];
+      // The position of the last items depends on the array's length.
+      const rests = [variadic, ...(postfix ?? [])];
+      place.containers.push(container(true, partsOf(items), partsOf(rests)));
+    } else if (structure) {
+      const parts = structure.props.map((prop: { key: string; value: unknown; optional: boolean; inner: object }) => ({
+        key: prop.key,
+        schema: prop.value,
+        isOptional: prop.optional,
+        hasDefault: "default" in prop.inner,
+      }));
+      const rests = (structure.index ?? []).map(
+        (index: { value: unknown; signature: { allows(key: string): boolean } }) => ({
+          key: "",
+          schema: index.value,
+          hasKey: (key: string) => index.signature.allows(key),
+        }),
+      );
+      place.containers.push(container(false, parts, rests, structure.undeclared !== "delete"));
+    } else {
+      const domain = inner.domain?.domain ?? inner.domain;
+      const type = proto === Date ? "date" : proto || domain === "object" ? "object" : (domain ?? "any");
+      addType(place, type, type === "any" ? inner.predicate : kind !== "domain");
+    }
+  }
+}
