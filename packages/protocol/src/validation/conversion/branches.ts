@@ -8,6 +8,9 @@ import { FALLBACK, mayLack, needsOf, placeAt } from "./places.ts";
 import { otherForm } from "./scalars.ts";
 import type { Container, Part, Place } from "./structure.ts";
 
+// The costs of changes, against 1 for a restored date or bigint.
+export const DROPPED_NULL = 1e7;
+export const ADDED_NULL = 1e14;
 /** The loss of a value that was replaced, against 1 for a value that was dropped. */
 const REPLACED = 1e-9;
 /** The share of the validation limit that one part of a candidate takes. It limits the time for nested unions. */
@@ -51,14 +54,15 @@ export function dropsField(branch: Container, others: readonly Container[], valu
 }
 
 /**
- * Asks a place's own validator which candidate loses least of a value. The value as it is wins a tie, so a string stays
- * a string if the validator accepts both that and a date.
+ * Asks a place's own validator which candidate loses least of a value. The fewest changes win a tie, so a string stays a
+ * string if the validator accepts both that and a date.
  */
 export function choose(place: Place, stored: unknown, candidates: readonly Candidate[], walk: Walk): Candidate {
-  const asStored = { value: stored, addedNulls: 0 };
+  const asStored = { value: stored, cost: 0 };
   if (candidates.every(({ value }) => value === stored)) return asStored;
   const refusal = candidates.find(({ value }) => value instanceof CoercedNull);
   const others = candidates.filter(({ value }) => value !== stored && !(value instanceof CoercedNull));
+  others.sort((a, b) => a.cost - b.cost);
   const replaced = needsOf(place) & FALLBACK ? REPLACED : 0;
   let best: { candidate: Candidate; loss: number; output: unknown } | undefined;
   for (const candidate of [asStored, ...others]) {
@@ -66,10 +70,10 @@ export function choose(place: Place, stored: unknown, candidates: readonly Candi
     if (result === undefined) continue;
     const loss = lossOf(stored, result.value, replaced);
     // Added nulls must neither hide a wrong field, nor pick one of two branches that both lack fields.
-    if (candidate.addedNulls > 0 && loss >= 1 && candidates.length > 1) continue;
-    if (best?.loss === loss && best.candidate.addedNulls > 0 && candidate.addedNulls > 0) return asStored;
+    if (addsNulls(candidate) && loss >= 1 && candidates.length > 1) continue;
+    if (best?.loss === loss && addsNulls(best.candidate) && addsNulls(candidate)) return asStored;
     if (best === undefined || loss < best.loss) best = { candidate, loss, output: result.value };
-    if (loss === 0 && candidate.addedNulls === 0) break;
+    if (loss === 0 && !addsNulls(candidate)) break;
   }
   if (refusal && (!best || looksCoerced(valueAt(best.output, Object(refusal.value).path)))) return refusal;
   // A function that makes its own dates need not be asked again.
@@ -77,7 +81,11 @@ export function choose(place: Place, stored: unknown, candidates: readonly Candi
     place.plainType ??= typeof stored;
   if (best) return best.candidate;
   // The value is invalid. With its dates restored, the validator reports only the real issues.
-  return (isContainer(stored) && others.find(({ addedNulls }) => addedNulls === 0)) || asStored;
+  return (isContainer(stored) && others.find((other) => !addsNulls(other))) || asStored;
+}
+
+export function addsNulls({ cost }: Candidate): boolean {
+  return cost >= ADDED_NULL;
 }
 
 function attempt({ schema }: Place, value: unknown, walk: Walk): { readonly value: unknown } | undefined {

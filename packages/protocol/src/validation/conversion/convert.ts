@@ -3,7 +3,7 @@
 import { checkDecodedSize, HEAP_BYTES } from "../../limits/decoded-size.ts";
 import type { SharedLimit } from "../cost/validation-limit.ts";
 import { type Fields, isContainer } from "../fields.ts";
-import { branchesFor, choose, dropsField } from "./branches.ts";
+import { ADDED_NULL, addsNulls, DROPPED_NULL, branchesFor, choose, dropsField } from "./branches.ts";
 import { CoercedNull, nullRuleOf, outputFor } from "./null-rule.ts";
 import { MISSING_NULLS, mayLack, needsAt, OPTIONAL_NULLS, placeAt } from "./places.ts";
 import { otherForm } from "./scalars.ts";
@@ -22,6 +22,8 @@ export interface Walk extends SharedLimit {
   /** Returns the value for a field that cannot hold its null, if there is one. */
   readonly supply?: ((parent: object, key: string) => unknown) | undefined;
   addedNulls: number;
+  /** The weight of the changes so far, by which a union ranks its branches. */
+  cost: number;
   /** The results for unions, whose branches would otherwise walk a recursive value in exponential time. */
   chosen?: Map<Place, Map<unknown, Candidate>>;
 }
@@ -29,7 +31,7 @@ export interface Walk extends SharedLimit {
 /** One way to convert a value. */
 export interface Candidate {
   readonly value: unknown;
-  readonly addedNulls: number;
+  readonly cost: number;
 }
 
 /** Returns the converted value, or a {@link CoercedNull}. */
@@ -48,7 +50,7 @@ function convertScalar(place: Place, value: unknown, walk: Walk): unknown {
   if (other === value) return value;
   const { types, literals, isOpaque, coerces } = place;
   const mayStay = isOpaque || coerces || types.has(typeof value) || types.has("any") || literals.includes(value);
-  return mayStay ? choose(place, value, [{ value: other, addedNulls: 0 }], walk).value : other;
+  return mayStay ? choose(place, value, [{ value: other, cost: 1 }], walk).value : other;
 }
 
 function convertUnion(place: Place, value: Fields, walk: Walk): unknown {
@@ -58,21 +60,21 @@ function convertUnion(place: Place, value: Fields, walk: Walk): unknown {
   walk.chosen ??= new Map();
   const known = walk.chosen.get(place) ?? new Map<unknown, Candidate>();
   walk.chosen.set(place, known);
-  const { isInPlace, addedNulls } = walk;
+  const { isInPlace, cost } = walk;
   let chosen = known.get(value);
   if (chosen === undefined) {
     walk.isInPlace = false;
     const candidates = fitting.flatMap((branch) => {
-      const before = walk.addedNulls;
-      const candidate = { value: convertParts(branch, value, walk), addedNulls: walk.addedNulls - before };
+      walk.cost = 0;
+      const candidate = { value: convertParts(branch, value, walk), cost: walk.cost };
       // Added nulls must not let a branch win that drops the fields of another.
-      return candidate.addedNulls > 0 && dropsField(branch, tagged, value) ? [] : candidate;
+      return addsNulls(candidate) && dropsField(branch, tagged, value) ? [] : candidate;
     });
     walk.isInPlace = isInPlace;
     chosen = (isSure && fitting.length === 1 && candidates[0]) || choose(place, value, candidates, walk);
     if (!isInPlace) known.set(value, chosen);
   }
-  walk.addedNulls = addedNulls + chosen.addedNulls;
+  walk.cost = cost + chosen.cost;
   return chosen.value;
 }
 
@@ -98,6 +100,7 @@ function convertParts(container: Container, value: Fields, walk: Walk): unknown 
       const field = isUnset ? convertUnset(part, value, `${key}`, walk) : convert(place, stored, walk);
       if (field === stored) continue;
       if (field instanceof CoercedNull) return new CoercedNull([isArray ? Number(key) : key, ...field.path]);
+      walk.cost += stored === undefined ? ADDED_NULL : stored === null ? DROPPED_NULL : Number(!isContainer(stored));
       if (result === value && !walk.isInPlace) result = copyOf(value);
       if (field === undefined) delete result[key];
       else result[key] = field;
