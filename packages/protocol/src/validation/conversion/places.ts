@@ -37,7 +37,7 @@ export function placeOf(given: unknown): Place {
     types.has(type) || place.literals.some((each) => (each instanceof Date ? "date" : typeof each) === type);
   const wanted: Record<string, boolean> = {};
   const place: Place = {
-    schema,
+    schema: askable(schema),
     types,
     literals: [],
     containers: [],
@@ -52,6 +52,19 @@ export function placeOf(given: unknown): Place {
     addType(place, "any", true);
   }
   return place;
+}
+
+/**
+ * Returns a schema to ask about values that its functions may not expect. Zod's standard method answers an exception
+ * by running again asynchronously, which can leave an unhandled rejection.
+ */
+function askable(schema: StandardValidator): StandardValidator {
+  if (!Object(schema).safeParse) return schema;
+  const validate = (value: unknown): unknown => {
+    const { success, data } = Object(schema).safeParse(value);
+    return success ? { value: data } : { issues: [] };
+  };
+  return Object.create(schema, { "~standard": { value: { validate } } });
 }
 
 export function placeAt(part: Part): Place {

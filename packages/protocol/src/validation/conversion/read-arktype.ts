@@ -1,5 +1,5 @@
 // Reads one level of an ArkType validator.
-import { addLiteral, addPipe, addType, container, type Place, partsOf } from "./structure.ts";
+import { addLiteral, addPipe, addType, container, NEVER, type Place, partsOf } from "./structure.ts";
 
 export function isArkType(schema: unknown): schema is object {
   return Array.isArray(Object(schema).branches);
@@ -34,6 +34,7 @@ export function addArkType(place: Place, root: object): void {
           hasKey: (key: string) => index.signature.allows(key),
         }),
       );
+      if (structure.undeclared === "reject" && rests.length === 0) rests.push({ key: "", schema: NEVER });
       place.containers.push(container(false, parts, rests, structure.undeclared !== "delete"));
     } else {
       const domain = inner.domain?.domain ?? inner.domain;

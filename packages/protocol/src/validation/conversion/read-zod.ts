@@ -1,7 +1,7 @@
 // Reads one level of a Zod 3, Zod 4 or Valibot validator. Their schemas have much the same fields.
 import type { Fields } from "../fields.ts";
 import { definitionOf, isSchema, shapeOf } from "../schema-nodes.ts";
-import { addLiteral, addPipe, addType, container, type Place, partsOf } from "./structure.ts";
+import { addLiteral, addPipe, addType, container, NEVER, type Place, partsOf } from "./structure.ts";
 
 /** Zod 3 has "ZodDiscriminatedUnion" where Zod 4 has "union", and Valibot has "loose_object" for "object". */
 const AFFIX = /^(?:Zod)?(?:Discriminated|Native|loose_|strict_|exact_)?|_with_rest$/g;
@@ -39,9 +39,12 @@ export function addZodOrValibot(place: Place, schema: Fields, seen: Set<Fields> 
     const values = zod.values ?? def.values ?? def.options ?? [def.typeName ? def.value : def.literal];
     for (const value of Symbol.iterator in values ? values : Object.values(values)) addLiteral(place, value);
   } else if (type === "object") {
-    const rest = def.catchall ?? def.rest;
-    const keepsRest = !!(zod.def ? rest : def.rest) || /loose|passthrough/.test(name + def.unknownKeys);
-    place.containers.push(container(false, partsOf(shapeOf(schema)), keepsRest ? partsOf([rest]) : [], keepsRest));
+    // Zod 3 has a catchall of never, even if it strips or keeps other keys.
+    const given = def.catchall ?? def.rest;
+    const mode = name + def.unknownKeys;
+    const rest = /strict/.test(mode) ? NEVER : given?._def?.typeName !== "ZodNever" && given;
+    const keepsRest = !!rest || /loose|passthrough/.test(mode);
+    place.containers.push(container(false, partsOf(shapeOf(schema)), partsOf([rest]), keepsRest));
   } else if (type === "record") {
     const { keyType, valueType = def.value, mode, partial } = def;
     // Zod 4 requires each key of an enum.

@@ -5,6 +5,7 @@ import { otherForm } from "./scalars.ts";
 
 /** The fields in which Zod 4, ArkType, Valibot and Zod 3 list the issues of a union's branches. */
 interface Issue extends ValidationIssue {
+  readonly expected?: unknown;
   readonly errors?: readonly (Issue | readonly Issue[])[];
   readonly issues?: readonly Issue[];
   readonly unionErrors?: readonly { readonly issues: readonly Issue[] }[];
@@ -35,7 +36,9 @@ export function repairOf(root: { value: unknown }, changesNulls: (parent: object
       const path = [...base, ...pathOf(issue)];
       const [parent, key, value] = [parentOf(path), path.at(-1), valueAt(root, path)];
       if (!isContainer(parent) || key === "__proto__") return [undefined];
-      const other = otherForm(value, (type) => type === "date" || issue.message.toLowerCase().includes(type));
+      // One branch's date may be another's string. Elsewhere, any rejected time is tried as a date.
+      const expected = `${base === TOP ? "date" : ""} ${issue.expected ?? issue.message}`.toLowerCase();
+      const other = otherForm(value, (type) => expected.includes(type));
       if (other !== value) return [[path, other]];
       if (value === null || value === undefined) {
         const isFinal = tried.get(parent)?.has(key) && !tried.get(parent)?.get(key);
@@ -53,7 +56,6 @@ export function repairOf(root: { value: unknown }, changesNulls: (parent: object
         ...unionErrors.map((each) => changesFor(each.issues, [...TOP], seen)),
         changesFor(mixed, path, seen).filter((change) => change?.[1] !== undefined),
       ];
-      // Only one branch gets its changes, because one branch's date may be another's string.
       return branches.find((changes) => changes.length > 0 && changes.every(Boolean)) ?? [undefined];
     });
   }

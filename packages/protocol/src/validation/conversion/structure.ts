@@ -55,6 +55,9 @@ export interface Part {
   place?: Place;
 }
 
+/** The schema for the other keys of a strict object. */
+export const NEVER = { kind: "schema", type: "never" } as const;
+
 export function container(isArray: boolean | undefined, parts: Part[], rests: Part[], keepsRest?: boolean): Container {
   return {
     isArray,
