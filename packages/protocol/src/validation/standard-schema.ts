@@ -1,6 +1,6 @@
 // The subset of https://standardschema.dev used here. Zod, Valibot, ArkType and others implement it.
 import { isPromise } from "../internal/is-promise.ts";
-import { type SharedLimit, TooCostlyError, validateWithinLimit } from "./cost/validation-limit.ts";
+import { TooCostlyError, validateWithinLimit } from "./cost/validation-limit.ts";
 import { invalidValue, type ValidationIssue } from "./issues.ts";
 import { ownException } from "./own-exceptions.ts";
 
@@ -73,13 +73,12 @@ export function resultOf<Output>(
   validator: StandardValidator<unknown, Output>,
   value: unknown,
   maxBytes?: number,
-  shared?: SharedLimit,
 ): ValidationResult<Output> {
   const standard = validator["~standard"];
   const { vendor } = standard;
   let hint = "";
   try {
-    const result = validateWithinLimit(validator, value, maxBytes, shared);
+    const result = validateWithinLimit(validator, value, maxBytes);
     if (!isPromise(result)) return result;
     result.catch(() => {});
     if (vendor === "zod") {

@@ -1,4 +1,10 @@
-import { type JsonBigints, type Validation, validatingParser, type WhenMissing } from "@pulsewire/protocol/internal";
+import {
+  type JsonBigints,
+  planOf,
+  type Validation,
+  validatingParser,
+  type WhenMissing,
+} from "@pulsewire/protocol/internal";
 import type { Schema } from "../schema.ts";
 
 /** The validator of a JSON schema. */
@@ -22,7 +28,7 @@ export function exposingValidator<T>(
   integers: JsonBigints = "unsafe",
   toBytes: ExposedValidator["toBytes"] = (json) => Buffer.from(json),
 ): Schema<T> {
-  const readInput = validatingParser({ ...validation, isInput: true }, integers);
+  const readInput = validatingParser({ ...validation, isInput: true }, integers, undefined, planOf);
   (schema.decode as Decode)[VALIDATOR] = { validation, readInput, toBytes };
   return schema;
 }

@@ -3,60 +3,58 @@
 import { checkDecodedSize, HEAP_BYTES } from "../../limits/decoded-size.ts";
 import type { SharedLimit } from "../cost/validation-limit.ts";
 import { type Fields, isContainer } from "../fields.ts";
-import { ADDED_NULL, addsNulls, DROPPED_NULL, branchesFor, choose, dropsField } from "./branches.ts";
+import { ADDED_NULL, type Candidate, choose, DROPPED_NULL } from "./choose.ts";
 import { CoercedNull, nullRuleOf, outputFor } from "./null-rule.ts";
-import { MISSING_NULLS, mayLack, needsAt, OPTIONAL_NULLS, placeAt } from "./places.ts";
+import { mayLack, placeAt } from "./places.ts";
 import { otherForm } from "./scalars.ts";
+import { branchesFor, dropsField, keysOf, mayAccept } from "./shapes.ts";
 import type { Container, Part, Place } from "./structure.ts";
+
+// The kinds of work, as bits.
+export const SCALARS = 1;
+/** Restoring a number that was parsed as a bigint. */
+export const LONGS = 2;
+export const COERCED_NULLS = 4;
+export const OPTIONAL_NULLS = 8;
+export const MISSING_NULLS = 16;
 
 /** The rules and the state of one walk. */
 export interface Walk extends SharedLimit {
-  /** The kinds of work to do. See places.ts. */
+  /** The kinds of work to do. */
   readonly needs: number;
   /** Whether to change containers, instead of copying them. */
   isInPlace: boolean;
-  /** Whether an object keeps the nulls that its validator will reject. */
-  readonly keepsNulls?: ((parent: object) => boolean) | undefined;
-  /** Whether a missing field of this name stays missing, because it may get another value than null. */
-  readonly staysMissing?: ((key: string) => boolean) | undefined;
-  /** Returns the value for a field that cannot hold its null, if there is one. */
-  readonly supply?: ((parent: object, key: string) => unknown) | undefined;
-  addedNulls: number;
-  /** The weight of the changes so far, by which a union ranks its branches. */
+  /** Whether a field stays null or missing, although its validator will reject that. */
+  readonly keeps: ((parent: Fields, key: string) => unknown) | undefined;
+  /** For some objects: returns the value for a field that cannot hold its null, if there is one. */
+  readonly suppliers: ReadonlyMap<object, (key: string) => unknown> | undefined;
+  /** The sum of the costs of the changes, by which a union ranks its branches. */
   cost: number;
+  addedNulls: number;
+  /** Whether the walk has passed such a place. */
+  isOpaque?: unknown;
+  hasFallback?: unknown;
   /** The results for unions, whose branches would otherwise walk a recursive value in exponential time. */
   chosen?: Map<Place, Map<unknown, Candidate>>;
 }
 
-/** One way to convert a value. */
-export interface Candidate {
-  readonly value: unknown;
-  readonly cost: number;
-}
-
 /** Returns the converted value, or a {@link CoercedNull}. */
 export function convert(place: Place, value: unknown, walk: Walk): unknown {
+  const { containers, isOpaque, hasFallback } = place;
+  walk.isOpaque ||= isOpaque;
+  walk.hasFallback ||= hasFallback;
   if (value === null) return nullRuleOf(place) === "coerced" ? new CoercedNull() : value;
-  if (!isContainer(value)) return typeof value === place.plainType ? value : convertScalar(place, value, walk);
-  const { containers, isOpaque } = place;
-  const [first] = containers;
-  if (first === undefined || value instanceof Date) return value;
-  if (containers.length === 1 && !isOpaque && !place.types.has("any")) return convertParts(first, value, walk);
-  return convertUnion(place, value, walk);
-}
-
-function convertScalar(place: Place, value: unknown, walk: Walk): unknown {
-  const other = otherForm(value, place.wants);
-  if (other === value) return value;
-  const { types, literals, isOpaque, coerces } = place;
-  const mayStay = isOpaque || coerces || types.has(typeof value) || types.has("any") || literals.includes(value);
-  return mayStay ? choose(place, value, [{ value: other, cost: 1 }], walk).value : other;
-}
-
-function convertUnion(place: Place, value: Fields, walk: Walk): unknown {
+  if (!isContainer(value)) {
+    const other = typeof value === place.plainType ? value : otherForm(value, place.wants);
+    if (other === value || !mayAccept(place, value)) return other;
+    return choose(place, value, [{ value: other, cost: 1 }], walk).value;
+  }
+  if (containers.length === 0 || value instanceof Date) return value;
+  const isSure = !isOpaque && !place.types.has("any");
+  if (isSure && containers.length === 1) return convertParts(containers[0] as Container, value, walk);
   const { tagged, fitting } = branchesFor(place, value);
-  const isSure = !place.isOpaque && !place.types.has("any");
-  if (isSure && tagged.length < 2) return tagged[0] ? convertParts(tagged[0], value, walk) : value;
+  if (isSure && tagged.length === 1) return convertParts(tagged[0] as Container, value, walk);
+
   walk.chosen ??= new Map();
   const known = walk.chosen.get(place) ?? new Map<unknown, Candidate>();
   walk.chosen.set(place, known);
@@ -68,7 +66,7 @@ function convertUnion(place: Place, value: Fields, walk: Walk): unknown {
       walk.cost = 0;
       const candidate = { value: convertParts(branch, value, walk), cost: walk.cost };
       // Added nulls must not let a branch win that drops the fields of another.
-      return addsNulls(candidate) && dropsField(branch, tagged, value) ? [] : candidate;
+      return walk.cost >= ADDED_NULL && dropsField(branch, tagged, value) ? [] : candidate;
     });
     walk.isInPlace = isInPlace;
     chosen = (isSure && fitting.length === 1 && candidates[0]) || choose(place, value, candidates, walk);
@@ -79,27 +77,27 @@ function convertUnion(place: Place, value: Fields, walk: Walk): unknown {
 }
 
 function convertParts(container: Container, value: Fields, walk: Walk): unknown {
-  const { isArray, parts, rests, active } = container;
+  const { isArray, all, active } = container;
   if (isArray === undefined) {
     const addSide = (each: unknown, side: Part): unknown =>
       each instanceof CoercedNull ? each : convert(placeAt(side), each, walk);
-    return rests.reduce(addSide, value);
+    return all.reduce(addSide, value);
   }
   if (isArray !== Array.isArray(value)) return value;
   let result = value;
-  active[walk.needs] ??= [...parts, ...rests].filter((part) => needsAt(container, part) & walk.needs);
-  for (const part of active[walk.needs] ?? []) {
+  active[walk.needs] ??= all.filter(({ needs = -1 }) => needs & walk.needs);
+  for (const part of walk.suppliers?.size ? all : (active[walk.needs] as Part[])) {
     const place = placeAt(part);
-    const keys = part.isRest && !isArray ? otherKeys(container, part, value) : undefined;
-    const end = keys ? keys.length : part.isRest ? Number(value["length"]) : 1;
-    for (let at = part.isRest && isArray ? parts.length : 0; at < end; at++) {
-      const key = keys ? (keys[at] as string) : part.isRest ? at : part.key;
+    for (const key of keysOf(container, part, value)) {
       const stored = result[key];
       if (typeof stored === place.plainType) continue;
       const isUnset = !isArray && (stored === null || stored === undefined);
       const field = isUnset ? convertUnset(part, value, `${key}`, walk) : convert(place, stored, walk);
       if (field === stored) continue;
-      if (field instanceof CoercedNull) return new CoercedNull([isArray ? Number(key) : key, ...field.path]);
+      if (field instanceof CoercedNull) {
+        // A union may keep the same result for another branch, so it must not change.
+        return CoercedNull.from([key, ...field]);
+      }
       walk.cost += stored === undefined ? ADDED_NULL : stored === null ? DROPPED_NULL : Number(!isContainer(stored));
       if (result === value && !walk.isInPlace) result = copyOf(value);
       if (field === undefined) delete result[key];
@@ -109,37 +107,29 @@ function convertParts(container: Container, value: Fields, walk: Walk): unknown 
   return result;
 }
 
-function otherKeys({ parts }: Container, { hasKey }: Part, value: Fields): string[] {
-  return Object.keys(value).filter((key) => !parts.some((part) => part.key === key) && (!hasKey || hasKey(key)));
-}
-
 /** Returns the value for a field that is null or missing. Undefined leaves it out. */
 function convertUnset(part: Part, parent: Fields, key: string, walk: Walk): unknown {
   const place = placeAt(part);
+  walk.isOpaque ||= place.isOpaque;
   if (parent[key] === undefined) {
-    if (!(walk.needs & MISSING_NULLS) || !readsMissingAsNull(part) || walk.staysMissing?.(key)) return undefined;
+    if (!(walk.needs & MISSING_NULLS) || mayLack(part) || nullRuleOf(place) !== "kept") return undefined;
+    // A function may supply its own value for a missing field.
+    if ((place.isOpaque && outputFor(place)) || walk.keeps?.(parent, key)) return undefined;
     // A long array of empty objects would multiply the fields.
-    checkDecodedSize("the JSON value with its missing nulls", ++walk.addedNulls * HEAP_BYTES.mapEntry);
+    checkDecodedSize("the JSON value", ++walk.addedNulls * HEAP_BYTES.mapEntry);
     return null;
   }
   const rule = nullRuleOf(place);
   if (rule === "kept") return null;
-  const supplied = walk.supply?.(parent, key);
+  const supplied = walk.suppliers?.get(parent)?.(key);
   if (supplied !== undefined) return convert(place, supplied, walk);
   const isOptional = part.isRest || part.isOptional || place.isOptional;
   const hasDefault = part.hasDefault || place.hasDefault;
   if (rule === "rejected")
-    return isOptional && !hasDefault && walk.needs & OPTIONAL_NULLS && !walk.keepsNulls?.(parent) ? undefined : null;
+    return isOptional && !hasDefault && walk.needs & OPTIONAL_NULLS && !walk.keeps?.(parent, key) ? undefined : null;
   // String() and Boolean() accept a missing value too, so their fallback would not apply.
-  const hasFallback = place.hasFallback && !/^\[(?:false|"undefined")/.test(`${outputFor(place, undefined)}`);
+  const hasFallback = place.hasFallback && !/^.(false|"undefined")/.test(`${outputFor(place)}`);
   return isOptional || hasDefault || hasFallback ? undefined : new CoercedNull();
-}
-
-function readsMissingAsNull(part: Part): boolean {
-  const place = placeAt(part);
-  if (mayLack(part) || nullRuleOf(place) !== "kept") return false;
-  // A function may supply its own value for a missing field.
-  return !place.isOpaque || outputFor(place, undefined) === undefined;
 }
 
 function copyOf(value: Fields): Fields {

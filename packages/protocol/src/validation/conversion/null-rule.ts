@@ -1,7 +1,11 @@
 // Tells whether a place keeps, rejects or coerces null.
 import { formatJson } from "../../internal/json.ts";
-import { resultOf } from "../standard-schema.ts";
+import { type SharedLimit, TooCostlyError, validateWithinLimit } from "../cost/validation-limit.ts";
+import type { ValidationResult } from "../standard-schema.ts";
 import type { NullRule, Place } from "./structure.ts";
+
+/** Stands for a value that has null where only a coercion would accept it. It holds the path of that null. */
+export class CoercedNull extends Array<string | number> {}
 
 /** A place that coerces or has a function is asked once, on its first null. */
 export function nullRuleOf(place: Place): NullRule {
@@ -14,7 +18,7 @@ export function nullRuleOf(place: Place): NullRule {
 
 function askAboutNull(place: Place): NullRule {
   const ofNull = outputFor(place, null);
-  if (ofNull === undefined) return "rejected";
+  if (!ofNull) return "rejected";
   let isConverted = false;
   // Converts as null does. So only a coercion gives it null's output, and a test such as `value ?? 0` does not.
   const toPrimitive = (): null => {
@@ -22,18 +26,15 @@ function askAboutNull(place: Place): NullRule {
     return null;
   };
   const ofProbe = outputFor(place, { [Symbol.toPrimitive]: toPrimitive });
-  if (ofNull === "[false]") return ofProbe === "[true]" ? "coerced" : "kept";
-  return isConverted && ofProbe === ofNull && outputFor(place, undefined) !== ofNull ? "coerced" : "kept";
+  const isCoerced =
+    ofNull === "[false]" ? ofProbe === "[true]" : isConverted && ofProbe === ofNull && outputFor(place) !== ofNull;
+  return isCoerced ? "coerced" : "kept";
 }
 
 /** Returns the JSON of a list with the place's output, or undefined if it does not accept the value. */
-export function outputFor({ schema }: Place, value: unknown): string | undefined {
-  try {
-    const result = resultOf(schema, value);
-    return result.issues ? undefined : formatJson([result.value]);
-  } catch {
-    return undefined;
-  }
+export function outputFor(place: Place, value?: unknown): string | undefined {
+  const result = ask(place, value);
+  return result && formatJson([result.value]);
 }
 
 /** Whether an output is the result of Number(), Boolean(), String() or new Date() for null. */
@@ -41,11 +42,18 @@ export function looksCoerced(output: unknown): boolean {
   return output === false || output === "null" || (output instanceof Date ? +output : output) === 0;
 }
 
-/** Stands for a value that has null where only a coercion would accept it. */
-export class CoercedNull {
-  readonly path: readonly (string | number)[];
-
-  constructor(path: readonly (string | number)[] = []) {
-    this.path = path;
+/** Validates a value that the place's functions may not expect. Returns undefined if it is rejected, or if they throw. */
+export function ask({ schema }: Place, value: unknown, limit?: SharedLimit): { readonly value: unknown } | undefined {
+  // Zod's standard method answers an exception by running again asynchronously, which can leave an unhandled rejection.
+  const run = (): ValidationResult => {
+    const parsed = Object(schema).safeParse?.(value);
+    return Object(parsed ? parsed.success && { value: parsed.data } : schema["~standard"].validate(value));
+  };
+  try {
+    const result = validateWithinLimit(schema, value, limit?.maxValidationBytes, limit, run);
+    return "value" in result && !result.issues ? result : undefined;
+  } catch (error) {
+    if (error instanceof TooCostlyError) throw error;
+    return undefined;
   }
 }

@@ -60,10 +60,14 @@ export function addZodOrValibot(place: Place, schema: Fields, seen: Set<Fields> 
     place.containers.push(container(undefined, [], partsOf(sides)));
     // The sides may also share a scalar or null, which only the validator can tell.
     if (!sides.some((side) => /object/i.test(nameOf(side)))) addType(place, "any", true);
-  } else if (def.options) for (const option of def.options) add(option);
-  // Valibot passes the value to a getter.
-  else if (type === "lazy" && (zod.def || def.getter.length === 0)) add(zod.innerType ?? def.getter());
-  else if (type === "branded") add(def.type);
+  } else if (def.options) {
+    place.isPlainUnion ||= type === "union" && !def.discriminator;
+    for (const option of def.options) add(option);
+  } else if (type === "lazy" && !def.async) {
+    // Valibot passes the value to a getter, which may return another schema for each.
+    if (def.getter.length > 0) addType(place, "any", true);
+    add(zod.innerType ?? def.getter());
+  } else if (type === "branded") add(def.type);
   else if (def.in ?? def.effect) {
     const steps = def.in ? [def.in, def.out] : def.effect.type === "preprocess" ? [0, def.schema] : [def.schema, 0];
     addPipe(place, steps, isStep, add);

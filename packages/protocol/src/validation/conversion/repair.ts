@@ -24,9 +24,9 @@ export interface Repair {
 
 /**
  * @param root holds the parsed JSON
- * @param changesNulls whether to try a null as a missing field, and a missing field as null
+ * @param keeps whether a field stays null or missing. Otherwise each is tried as the other.
  */
-export function repairOf(root: { value: unknown }, changesNulls: (parent: object) => boolean): Repair {
+export function repairOf(root: { value: unknown }, keeps: (parent: Fields, key: string) => unknown): Repair {
   /** The fields whose null was left out or added. A field that is rejected again is changed back, for good. */
   const tried = new Map<unknown, Map<unknown, Change | undefined>>();
   const parentOf = (path: Path): unknown => valueAt(root, path.slice(0, -1));
@@ -42,7 +42,7 @@ export function repairOf(root: { value: unknown }, changesNulls: (parent: object
       if (other !== value) return [[path, other]];
       if (value === null || value === undefined) {
         const isFinal = tried.get(parent)?.has(key) && !tried.get(parent)?.get(key);
-        const mayTry = parent !== root && !Array.isArray(parent) && !isFinal && changesNulls(parent);
+        const mayTry = parent !== root && !Array.isArray(parent) && !isFinal && !keeps(parent, `${key}`);
         // Nulls in a branch of a union could select the wrong branch.
         return [mayTry && (value === null || base === TOP) ? [path, value === null ? undefined : null] : undefined];
       }

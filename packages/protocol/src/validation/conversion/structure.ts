@@ -20,22 +20,23 @@ export interface Place {
   isOpaque?: boolean;
   /** The answer of `nullRuleOf()`. */
   nullRule?: NullRule;
-  /** The kinds of work at this place and within it. See needs.ts. */
-  needs?: number;
+  /** Whether it has a union of Zod or Valibot without a discriminator. */
+  isPlainUnion?: boolean;
+  hasNestedUnions?: boolean;
 }
 
 export type NullRule = "kept" | "rejected" | "coerced";
 
 /** An object or an array. */
 export interface Container {
-  /** Undefined for an intersection, whose `rests` each apply to the whole value. */
+  /** Undefined for an intersection, whose parts each apply to the whole value. */
   readonly isArray?: boolean | undefined;
   readonly parts: readonly Part[];
-  /** The schemas for the keys that `parts` lacks. */
-  readonly rests: readonly Part[];
+  /** The parts, followed by those for the other keys. */
+  readonly all: readonly Part[];
   /** Whether the output has the keys that `parts` lacks. */
   readonly keepsRest?: boolean | undefined;
-  /** The parts that allow only literals. */
+  /** The parts that have literals. */
   tags?: readonly Part[];
   /** The parts that need some kinds of work, by those kinds. */
   readonly active: (readonly Part[] | undefined)[];
@@ -53,17 +54,20 @@ export interface Part {
   readonly hasKey?: ((key: string) => unknown) | undefined;
   /** Set by `placeAt()`. A recursive validator has no end, so each level is read on demand. */
   place?: Place;
+  /** The kinds of work that it needs, if they are known. See needs.ts. */
+  needs?: number;
 }
 
 /** The schema for the other keys of a strict object. */
 export const NEVER = { kind: "schema", type: "never" } as const;
 
 export function container(isArray: boolean | undefined, parts: Part[], rests: Part[], keepsRest?: boolean): Container {
+  // Setting that key would replace the prototype.
+  const own = parts.filter(({ key }) => key !== "__proto__");
   return {
     isArray,
-    // Setting that key would replace the prototype.
-    parts: parts.filter(({ key }) => key !== "__proto__"),
-    rests: rests.map((rest) => ({ ...rest, isRest: true })),
+    parts: own,
+    all: [...own, ...rests.map((rest) => ({ ...rest, isRest: true }))],
     keepsRest,
     active: [],
   };

@@ -1,0 +1,73 @@
+// Asks a union, or an opaque place, which of the ways to convert a value it reads best.
+import { charge } from "../cost/validation-limit.ts";
+import { deepCopy, isContainer, valueAt } from "../fields.ts";
+import type { Walk } from "./convert.ts";
+import { ask, CoercedNull, looksCoerced } from "./null-rule.ts";
+import { otherForm } from "./scalars.ts";
+import type { Place } from "./structure.ts";
+
+/** One way to convert a value. */
+export interface Candidate {
+  readonly value: unknown;
+  /** The sum of the costs of its changes. */
+  readonly cost: number;
+}
+
+// The costs of changes, against 1 for a restored date or bigint.
+export const DROPPED_NULL = 1e7;
+export const ADDED_NULL = 1e14;
+/** The loss of a value that was replaced, against 1 for a value that was dropped. */
+const REPLACED = 1e-9;
+/** The share of the validation limit that one part of a candidate takes. It limits the time for nested unions. */
+const PART_BYTES = 4096;
+
+/**
+ * Returns the candidate of which the place's validator loses least. The fewest changes win a tie, so a string stays a
+ * string if the validator accepts both that and a date.
+ */
+export function choose(place: Place, stored: unknown, candidates: readonly Candidate[], walk: Walk): Candidate {
+  const asStored = { value: stored, cost: 0 };
+  const changed = candidates.filter(({ value }) => value !== stored).sort((a, b) => a.cost - b.cost);
+  const refusal = changed.find(({ value }) => value instanceof CoercedNull);
+  // If none is valid, the restored dates let the validator report only the real issues.
+  let best = refusal ?? ((isContainer(stored) && changed.find(({ cost }) => cost < ADDED_NULL)) || asStored);
+  let least = Number.POSITIVE_INFINITY;
+  // Only a fallback replaces a value by mistake. A transform does so on purpose.
+  const replaced = walk.hasFallback ? REPLACED : 0;
+  for (const candidate of changed.length > 0 ? [asStored, ...changed] : []) {
+    const result = !(candidate.value instanceof CoercedNull) && attempt(place, candidate.value, walk);
+    if (!result) continue;
+    if (refusal && looksCoerced(valueAt(result.value, refusal.value as CoercedNull))) return refusal;
+    const loss = lossOf(stored, result.value, replaced);
+    if (candidate.cost >= ADDED_NULL) {
+      // Added nulls must neither hide a wrong field, nor pick one of two branches that both lack fields.
+      if (loss >= 1 && candidates.length > 1) continue;
+      if (loss === least && best.cost >= ADDED_NULL) return asStored;
+    } else if (loss === 0) {
+      // A function that makes its own dates need not be asked again.
+      if (candidate === asStored && result.value instanceof Date) place.plainType ??= typeof stored;
+      return candidate;
+    }
+    if (loss < least) [best, least] = [candidate, loss];
+  }
+  return best;
+}
+
+function attempt(place: Place, value: unknown, walk: Walk): { readonly value: unknown } | undefined {
+  // A validator may change its argument.
+  return ask(
+    place,
+    deepCopy(value, () => charge(walk, PART_BYTES)),
+    walk,
+  );
+}
+
+/** Counts the parts of a value that an output has dropped or replaced. */
+function lossOf(stored: unknown, output: unknown, replaced: number): number {
+  if (stored === null || stored === undefined) return looksCoerced(output) ? REPLACED : 0;
+  let loss = output === undefined ? 1 : 0;
+  if (isContainer(stored))
+    for (const key of Object.keys(stored)) loss += lossOf(stored[key], Object(output)[key], replaced);
+  else if (output !== stored && output?.valueOf?.() !== otherForm(stored, Boolean)?.valueOf()) loss += replaced;
+  return loss;
+}

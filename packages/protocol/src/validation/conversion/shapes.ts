@@ -1,0 +1,47 @@
+// Matches an object or an array to the containers of its place, by the structure alone.
+import { type Fields, isContainer } from "../fields.ts";
+import { mayLack, placeAt } from "./places.ts";
+import { otherForm } from "./scalars.ts";
+import type { Container, Part, Place } from "./structure.ts";
+
+/** Returns the keys of a value that a part applies to. */
+export function keysOf({ isArray, parts }: Container, part: Part, value: Fields): readonly (string | number)[] {
+  if (!part.isRest) return [part.key];
+  if (isArray) return [...Object(value).keys()].slice(parts.length);
+  return Object.keys(value).filter((key) => !parts.some((each) => each.key === key) && (part.hasKey?.(key) ?? true));
+}
+
+/**
+ * Returns the branches whose literal fields a value matches, and those of them that its other fields may fit. If it fits
+ * none, the first stands in, so that the validator reports no date as a wrong type.
+ */
+export function branchesFor({ containers }: Place, value: Fields): Record<"tagged" | "fitting", readonly Container[]> {
+  const isArray = Array.isArray(value);
+  const fits = (part: Part): unknown => mayFit(part, value[part.key]);
+  const tagged = containers.filter((branch) => {
+    branch.tags ??= branch.parts.filter((part) => containers.length > 1 && placeAt(part).literals.length > 0);
+    return (branch.isArray ?? isArray) === isArray && branch.tags.every(fits);
+  });
+  const fitting = tagged.length > 1 ? tagged.filter(({ parts }) => parts.every(fits)) : [];
+  return { tagged, fitting: fitting.length > 0 ? fitting : tagged.slice(0, 1) };
+}
+
+function mayFit(part: Part, value: unknown): unknown {
+  const place = placeAt(part);
+  if (value === null || mayAccept(place, value) || place.hasFallback) return true;
+  if (value === undefined) return mayLack(part) || place.types.has("null");
+  return isContainer(value)
+    ? place.containers.length > 0 || place.wants("date")
+    : otherForm(value, place.wants) !== value;
+}
+
+/** Whether a place may accept a scalar as it is. */
+export function mayAccept({ types, literals, isOpaque, coerces }: Place, value: unknown): unknown {
+  return literals.includes(value) || types.has(typeof value) || isOpaque || coerces || types.has("any");
+}
+
+/** Whether a branch drops a field of the value that another branch has. */
+export function dropsField(branch: Container, others: readonly Container[], value: Fields): boolean {
+  const isDropped = ({ key }: Part): boolean => key in value && !branch.parts.some((part) => part.key === key);
+  return branch.isArray === false && !branch.keepsRest && others.some(({ parts }) => parts.some(isDropped));
+}
