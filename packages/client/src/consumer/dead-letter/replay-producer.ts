@@ -35,7 +35,7 @@ export class ReplayProducer {
   readonly #producer: DeadLetterProducer;
   // Producers recognise a schema by its identity.
   readonly #carried: SchemaPropertyCache<SchemaInfo> = new SchemaPropertyCache((info) => info);
-  readonly #stored: Map<string, Promise<SchemaInfo | undefined>> = new Map();
+  readonly #stored: Map<string, SchemaInfo | undefined> = new Map();
   readonly #checked: WeakSet<SchemaInfo> = new WeakSet();
   #previous: Promise<unknown> = Promise.resolve();
 
@@ -78,10 +78,10 @@ export class ReplayProducer {
     const carried = entry && this.#carried.of(topic, entry.metadata);
     if (carried !== undefined || !schemaVersion?.length) return carried;
     const key = `${Buffer.from(schemaVersion).toString("hex")} ${parentTopicOf(topic)}`;
-    const found =
-      this.#stored.get(key) ?? this.#settings.context.lookup.schema(topic, schemaVersion).then((each) => each?.info);
-    this.#stored.set(key, found);
-    return await found;
+    // Lookups run one after another, so only their results need to be kept. A failed one is retried by the next message.
+    if (!this.#stored.has(key))
+      this.#stored.set(key, (await this.#settings.context.lookup.schema(topic, schemaVersion))?.info);
+    return this.#stored.get(key);
   }
 }
 
