@@ -199,3 +199,16 @@ it.each([
 ])("recognises a printed message: %s", (line, isPrinted) => {
   expect(isPrintedMessage(Buffer.from(line))).toBe(isPrinted);
 });
+
+it.each<[string[], string, unknown]>([
+  [["float", "long"], "16777217", 16777217n],
+  [["float", "long"], "9007199254740993", 9007199254740993n],
+  [["float", "long"], "1.2345678912e18", 1234567891200000000n],
+  [["double", "long"], "9007199254740993", 9007199254740993n],
+  [["float", "long"], "1.5", 1.5],
+])("takes the branch of %j that holds %s, in either order", async (types, text, f) => {
+  for (const union of [types, types.toReversed()]) {
+    const { decode, warnings } = await publish(avro(union), `{"f":${text}}`);
+    expect([decode(), warnings]).toEqual([{ f }, []]);
+  }
+});

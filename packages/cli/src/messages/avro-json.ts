@@ -1,4 +1,4 @@
-import { branchName, isWrapped } from "@pulsewire/client/internal";
+import { branchName, indexOfExactLong, isWrapped } from "@pulsewire/client/internal";
 import { type AvroRecord, type AvroSchema, type AvroUnion, isRecord } from "@pulsewire/protocol/internal";
 import { fromBase64 } from "./base64.ts";
 import {
@@ -92,7 +92,8 @@ function fromUnion(union: AvroUnion, json: unknown, warn: Warn, path: string): u
   // "NaN" is a number only where it cannot be a string.
   const branch =
     (isNonFinite(json) && types.find(({ type }) => type === "string")) || types.find((type) => fits(type, json));
-  return branch === undefined || isWrapped(union) ? json : avroFromJson(branch, json, warn, path);
+  if (branch === undefined || isWrapped(union)) return json;
+  return avroFromJson(types[indexOfExactLong(types, branch, json)] ?? branch, json, warn, path);
 }
 
 function hasMember(schema: AvroSchema, name: string): boolean {

@@ -115,7 +115,8 @@ export interface BuiltInSchemas {
    * - A `decimal` keeps its full precision, and is a whole number if its scale is negative.
    * - Any other logical type, or one on the wrong type, is read as its underlying type.
    * - A union with ambiguous branches is `{ typeName: value }`. On send, a number prefers a branch that is read as a
-   *   number, and a string takes the first branch that it fits.
+   *   number, but a whole number that a `float` would round takes the `long`. A string takes the first branch that it
+   *   fits.
    * - If the reader lacks an enum symbol or union branch, only the messages that use it fail.
    * - The `__AVRO_READ_OFFSET__` prefix of Kafka Connect and Debezium is skipped, and never written.
    *

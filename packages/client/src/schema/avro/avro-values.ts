@@ -35,6 +35,22 @@ export function branchName(branch: AvroSchema): string {
   return avroTypeName(branch).replaceAll("$", "_");
 }
 
+/**
+ * Returns the index of a union's long if it holds a whole number that another branch would round, and otherwise -1.
+ *
+ * @param chosen the branch that the value would take
+ */
+export function indexOfExactLong(branches: readonly AvroSchema[], chosen: AvroSchema, value: unknown): number {
+  if (chosen.type !== "float" && !(chosen.type === "double" && typeof value === "bigint")) return -1;
+  if (typeof value !== "bigint" && !Number.isInteger(value)) return -1;
+  const stored = chosen.type === "float" ? Math.fround(Number(value)) : Number(value);
+  const whole = BigInt(value as bigint | number);
+  if (Number.isFinite(stored) && BigInt(stored) === whole) return -1;
+  return branches.findIndex(
+    (branch) => branch.type === "long" && (hasType(branch, whole, "binary") || hasType(branch, value, "binary")),
+  );
+}
+
 /** A value of a wrapped union. It has the `unwrap` method that users of avsc know. */
 export class Branch {
   [name: string]: unknown;

@@ -4,7 +4,16 @@ import { isFloat, isText, shown, toText } from "../primitive/primitive-schema.ts
 import type { AvroLibrary } from "./avro-library.ts";
 import { conversionOf } from "./avro-logical-types.ts";
 import { type Convert, compose, hasPlainFields, type Part, standIn, TypeBuilder } from "./avro-type.ts";
-import { branchName, type Fields, fieldOf, hasType, isRecord, isWrapped, selectedBranch } from "./avro-values.ts";
+import {
+  branchName,
+  type Fields,
+  fieldOf,
+  hasType,
+  indexOfExactLong,
+  isRecord,
+  isWrapped,
+  selectedBranch,
+} from "./avro-values.ts";
 import { defaultValue } from "./default-value.ts";
 
 /** avsc's cursor in a payload. A write past the end is ignored, but moves it. */
@@ -97,6 +106,7 @@ class Compiler {
     if (!wrapped && isSimple) return this.#types.union(parts, false);
 
     const names = types.map(branchName);
+    const hasFloat = types.some(({ type }) => type === "float");
     const branches = parts.map((part) => this.#types.build(part) as Writer);
     const select = wrapped ? (value: unknown) => names.indexOf(selectedBranch(value) ?? "") : selectorOf(types);
     const type = withShortcut(this.#types.union(parts, true).type, (tap, value) => {
@@ -104,7 +114,8 @@ class Compiler {
       const branch = branches[index];
       if (branch === undefined) throw new TypeError(`expected one of ${names.join(", ")}, got ${shown(value)}`);
       tap.writeLong(index);
-      branch._write(tap, wrapped && value !== null ? (value as Fields)[names[index] as string] : value);
+      if (wrapped) branch._write(tap, value === null ? null : (value as Fields)[names[index] as string]);
+      else branch._write(tap, hasFloat && types[index]?.type === "long" ? toLong(value) : value);
       return true;
     });
     return { type };
@@ -166,16 +177,25 @@ function selectorOf(branches: readonly AvroSchema[]): (value: unknown) => number
   return (value) => indexOfBranch(branches, value);
 }
 
-/** A number is written as a long only if no other branch takes it, because it would be read as a bigint. */
+/** A number is written as a long only if no other branch holds it, because it would be read as a bigint. */
 function indexOfBranch(branches: readonly AvroSchema[], value: unknown): number {
   let long = -1;
   for (let index = 0; index < branches.length; index++) {
     const branch = branches[index] as AvroSchema;
     if (!hasType(branch, value, "binary")) continue;
-    if (branch.type !== "long" || typeof value !== "number") return index;
+    if (typeof value !== "number") return index;
+    if (branch.type !== "long") {
+      const exact = indexOfExactLong(branches, branch, value);
+      return exact < 0 ? index : exact;
+    }
     long = index;
   }
   return long;
+}
+
+/** A long alone refuses a number beyond 2^53. Beside a float, that number is valid, and the long keeps more of it. */
+function toLong(value: unknown): unknown {
+  return Number.isInteger(value) && !Number.isSafeInteger(value) ? BigInt(value as number) : value;
 }
 
 function toStandIn({ symbols }: AvroEnum): Convert {
