@@ -212,3 +212,21 @@ it.each<[string[], string, unknown]>([
     expect([decode(), warnings]).toEqual([{ f }, []]);
   }
 });
+
+const stock = Schema.protobuf<object>(
+  { encode: () => new Uint8Array(), decode: () => ({}) },
+  { definition: record("int") },
+);
+
+it.each<[string, Schema<unknown>]>([
+  ["Protobuf", stock],
+  ["a pair with Protobuf", Schema.keyValue(Schema.string, stock, "SEPARATED")],
+])("fills an empty payload of %s, unless it is a copy or null", async (_, { info }) => {
+  const parser = new Parser(await createCodec(info), IGNORE);
+  const payloadOf = async (line: object) => (await parser.fromJson(Buffer.from(JSON.stringify(line)))).value;
+  expect(parser.fromPayload(Buffer.alloc(0)).value).toEqual(stock.encode({}));
+  expect(await payloadOf({ key: "k", valueBase64: "" })).toEqual(stock.encode({}));
+  expect(await payloadOf({ messageId: "1:0:-1", key: "k", valueBase64: "" })).toHaveLength(0);
+  expect(await payloadOf({ key: "k", value: null })).toBeNull();
+  expect(new Parser(RAW, IGNORE).fromPayload(Buffer.alloc(0)).value).toHaveLength(0);
+});

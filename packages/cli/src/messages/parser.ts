@@ -1,5 +1,5 @@
 import type { ProducerMessage } from "@pulsewire/client";
-import { storedIdentityOf } from "@pulsewire/client/internal";
+import { isProtobuf, storedIdentityOf, withFiller } from "@pulsewire/client/internal";
 import {
   domainOf,
   formatJson,
@@ -8,6 +8,7 @@ import {
   nearestField,
   reasonOf,
   unlessThrown,
+  unpackKeyValueSchema,
 } from "@pulsewire/protocol/internal";
 import { type Properties, parseTime } from "../arguments.ts";
 import { textOf } from "../terminal/text.ts";
@@ -71,7 +72,7 @@ export class Parser {
     if (problem !== undefined) throw new TypeError(problem);
     const { canDecode, schema } = this.#topicCodec;
     if (!canDecode) this.#warn(`cannot check the payload against the topic's ${schema.info?.type} schema`);
-    return { value: payload };
+    return { value: filled(payload, this.#topicCodec) };
   }
 
   /** Reads a line that holds a JSON object with the value, key and properties. */
@@ -107,8 +108,10 @@ export class Parser {
     const properties = propertiesOf(fields["properties"]);
     // Publishing a printed dead letter replays it. Any other line is a new message.
     const isDeadLetter = properties?.["REAL_TOPIC"] !== undefined;
+    // A printed message is copied exactly, because its empty payload has deleted the key in the source too.
+    const isCopy = fields["messageId"] !== undefined;
     return {
-      value: encoded.value,
+      value: encoded.value === null || isCopy ? encoded.value : filled(encoded.value, codec),
       schema: codec === this.#topicCodec ? undefined : codec.schema,
       key: encoded.key ?? key,
       orderingKey: bytesOf(fields, "orderingKeyBase64"),
@@ -175,6 +178,13 @@ export class Parser {
       ? { value }
       : codec.encode(value, { warn: this.#warn, text: () => memberText(line, "value") });
   }
+}
+
+/** Keeps a Protobuf message that has only defaults, and so no bytes, from deleting its key. */
+function filled(payload: Uint8Array, { schema: { info } }: Codec): Uint8Array {
+  if (payload.length > 0) return payload;
+  const pair = info?.type === "KEY_VALUE" ? unpackKeyValueSchema(info) : undefined;
+  return isProtobuf(pair?.encodingType === "SEPARATED" ? pair.value : info) ? withFiller(payload) : payload;
 }
 
 /** Returns why a payload does not match a schema, as far as that can be checked. */

@@ -37,7 +37,8 @@ Values are encoded with the topic's latest schema:
              gives a warning
   key/value  {"key":...,"value":...}
   Protobuf   an encoded payload: --file, valueBase64, or an unedited line of
-             "read"
+             "read". An empty one has only defaults, and gets a filler so that
+             it does not delete its key
 
 If the schema drops a field, or rounds a number or time, the command warns once
 per cause. A topic without a schema gets those in the input's "schema" fields.

@@ -10,6 +10,7 @@ import {
 import { InvalidConfigurationError } from "../errors.ts";
 import { expectedSchema, isSchema } from "./is-schema.ts";
 import { halfInfo, keyValueInfo } from "./key-value-info.ts";
+import { isProtobuf, withoutFiller } from "./protobuf/filler.ts";
 import type { Schema } from "./schema.ts";
 import { markUndescribed, whyUndescribed } from "./undescribed-validator.ts";
 
@@ -52,8 +53,10 @@ export function keyValueSchema<K, V>(
   const info = keyValueInfo(halfInfo(key), halfInfo(value), encodingType);
   const split = (pair: KeyValue<K, V>): { key: Uint8Array | null; value: Uint8Array | null } => {
     if (typeof pair !== "object" || pair === null) throw new TypeError("expected an object with key and value");
+    const keyBytes = encodePart("key", key, pair.key);
     return {
-      key: encodePart("key", key, pair.key),
+      // Routing and compaction compare a key's bytes, so they must be those that other clients write.
+      key: keyBytes !== null && isProtobuf(key.info) ? withoutFiller(keyBytes) : keyBytes,
       value: encodePart("value", value, pair.value),
     };
   };

@@ -3,6 +3,7 @@ import { compileFunction } from "node:vm";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
 import type { AvroDefinition } from "../../src/schema/avro/avro-definition.ts";
+import { withoutFiller } from "../../src/schema/protobuf/filler.ts";
 import { plainMessageTest } from "../../src/schema/protobuf/plain-message.ts";
 import { Schema } from "../../src/schema/schema.ts";
 
@@ -67,7 +68,7 @@ describe.each([
     { code: "", item_name: "" },
     { details: { fields: { a: { kind: "numberValue", numberValue: 1 } } }, payload: { type_url: "a/b" } },
   ])("leaves alone what protobufjs stores correctly: %#", (value) => {
-    expect(schema.encode(value)).toEqual(type.encode(value).finish());
+    expect(withoutFiller(schema.encode(value))).toEqual(type.encode(value).finish());
   });
 
   it.each<[string, unknown]>([

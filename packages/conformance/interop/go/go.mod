@@ -5,6 +5,7 @@ go 1.27
 require (
 	github.com/apache/pulsar-client-go v0.21.0
 	github.com/sirupsen/logrus v1.10.3
+	google.golang.org/protobuf v1.36.5
 )
 
 require (
@@ -47,7 +48,6 @@ require (
 	golang.org/x/oauth2 v0.28.0 // indirect
 	golang.org/x/sys v0.42.0 // indirect
 	golang.org/x/text v0.34.0 // indirect
-	google.golang.org/protobuf v1.36.5 // indirect
 	gopkg.in/inf.v0 v0.9.1 // indirect
 	gopkg.in/yaml.v3 v3.0.1 // indirect
 	k8s.io/apimachinery v0.32.3 // indirect

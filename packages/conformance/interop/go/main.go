@@ -45,6 +45,7 @@ type request struct {
 	Transactions      bool      `json:"transactions"`
 	Transaction       string    `json:"transaction"`
 	Action            string    `json:"action"`
+	Schema            string    `json:"schema"`
 }
 
 type answer struct {
@@ -52,6 +53,7 @@ type answer struct {
 	Error      string    `json:"error,omitempty"`
 	MessageIDs []string  `json:"messageIds,omitempty"`
 	Messages   []message `json:"messages"`
+	Values     []value   `json:"values,omitempty"`
 }
 
 type peer struct {
@@ -76,6 +78,8 @@ func (p *peer) answer(r *request) (*answer, error) {
 		return &answer{}, p.subscribe(r)
 	case "receive":
 		return p.receive(r)
+	case "receiveValues":
+		return p.receiveValues(r)
 	case "close":
 		p.consumers[r.Consumer].Close()
 		delete(p.consumers, r.Consumer)

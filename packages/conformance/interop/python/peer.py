@@ -8,7 +8,8 @@ import tempfile
 import threading
 
 import pulsar
-from pulsar.schema import Array, AvroSchema, Double, JsonSchema, Long, Record, String, StringSchema
+from google.protobuf.timestamp_pb2 import Timestamp
+from pulsar.schema import Array, AvroSchema, Double, JsonSchema, Long, ProtobufNativeSchema, Record, String, StringSchema
 
 COMPRESSION = {
     "NONE": pulsar.CompressionType.NONE,
@@ -36,12 +37,19 @@ class Reading(Record):
     parts = Array(Part())
 
 
-SCHEMAS = {"STRING": StringSchema, "JSON": lambda: JsonSchema(Reading), "AVRO": lambda: AvroSchema(Reading)}
+SCHEMAS = {
+    "STRING": StringSchema,
+    "JSON": lambda: JsonSchema(Reading),
+    "AVRO": lambda: AvroSchema(Reading),
+    "PROTOBUF_NATIVE": lambda: ProtobufNativeSchema(Timestamp),
+}
 
 
 def to_value(json_form):
     if isinstance(json_form, str):
         return json_form
+    if "seconds" in json_form:
+        return Timestamp(seconds=int(json_form["seconds"]), nanos=json_form["nanos"])
     parts = [Part(x=x) for x in json_form["parts"]]
     return Reading(host=json_form["host"], value=int(json_form["value"]), parts=parts)
 
@@ -49,6 +57,8 @@ def to_value(json_form):
 def to_json_form(value):
     if isinstance(value, str):
         return value
+    if isinstance(value, Timestamp):
+        return {"seconds": str(value.seconds), "nanos": value.nanos}
     parts = [part["x"] if isinstance(part, dict) else part.x for part in value.parts]
     return {"host": value.host, "value": str(value.value), "parts": parts}
 

@@ -95,7 +95,11 @@ function of<T>(
 }
 
 const dates = [new Date(0), new Date(-1), new Date(1_700_000_000_123)];
-const timestamps: readonly Timestamp[] = [{ seconds: 2n ** 53n + 1n, nanos: 5 }];
+const timestamps: readonly Timestamp[] = [
+  { seconds: 2n ** 53n + 1n, nanos: 5 },
+  // Has no bytes of its own, so we write a filler.
+  { seconds: 0n, nanos: 0 },
+];
 const theirTimestamp = ({ seconds, nanos }: Timestamp): object => ({ seconds: String(seconds), nanos });
 const pairs: readonly KeyValue<string, Reading>[] = [
   ...readings.map((value, index) => ({ key: `k-${index}`, value })),

@@ -52,7 +52,9 @@ export async function buildPythonEnvironment(): Promise<string> {
 }
 
 export async function buildGo(): Promise<PeerCommand> {
-  const sources = ["go/go.mod", "go/go.sum", "go/main.go", "go/produce.go", "go/consume.go", "go/keys.go"];
+  const sources = ["go.mod", "go.sum", "main.go", "produce.go", "consume.go", "keys.go", "values.go"].map(
+    (file) => `go/${file}`,
+  );
   const program = process.platform === "win32" ? "peer.exe" : "peer";
   const folder = await cachedBuild("go", sources, async (target) => {
     await run("go", ["build", "-o", join(target, program), "."], join(interopFolder, "go"));

@@ -124,7 +124,7 @@ export class Peer implements AsyncDisposable {
     await this.#request("produceValues", { topic, schema, values });
   }
 
-  /** Java and Python only: receives values with one of the peer's schemas. Stops early if idle for `timeoutMs`. */
+  /** Java, Python and Go only: receives values with one of the peer's schemas. Stops early if idle for `timeoutMs`. */
   async receiveValues(request: PeerValuesRequest): Promise<readonly unknown[]> {
     return (await this.#request("receiveValues", request)).values ?? [];
   }

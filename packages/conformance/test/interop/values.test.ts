@@ -4,6 +4,8 @@ import { expect, inject } from "vitest";
 import { exchangedValues } from "../../src/interop/exchanged-values.ts";
 import type { PeerName } from "../../src/interop/prepare-peers.ts";
 import { withPeer } from "../../src/interop/with-peer.ts";
+import { compact } from "../../src/suite/compact.ts";
+import { keepMessages } from "../../src/suite/keep-messages.ts";
 import { receive } from "../../src/suite/receiving.ts";
 
 const TIMEOUT_MS = 20_000;
@@ -11,8 +13,8 @@ const TIMEOUT_MS = 20_000;
 /** The schemas tested with each peer. */
 const schemasOf: Readonly<Record<PeerName, readonly string[]>> = {
   java: exchangedValues.map(({ name }) => name),
-  python: ["STRING", "JSON", "AVRO"],
-  go: [],
+  python: ["STRING", "JSON", "AVRO", "PROTOBUF_NATIVE"],
+  go: ["PROTOBUF", "PROTOBUF_NATIVE"],
   rust: [],
 };
 
@@ -39,6 +41,8 @@ for (const state of inject("peers")) {
         expect(await peer().receiveValues(request)).toEqual(theirs);
       });
 
+      // The Go peer only receives values.
+      if (state.name === "go") continue;
       behaviour(`we decode the peer's ${name} values`, async ({ connect, topic }) => {
         await peer().produceValues(topic, name, theirs);
         const client = connect();
@@ -53,6 +57,22 @@ for (const state of inject("peers")) {
     }
 
     if (state.name !== "java") return;
+    behaviour("the peer's table keeps a Protobuf value that has only defaults", async ({ connect, topic, admin }) => {
+      const { schema, values = [] } = exchangedValues.find(({ name }) => name === "PROTOBUF_NATIVE") ?? {};
+      const [set, zero] = values.map(({ ours }) => ours);
+      const client = connect();
+      await keepMessages(client, topic);
+      const producer = await client.createProducer({ topic, schema });
+      for (const key of ["zero", "deleted"]) await producer.send({ key, value: set });
+      await producer.send({ key: "zero", value: zero });
+      await producer.send({ key: "deleted", value: null });
+      expect([...(await peer().readTable(topic)).keys()]).toEqual(["zero"]);
+      await compact(admin, topic);
+      expect([...(await peer().readTable(topic)).keys()]).toEqual(["zero"]);
+      const request = { topic, subscription: "s", schema: "AUTO_CONSUME", count: 3, timeoutMs: TIMEOUT_MS };
+      expect((await peer().receiveValues(request))[2]).toEqual({ seconds: "0", nanos: "0" });
+    });
+
     behaviour("the peer decodes our values with AUTO_CONSUME", async ({ connect, newTopic }) => {
       const client = connect();
       const request = { subscription: "s", schema: "AUTO_CONSUME", count: 1, timeoutMs: TIMEOUT_MS };

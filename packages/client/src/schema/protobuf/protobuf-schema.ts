@@ -4,6 +4,7 @@ import { avroInfo } from "../avro/avro-info.ts";
 import type { Schema } from "../schema.ts";
 import { exactEncoding } from "./exact-encoding.ts";
 import { nativeInfo } from "./file-descriptor-set.ts";
+import { withFiller, withoutFiller } from "./filler.ts";
 
 /**
  * A generated codec for one message type. Pass a protobufjs type or static class, or a ts-proto object directly. For
@@ -67,17 +68,19 @@ function plain<T>(codec: ProtobufCodec<T>): Pick<Schema<T>, "encode" | "decode">
   // Another library's second parameter may mean something else.
   const protobufjs = "encodeDelimited" in Object(codec) ? (codec as ProtobufjsCodec<T>) : undefined;
   let spare: Writer | undefined;
+  const encode = exactEncoding(codec, (message: T) => {
+    // Taken while in use, because a getter may send another message, and an error leaves it half written.
+    const writer = spare;
+    spare = undefined;
+    const encoded: Uint8Array | Writer = protobufjs ? protobufjs.encode(message, writer) : codec.encode(message);
+    if (encoded instanceof Uint8Array) return encoded;
+    const bytes = encoded.finish();
+    if (protobufjs && bytes.length <= MAX_SPARE_BYTES) spare = encoded.reset?.();
+    return bytes;
+  });
   return {
-    encode: exactEncoding(codec, (message: T) => {
-      // Taken while in use, because a getter may send another message, and an error leaves it half written.
-      const writer = spare;
-      spare = undefined;
-      const encoded: Uint8Array | Writer = protobufjs ? protobufjs.encode(message, writer) : codec.encode(message);
-      if (encoded instanceof Uint8Array) return encoded;
-      const bytes = encoded.finish();
-      if (protobufjs && bytes.length <= MAX_SPARE_BYTES) spare = encoded.reset?.();
-      return bytes;
-    }),
-    decode: (data) => codec.decode(data),
+    encode: (message) => withFiller(encode(message)),
+    // Some codecs would show the filler as an unknown field.
+    decode: (data) => codec.decode(withoutFiller(data)),
   };
 }
