@@ -24,7 +24,8 @@ it("bundles the WebSocket client within its size budget and without Node modules
 });
 
 it("adds at most 8.6 KiB for topic definitions", async () => {
-  const definitions = 'import * as topics from "@pulsewire/protocol/topics"; globalThis.topics = topics;';
+  const definitions =
+    'import { defineRequest, defineTopic } from "@pulsewire/protocol/topics"; globalThis.topics = [defineRequest, defineTopic];';
   const without = await bundleForBrowsers(createOutsideFolder({ "main.js": program }));
   const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program + definitions }));
   expect(gzipSync(code).length - gzipSync(without).length).toBeLessThan(8.6 * 1024);

@@ -14,4 +14,5 @@ export type {
   TopicDefinition,
   ValueOf,
 } from "./definition.ts";
+export { exactDecimals } from "./exact-decimals.ts";
 export type { LenientFields } from "./lenient-fields.ts";
