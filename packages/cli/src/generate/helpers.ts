@@ -5,6 +5,8 @@ export type HelperName =
   | "digits"
   | "isoDay"
   | "isoTime"
+  | "decimal"
+  | "double"
   | "instant"
   | "epochMillis"
   | "localDate"
@@ -24,11 +26,24 @@ interface Helper {
 
 /** In the order in which a file declares them. */
 export const HELPERS: Readonly<Record<HelperName, Helper>> = {
+  decimal: {
+    source: `/** A decimal as a string, such as "19.9", because a number would round it. Sends that string. */
+const decimal = z.union([
+  z.string().regex(/^-?\\d+(\\.\\d+)?(e[+-]?\\d+)?$/i),
+  z.number().transform(String),
+  z.bigint().transform(String),
+]);`,
+  },
+  double: {
+    source: `/** A floating-point number. Some writers print more digits than it has, which exactDecimals() passes as a string. */
+const double = z.union([z.number(), z.string().regex(/^-?\\d[\\d.e+-]*$/i).transform(Number).pipe(z.number())]);`,
+  },
   instant: {
     source: `/** Reads seconds since 1970 or ISO 8601, to the millisecond. Sends ISO 8601. */
 const instant = z.union([
   z.date(),
   z.number().min(-1e12).max(1e12).transform((seconds) => new Date(Math.round(seconds * 1e6) / 1e3)),
+  z.string().regex(/^-?\\d{1,12}\\.\\d+$/).transform((seconds) => new Date(Math.round(Number(seconds) * 1e6) / 1e3)),
   z.iso.datetime({ offset: true }).transform((text) => new Date(text)),
 ]);`,
   },

@@ -1,5 +1,5 @@
 // Chooses the Zod type of a single value. A JSON topic's schema only hints at it, so the samples decide.
-import type { AvroEnum, AvroSchema } from "@pulsewire/protocol/internal";
+import { type AvroEnum, type AvroSchema, isRoundedDecimal } from "@pulsewire/protocol/internal";
 import { javaClassOf } from "../messages/java-json.ts";
 import { decimalText } from "../messages/json-text.ts";
 import { isNonFinite } from "../messages/scalar-json.ts";
@@ -16,6 +16,10 @@ export interface Form {
   readonly symbols?: AvroEnum;
   readonly note?: string;
   readonly isInstant?: boolean;
+  /** Set if a value may have more digits than a number keeps. */
+  readonly mayBeDecimal?: boolean;
+  /** Replaces the code in a validator that has `exactDecimals()`. */
+  readonly besideDecimals?: Pick<Form, "code" | "helper">;
   /** The first one that applies to all samples replaces the note. */
   readonly caveats?: readonly Caveat[];
   /** Whether a sample has this form. It is never null. */
@@ -78,21 +82,37 @@ function pointInTime(helper: HelperName, isCount: Form["fits"]): Form {
   };
 }
 
+const isDecimalString = isText(String.raw`-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?`);
+
 const BOOLEAN: Form = { code: "z.boolean()", fits: (sample) => typeof sample === "boolean" };
 const STRING: Form = { code: "z.string()", fits: isString };
-const NUMBER: Form = { code: "z.number()", fits: isNumber };
+const DOUBLE: Form = { code: "z.number()", besideDecimals: { code: "double", helper: "double" }, fits: isNumber };
 const INT: Form = { code: "z.int32()", fits: isSigned(32) };
 const LONG: Form = { code: "z.int64()", fits: isSigned(64) };
-const ANY_NUMBER: Form = { code: "z.union([z.number(), z.bigint()])", fits: isNumber };
+const ANY_NUMBER: Form = { code: "z.union([z.number(), z.bigint()])", mayBeDecimal: true, fits: isNumber };
 const NON_FINITE: Form = {
   code: 'z.union([z.number(), z.enum(["NaN", "Infinity", "-Infinity"])])',
+  besideDecimals: { code: 'z.union([double, z.enum(["NaN", "Infinity", "-Infinity"])])', helper: "double" },
   fits: (sample) => isNumber(sample) || isNonFinite(sample),
 };
-const EXACT_DECIMAL: Form = {
-  ...NUMBER,
-  fits: (sample) => isNumber(sample) && significantDigits(decimalText(sample) ?? String(sample)) <= EXACT_DIGITS,
+const NUMBER: Form = {
+  code: "z.number()",
+  mayBeDecimal: true,
+  fits: (sample) => typeof sample === "number" || (isDecimal(sample) && !isRoundedDecimal(decimalText(sample) ?? "")),
 };
-const DECIMALS = [EXACT_DECIMAL, { ...ANY_NUMBER, note: "Some samples have more digits than a number keeps." }, STRING];
+const SHORT_DECIMAL: Form = {
+  ...NUMBER,
+  fits: (sample) => NUMBER.fits(sample) && significantDigits(decimalText(sample) ?? String(sample)) <= EXACT_DIGITS,
+};
+const LONG_DECIMAL: Form = {
+  code: "decimal",
+  helper: "decimal",
+  mayBeDecimal: true,
+  note: "Some samples have more digits than a number keeps.",
+  // This definition's own messages have strings.
+  fits: (sample) => isNumber(sample) || isDecimalString(sample),
+};
+const DECIMALS = [SHORT_DECIMAL, STRING, LONG_DECIMAL];
 const UUID: Form = { code: "z.guid()", fits: isText(String.raw`[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}-[\da-fA-F]{12}`) };
 const BASE64: Form = {
   code: "z.base64()",
@@ -182,7 +202,7 @@ function plainFormsOf(schema: AvroSchema, client: Client): readonly Form[] {
     case "float":
     case "double":
       // Any row of a table can get such a value, which would then block its ordered worker.
-      return client === "connector" ? [NON_FINITE] : [NUMBER, NON_FINITE];
+      return client === "connector" ? [NON_FINITE] : [DOUBLE, NON_FINITE];
     case "string":
       return [STRING];
     case "bytes":
@@ -216,7 +236,7 @@ function enumFormsOf(symbols: AvroEnum, client: Client): readonly Form[] {
 
 /** Returns the form of samples that no schema describes, if they are all single values of one kind. */
 export function formOfSamples(samples: readonly unknown[]): Form | undefined {
-  const forms = [BOOLEAN, STRING, samples.some(isDecimal) ? NUMBER : ANY_NUMBER];
+  const forms = [BOOLEAN, STRING, ...(samples.some(isDecimal) ? [NUMBER, LONG_DECIMAL] : [ANY_NUMBER])];
   return samples.length === 0 ? undefined : forms.find((form) => samples.every(form.fits));
 }
 

@@ -3,10 +3,11 @@ import { Names } from "./source-text.ts";
 
 /** Collects the declarations of a generated file. */
 export class SourceFile {
-  readonly names: Names = new Names(Object.keys(HELPERS));
+  readonly names: Names = new Names([...Object.keys(HELPERS), "exactDecimals"]);
   readonly helpers: Set<HelperName> = new Set();
   /** The number of fields that are marked as unconfirmed. */
   unconfirmed = 0;
+  hasExactDecimals = false;
   readonly #types: (readonly string[])[] = [];
   readonly #definitions: (readonly string[])[] = [];
 

@@ -20,16 +20,29 @@ export function declareValidator(
   root: JsonType,
   records: ReadonlyMap<AvroRecord, JsonRecord>,
 ): string {
-  return new ZodPrinter(file, records).expressionOf(root).code;
+  const isExact =
+    mayBeDecimal(root) ||
+    [...records.values()].some(({ fields, isOpen }) => isOpen || fields.some(({ type }) => mayBeDecimal(type)));
+  const { code } = new ZodPrinter(file, records, isExact).expressionOf(root);
+  file.hasExactDecimals ||= isExact;
+  return isExact ? `exactDecimals(${code})` : code;
+}
+
+/** Leaves out the fields of a record. */
+function mayBeDecimal(type: JsonType): boolean {
+  if ("inner" in type) return mayBeDecimal(type.inner);
+  return type.kind === "unknown" || (type.kind === "scalar" && type.forms.some((form) => form.mayBeDecimal));
 }
 
 class ZodPrinter {
   readonly #file: SourceFile;
   readonly #records: ReadonlyMap<AvroRecord, JsonRecord>;
+  readonly #isExact: boolean;
   readonly #names = new Map<AvroRecord | AvroEnum, string>();
   readonly #unfinished = new Set<AvroRecord>();
 
-  constructor(file: SourceFile, records: ReadonlyMap<AvroRecord, JsonRecord>) {
+  constructor(file: SourceFile, records: ReadonlyMap<AvroRecord, JsonRecord>, isExact: boolean) {
+    this.#isExact = isExact;
     this.#file = file;
     this.#records = records;
   }
@@ -56,7 +69,8 @@ class ZodPrinter {
     }
   }
 
-  #alternativesOf({ code, helper, symbols }: Form): string[] {
+  #alternativesOf(form: Form): string[] {
+    const { code, helper, symbols } = this.#isExact ? { ...form, ...form.besideDecimals } : form;
     if (helper !== undefined) this.#file.helpers.add(helper);
     return [symbols && (this.#names.get(symbols) ?? this.#declareEnum(symbols)), code].flatMap((each) => each || []);
   }
