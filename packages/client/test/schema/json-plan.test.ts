@@ -1,4 +1,4 @@
-// Compares Zod validators, whose structure the codec reads, with the same validators when it is hidden.
+// The plan and the shortcuts affect only speed, so a page, which has neither, must get the same results.
 import { formatJson, partsOf, planOf, type StandardValidator } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import fc from "fast-check";
@@ -15,18 +15,12 @@ interface Codec {
 
 const seed = Number(process.env["PULSEWIRE_FUZZ_SEED"] ?? 1);
 
-/** Each codec repairs a payload in its own way. */
 const CODECS: Readonly<Record<string, (validator: StandardValidator) => Codec>> = {
   "a derived definition": (validator) => Schema.json({ validator }),
   "no definition": (validator) => Schema.json({ validator, definition: false }),
-  "rounded integers": (validator) => Schema.json({ validator, definition: false, bigints: false }),
   "a topic definition": (validator) =>
     schemaOfDefinition(partsOf(defineTopic({ name: "orders", validator, avroDefinition: false }))),
 };
-
-function hidden(validator: StandardValidator): StandardValidator {
-  return { "~standard": validator["~standard"] };
-}
 
 function outcome<T>(run: () => T): { value?: T; error?: string; issues?: unknown } {
   try {
@@ -36,44 +30,39 @@ function outcome<T>(run: () => T): { value?: T; error?: string; issues?: unknown
   }
 }
 
-function compare(create: (validator: StandardValidator) => Codec, { schema, values }: Generated, seed: number): void {
-  const planned = outcome(() => create(schema)).value;
-  // Avro cannot describe every validator.
-  if (planned === undefined) return;
-  const proven = create(hidden(schema));
-  for (const value of fc.sample(fc.oneof(values, withFaults(values)), { seed, numRuns: 12 })) {
-    const sent = outcome(() => Buffer.from(proven.encode(value)).toString());
-    expect(outcome(() => Buffer.from(planned.encode(value)).toString())).toStrictEqual(sent);
-    // Another producer may write the value without validating it.
-    for (const json of [sent.value, outcome(() => formatJson(value)).value]) {
-      const data = Buffer.from(json ?? "");
-      expect(outcome(() => planned.decode(data))).toStrictEqual(outcome(() => proven.decode(data)));
-    }
-  }
+function compare({ schema, values }: Generated, seed: number): void {
+  const samples = fc.sample(fc.oneof(values, withFaults(values)), { seed, numRuns: 12 });
+  const resultsOf = (codec: Codec): unknown[] =>
+    samples.map((value) => {
+      const sent = outcome(() => Buffer.from(codec.encode(value)).toString());
+      // Another producer may write the value without validating it.
+      const stored = [sent.value, outcome(() => formatJson(value)).value];
+      return [sent, ...stored.map((json) => outcome(() => codec.decode(Buffer.from(json ?? ""))))];
+    });
+  const parts = partsOf(defineTopic({ name: "orders", validator: schema, avroDefinition: false }));
+  // The page comes first, because the shortcuts stay with the validator.
+  const inPage = resultsOf(parts.schema);
+  expect(resultsOf(schemaOfDefinition(parts))).toStrictEqual(inPage);
 }
 
 describe("a validator with a known structure", () => {
-  it.each(Object.entries(CODECS))("gives the results and errors of an opaque one, with %s", (_, create) => {
-    const property = fc.property(generatedSchemas, fc.integer(), (generated, seed) => compare(create, generated, seed));
-    fc.assert(property, { seed, numRuns: 100, endOnFailure: true });
+  it("gives the same results and errors in Node as in a page", () => {
+    fc.assert(fc.property(generatedSchemas, fc.integer(), compare), { seed, numRuns: 300, endOnFailure: true });
   });
 
-  it.each(Object.entries(CODECS).filter(([name]) => name !== "rounded integers"))(
-    "runs once for each send and receive, with %s",
-    (_, create) => {
-      const validator = z.object({
-        id: z.uuid().default(() => crypto.randomUUID()),
-        cents: z.int().positive(),
-        events: z.array(z.discriminatedUnion("type", [z.object({ type: z.literal("paid"), at: z.date() })])),
-        totals: z.record(z.string(), z.bigint()).nullish(),
-      });
-      const codec = create(validator);
-      const validate = vi.spyOn(validator["~standard"], "validate");
-      const order = { cents: 1, events: [{ type: "paid", at: new Date() }], totals: { net: 1n } };
-      expect(codec.decode(codec.encode(order))).toEqual({ ...order, id: expect.any(String) });
-      expect(validate).toHaveBeenCalledTimes(2);
-    },
-  );
+  it.each(Object.entries(CODECS))("runs once for each send and receive, with %s", (_, create) => {
+    const validator = z.object({
+      id: z.uuid().default(() => crypto.randomUUID()),
+      cents: z.int().positive(),
+      events: z.array(z.discriminatedUnion("type", [z.object({ type: z.literal("paid"), at: z.date() })])),
+      totals: z.record(z.string(), z.bigint()).nullish(),
+    });
+    const codec = create(validator);
+    const validate = vi.spyOn(validator["~standard"], "validate");
+    const order = { cents: 1, events: [{ type: "paid", at: new Date() }], totals: { net: 1n } };
+    expect(codec.decode(codec.encode(order))).toEqual({ ...order, id: expect.any(String) });
+    expect(validate).toHaveBeenCalledTimes(2);
+  });
 
   it("rejects a default that becomes invalid", () => {
     const defaults = [1, -1];

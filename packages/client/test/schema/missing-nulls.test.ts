@@ -144,65 +144,39 @@ describe.each(Object.entries(READERS))("a field that is missing, in %s", (_, rea
       expect(read(union, '{"kind":"b"}')).toStrictEqual({ kind: "b", y: null });
   });
 
-  it("does not choose between branches that only lack fields", () => {
+  it("is null in the one branch that keeps the stored fields", () => {
     const union = z.union([z.object({ a: z.int().nullable() }), z.object({ b: z.int(), c: z.int().nullable() })]);
-    expect(() => read(union, '{"b":1}')).toThrow(TypeError);
+    expect(read(union, '{"b":1}')).toStrictEqual({ b: 1, c: null });
+  });
+
+  it("does not choose between branches that only lack fields", () => {
+    const union = z.union([z.object({ card: z.string().nullable() }), z.object({ iban: z.string().nullable() })]);
+    for (const json of ["{}", '{"card":5}']) expect(() => read(union, json)).toThrow(TypeError);
+  });
+
+  it("is null with a library whose structure is unknown, and an optional null is missing", () => {
+    const { validate } = z.object({ a: z.int().nullable(), b: z.int().optional(), c: z.int().default(1) })["~standard"];
+    const validator = { "~standard": { version: 1, vendor: "other", validate } };
+    expect(read(validator, '{"b":null}')).toStrictEqual({ a: null, c: 1 });
+    expect(() => read(validator, '{"a":1,"c":null}')).toThrow("c: ");
   });
 });
 
-describe.each(Object.entries(ORDERS))("the cost of missing fields with %s", (_, validator) => {
-  const json = (count: number): string => `{"id":1,"lines":[${Array(count).fill('{"count":1}').join()}]}`;
-  const parse = (maxValidationBytes: number, text: string) =>
-    defineTopic({ name: "t", validator: validator as unknown as z.ZodType, maxValidationBytes }).parse(text);
-
-  it("is limited to a quarter of maxValidationBytes, which the error names with the way out", () => {
-    expect(() => parse(2_000_000, json(1000))).toThrow(/^[^;]* 2000000 bytes \(maxValidationBytes\); [^;]*nullish/);
-    const missing = { issues: expect.arrayContaining([expect.objectContaining({ path: ["note"] })]) };
-    expect(() => parse(2_000_000, json(1000))).toThrow(expect.objectContaining(missing));
-    for (const limit of [5_000_000, Number.POSITIVE_INFINITY])
-      expect(parse(limit, json(1000))).toMatchObject({ note: null, lines: Array(1000).fill({ sku: null }) });
-  });
+it.each(Object.entries(ORDERS))("reads many missing fields with %s in one validation", (_, validator) => {
+  const topic = defineTopic({ name: "t", validator: validator as unknown as z.ZodType, maxValidationBytes: 1000 });
+  const json = `{"id":1,"lines":[${Array(1000).fill('{"count":1}').join()}]}`;
+  expect(topic.parse(json)).toMatchObject({ note: null, lines: Array(1000).fill({ sku: null }) });
 });
 
-it.each([{ sku: 5 }, { sku: {} }, { sku: null, other: 1 }])("does not name that limit for lines such as %j", (line) => {
-  const validator = z.array(z.strictObject({ sku: z.string().nullable() }));
-  const topic = defineTopic({ name: "t", validator, maxValidationBytes: 2_000_000 });
-  expect(() => topic.parse(JSON.stringify(Array(1000).fill(line)))).toThrow(/^0(\.sku)?: /);
-});
-
-it("names that limit for missing fields in a union", () => {
-  const validator = z.array(z.union([z.object({ sku: z.string().nullable(), count: z.int() }), z.string()]));
-  const parse = (maxValidationBytes: number) =>
-    defineTopic({ name: "t", validator, maxValidationBytes }).parse(JSON.stringify(Array(1000).fill({ count: 1 })));
-  expect(() => parse(3_000_000)).toThrow("nullish");
-  expect(parse(30_000_000)).toHaveLength(1000);
-});
-
-it("names the limit on attempts, which a validator reaches if it reports one field at a time", () => {
-  const lines = v.config(v.array(v.object({ sku: v.nullable(v.string()) })), { abortEarly: true });
-  const parse = (count: number) =>
-    defineTopic({ name: "t", validator: lines }).parse(`[${Array(count).fill("{}").join()}]`);
-  expect(parse(20)).toEqual(Array(20).fill({ sku: null }));
-  expect(() => parse(40)).toThrow(/limit of 32 attempts; .*nullish/);
-});
-
-it("counts the long keys in the paths of missing fields", () => {
-  const validator = z.record(z.string(), z.array(z.object({ sku: z.string().nullable() })));
-  const topic = defineTopic({ name: "t", validator, maxValidationBytes: 1_000_000 });
-  const json = (key: string): string => `{"${key}":[${Array(100).fill("{}").join()}]}`;
-  expect(topic.parse(json("k"))).toEqual({ k: Array(100).fill({ sku: null }) });
-  expect(() => topic.parse(json("k".repeat(5000)))).toThrow("sku");
-});
-
-it("validates only once more if every missing field refuses null", () => {
-  let runs = 0;
-  const validator = v.lazy((input) => {
-    if (input !== undefined) runs++;
-    return v.object({ id: v.number(), name: v.string() });
-  });
-  const topic = defineTopic({ name: "t", validator, avroDefinition: false });
-  expect(() => topic.parse("{}")).toThrow("id");
-  expect(runs).toBe(2);
+it("takes an Avro default or an alias before null", () => {
+  const fields = [
+    { name: "count", type: ["int", "null"], default: 7 },
+    { name: "email", type: ["null", "string"], default: null, aliases: ["mail"] },
+  ];
+  const validator = z.object({ count: z.int().nullable(), email: z.string().nullable() });
+  const schema = jsonSchema({ validator, definition: { type: "record", name: "Order", fields } });
+  expect(schema.decode(Buffer.from('{"mail":"a"}'))).toStrictEqual({ count: 7, email: "a" });
+  expect(schema.decode(Buffer.from("{}"))).toStrictEqual({ count: 7, email: null });
 });
 
 it("finds a missing field inside an ArkType union, which reports its issue at the union's own field", () => {

@@ -115,8 +115,8 @@ describe("a null", () => {
 
   it.each<[string, z.ZodType, unknown]>([
     ["gets the default of a coerced field", z.coerce.number().default(5), 5],
-    ["is coerced in a required number", z.coerce.number(), 0],
-    ["is coerced in a required string", z.coerce.string(), "null"],
+    ["gets the fallback of a coerced field", z.coerce.date().catch(at), at],
+    ["reaches a function that also coerces", z.preprocess((value) => Number(value ?? 7), z.number()), 7],
     [
       "reaches a required transform",
       z
@@ -177,6 +177,40 @@ describe("a null", () => {
     expectRead(validator, { count: null }, { count: 0 });
   });
 
+  const coercions: StandardValidator[] = [
+    ...[z.coerce, z3.coerce].flatMap((coerce) => [coerce.number(), coerce.string(), coerce.boolean(), coerce.date()]),
+    z.coerce.string().catch("none"),
+    z.preprocess(Number, z.number()),
+    z.coerce.number().transform((cents) => cents + 1),
+    z.union([z.coerce.number(), z.null()]),
+    v.pipe(v.unknown(), v.transform(Number)),
+    type("unknown").pipe((value) => Number(value)),
+  ];
+
+  it.each(coercions)("is invalid in a required field or an item that would coerce it (%#)", (field) => {
+    const { vendor } = field["~standard"];
+    const lib = (vendor === "valibot" ? v : "_zod" in field ? z : z3) as unknown as typeof z;
+    const validator =
+      vendor === "arktype"
+        ? type.raw({ a: field, list: [field, "[]"] })
+        : lib.object({ a: field, list: lib.array(field as never) });
+    const definition = {
+      type: "record",
+      name: "Value",
+      fields: [{ name: "a", type: ["null", "long"], default: null }],
+    };
+    for (const codec of [...codecsOf(validator), Schema.json({ validator, definition })]) {
+      for (const [path, value] of [
+        ["a", { a: null, list: [] }],
+        ["list.1", { a: 1, list: [1, null] }],
+      ]) {
+        const message = `${path}: null is not allowed, because it would be coerced`;
+        expect(() => codec.decode(bytes(value))).toThrow(message);
+        expect(() => codec.encode(value)).toThrow(message);
+      }
+    }
+  });
+
   it("does not cause the fallback of its object", () => {
     const part = z.object({
       count: z
@@ -207,14 +241,6 @@ describe("a null", () => {
     }
   });
 
-  it("is not searched for among more than 32 coerced names", () => {
-    const validator = z.record(z.string(), optional).refine((dates) => dates["k0"] === undefined);
-    const nulls = (count: number) => formatJson(Object.fromEntries(many(0, count).map((_, n) => [`k${n}`, null])));
-    const topic = defineTopic({ name: "values", validator });
-    expect(topic.parse(nulls(32))).toEqual({});
-    expect(() => topic.parse(nulls(33))).toThrow("Invalid input");
-  });
-
   it("is invalid in a registered map", () => {
     const prices = z.record(z.string(), z.object({ note: z.string().optional() }));
     const schema = Schema.json({ validator: z.object({ shops: z.array(prices) }) });
@@ -222,14 +248,14 @@ describe("a null", () => {
     expect(schema.decode(bytes({ shops: [{ tea: { note: null } }] }))).toStrictEqual({ shops: [{ tea: {} }] });
   });
 
-  it("costs no further validation in a nullable field, and one in an invalid value", () => {
+  it("costs no further validation, even in an invalid value", () => {
     let runs = 0;
     const validator = z.looseObject({ id: z.number().refine((id) => ++runs && id > 0) });
     const topic = defineTopic({ name: "values", validator });
     topic.parse('{"id":1,"a":null,"b":null}');
     expect(runs).toBe(1);
     expect(() => topic.parse('{"id":0,"a":null,"b":null}')).toThrow("id: ");
-    expect(runs).toBe(3);
+    expect(runs).toBe(2);
   });
 
   it("is left out before a refinement of its object", () => {
@@ -241,7 +267,8 @@ describe("a null", () => {
 
   it("does not move a value to another branch", () => {
     const validator = z.union([z.object({ count: z.coerce.number(), note: z.string() }), z.object({})]);
-    expectRead(validator, { count: null, note: "a" }, { count: 0, note: "a" });
+    for (const codec of codecsOf(validator))
+      expect(() => codec.decode(bytes({ count: null, note: "a" }))).toThrow("count: null is not allowed");
   });
 
   it.each([
@@ -278,10 +305,58 @@ describe("a null", () => {
   });
 });
 
-it("restores at most twelve dates for a validator that reports one issue at a time", () => {
-  const topic = defineTopic({ name: "values", validator: v.config(v.array(v.date()), { abortEarly: true }) });
-  expect(topic.parse(formatJson(many(at, 12)))).toEqual(many(at, 12));
-  expect(() => topic.parse(formatJson(many(at, 13)))).toThrow("Expected Date");
+it("restores any number of dates for a validator that reports one issue at a time", () => {
+  expectRead(v.config(v.array(v.date()), { abortEarly: true }), many(at, 100), many(at, 100));
+});
+
+describe("a value that the validator would wrongly accept as it is stored", () => {
+  const epoch = new Date(0);
+  const [paid, open] = [z.object({ id: z.string(), cents: z.bigint(), at: z.date() }), z.object({ id: z.string() })];
+  const payment = { id: "a", cents: 450n, at };
+  const same = (value: unknown) => value;
+
+  it.each<[string, StandardValidator, unknown]>([
+    ["a fallback", z.object({ at: z.date().catch(epoch), id: z.bigint().catch(0n) }), { at, id: 5n }],
+    ["a fallback in Valibot", v.object({ at: v.fallback(v.date(), epoch) }), { at }],
+    ["the fallback of an object", z.object({ at: z.date() }).catch({ at: epoch }), { at }],
+    ["the fallback of a large number", z.object({ n: z.number().catch(0) }), { n: 1e18 }],
+    ["a fallback behind a function", z.preprocess(same, z.object({ at: z.date().catch(epoch) })), { at }],
+    ["the fallback of a custom check", z.object({ at: z.custom((at) => at instanceof Date).catch(epoch) }), { at }],
+    ["a union", z.union([paid, open]), payment],
+    ["a union behind a function", z.preprocess(same, z.union([paid, open])), payment],
+    [
+      "a union that differs inside",
+      z.union([z.object({ a: z.object({ b: z.int() }) }), z.object({ a: paid }), z.object({})]),
+      { a: payment },
+    ],
+    [
+      "a union that differs in a check",
+      z.union([z.object({ at: z.email() }), z.object({ at: z.date() }), z.object({})]),
+      { at },
+    ],
+    ["a union in Valibot", v.union([v.object({ at: v.date() }), v.object({})]), { at }],
+  ])("is kept under %s", (_, validator, value) => {
+    expectRead(validator, value, value);
+  });
+
+  it("is still changed by a function that does so on purpose", () => {
+    const day = z.preprocess((time) => (typeof time === "string" ? new Date(time.slice(0, 10)) : time), z.date());
+    const topic = defineTopic({ name: "values", validator: z.object({ first: z.date().catch(epoch), day }) });
+    expect(topic.parse(formatJson({ first: at, day: at }))).toEqual({ first: at, day: new Date("2001-09-09") });
+  });
+});
+
+describe("a value to send", () => {
+  const validator = z.object({
+    lines: z.array(z.object({ at: z.date(), id: z.bigint(), n: z.coerce.number().optional() })),
+  });
+
+  it("is converted as a consumer would, but not changed", () => {
+    const line = Object.freeze({ at: at.toJSON(), id: 5, n: null });
+    const value = Object.freeze({ lines: Object.freeze([line]) });
+    for (const codec of codecsOf(validator))
+      expect(codec.decode(codec.encode(value))).toStrictEqual({ lines: [{ at, id: 5n }] });
+  });
 });
 
 describe("an ArkType union", () => {
@@ -311,19 +386,10 @@ describe("an ArkType union", () => {
     expectRead(type.raw([{ data: definition }, "|", { error: "string" }]), { data: stored }, { data });
   });
 
-  it("validates a long invalid value as often as a short one", () => {
-    const union = type({ items: type({ at: "Date", "note?": "string" }).array() }).or({ error: "string" });
-    const [short, long] = [2, 2000].map((length) => {
-      let runs = 0;
-      const validate = (value: unknown): unknown => ++runs && union["~standard"].validate(value);
-      const validator: StandardValidator = Object.create(union, {
-        "~standard": { value: { vendor: "arktype", validate } },
-      });
-      const json = formatJson({ items: [...many({ at, note: null }, length), { at: null }] });
-      expect(() => defineTopic({ name: "values", validator }).parse(json)).toThrow(`items[${length}].at`);
-      return runs;
-    });
-    expect(long).toBe(short);
+  it("reports the one invalid item of a long list", () => {
+    const validator = type({ items: type({ at: "Date", "note?": "string" }).array() }).or({ error: "string" });
+    const json = formatJson({ items: [...many({ at, note: null }, 2000), { at: null }] });
+    expect(() => defineTopic({ name: "values", validator }).parse(json)).toThrow("items[2000].at");
   });
 });
 
@@ -365,8 +431,10 @@ describe("a validator's exception", () => {
   });
 
   it("is explained if only the stored form causes it", () => {
-    for (const codec of codecsOf(z.object({ at: z.custom((date) => (date as Date).getTime() > 0) }))) {
-      expect(() => codec.encode({ at })).toThrow("a consumer could not read it from JSON (date.getTime is not");
+    for (const codec of codecsOf(z.object({ url: z.custom((url) => (url as URL).host.length > 0) }))) {
+      expect(() => codec.encode({ url: new URL("pulsar://a") })).toThrow(
+        "a consumer could not read it from JSON (Cannot",
+      );
     }
   });
 });

@@ -26,7 +26,16 @@ const SCALARS: Readonly<Partial<Record<keyof Syntax, readonly unknown[]>>> = {
   customDate: dates,
   dateInstance: dates,
 };
-const WRAPPERS = ["preprocess", "pipe", "customPipe", "transform", "refine", "lazy", "lazyByValue", "fallback"] as const;
+const WRAPPERS = [
+  "preprocess",
+  "pipe",
+  "customPipe",
+  "transform",
+  "refine",
+  "lazy",
+  "lazyByValue",
+  "fallback",
+] as const;
 
 /** @param random returns a number from 0 to below 1 */
 export function generate(syntax: Syntax, random: () => number): Generated {
@@ -49,7 +58,9 @@ export function generate(syntax: Syntax, random: () => number): Generated {
       return { key, type, source: fill(presence, type, type, key), mayLack: presence !== "required" };
     });
     const value = (): unknown =>
-      Object.fromEntries(fields.flatMap(({ key, type, mayLack }) => (mayLack && random() < 0.3 ? [] : [[key, type.value()]])));
+      Object.fromEntries(
+        fields.flatMap(({ key, type, mayLack }) => (mayLack && random() < 0.3 ? [] : [[key, type.value()]])),
+      );
     const list = { source: fields.map(({ source }) => source).join(", "), value };
     return { source: fill(pick(["object", "object", "strictObject", "looseObject"] as const), list), value };
   }
@@ -71,7 +82,14 @@ export function generate(syntax: Syntax, random: () => number): Generated {
       ["union", () => pick([a, b]).value()],
       ["union", () => pick([a, b]).value()],
       ["union", () => pick([a, b]).value()],
-      ["tagged", () => pick([{ is: "a", a: a.value() }, { is: "b", a: b.value() }])],
+      [
+        "tagged",
+        () =>
+          pick([
+            { is: "a", a: a.value() },
+            { is: "b", a: b.value() },
+          ]),
+      ],
       ["intersection", () => ({ a: a.value(), b: b.value() })],
     ]);
     return { source: fill(name, a, b), value };
@@ -85,5 +103,7 @@ function sourceOf(value: unknown): string {
   if (typeof value === "bigint") return `${value}n`;
   if (Array.isArray(value)) return `[${value.map(sourceOf).join()}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  return `{${Object.entries(value).map(([key, field]) => `"${key}":${sourceOf(field)}`).join()}}`;
+  return `{${Object.entries(value)
+    .map(([key, field]) => `"${key}":${sourceOf(field)}`)
+    .join()}}`;
 }

@@ -9,7 +9,7 @@ import { z as zod3 } from "zod/v3";
 import { z as zod40 } from "zod-4.0";
 
 const PARSE = '(x) => (typeof x === "string" ? new Date(x) : x)';
-const PARSE_ONLY = "(x) => new Date(x.slice(0))";
+const PARSE_ONLY = "(x) => (typeof x === 'string' ? new Date(x) : undefined)";
 const IS_DATE = "(x) => x instanceof Date";
 
 const zod = {
@@ -42,7 +42,8 @@ const zod = {
   tuple: "z.tuple([$A, $B])",
   tupleWithRest: "z.tuple([$A]).rest($B)",
   union: "z.union([$A, $B])",
-  tagged: 'z.discriminatedUnion("is", [z.object({ is: z.literal("a"), a: $A }), z.object({ is: z.literal("b"), a: $B })])',
+  tagged:
+    'z.discriminatedUnion("is", [z.object({ is: z.literal("a"), a: $A }), z.object({ is: z.literal("b"), a: $B })])',
   intersection: "z.intersection(z.object({ a: $A }), z.object({ b: $B }))",
   object: "z.object({ $A })",
   strictObject: "z.object({ $A }).strict()",
@@ -152,16 +153,15 @@ function hidden(validator: StandardValidator): StandardValidator {
   return { "~standard": { version: 1, vendor: "other", validate: (value) => validator["~standard"].validate(value) } };
 }
 
-export const KNOWN_LIBRARIES: Readonly<Record<string, Library>> = {
+export const LIBRARIES: Readonly<Record<string, Library>> = {
   Zod: library(zod, { z }),
   "Zod 4.0": library(zod, { z: zod40 }),
   "Zod 3": library(zod, { z: zod3 }),
   Valibot: library(valibot, { v }),
-  "Valibot with JSON Schema": library(valibot, { v }, (validator) => toStandardJsonSchema(validator as v.GenericSchema)),
+  "Valibot with JSON Schema": library(valibot, { v }, (validator) =>
+    toStandardJsonSchema(validator as v.GenericSchema),
+  ),
   ArkType: library(arktype, { type }),
-};
-
-export const UNKNOWN_LIBRARIES: Readonly<Record<string, Library>> = {
   "a wrapper of Zod": library(zod, { z }, hidden),
   "a wrapper of Zod 3": library(zod, { z: zod3 }, hidden),
   "a wrapper of Valibot": library(valibot, { v }, hidden),

@@ -1,5 +1,5 @@
 import type { Message } from "@pulsewire/client";
-import { type DefinitionParts, fillMissing, parseJson, restoreScalars } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, fillMissing, jsonFor, parseJson, restoreScalars } from "@pulsewire/protocol/internal";
 import { payloadData } from "./event-data.ts";
 import { Gap } from "./gaps.ts";
 
@@ -18,6 +18,7 @@ export function unvalidated(message: Message<unknown>, definition: DefinitionPar
 function storedValue(message: Message<unknown>, { validator, whenMissing }: DefinitionParts): unknown {
   const data = payloadData(message);
   if (data instanceof Gap) throw new RangeError(data.detail);
-  const value = fillMissing(parseJson(data.toString(), "unsafe"), whenMissing);
+  const json = data.toString();
+  const value = fillMissing(parseJson(validator ? jsonFor(validator, json) : json, "unsafe"), whenMissing);
   return validator ? restoreScalars({ validator }, value) : value;
 }

@@ -1,7 +1,6 @@
 // Asks a union, or an opaque place, which of the ways to convert a value it reads best.
-import { charge } from "../cost/validation-limit.ts";
+import { charge, type SharedLimit } from "../cost/validation-limit.ts";
 import { deepCopy, isContainer, valueAt } from "../fields.ts";
-import type { Walk } from "./convert.ts";
 import { ask, CoercedNull, looksCoerced } from "./null-rule.ts";
 import { otherForm } from "./scalars.ts";
 import type { Place } from "./structure.ts";
@@ -25,7 +24,13 @@ const PART_BYTES = 4096;
  * Returns the candidate of which the place's validator loses least. The fewest changes win a tie, so a string stays a
  * string if the validator accepts both that and a date.
  */
-export function choose(place: Place, stored: unknown, candidates: readonly Candidate[], walk: Walk): Candidate {
+export function choose(
+  place: Place,
+  stored: unknown,
+  candidates: readonly Candidate[],
+  limit: SharedLimit,
+  hasFallback: unknown,
+): Candidate {
   const asStored = { value: stored, cost: 0 };
   const changed = candidates.filter(({ value }) => value !== stored).sort((a, b) => a.cost - b.cost);
   const refusal = changed.find(({ value }) => value instanceof CoercedNull);
@@ -33,9 +38,9 @@ export function choose(place: Place, stored: unknown, candidates: readonly Candi
   let best = refusal ?? ((isContainer(stored) && changed.find(({ cost }) => cost < ADDED_NULL)) || asStored);
   let least = Number.POSITIVE_INFINITY;
   // Only a fallback replaces a value by mistake. A transform does so on purpose.
-  const replaced = walk.hasFallback ? REPLACED : 0;
+  const replaced = hasFallback ? REPLACED : 0;
   for (const candidate of changed.length > 0 ? [asStored, ...changed] : []) {
-    const result = !(candidate.value instanceof CoercedNull) && attempt(place, candidate.value, walk);
+    const result = !(candidate.value instanceof CoercedNull) && attempt(place, candidate.value, limit);
     if (!result) continue;
     if (refusal && looksCoerced(valueAt(result.value, refusal.value as CoercedNull))) return refusal;
     const loss = lossOf(stored, result.value, replaced);
@@ -53,12 +58,12 @@ export function choose(place: Place, stored: unknown, candidates: readonly Candi
   return best;
 }
 
-function attempt(place: Place, value: unknown, walk: Walk): { readonly value: unknown } | undefined {
+function attempt(place: Place, value: unknown, limit: SharedLimit): { readonly value: unknown } | undefined {
   // A validator may change its argument.
   return ask(
     place,
-    deepCopy(value, () => charge(walk, PART_BYTES)),
-    walk,
+    deepCopy(value, () => charge(limit, PART_BYTES)),
+    limit,
   );
 }
 

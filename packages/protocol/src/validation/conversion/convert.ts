@@ -31,9 +31,10 @@ export interface Walk extends SharedLimit {
   /** The sum of the costs of the changes, by which a union ranks its branches. */
   cost: number;
   addedNulls: number;
-  /** Whether the walk has passed such a place. */
+  /** The number of places with a fallback that it has passed. */
+  fallbacks: number;
+  /** Whether it has passed an opaque place. */
   isOpaque?: unknown;
-  hasFallback?: unknown;
   /** The results for unions, whose branches would otherwise walk a recursive value in exponential time. */
   chosen?: Map<Place, Map<unknown, Candidate>>;
 }
@@ -42,16 +43,18 @@ export interface Walk extends SharedLimit {
 export function convert(place: Place, value: unknown, walk: Walk): unknown {
   const { containers, isOpaque, hasFallback } = place;
   walk.isOpaque ||= isOpaque;
-  walk.hasFallback ||= hasFallback;
+  const { fallbacks } = walk;
+  if (hasFallback) walk.fallbacks++;
   if (value === null) return nullRuleOf(place) === "coerced" ? new CoercedNull() : value;
   if (!isContainer(value)) {
     const other = typeof value === place.plainType ? value : otherForm(value, place.wants);
     if (other === value || !mayAccept(place, value)) return other;
-    return choose(place, value, [{ value: other, cost: 1 }], walk).value;
+    return choose(place, value, [{ value: other, cost: 1 }], walk, hasFallback).value;
   }
   if (containers.length === 0 || value instanceof Date) return value;
   const isSure = !isOpaque && !place.types.has("any");
-  if (isSure && containers.length === 1) return convertParts(containers[0] as Container, value, walk);
+  const only = isSure && (containers.length === 1 ? containers[0] : place.branchOf?.(value));
+  if (only) return convertParts(only, value, walk);
   const { tagged, fitting } = branchesFor(place, value);
   if (isSure && tagged.length === 1) return convertParts(tagged[0] as Container, value, walk);
 
@@ -69,7 +72,9 @@ export function convert(place: Place, value: unknown, walk: Walk): unknown {
       return walk.cost >= ADDED_NULL && dropsField(branch, tagged, value) ? [] : candidate;
     });
     walk.isInPlace = isInPlace;
-    chosen = (isSure && fitting.length === 1 && candidates[0]) || choose(place, value, candidates, walk);
+    chosen =
+      (isSure && fitting.length === 1 && candidates[0]) ||
+      choose(place, value, candidates, walk, walk.fallbacks > fallbacks);
     if (!isInPlace) known.set(value, chosen);
   }
   walk.cost = cost + chosen.cost;
@@ -88,7 +93,11 @@ function convertParts(container: Container, value: Fields, walk: Walk): unknown 
   active[walk.needs] ??= all.filter(({ needs = -1 }) => needs & walk.needs);
   for (const part of walk.suppliers?.size ? all : (active[walk.needs] as Part[])) {
     const place = placeAt(part);
-    for (const key of keysOf(container, part, value)) {
+    // Only a record needs a list of its keys.
+    const keys = part.isRest && !isArray ? keysOf(container, part, value) : undefined;
+    const end = part.isRest ? ((keys ?? value).length as number) : 1;
+    for (let at = part.isRest && isArray ? container.parts.length : 0; at < end; at++) {
+      const key = keys?.[at] ?? (part.isRest ? at : part.key);
       const stored = result[key];
       if (typeof stored === place.plainType) continue;
       const isUnset = !isArray && (stored === null || stored === undefined);

@@ -23,7 +23,12 @@ export function placeOf(given: unknown): Place {
   places.set(schema, place);
   try {
     if (isArkType(schema)) addArkType(place, schema);
-    else addZodOrValibot(place, isSchema(schema) ? schema : Object(unwrapValibot(schema)));
+    else if (isSchema(schema)) addZodOrValibot(place, schema);
+    else {
+      addZodOrValibot(place, Object(unwrapValibot(schema)));
+      // The hook shows only the first step of a pipe.
+      place.isOpaque ||= types.has("any");
+    }
   } catch {
     // It is another library, or another version with other internals.
     addType(place, "any", true);

@@ -14,6 +14,9 @@ interface Issue extends ValidationIssue {
 /** A new value at a path. Undefined leaves the field out. */
 type Change = readonly [path: Path, value: unknown];
 
+/** The path of the whole value. Issues are inside a union unless their base is this very array. */
+const TOP: Path = ["value"];
+
 /** Tracks the changes to one value. */
 export interface Repair {
   /** Changes the value in place, and returns whether it did. */
@@ -54,9 +57,10 @@ export function repairOf(root: { value: unknown }, keeps: (parent: Fields, key: 
       const branches = [
         ...errors.map((each) => changesFor([each].flat(), Array.isArray(each) ? path : [...TOP], seen)),
         ...unionErrors.map((each) => changesFor(each.issues, [...TOP], seen)),
-        changesFor(mixed, path, seen).filter((change) => change?.[1] !== undefined),
+        changesFor(mixed, path, seen).filter(isScalar),
       ];
-      return branches.find((changes) => changes.length > 0 && changes.every(Boolean)) ?? [undefined];
+      const valid = branches.filter((changes) => changes.length > 0 && changes.every(Boolean));
+      return valid.find((changes) => changes.every(isScalar)) ?? valid[0] ?? [undefined];
     });
   }
 
@@ -82,4 +86,6 @@ export function repairOf(root: { value: unknown }, keeps: (parent: Fields, key: 
   };
 }
 
-const TOP: Path = ["value"];
+function isScalar(change: Change | undefined): boolean {
+  return change?.[1] !== undefined;
+}

@@ -26,7 +26,7 @@ export function branchesFor({ containers }: Place, value: Fields): Record<"tagge
   return { tagged, fitting: fitting.length > 0 ? fitting : tagged.slice(0, 1) };
 }
 
-function mayFit(part: Part, value: unknown): unknown {
+export function mayFit(part: Part, value: unknown): unknown {
   const place = placeAt(part);
   if (value === null || mayAccept(place, value) || place.hasFallback) return true;
   if (value === undefined) return mayLack(part) || place.types.has("null");

@@ -1,4 +1,5 @@
 // The common form of a Zod, Valibot or ArkType validator's structure.
+import type { Fields } from "../fields.ts";
 import type { StandardValidator } from "../standard-schema.ts";
 
 /** The values that a validator accepts at one place in a value. */
@@ -23,6 +24,10 @@ export interface Place {
   /** Whether it has a union of Zod or Valibot without a discriminator. */
   isPlainUnion?: boolean;
   hasNestedUnions?: boolean;
+  /** The kinds of work that it needs, if they are known. See shortcuts.ts. */
+  needs?: number;
+  /** Returns the only container that a value can match, if a quick test shows that. */
+  branchOf?: ((value: Fields) => Container | undefined) | undefined;
 }
 
 export type NullRule = "kept" | "rejected" | "coerced";
@@ -54,7 +59,7 @@ export interface Part {
   readonly hasKey?: ((key: string) => unknown) | undefined;
   /** Set by `placeAt()`. A recursive validator has no end, so each level is read on demand. */
   place?: Place;
-  /** The kinds of work that it needs, if they are known. See needs.ts. */
+  /** The kinds of work that it needs, if they are known. */
   needs?: number;
 }
 
